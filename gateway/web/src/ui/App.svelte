@@ -88,7 +88,8 @@ import { offers } from "./lobby/offers";
     untrack(() => {
       const wish = settings.wish;
       const text = code === Code.OK ? t("roundOver") : says(code);
-      toast(text, wish && !$client.room ? { does: t("queueAgain"), act: () => void play(wish) } : {}); // a room's host queues it
+      const again = wish && !$client.room && { does: t("queueAgain"), act: () => void play(wish) }; // a room's host queues it
+      toast(text, { ...again, holds: () => !$client.ticket });
     });
   });
 
@@ -138,7 +139,7 @@ import { offers } from "./lobby/offers";
   $effect(() => {
     if (out) met = offline = false;
     else if (online) {
-      if (untrack(() => offline)) toast(t("back"), { ms: 2000 });
+      if (untrack(() => offline)) toast(t("back"), { holds: () => online, ms: 2000 });
       met = true;
       offline = false;
     }

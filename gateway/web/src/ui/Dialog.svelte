@@ -4,6 +4,7 @@
   import { closesOnBack } from "./history";
   import Icon from "./Icon.svelte";
   import { t } from "./texts";
+  import Toasts from "./Toasts.svelte";
 
   let { title, close, children }: { title: string; close: () => void; children: Snippet } = $props();
 
@@ -36,6 +37,7 @@
     </header>
     {@render children()}
   </div>
+  <Toasts modal />
 </dialog>
 
 <style>

@@ -5,7 +5,7 @@
   import Avatar from "./Avatar.svelte";
   import Icon from "./Icon.svelte";
   import { address, type Page } from "./route.svelte";
-  import { t } from "./texts";
+  import { playerName, t } from "./texts";
   import Glyph from "./tiles/Glyph.svelte";
 
   let { page, player, due = 0, children }: { page: Page; player?: Player; due?: number; children: Snippet } = $props();
@@ -29,8 +29,8 @@
     {/each}
     {#if player}
       <a class="me" href={address("profile")}>
-        <Avatar name={player.name} id={player.id} size={36} />
-        <span><b>{player.name}</b>{#if player.guest}<small>{t("guest")}</small>{/if}</span>
+        <Avatar name={playerName(player.name)} id={player.id} size={36} />
+        <span><b>{playerName(player.name)}</b>{#if player.guest}<small>{t("guest")}</small>{/if}</span>
       </a>
     {/if}
   </nav>

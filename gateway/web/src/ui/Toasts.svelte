@@ -1,20 +1,41 @@
-<script lang="ts">
-  import { drop, toasts } from "./toasts.svelte";
+<!-- Shows the toasts. A modal dialog makes the rest of the page inert, so each has a <Toasts modal />, and only the topmost one shows them. -->
+<script lang="ts" module>
+  const modals: symbol[] = $state([]);
 </script>
 
-<div class="toasts" role="status">
-  {#each toasts as toast (toast.id)}
+<script lang="ts">
+  import { onMount } from "svelte";
+  import Icon from "./Icon.svelte";
+  import { t } from "./texts";
+  import { drop, dropStale, toasts } from "./toasts.svelte";
+
+  let { modal = false }: { modal?: boolean } = $props();
+
+  const self = Symbol();
+  const topmost = $derived(modal ? modals.at(-1) === self : modals.length === 0);
+  onMount(() => {
+    if (!modal) return;
+    modals.push(self);
+    return () => void modals.splice(modals.indexOf(self), 1);
+  });
+  $effect(dropStale);
+</script>
+
+<div class="toasts" class:modal aria-live="polite">
+  {#each topmost ? toasts : [] as toast (toast.id)}
     <div class="toast">
       <span>{toast.text}</span>
       {#if toast.act}
         <button
           class="button small"
           onclick={() => {
-            drop(toast.id);
-            toast.act?.();
+            const { id, act } = toast;
+            drop(id);
+            act?.();
           }}>{toast.does}</button
         >
       {/if}
+      <button class="icon" aria-label={t("dismiss")} onclick={() => drop(toast.id)}><Icon name="close" size={16} /></button>
     </div>
   {/each}
 </div>
@@ -23,7 +44,7 @@
   .toasts {
     position: fixed;
     z-index: 60;
-    top: calc(var(--s3) + env(safe-area-inset-top));
+    top: calc(56px + env(safe-area-inset-top)); /* below the page's header */
     left: 50%;
     translate: -50%;
     display: grid;
@@ -33,11 +54,14 @@
     max-width: calc(100vw - 2 * var(--s4));
     pointer-events: none;
   }
+  .modal {
+    top: calc(84px + env(safe-area-inset-top)); /* below the header of a dialog that fills the screen */
+  }
   .toast {
     display: flex;
     align-items: center;
-    gap: var(--s3);
-    padding: var(--s2) var(--s4);
+    gap: var(--s2);
+    padding: var(--s1) 0 var(--s1) var(--s4);
     min-height: var(--hit);
     border: 1px solid var(--line-2);
     border-radius: var(--r2);
@@ -47,6 +71,12 @@
     font-weight: 600;
     pointer-events: auto;
     animation: come var(--t-base) var(--ease);
+  }
+  span {
+    overflow-wrap: anywhere;
+  }
+  button {
+    flex: none;
   }
   @keyframes come {
     from {

@@ -1,12 +1,18 @@
-// Short news at the top of the page, which go by themselves:
+// Short messages near the top of the page. Each disappears after a few seconds, or as soon as its cause is gone:
 //
-//   toast(t('TABLE_GONE'))
-//   toast(t('roundOver'), { does: t('queueAgain'), act: () => play(wish) })
-export interface Toast {
+//   toast(t("copied"))
+//   toast(t("wantsToBe", { name }), { does: t("accept"), act: accept, holds: () => stillAsks })
+interface Options {
+  does?: string; // the label of its button
+  act?: () => void;
+  ms?: number;
+  about?: string; // its subject, by default its text; a subject has one toast at a time
+  holds?: () => boolean; // reads reactive state; the toast disappears once this is false
+}
+
+export interface Toast extends Options {
   id: number;
   text: string;
-  does?: string; // what its button says
-  act?: () => void;
 }
 
 const most = 3; // the oldest goes first
@@ -15,19 +21,25 @@ let last = 0;
 
 export const toasts: readonly Toast[] = shown;
 
-/** toast shows a text; one that is shown already is shown anew, not twice. */
-export function toast(text: string, more: { does?: string; act?: () => void; ms?: number } = {}): void {
+/** Shows a text, in place of any toast about the same subject. */
+export function toast(text: string, options: Options = {}): void {
   if (text === "") return;
-  retract(text);
+  const about = options.about ?? text;
+  retract(about);
   const id = ++last;
-  shown.push({ id, text, does: more.does, act: more.act });
+  shown.push({ ...options, id, text, about });
   if (shown.length > most) shown.shift();
-  setTimeout(() => drop(id), more.ms ?? (more.act ? 10_000 : 5_000));
+  setTimeout(() => drop(id), options.ms ?? (options.act ? 10_000 : 5_000));
 }
 
-/** retract removes the toast with this text. */
-export function retract(text: string): void {
-  drop(shown.find((t) => t.text === text)?.id ?? 0);
+/** Removes the toast about a subject. */
+export function retract(about: string): void {
+  drop(shown.find((t) => t.about === about)?.id ?? 0);
+}
+
+/** Removes the toasts whose cause is gone. */
+export function dropStale(): void {
+  for (const { id } of shown.filter((t) => t.holds?.() === false)) drop(id);
 }
 
 /** clear takes all of them away: they were for somebody who is gone. */

@@ -1,7 +1,7 @@
 <!-- Places of a leaderboard; the own one is marked. -->
 <script lang="ts">
   import { address } from "../route.svelte";
-  import { count, t } from "../texts";
+  import { count, playerName, t } from "../texts";
   import type { Line } from "./lines";
 
   let { lines, own, signed = false }: { lines: readonly Line[]; own: bigint; signed?: boolean } = $props();
@@ -15,7 +15,7 @@
     {#each lines as line (line.player)}
       <tr aria-current={line.player === own ? "true" : undefined}>
         <td>{count(line.place)}</td>
-        <td><a href={address("person", String(line.player))}><bdi>{line.name || t("guest")}</bdi></a></td>
+        <td><a href={address("person", String(line.player))}><bdi>{playerName(line.name)}</bdi></a></td>
         <td>{count(line.value, signed)}</td>
       </tr>
     {/each}

@@ -10,7 +10,7 @@
   import { catalogues } from "../rules/catalogues";
   import { said, sheet, type Value } from "../rules/sheet";
   import { speaks } from "../settings.svelte";
-  import { count, moment, t as common } from "../texts";
+  import { count, moment, playerName, t as common } from "../texts";
   import { exact } from "../texts/times";
   import { toast } from "../toasts.svelte";
   import { awaits, linkOf, refusal } from "./describe";
@@ -31,7 +31,7 @@
   const others = $derived(seats.filter((seat) => seat.player !== player && seat.player !== 0n));
   const game = $derived(gameName(play?.game ?? "", play?.title ?? ""));
   const title = $derived.by(() => {
-    const names = others.map(({ name, rating }) => (rating > 0n ? `${name} (${count(rating)})` : name)).join(common("listed"));
+    const names = others.map(({ name, rating }) => (rating > 0n ? `${playerName(name)} (${count(rating)})` : playerName(name))).join(common("listed"));
     return names ? matches("against", { game, names }) : game;
   });
   const terms = $derived([
@@ -52,7 +52,7 @@
   });
   const free = $derived(seats.filter((seat) => seat.player === 0n).length);
   const status = $derived.by(() => {
-    const names = others.filter((seat) => !seat.accepted).map((seat) => seat.name).join(common("listed"));
+    const names = others.filter((seat) => !seat.accepted).map((seat) => playerName(seat.name)).join(common("listed"));
     return [names && matches("waitsFor", { names }), free > 0 && t("free", { n: free }), t("expires", { time: moment(Number(challenge.expiresUnixMs)) })];
   });
 
@@ -79,7 +79,7 @@
 
 <li data-challenge={challenge.id}>
   <div class="about">
-    <Avatar name={others[0]?.name || "?"} id={others[0]?.player ?? 0n} size={40} />
+    <Avatar name={others[0] ? playerName(others[0].name) : "?"} id={others[0]?.player ?? 0n} size={40} />
     <p>
       <b><bdi>{title}</bdi></b>
       <span class="quiet">{terms.filter(Boolean).join(" · ")}</span>

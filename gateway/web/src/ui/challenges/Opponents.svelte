@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import Icon from "../Icon.svelte";
+  import { playerName } from "../texts";
   import { byLink, type Opponent } from "./opponents";
   import { t } from "./words";
 
@@ -29,7 +30,7 @@
       <select class="field" name="opponent" aria-label={t("opponent", { n: i + 1 })} bind:value={opponent.who}>
         <option value="link">{t("anyone")}</option>
         <option value="name">{t("byName")}</option>
-        {#each known as { player, name } (player)}<option value={String(player)} disabled={taken(player, opponent)}>{name}</option>{/each}
+        {#each known as { player, name } (player)}<option value={String(player)} disabled={taken(player, opponent)}>{playerName(name)}</option>{/each}
       </select>
       {#if opponent.who === "name"}
         <input class="field" name="account" required maxlength="32" autocomplete="off" aria-label={t("account")} placeholder={t("account")} bind:value={opponent.name} />

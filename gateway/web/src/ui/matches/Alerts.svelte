@@ -8,8 +8,8 @@
   import { t as challenges } from "../challenges/words";
   import { address, type Route } from "../route.svelte";
   import { settings } from "../settings.svelte";
-  import { t as common } from "../texts";
-  import { retract, toast } from "../toasts.svelte";
+  import { playerName, t as common } from "../texts";
+  import { toast } from "../toasts.svelte";
   import { gameName, isFinished, isYourTurn, outOf, titleOf } from "./describe";
   import { listOf } from "./list.svelte";
   import { t } from "./words";
@@ -24,10 +24,11 @@
   });
 
   /** Shows a toast that leads to a match, or with "" to the list. One stray tap must not take a player away from a live table. */
-  function show(text: string, of: string): void {
+  function show(text: string, of: string, about: string, current = (): boolean => true): void {
     const playing = client.state.bound !== 0n && route.at.page === "table";
-    const there = route.at.page === "matches" && route.at.of === of;
-    toast(text, playing || there ? {} : { does: t("open"), act: () => void (location.hash = address("matches", of)) });
+    const there = (): boolean => route.at.page === "matches" && route.at.of === of;
+    if (playing || there()) toast(text, { about, holds: current });
+    else toast(text, { about, holds: () => current() && !there(), does: t("open"), act: () => void (location.hash = address("matches", of)) });
   }
 
   // A room closes when it starts a match, and its members go to the table.
@@ -44,12 +45,10 @@
     if (kind === Kind.UNQUEUED) return toast(t(code === Code.WAS_AWAY ? "expiredNotice" : "closedNotice"), { ms: 15_000 });
     const match = list.reply?.matches.find((m) => m.id === id);
     if (!match || (kind === Kind.YOUR_TURN && !match.yourTurn) || (kind === Kind.STARTED && match.restoredUnixMs > 0n)) return;
-    const about = { match: titleOf(match) };
-    const text = t(isFinished(match) ? "finishedNotice" : match.yourTurn ? "turnNotice" : "startedNotice", about);
+    const text = t(isFinished(match) ? "finishedNotice" : match.yourTurn ? "turnNotice" : "startedNotice", { match: titleOf(match) });
     if (document.hidden) attention.call(text, `● ${text}`, settings);
     if (watched || (route.at.page === "matches" && route.at.of === String(id))) return;
-    retract(t("startedNotice", about));
-    show(text, String(id));
+    show(text, String(id), `match ${id}`, () => list.find(id)?.yourTurn === match.yourTurn);
   }
 
   async function report({ id, body }: MatchNews): Promise<void> {
@@ -57,9 +56,9 @@
     await list.refresh();
     const match = list.find(id);
     if (!match || client.state.match === id) return;
-    if (body.case === "out") show(t("outNotice", { why: outOf(body.value), match: titleOf(match) }), "");
-    if (body.case === "drawOffered" && match.drawOffered) show(t("drawNotice", { match: titleOf(match) }), String(id));
-    if (body.case === "said" && settings.chat) show(t("saidNotice", { name: body.value.name, match: titleOf(match) }), String(id));
+    if (body.case === "out") show(t("outNotice", { why: outOf(body.value), match: titleOf(match) }), "", `match ${id}`);
+    if (body.case === "drawOffered" && match.drawOffered) show(t("drawNotice", { match: titleOf(match) }), String(id), `draw ${id}`, () => !!list.find(id)?.drawOffered);
+    if (body.case === "said" && settings.chat) show(t("saidNotice", { name: playerName(body.value.name), match: titleOf(match) }), String(id), `said ${id}`, () => !!list.find(id)?.unread);
   }
 
   async function challenged({ kind, id, by, title }: ChallengeChanged): Promise<void> {
@@ -67,11 +66,12 @@
     const before = playOf();
     await list.refresh();
     if (kind === Change.KIND_UNSPECIFIED || !(kind in Change)) return;
-    const [name, game] = [by?.name ?? "", gameName((playOf() ?? before)?.game ?? "", title) || common("game")];
+    const [name, game] = [by?.name ? playerName(by.name) : "", gameName((playOf() ?? before)?.game ?? "", title) || common("game")];
     const goesOn = kind === Change.RECEIVED || kind === Change.ACCEPTED;
     const text = goesOn ? challenges(kind === Change.RECEIVED ? "received" : "accepted", { name, game }) : endOf(kind, name, game);
     if (kind === Change.RECEIVED && document.hidden) attention.call(text, `● ${text}`, settings);
-    show(text, "");
+    const unanswered = (): boolean => !!list.reply?.challenges.some((c) => c.id === id && awaits(c, client.state.player?.id));
+    show(text, "", `challenge ${id}`, kind === Change.RECEIVED ? unanswered : undefined);
   }
 
   onMount(() =>

@@ -10,7 +10,7 @@
   import Offer from "../challenges/Offer.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import { address } from "../route.svelte";
-  import { explain, moment, t as common } from "../texts";
+  import { explain, moment, playerName, t as common } from "../texts";
   import { roughly } from "../texts/times";
   import { toast } from "../toasts.svelte";
   import { gameName, isFinished, isYourTurn } from "./describe";
@@ -103,9 +103,9 @@
       <h2>{t("ended")}</h2>
       <ul>
         {#each endedChallenges as { id, outcome, endedBy, seats, play } (id)}
-          {@const name = seats.find((seat) => seat.player === endedBy)?.name ?? ""}
+          {@const by = seats.find((seat) => seat.player === endedBy)?.name}
           <li class="ticket">
-            <p>{endOf(outcome, name, gameName(play?.game ?? "", play?.title ?? "") || common("game"))}</p>
+            <p>{endOf(outcome, by ? playerName(by) : "", gameName(play?.game ?? "", play?.title ?? "") || common("game"))}</p>
             <button class="button small" onclick={() => does(() => client.dismissChallenge(id))}>{t("dismiss")}</button>
           </li>
         {/each}

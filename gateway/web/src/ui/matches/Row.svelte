@@ -7,7 +7,7 @@
   import { t as challenges } from "../challenges/words";
   import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
-  import { count, moment, t as common } from "../texts";
+  import { count, moment, playerName, t as common } from "../texts";
   import { longTime, roughly } from "../texts/times";
   import { isFinished, names, outOf, ratingsOf, resultOf, scoreOf, titleOf } from "./describe";
   import Unread from "./Unread.svelte";
@@ -40,7 +40,7 @@
 
 <li data-match={match.id}>
   <a href={address("matches", String(match.id))}>
-    <Avatar name={opponent?.name ?? "?"} id={opponent?.player ?? 0n} size={40} />
+    <Avatar name={opponent ? playerName(opponent.name) : "?"} id={opponent?.player ?? 0n} size={40} />
     <span class="what">
       <b><bdi>{titleOf(match)}</bdi></b>
       {#if status.some(Boolean)}<span class="quiet">{status.filter(Boolean).join(" · ")}</span>{/if}

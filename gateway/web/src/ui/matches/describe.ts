@@ -2,7 +2,7 @@
 import { Match_State, type Match } from "../../proto/matches";
 import { Ending, Out } from "../../proto/wire";
 import { nameOf } from "../lobby/names.svelte";
-import { count, t as common } from "../texts";
+import { count, playerName, t as common } from "../texts";
 import { t } from "./words";
 
 export const isFinished = (m: Match): boolean => m.state === Match_State.FINISHED;
@@ -11,7 +11,7 @@ export const isYourTurn = (m: Match): boolean => m.state === Match_State.OPEN &&
 
 /** The other players, or only those at the given seats. */
 export const names = (m: Match, seats = m.seats.map((_, seat) => seat)): string =>
-  seats.flatMap((seat) => (seat === m.seat ? [] : (m.seats[seat]?.name ?? []))).join(common("listed"));
+  seats.filter((seat) => seat !== m.seat).map((seat) => playerName(m.seats[seat]?.name)).join(common("listed"));
 
 /** A game's name for players. The built-in games have translated ones. */
 export const gameName = (game: string, title: string): string => (!["gomoku", "mahjong"].includes(game) && title) || nameOf(game);

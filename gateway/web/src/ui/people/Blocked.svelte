@@ -1,6 +1,7 @@
 <!-- Whom the player has blocked, to undo it; nothing if that is nobody. -->
 <script lang="ts">
   import type { Client } from "../../net/client";
+  import { playerName } from "../texts";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
 
@@ -15,7 +16,7 @@
     <ul>
       {#each people.blocked as b (b.player)}
         <li>
-          <bdi>{b.name || t("nameless")}</bdi>
+          <bdi>{playerName(b.name)}</bdi>
           <button class="button small" onclick={() => people.block(b.player, true)}>{t("unblock")}</button>
         </li>
       {/each}

@@ -7,7 +7,7 @@
   import Icon from "../Icon.svelte";
   import { inDialog } from "../keyboard";
   import { address } from "../route.svelte";
-  import { moment } from "../texts";
+  import { moment, playerName } from "../texts";
   import Emotes from "./Emotes.svelte";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
   import { inWords, t } from "./words";
@@ -84,7 +84,7 @@
     <button aria-current={people.at === 0n} onclick={() => people.open(0n)}>{t("lobby")}</button>
     {#each people.talks as talk (talk.with)}
       <button aria-current={people.at === talk.with} onclick={() => people.open(talk.with)}
-        ><bdi>{talk.name || t("nameless")}</bdi>{#if talk.unread > 0}<b><span aria-hidden="true">{talk.unread}</span><span class="hidden"> {t("unread", { n: talk.unread })}</span></b
+        ><bdi>{playerName(talk.name)}</bdi>{#if talk.unread > 0}<b><span aria-hidden="true">{talk.unread}</span><span class="hidden"> {t("unread", { n: talk.unread })}</span></b
           >{/if}</button
       >
     {/each}
@@ -106,7 +106,7 @@
           <button class="plain quiet" onclick={() => (shown = [...shown, line])}>{t("earlier")}</button>
         {:else}
           <p class="who">
-            <a href={address("person", String(line.player))} onclick={() => covers() && people.close()}><bdi>{line.name || t("nameless")}</bdi></a>
+            <a href={address("person", String(line.player))} onclick={() => covers() && people.close()}><bdi>{playerName(line.name)}</bdi></a>
             <time>{moment(Number(line.timeMs))}</time>
             {#if line.player !== player.id && line.number > 0n}
               <button class="plain" onclick={() => (reporting = line)}>{t("report")}</button>
@@ -133,7 +133,7 @@
 </aside>
 
 {#if reporting}
-  <Dialog title={t("reportLine", { name: reporting.name })} close={() => (reporting = undefined)}>
+  <Dialog title={t("reportLine", { name: playerName(reporting.name) })} close={() => (reporting = undefined)}>
     <blockquote dir="auto">{reporting.text || inWords(reporting.emote)}</blockquote>
     <p class="quiet">{t("reportSays")}</p>
     <form

@@ -6,7 +6,7 @@
   import Avatar from "../Avatar.svelte";
   import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
-  import { t as common } from "../texts";
+  import { playerName, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
@@ -53,9 +53,9 @@
       <ul>
         {#each friends as f (f.player)}
           <li>
-            <Avatar name={f.name || "?"} id={f.player} size={36} />
+            <Avatar name={playerName(f.name)} id={f.player} size={36} />
             <a href={address("person", String(f.player))}>
-              <b><bdi>{f.name || t("nameless")}</bdi></b>
+              <b><bdi>{playerName(f.name)}</bdi></b>
               <small>{f.state === Friend_State.ASKS ? t("asks") : t(`presence${f.presence}`)}</small>
             </a>
             {#if f.state === Friend_State.ASKS}

@@ -8,7 +8,7 @@
   import { nameOf } from "../lobby/names.svelte";
   import Hands from "../profile/Hands.svelte";
   import { address } from "../route.svelte";
-  import { count, explain, t as common } from "../texts";
+  import { count, explain, playerName, t as common } from "../texts";
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
 
@@ -44,9 +44,9 @@
 {:else if person}
   <div class="person">
     <header>
-      <Avatar name={person.name} id={person.player} size={64} />
+      <Avatar name={playerName(person.name)} id={person.player} size={64} />
       <div>
-        <h1><bdi>{person.name}</bdi></h1>
+        <h1><bdi>{playerName(person.name)}</bdi></h1>
         {#if stands === Friend_State.FRIENDS}<p class="quiet">{t(`presence${person.friend!.presence}`)}</p>{/if}
       </div>
     </header>
@@ -98,7 +98,7 @@
 
 {#if blocking && person}
   <Dialog title={t("block")} close={() => (blocking = false)}>
-    <p>{t("blockSays", { name: person.name })}</p>
+    <p>{t("blockSays", { name: playerName(person.name) })}</p>
     <div class="buttons">
       <button
         class="button"

@@ -76,5 +76,4 @@ export const en = {
   tryAgain: "Friends and chat are temporarily unavailable.",
   again: "Retry",
   close: "Close",
-  nameless: "Unknown player",
 };

@@ -20,7 +20,7 @@ import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
 import { address } from "../route.svelte";
 import { settings } from "../settings.svelte";
-import { deadline, explain } from "../texts";
+import { deadline, explain, playerName } from "../texts";
 import { clear, retract, toast } from "../toasts.svelte";
 import { heard, lacks, nothing, read, type Lines } from "./talk";
 import { inOwnWords, inWords, t } from "./words";
@@ -234,7 +234,7 @@ export class People {
         const talk = { with: from, name: line.name, unread: open ? 0 : (before?.unread ?? 0) + 1, at: Number(line.timeMs) };
         this.talks = [talk, ...this.talks.filter((k) => k.with !== from)];
         if (open) void this.#read(from);
-        else toast(t("saysToYou", { name: line.name, text: line.text || inWords(line.emote) }), { does: t("answer"), act: () => void this.open(from) });
+        else toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { does: t("answer"), act: () => void this.open(from), holds: () => this.at !== from });
         break;
       }
       case "matchNews": {
@@ -246,8 +246,8 @@ export class People {
         const { clip, player } = told.value;
         const at = shownAt(told.value);
         if (at && at !== this.screen && !location.hash.startsWith(at)) {
-          const name = this.#client.state.room?.members.find((m) => m.player === player)?.name ?? "";
-          toast(t(clip ? "showsClip" : "shows", { name }), { does: t("watchAlong"), act: () => (location.hash = at), ms: 30_000 });
+          const name = playerName(this.#client.state.room?.members.find((m) => m.player === player)?.name);
+          toast(t(clip ? "showsClip" : "shows", { name }), { does: t("watchAlong"), act: () => (location.hash = at), about: "screen", holds: () => this.screen === at, ms: 30_000 });
         }
         this.screen = at;
         break;
@@ -257,15 +257,20 @@ export class People {
         const before = this.friends.find((f) => f.player === friend.player);
         this.friends = [...this.friends.filter((f) => f.player !== friend.player), friend].toSorted((a, b) => Number(a.player - b.player));
         if (friend.state === Friend_State.ASKS && before?.state !== friend.state) {
-          toast(t("wantsToBe", { name: friend.name }), { does: t("accept"), act: () => void this.befriend({ player: friend.player }) });
-        } else if (friend.state === Friend_State.FRIENDS && before?.state !== friend.state) toast(t("friendsNow", { name: friend.name }));
+          toast(t("wantsToBe", { name: playerName(friend.name) }), {
+            does: t("accept"),
+            act: () => void this.befriend({ player: friend.player }),
+            holds: () => this.friends.some((f) => f.player === friend.player && f.state === Friend_State.ASKS),
+          });
+        } else if (friend.state === Friend_State.FRIENDS && before?.state !== friend.state) toast(t("friendsNow", { name: playerName(friend.name) }));
         break;
       }
       case "invited": {
         const { by, room } = told.value;
-        toast(t("invites", { name: by?.name ?? "", code: spoken(room) }), {
+        toast(t("invites", { name: playerName(by?.name), code: spoken(room) }), {
           does: t("join"),
           act: () => (location.hash = address("room", spoken(room))),
+          holds: () => this.room !== room,
           ms: 30_000,
         });
         break;
@@ -286,7 +291,7 @@ export class People {
     if (!settings.chat) return;
     if (!this.#knowsBlocked) await this.loadBlocked(); // tables and rooms tell everybody everything
     if (this.blocked.some((b) => b.player === line.player)) return;
-    toast(t("saysToYou", { name: line.name, text: line.text || inWords(line.emote) }), { ms: 4000 });
+    toast(t("saysToYou", { name: playerName(line.name), text: line.text || inWords(line.emote) }), { holds: () => this.at !== at, ms: 4000 });
   }
 
   #hear(line: ChatLine): void {
@@ -436,7 +441,7 @@ export class People {
 
   async invite(friend: Friend, room: number): Promise<void> {
     const done = await this.#try(this.#ask("friend.invite", InviteRequestSchema, { player: friend.player, room }, InviteReplySchema));
-    if (done) toast(t(done.there ? "invited" : "notThere", { name: friend.name }));
+    if (done) toast(t(done.there ? "invited" : "notThere", { name: playerName(friend.name) }));
   }
 
   person(player: bigint): Promise<PersonReply> {

@@ -78,5 +78,4 @@ export const zh: Record<keyof typeof en, string> = {
   tryAgain: "好友和聊天暂不可用。",
   again: "重试",
   close: "关闭",
-  nameless: "未知玩家",
 };

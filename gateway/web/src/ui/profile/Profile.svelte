@@ -7,7 +7,7 @@
   import Dialog from "../Dialog.svelte";
   import Later from "../Later.svelte";
   import { address } from "../route.svelte";
-  import { t as common } from "../texts";
+  import { playerName, t as common } from "../texts";
   import Hands from "./Hands.svelte";
   import Standing from "./Standing.svelte";
   import { t } from "./words";
@@ -39,9 +39,9 @@
 
 <div class="profile">
   <header>
-    <Avatar name={player.name} id={player.id} size={64} />
+    <Avatar name={playerName(player.name)} id={player.id} size={64} />
     <div>
-      <h1>{player.name}</h1>
+      <h1>{playerName(player.name)}</h1>
       {#if player.guest}<p class="quiet">{t("guestSays")}</p>{/if}
     </div>
   </header>

@@ -36,8 +36,8 @@ export function people({ seats }: Moment, own: number): Sitter[] {
   return seats.map((table, seat) => {
     const self = sitters(table)[seat]!;
     const other = sitters(seats[(seat + 1) % seats.length]!)[seat]!;
-    const name = other.name || t("somebody", { n: seat + 1 }); // who hides it has none
-    return seat === own ? self : { ...self, name, whom: other.whom || name };
+    const name = table.seats[seat]?.name ? other.name : t("somebody", { n: seat + 1 }); // a shared hand may hide names
+    return seat === own ? self : { ...self, name, whom: name };
   });
 }
 

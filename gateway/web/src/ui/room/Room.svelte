@@ -19,7 +19,7 @@
   import { sheet } from "../rules/sheet";
   import { address } from "../route.svelte";
   import { vacate } from "../table/leave";
-  import { t as common } from "../texts";
+  import { playerName, t as common } from "../texts";
   import { exact } from "../texts/times";
   import { clear, toast } from "../toasts.svelte";
   import Editor from "./Editor.svelte";
@@ -106,7 +106,7 @@
   }
   const now = $derived.by(() => {
     if (playing) return t("roundOn");
-    if (lacks.length > 0) return t("waitsFor", { names: lacks.map((m) => m.name).join(t("listed")) });
+    if (lacks.length > 0) return t("waitsFor", { names: lacks.map((m) => playerName(m.name)).join(t("listed")) });
     if (room?.ticket) return t("searching");
     if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
     if (gap) return t("seatGap");
@@ -137,13 +137,13 @@
       <ul>
         {#each room.members as m, i (m.player)}
           <li class:dim={m.away}>
-            <Avatar name={m.name} id={m.player} size={44} />
-            <p><b><bdi>{m.name}</bdi></b><small class:good={m.ready || i === 0}>{is(m, i)}</small></p>
+            <Avatar name={playerName(m.name)} id={m.player} size={44} />
+            <p><b><bdi>{playerName(m.name)}</bdi></b><small class:good={m.ready || i === 0}>{is(m, i)}</small></p>
             {#if host && i > 0}
               <button
                 class="button small"
                 disabled={busy}
-                aria-label={t("kickName", { name: m.name })}
+                aria-label={t("kickName", { name: playerName(m.name) })}
                 onclick={() => does(() => client.room("kick", { player: m.player }))}>{t("kick")}</button
               >
             {/if}

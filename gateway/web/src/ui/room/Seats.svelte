@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Room, RoomMember } from "../../proto/wire";
   import { t as generic } from "../generic/words";
+  import { playerName } from "../texts";
   import { t } from "./words";
 
   interface Props {
@@ -28,7 +29,7 @@
       {@const mine = own?.seat === seat}
       <button class="button" class:accent={mine} data-seat={seat} aria-pressed={mine} disabled={disabled || (!!member && !mine)} onclick={() => choose(mine ? undefined : seat)}>
         <small>{generic("seat", { n: seat + first })}</small>
-        <bdi>{member?.name ?? t("free")}</bdi>
+        <bdi>{member ? playerName(member.name) : t("free")}</bdi>
       </button>
     {/each}
   </fieldset>

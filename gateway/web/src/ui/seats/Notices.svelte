@@ -3,7 +3,8 @@
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
   import { nameOf } from "../lobby/names.svelte";
-  import { toast } from "../toasts.svelte";
+  import { playerName } from "../texts";
+  import { retract, toast } from "../toasts.svelte";
   import { rematch } from "./rematch";
   import { unseated } from "./status";
   import { t } from "./words";
@@ -23,11 +24,14 @@
     });
   });
   $effect(() => {
-    if (lostChair) untrack(() => toast(t(lostChair), { ms: 20_000 }));
+    if (!lostChair) return;
+    untrack(() => toast(t(lostChair), { about: "chair", ms: 20_000 }));
+    return () => retract("chair");
   });
   $effect(() => {
     if (!offer) return;
     const { table, by } = offer;
-    untrack(() => toast(t("rematchOffered", { name: by?.name ?? "" }), { does: t("acceptRematch"), act: () => void rematch(client, table), ms: 30_000 }));
+    untrack(() => toast(t("rematchOffered", { name: playerName(by?.name) }), { does: t("acceptRematch"), act: () => void rematch(client, table), about: "rematch", ms: 30_000 }));
+    return () => retract("rematch");
   });
 </script>

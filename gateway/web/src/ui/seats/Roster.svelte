@@ -4,7 +4,7 @@
   import type { Client } from "../../net/client";
   import Avatar from "../Avatar.svelte";
   import { spoken } from "../room/code";
-  import { count } from "../texts";
+  import { count, playerName } from "../texts";
   import { toast } from "../toasts.svelte";
   import { members } from "./members";
   import { t } from "./words";
@@ -29,8 +29,8 @@
 <ul data-roster>
   {#each all as member (member.player)}
     <li>
-      <Avatar name={member.name} id={member.player} size={32} />
-      <p><b><bdi>{member.name}</bdi></b> <small class="quiet">{t(member.part)}</small></p>
+      <Avatar name={playerName(member.name)} id={member.player} size={32} />
+      <p><b><bdi>{playerName(member.name)}</bdi></b> <small class="quiet">{t(member.part)}</small></p>
       <b>{count(member.total, !table.scoring)}</b>
     </li>
   {/each}

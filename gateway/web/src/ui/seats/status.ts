@@ -1,6 +1,7 @@
 // What a table says about the player's own seat and about draw offers.
 import { sitsOut } from "../../model/offers";
 import type { TableState } from "../../model/state";
+import { playerName } from "../texts";
 import { t } from "./words";
 
 export const unseated: Record<string, "youWereAbsent" | "youTimedOut" | "youWereRemoved"> = { absent: "youWereAbsent", timeout: "youTimedOut", removed: "youWereRemoved" };
@@ -19,7 +20,7 @@ export function seatStatus(table: TableState, player: bigint): string {
 
 /** The open draw offer, or its refusal if nothing has happened since; "" = neither. */
 export function drawStatus(table: TableState): string {
-  const nameOf = (seat: number | undefined): string => table.seats[seat ?? -1]?.name ?? "";
+  const nameOf = (seat: number | undefined): string => playerName(table.seats[seat ?? -1]?.name);
   if (table.drawOffer) return table.drawOffer.includes(table.seat) ? t("youOffered") : t("drawOffered", { name: nameOf(table.drawOffer[0]) });
   const last = table.log.at(-1)?.what;
   const declined = last?.kind === "draw-declined" && last.seat !== table.seat && !table.between;

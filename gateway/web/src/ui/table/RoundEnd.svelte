@@ -15,7 +15,7 @@
   import { rematch } from "../seats/rematch";
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
-  import { count } from "../texts";
+  import { count, playerName } from "../texts";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
   import type { Sitter } from "./seat";
@@ -115,7 +115,7 @@
       {/each}
     </p>
   {/if}
-  {#if offered}<p role="status" data-rematch>{seats("rematchOffered", { name: offered.by?.name ?? "" })}</p>{/if}
+  {#if offered}<p role="status" data-rematch>{seats("rematchOffered", { name: playerName(offered.by?.name) })}</p>{/if}
   {#snippet foot()}
     {#if table.match}
       <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { closesOnBack } from "../history";
+  import Toasts from "../Toasts.svelte";
 
   interface Props {
     title: string;
@@ -41,6 +42,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (so that keys can scroll it) -->
   <div class="body" role="group" aria-label={title} tabindex="0">{@render children()}</div>
   <footer>{@render foot()}</footer>
+  <Toasts modal />
 </dialog>
 
 <style>

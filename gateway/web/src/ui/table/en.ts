@@ -195,7 +195,6 @@ export const en = {
   // who sits at a seat
   about: "About {name}",
   isA: "Type",
-  bot: "Bot {n}",
   person: "Player",
   bot1: "Bot (easy)",
   bot2: "Bot (medium)",

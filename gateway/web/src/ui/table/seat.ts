@@ -3,6 +3,7 @@ import { createContext } from "svelte";
 import type { Meld, SeatView, Win } from "../../proto/mahjong";
 import { Meld_Type, Win_How } from "../../proto/mahjong";
 import type { TableState } from "../../model/state";
+import { playerName } from "../texts";
 import { t, tileName } from "./words";
 
 /** Who taps a plate asks who sits there; the table answers. */
@@ -60,7 +61,7 @@ export function sitters(table: TableState): Sitter[] {
   const view = table.mahjong;
   const won = places(table);
   return table.seats.map((seat) => {
-    const name = seat.strength > 0 ? t("bot", { n: seat.name.replace(/^bot-/, "") }) : seat.name;
+    const name = playerName(seat.name);
     const shown = view?.seats[seat.seat];
     let state = "";
     if (shown?.out && won[seat.seat] === 0) state = t("out");

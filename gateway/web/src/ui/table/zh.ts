@@ -190,7 +190,6 @@ export const zh: Record<keyof typeof en, Text> = {
   // who sits at a seat
   about: "关于{name}",
   isA: "类型",
-  bot: "机器人{n}",
   person: "真人玩家",
   bot1: "机器人（初级）",
   bot2: "机器人（中级）",

@@ -17,6 +17,10 @@ export const en = {
   newcomerSays: "Start with a practice game: three bots and no time limit.",
   rated: "Rated",
   unrated: "Unrated",
+  unknownPlayer: "Unknown player",
+  deletedPlayer: "Deleted player",
+  botNumber: "Bot {n}",
+  guestNumber: "Guest {n}",
 
   // front door
   bannedUntil: "A moderator has banned you until {when}.",
@@ -135,6 +139,7 @@ export const en = {
   again: "Retry",
 
   close: "Close",
+  dismiss: "Hide this message",
   broke: "This page ran into a problem",
   brokeSays: "Reload the page to continue. You will keep your seat.",
 

@@ -42,6 +42,14 @@ export function banText(detail = ""): string {
   return !ban ? "" : ban[1] ? t("bannedUntil", { when: deadline(Date.parse(ban[1])) }) : t("bannedIndefinitely");
 }
 
+/** A player's name as the page shows it. The server's placeholders, which no player can choose, are translated. */
+export function playerName(name: string | undefined): string {
+  if (!name) return t("unknownPlayer");
+  if (name === "deleted") return t("deletedPlayer");
+  const [, kind, n] = /^(bot|guest)-(\d+)$/.exec(name) ?? [];
+  return n ? t(kind === "bot" ? "botNumber" : "guestNumber", { n }) : name;
+}
+
 /** deadline is a moment with its year. */
 export const deadline = (unixMs: number): string => new Date(unixMs).toLocaleString(speaks(), { dateStyle: "medium", timeStyle: "short" });
 

@@ -19,6 +19,10 @@ export const zh: Record<keyof typeof en, Text> = {
   newcomerSays: "先来一场练习：三个机器人陪你，不限时。",
   rated: "计等级分",
   unrated: "不计等级分",
+  unknownPlayer: "未知玩家",
+  deletedPlayer: "已注销玩家",
+  botNumber: "机器人{n}",
+  guestNumber: "游客{n}",
 
   bannedUntil: "你已被管理员封禁，将于 {when} 解封。",
   bannedIndefinitely: "你已被管理员永久封禁。",
@@ -126,6 +130,7 @@ export const zh: Record<keyof typeof en, Text> = {
   again: "重试",
 
   close: "关闭",
+  dismiss: "隐藏这条消息",
   broke: "页面出错了",
   brokeSays: "请刷新页面后继续，座位会为你保留。",
 

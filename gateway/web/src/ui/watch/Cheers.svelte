@@ -3,6 +3,7 @@
   import type { Client } from "../../net/client";
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
   import { peopleOf } from "../people/people.svelte";
+  import { playerName } from "../texts";
   import { toast } from "../toasts.svelte";
   import { t } from "./words";
 
@@ -31,7 +32,7 @@
 <section aria-label={t("watchers")}>
   <div role="log" tabindex="-1" bind:this={log}>
     {#each seen as l (l.number)}
-      <p><b><bdi>{l.name}</bdi></b> {l.text}</p>
+      <p><b><bdi>{playerName(l.name)}</bdi></b> {l.text}</p>
     {:else}
       <p class="quiet">{t("quiet")}</p>
     {/each}
