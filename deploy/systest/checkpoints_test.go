@@ -118,11 +118,13 @@ func testTurnsAndResults(t *testing.T, p *venue) {
 		status           int
 		has              string
 	}{
-		{winner, "GET", fmt.Sprint("/result?id=", id), "", http.StatusNotFound, "NOT_FOUND"},
+		{winner, "GET", fmt.Sprint("/result?id=", id), "", http.StatusOK, "ratingChange"},
+		{winner, "GET", fmt.Sprint("/result?id=", id+1<<20), "", http.StatusNotFound, "NOT_FOUND"},
 		{loser, "GET", "", "", http.StatusOK, "FINISHED"},
 		{loser, "GET", fmt.Sprint("/result?id=", id), "", http.StatusOK, "ENDING_RESIGNATION"},
 		{loser, "POST", "/seen", fmt.Sprintf(`{"id": "%d"}`, id), http.StatusOK, ""},
-		{loser, "GET", fmt.Sprint("/result?id=", id), "", http.StatusNotFound, "NOT_FOUND"},
+		{loser, "GET", fmt.Sprint("/result?id=", id), "", http.StatusOK, "finalView"},
+		{loser, "GET", "?finished=true", "", http.StatusOK, "FINISHED"},
 	} {
 		if status, text := p.fetch(t, c.by, c.verb, "/api/v1/me/matches"+c.path, c.body); status != c.status || !strings.Contains(text, c.has) {
 			t.Errorf("%s %s: %d %s", c.verb, c.path, status, text)
@@ -130,6 +132,12 @@ func testTurnsAndResults(t *testing.T, p *venue) {
 	}
 	if list, err := loser.Matches(p.ctx); err != nil || len(list.Matches) > 0 {
 		t.Errorf("the list is %v, %v", list, err)
+	}
+	if past, err := loser.FinishedMatches(p.ctx, 0); err != nil || len(past) != 1 || past[0].GetRatingChange() >= 0 {
+		t.Errorf("the loser's finished matches are %v, %v", past, err)
+	}
+	if past, err := loser.FinishedMatches(p.ctx, id); err != nil || len(past) > 0 {
+		t.Errorf("the second page is %v, %v", past, err)
 	}
 }
 

@@ -77,14 +77,26 @@ func (c *Client) OpenMatch(ctx context.Context, id uint64) (*Table, error) {
 	}
 }
 
-// MatchResult returns the final view of a finished match whose result is unseen.
+// FinishedMatches returns a page of the player's finished matches, seen or not, from the newest. before is 0, or the id of the last
+// match on the previous page. An empty page is the last.
+func (c *Client) FinishedMatches(ctx context.Context, before uint64) ([]*wirepb.Match, error) {
+	list := &wirepb.MatchListReply{}
+	if err := c.Repeat(ctx, "match.list", 0, &wirepb.MatchListRequest{Finished: true, Before: before}, list); err != nil {
+		return nil, err
+	}
+	// Release 0.5.0 answers with the whole usual list.
+	finished := slices.DeleteFunc(list.Matches, func(m *wirepb.Match) bool { return m.GetState() != wirepb.Match_FINISHED })
+	return finished[1+slices.IndexFunc(finished, func(m *wirepb.Match) bool { return m.GetId() == before }):], nil
+}
+
+// MatchResult returns the final view of a finished match, seen or not.
 func (c *Client) MatchResult(ctx context.Context, id uint64) (*wirepb.TableView, error) {
 	reply := &wirepb.MatchResultReply{}
 	err := c.Repeat(ctx, "match.result", 0, &wirepb.MatchResultRequest{Id: id}, reply)
 	return reply.GetView(), err
 }
 
-// SeeMatch removes a finished match from Matches.
+// SeeMatch removes a finished match from Matches. FinishedMatches still lists it.
 func (c *Client) SeeMatch(ctx context.Context, id uint64) error {
 	return c.Repeat(ctx, "match.seen", 0, &wirepb.MatchSeenRequest{Id: id}, nil)
 }

@@ -3,6 +3,7 @@ package gormstore
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -10,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// History is Hands with each hand's game, opponents, place and rating change. Id is game.HandLine.ID.
+// History is Hands with each hand's game, opponents, place, rating change and match. Id is game.HandLine.ID.
 func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error) {
 	rows, err := s.playedHands(ctx, player, before, limit)
 	if err != nil || len(rows) == 0 {
@@ -28,6 +29,10 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 	if err != nil {
 		return nil, fmt.Errorf("gormstore: opponents of player %d: %w", player, err)
 	}
+	inMatches, err := s.handsOfMatches(ctx, ids)
+	if err != nil {
+		return nil, fmt.Errorf("gormstore: matches of player %d: %w", player, err)
+	}
 	opponents := make(map[int64][]*wirepb.Person)
 	for _, seat := range seats {
 		if seat.Player != 0 && seat.Player != int64(player) {
@@ -40,8 +45,20 @@ func (s *Store) History(ctx context.Context, player game.PlayerID, before uint64
 			Id: uint64(r.ID), Table: uint64(r.TableID), Hand: r.Hand, Seat: uint32(r.Seat), Score: r.Score, FinishedUnixMs: r.FinishedMs, Queue: r.Queue,
 			Game: r.Game, Opponents: opponents[r.ID], Place: r.Place, RatingChange: r.RatingChange,
 		}
+		if slices.Contains(inMatches, r.ID) {
+			lines[i].Match = uint64(r.TableID)
+		}
 	}
 	return lines, nil
+}
+
+// handsOfMatches returns those of some settlements whose correspondence match is open or has a result.
+func (s *Store) handsOfMatches(ctx context.Context, settlements []int64) (ids []int64, err error) {
+	err = s.read(ctx, func(db *gorm.DB) error {
+		return db.Table("settlements s").Joins("JOIN matches m ON m.match_id = s.table_id AND m.cluster = s.cluster").
+			Where("s.id IN ?", settlements).Pluck("s.id", &ids).Error
+	})
+	return ids, err
 }
 
 // placeIn returns a seat's place in the round that a hand ends; 0 = the hand ends none.

@@ -3,6 +3,7 @@ package gormstore
 import (
 	"cmp"
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"slices"
@@ -101,25 +102,51 @@ func (s *Store) finishMatch(tx *gorm.DB, cluster string, r game.MatchResult, nam
 
 // UnseenMatches implements game.MatchResults.
 func (s *Store) UnseenMatches(ctx context.Context, player game.PlayerID, limit int) ([]game.MatchResult, error) {
-	return s.unseenMatches(ctx, player, "", func(db *gorm.DB) *gorm.DB { return db.Order("s.ended_ms DESC").Limit(limit) })
+	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
+		return db.Where("s.unseen = ?", true).Order("s.ended_ms DESC").Limit(limit)
+	})
 }
 
 // UnseenMatch implements game.MatchResults.
 func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
-	found, err := s.unseenMatches(ctx, player, ", m.final_view", func(db *gorm.DB) *gorm.DB { return db.Where("s.match_id = ?", int64(id)) })
+	return s.matchResult(ctx, player, "s.match_id = ? AND s.unseen = ?", int64(id), true)
+}
+
+// PastMatches lists a player's results, seen or not, newest first and without View. A page follows the match before; 0 = the first page.
+func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error) {
+	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
+		if before != 0 {
+			const ended = "(SELECT MAX(ended_ms) FROM match_seats WHERE match_id = @before AND player = s.player)"
+			db = db.Where("(s.ended_ms, s.match_id) < ("+ended+", @before)", sql.Named("before", int64(before)))
+		}
+		return db.Order("s.ended_ms DESC, s.match_id DESC").Limit(limit)
+	})
+}
+
+// PastMatch returns one of a player's results, seen or not, with its View, or game.ErrNotFound.
+func (s *Store) PastMatch(ctx context.Context, player game.PlayerID, id game.TableID) (game.MatchResult, error) {
+	return s.matchResult(ctx, player, "s.match_id = ?", int64(id))
+}
+
+// matchResult reads the player's result that meets a condition, with its view.
+func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition string, args ...any) (game.MatchResult, error) {
+	found, err := s.matchResults(ctx, player, ", m.final_view", func(db *gorm.DB) *gorm.DB { return db.Where(condition, args...) })
 	if len(found) == 0 {
 		return game.MatchResult{}, cmp.Or(err, game.ErrNotFound)
 	}
 	return found[0], nil
 }
 
-// unseenMatches reads the summaries and further columns of the results that pick selects, and restores their names.
-func (s *Store) unseenMatches(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []game.MatchResult, err error) {
+// matchResults reads the summaries and further columns of the player's results that pick selects, and restores their names.
+func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []game.MatchResult, err error) {
+	if player == 0 { // the seats of bots
+		return nil, nil
+	}
 	var rows []match
 	var seats []matchSeat
 	err = s.read(ctx, func(db *gorm.DB) error {
 		err := pick(db.Table("match_seats s").Joins("JOIN matches m ON m.match_id = s.match_id AND m.cluster = s.cluster").
-			Select("m.match_id, m.cluster, m.ended_ms, m.summary"+columns).Where("s.player = ? AND s.unseen = ?", int64(player), true)).Find(&rows).Error
+			Select("m.match_id, m.cluster, m.ended_ms, m.summary"+columns).Where("s.player = ?", int64(player))).Find(&rows).Error
 		if err != nil || len(rows) == 0 {
 			return err
 		}
@@ -168,18 +195,10 @@ func (s *Store) MatchPlayers(ctx context.Context, id game.TableID) (players []*w
 	return players, nil
 }
 
-// SeeMatch implements game.MatchResults. The last player to see a result frees the space of its view.
+// SeeMatch implements game.MatchResults.
 func (s *Store) SeeMatch(ctx context.Context, player game.PlayerID, id game.TableID) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		unseen := func() *gorm.DB { return tx.Model(&matchSeat{}).Where("match_id = ? AND unseen = ?", int64(id), true) }
-		if seen := unseen().Where("player = ?", int64(player)).Update("unseen", false); seen.Error != nil || seen.RowsAffected == 0 {
-			return seen.Error
-		}
-		var others int64
-		if err := unseen().Count(&others).Error; err != nil || others > 0 {
-			return err
-		}
-		return tx.Model(&match{}).Where("match_id = ?", int64(id)).Update("final_view", nil).Error
+		return tx.Model(&matchSeat{}).Where("match_id = ? AND player = ?", int64(id), int64(player)).Update("unseen", false).Error
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: mark match %v as seen: %w", id, err)

@@ -189,7 +189,11 @@ func testHistory(t *testing.T, dsn string) {
 		}
 	}
 	exit := game.MatchExit{StayEvent: game.StayEvent{Type: game.PlayerLeft, Table: c.id, Player: 1}, Out: wirepb.Out_OUT_TIMEOUT}
-	must(t, errors.Join(s.Settle(ctx, first), s.LeaveMatch(ctx, "c", exit), s.LeaveMatch(ctx, "c", exit)))
+	must(t, s.Settle(ctx, first))
+	if lines, err := s.History(ctx, 1, 0, 9); err != nil || lines[0].Match != 0 {
+		t.Errorf("the hands of a table that is not a stored match are %v, %v", lines, err)
+	}
+	must(t, errors.Join(s.LeaveMatch(ctx, "c", exit), s.LeaveMatch(ctx, "c", exit)))
 	wantLeft(map[game.TableID]wirepb.Out{c.id: wirepb.Out_OUT_TIMEOUT})
 	events, err := s.DueWebhooks(ctx, time.Now(), 9)
 	if err != nil || len(events) != 2 || events[1].Type != "player.left" {
@@ -217,7 +221,7 @@ func testHistory(t *testing.T, dsn string) {
 			t.Fatalf("the history of player %d is %v", player, lines)
 		}
 		change, l, m := ratings[player]["fast"]-rating.Newcomer().Shown(), lines[0], c.result(player)
-		if l.Game != "relay" || l.Place != place || len(l.Opponents) != 2 || l.RatingChange == nil || *l.RatingChange != change {
+		if l.Game != "relay" || l.Match != uint64(c.id) || l.Place != place || len(l.Opponents) != 2 || l.RatingChange == nil || *l.RatingChange != change {
 			t.Errorf("player %d, whose rating has changed by %d, has %v", player, change, l)
 		}
 		if m.RatingChange == nil || *m.RatingChange != change || (m.Out == exit.Out) != (player == 1) {

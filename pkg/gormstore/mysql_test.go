@@ -50,6 +50,7 @@ func TestMySQL(t *testing.T) {
 	t.Run("Enforcement", func(t *testing.T) { testEnforcement(t, service(t)) })
 	t.Run("Forgotten", func(t *testing.T) { testForgotten(t, service(t)) })
 	t.Run("MatchChat", func(t *testing.T) { testMatchChat(t, service(t)) })
+	t.Run("PastMatches", func(t *testing.T) { testPastMatches(t, service(t)) })
 	t.Run("History", func(t *testing.T) { testHistory(t, service(t)) })
 	t.Run("LostStays", func(t *testing.T) { testLostStays(t, service(t)) })
 	t.Run("Stamps", func(t *testing.T) { testStamps(t, service(t)) })

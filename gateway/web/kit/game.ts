@@ -8,7 +8,7 @@ import { Code, ListReplySchema, ListRequestSchema, type BoardLine, type QueueInf
 import { challengeNoticeOf, challengeOf, refOf, wishOf, type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges";
 import { checkText, messageOf, say, talk, type ChatMessage } from "./chat";
 import { checked, explained, idOf } from "./errors";
-import { listOf, newsOf, noticeOf, type MatchList, type MatchNews, type MatchNotice } from "./matches";
+import { listOf, matchOf, newsOf, noticeOf, type Match, type MatchList, type MatchNews, type MatchNotice } from "./matches";
 import { lateResultOf, resultOf, type LateResult, type Result } from "./result";
 import { playOf, roomOf, type Room, type RoomSettings } from "./room";
 import { Spectator } from "./spectator";
@@ -191,6 +191,11 @@ export class GameClient<View = unknown, Move = unknown> {
     return listOf(await explained("listing the matches", this.core.matches()));
   }
 
+  /** Lists a page of finished matches, seen or not, from the newest. `before` is the id of the last one on the previous page. */
+  async finishedMatches(before?: bigint | string): Promise<Match[]> {
+    return (await explained("listing the finished matches", this.core.finishedMatches(before ? idOf("match", before) : 0n))).map(matchOf);
+  }
+
   /** Enters a correspondence queue and returns the ticket. It waits there also while the player is offline. */
   joinMatch(queue: string | MatchWish): Promise<bigint> {
     const wish = typeof queue === "string" ? { queue } : queue;
@@ -352,7 +357,7 @@ export class GameClient<View = unknown, Move = unknown> {
     }
   }
 
-  /** Gives up the round and leaves the table, without an `end` event. */
+  /** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */
   async resign(): Promise<void> {
     if (this.table && !this.table.ended) this.#resigned = this.table.id;
     this.#lastTable = this.table?.id ?? this.#lastTable;

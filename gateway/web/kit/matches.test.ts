@@ -229,6 +229,24 @@ test("a match that ends at the table is marked as seen only after Released", asy
   expect([c.calls.map((call) => call.method), c.client.core.state.match]).toEqual([["table.leave", "match.seen"], undefined]);
 });
 
+test("a resignation leaves the result unseen", async () => {
+  const c = await Cluster.online();
+  await c.client.openMatch(10n);
+  const resigned = c.client.resign();
+  await pass();
+  c.push(Push_Kind.EVENT, 10n, 4n, TableEventSchema, { body: { case: "roundEnded", value: {} } });
+  c.push(Push_Kind.EVENT, 10n, 5n, TableEventSchema, { body: { case: "released", value: {} } });
+  await resigned;
+  await pass(1000);
+  expect(c.calls.map((call) => call.method)).not.toContain("match.seen");
+});
+
+test("the pages of finished matches end, even if the server ignores the request for them", async () => {
+  const c = await Cluster.online();
+  expect(await c.client.finishedMatches()).toMatchObject([{ id: 30n, state: "finished" }]);
+  expect(await c.client.finishedMatches("30")).toEqual([]);
+});
+
 test("a join keeps its key across a reconnect, and the next has another", async () => {
   const c = await Cluster.online();
   c.silent = "match.join";

@@ -98,7 +98,7 @@ const kinds: Partial<Record<MatchChanged_Kind, MatchNotice["kind"]>> = {
 
 const time = (unixMs: bigint): number | undefined => Number(unixMs) || undefined;
 
-function matchOf(m: WireMatch): Match {
+export function matchOf(m: WireMatch): Match {
   const { id, game, queue, seat, hand, hands } = m;
   const { yourTurn, turn } = m.state === Match_State.PAUSED ? { yourTurn: false, turn: [] } : m;
   return {

@@ -10,7 +10,6 @@ package matches
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -39,8 +38,10 @@ const (
 	stepWithin = time.Second
 )
 
-// Store has the chat of matches and the players that have left them; see gormstore.Store.
+// Store has the chat of matches, the players that have left them, and all their results; see gormstore.Store.
 type Store interface {
+	PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error)
+	PastMatch(context.Context, game.PlayerID, game.TableID) (game.MatchResult, error)
 	SayInMatch(context.Context, game.MatchLine) (said game.Line, told []game.PlayerID, err error)
 	ReadMatchLines(ctx context.Context, player game.PlayerID, match game.TableID, after uint64, limit int) ([]game.Line, error)
 	UnreadInMatches(context.Context, game.PlayerID, []game.TableID) (map[game.TableID]uint32, error)
@@ -48,7 +49,7 @@ type Store interface {
 	LeftMatches(ctx context.Context, player game.PlayerID, limit int) (map[game.TableID]wirepb.Out, error)
 }
 
-// Config describes a Service. All fields are required, but List works without Store and Chat.
+// Config describes a Service. All fields are required, but the list of open matches works without Store and Chat.
 type Config struct {
 	Results game.MatchResults
 	Store   Store
@@ -85,8 +86,12 @@ func New(cfg Config) (*Service, error) {
 
 // List answers match.list. It reads the database last: a match that ends meanwhile is there before the coordinator drops it.
 func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	s.calls.Answer(req, new(wirepb.MatchListRequest), reply, func(ctx context.Context) (proto.Message, error) {
+	var want wirepb.MatchListRequest
+	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
 		player := game.PlayerID(req.GetPlayer())
+		if want.GetFinished() {
+			return s.listFinished(ctx, player, game.TableID(want.GetBefore()))
+		}
 		if !versions.Matches.At(s.cfg.Level()) { // no match can exist, and the coordinator may not know the call
 			return new(wirepb.MatchListReply), nil
 		}
@@ -121,20 +126,6 @@ func (s *Service) restoredTo(player game.PlayerID) int64 {
 		}
 	}
 	return 0
-}
-
-// explainMissing returns the refusal for a match without an unseen result.
-func (s *Service) explainMissing(ctx context.Context, match game.TableID) error {
-	if history, ok := s.cfg.Results.(restore.History); ok {
-		r, err := history.Lost(ctx, match)
-		if err == nil {
-			return game.Errorf(wirepb.Code_TABLE_GONE, "%s", r.Loss())
-		}
-		if !errors.Is(err, game.ErrNotFound) {
-			return err
-		}
-	}
-	return game.Errorf(wirepb.Code_NOT_FOUND, "you have no unseen result of match %d", uint64(match))
 }
 
 func (s *Service) call(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
@@ -213,60 +204,10 @@ func (s *Service) readStored(ctx context.Context, player game.PlayerID) (left ma
 			return nil, nil, err
 		}
 	}
-	results, err = s.readResults(ctx, player)
+	unseen, err := s.cfg.Results.UnseenMatches(ctx, player, maxResults)
+	if err != nil {
+		return left, nil, err
+	}
+	results, err = summariesOf(unseen, player)
 	return left, results, err
-}
-
-func (s *Service) readResults(ctx context.Context, player game.PlayerID) (matches []*wirepb.Match, err error) {
-	results, err := s.cfg.Results.UnseenMatches(ctx, player, maxResults)
-	for _, r := range results {
-		m := new(wirepb.Match)
-		if err := proto.Unmarshal(r.Summary, m); err != nil {
-			return nil, err
-		}
-		m.Seat = uint32(slices.Index(r.Players, player))
-		matches = append(matches, m)
-	}
-	return matches, err
-}
-
-// Result answers match.result.
-func (s *Service) Result(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	var want wirepb.MatchResultRequest
-	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
-		player := game.PlayerID(req.GetPlayer())
-		r, err := s.cfg.Results.UnseenMatch(ctx, player, game.TableID(want.GetId()))
-		if errors.Is(err, game.ErrNotFound) {
-			return nil, s.explainMissing(ctx, game.TableID(want.GetId()))
-		} else if err != nil {
-			return nil, err
-		}
-		view, err := viewOf(r)
-		view.Seat = uint32(slices.Index(r.Players, player))
-		return &wirepb.MatchResultReply{View: view}, err
-	})
-}
-
-// viewOf returns the view of a result. A message may have returned it to the list after the database has dropped that view. It then
-// has only what the summary says.
-func viewOf(r game.MatchResult) (*wirepb.TableView, error) {
-	if len(r.View) > 0 {
-		view := new(wirepb.TableView)
-		return view, proto.Unmarshal(r.View, view)
-	}
-	m := new(wirepb.Match)
-	err := proto.Unmarshal(r.Summary, m)
-	return &wirepb.TableView{
-		Opened: &wirepb.Opened{Game: m.Game, Title: m.Title, Seats: m.Seats, Hands: m.Hands, Match: m.Id}, Hand: m.Hand, Totals: m.Totals,
-		AutoPlay: make([]bool, len(m.Seats)), RoundEnded: true, Released: true, Voided: m.Ending == wirepb.Ending_ENDING_VOIDED,
-		Places: m.Places, Ending: m.Ending, Reason: m.Reason, Drawn: m.Drawn, Aborted: m.Aborted,
-	}, err
-}
-
-// Seen answers match.seen.
-func (s *Service) Seen(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
-	var want wirepb.MatchSeenRequest
-	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
-		return new(wirepb.MatchSeenReply), s.cfg.Results.SeeMatch(ctx, game.PlayerID(req.GetPlayer()), game.TableID(want.GetId()))
-	})
 }

@@ -15,7 +15,7 @@ import type { Answer, TableState } from "../model/state";
 import type { Mine } from "./api";
 import type { Refused } from "../engine/outcome";
 import type { RoomAsk, RoomWords } from "../engine/room";
-import type { Challenge, ChallengeSendRequestSchema, MatchListReply } from "../proto/matches";
+import type { Challenge, ChallengeSendRequestSchema, Match, MatchListReply } from "../proto/matches";
 import type { TalkReply, TalkRequest } from "../proto/people";
 import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoundResult, Notice as WireNotice } from "../proto/wire";
 
@@ -165,6 +165,10 @@ export interface Client {
    * to ask again. It throws Refused, like all calls down to dismissMatch.
    */
   matches(): Promise<MatchListReply>;
+  /** Lists a page of finished matches, seen or not, from the newest. `before` is the id of the last one on the previous page. */
+  finishedMatches(before?: bigint): Promise<Match[]>;
+  /** Returns one of them. Release 0.5.0 does not report it. */
+  finishedMatch(id: bigint): Promise<Match | undefined>;
   /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
   joinMatch(wish: MatchWish): Promise<bigint>;
   cancelMatch(ticket: bigint): Promise<void>;
@@ -181,7 +185,7 @@ export interface Client {
   /** Removes a finished match from the list. */
   dismissMatch(id: bigint): Promise<void>;
   /**
-   * Makes a match, or its unseen result, state.table. Meanwhile the player is absent from a live table, and a new live table closes
+   * Makes a match, or its result, state.table. Meanwhile the player is absent from a live table, and a new live table closes
    * the match. No refusal is a notice. NOT_SENT = it was closed before it had loaded.
    */
   openMatch(id: bigint, explain?: Explain): Promise<Code>;

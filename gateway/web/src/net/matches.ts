@@ -5,7 +5,7 @@ import { Refused } from "../engine/outcome";
 import {
   ChallengeReplySchema, ChallengeRequestSchema, ChallengeSendRequestSchema, Match_State, MatchRematchRequestSchema, MatchTalkRequestSchema,
   MatchCancelReplySchema, MatchCancelRequestSchema, MatchJoinReplySchema, MatchJoinRequestSchema, MatchListReplySchema, MatchListRequestSchema,
-  MatchResultReplySchema, MatchResultRequestSchema, MatchSeenReplySchema, MatchSeenRequestSchema, type Challenge, type MatchListReply,
+  MatchResultReplySchema, MatchResultRequestSchema, MatchSeenReplySchema, MatchSeenRequestSchema, type Challenge, type Match, type MatchListReply,
 } from "../proto/matches";
 import { TalkReplySchema, type TalkReply } from "../proto/pkg/wire/wirepb/chat_pb";
 import { Code, type TableView } from "../proto/wire";
@@ -26,6 +26,16 @@ export class Matches {
     const dismissed = new Set(this.dismissed);
     const reply = await this.repeat("match.list", MatchListRequestSchema, {}, MatchListReplySchema);
     return { ...reply, matches: reply.matches.filter((m) => !dismissed.has(m.id) && !this.dismissed.has(m.id)) };
+  }
+
+  async finished(before: bigint): Promise<Match[]> {
+    const { matches } = await this.repeat("match.list", MatchListRequestSchema, { finished: true, before }, MatchListReplySchema);
+    const finished = matches.filter((m) => m.state === Match_State.FINISHED); // release 0.5.0 answers with the whole usual list
+    return finished.slice(1 + finished.findIndex((m) => m.id === before));
+  }
+
+  async summary(id: bigint): Promise<Match | undefined> {
+    return (await this.repeat("match.result", MatchResultRequestSchema, { id }, MatchResultReplySchema)).match;
   }
 
   /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */

@@ -9,7 +9,7 @@ import { Detached, Left, type SeatAt } from "../engine/seat";
 import type { Verdict } from "../model/fair";
 import type { Hint } from "../model/hint";
 import type { Answer, TableState } from "../model/state";
-import type { Challenge, MatchListReply } from "../proto/matches";
+import type { Challenge, Match, MatchListReply } from "../proto/matches";
 import type { TalkReply } from "../proto/people";
 import {
   AppReplySchema, AppRequestSchema, AutoPlay, BoardReplySchema, BoardRequestSchema, Code, HandsReplySchema, HandsRequestSchema, JoinRequestSchema, ListReplySchema, ListRequestSchema, LogoutReplySchema, LogoutRequestSchema, MoveRequestSchema,
@@ -373,6 +373,14 @@ class Playing implements Client {
     return this.correspondence.list();
   }
 
+  finishedMatches(before = 0n): Promise<Match[]> {
+    return this.correspondence.finished(before);
+  }
+
+  finishedMatch(id: bigint): Promise<Match | undefined> {
+    return this.correspondence.summary(id);
+  }
+
   joinMatch(wish: MatchWish): Promise<bigint> {
     return this.correspondence.join(wish);
   }
@@ -692,7 +700,7 @@ class Playing implements Client {
     const { seat, session, table } = this;
     if (this.leaving) return this.leaving.done;
     if (table?.match && table.released && !seat) {
-      this.correspondence.dismiss(table.match).catch(() => undefined); // the result then stays in the list
+      if (table.ended) this.correspondence.dismiss(table.match).catch(() => undefined); // the result then stays in the list
       this.closeMatch();
     }
     if (!seat || !session || !table) return Promise.resolve(Code.OK);
@@ -745,8 +753,7 @@ class Playing implements Client {
     };
     this.leaving = leaving;
     this.show(match ? { table: undefined, match: undefined } : { table: undefined, bound: 0n });
-    const resultFollows = !table.ended && !!table.seats[table.seat]?.finished;
-    if (match && !resultFollows) this.correspondence.dismiss(match.id, leaving.done).catch(() => undefined); // the result then stays in the list
+    if (match && table.ended) this.correspondence.dismiss(match.id, leaving.done).catch(() => undefined); // the result then stays in the list
     if (table.released) leaving.send?.();
     return leaving;
   }

@@ -58,6 +58,8 @@ export function fake(state: ClientState, matches = create(MatchListReplySchema))
     join: does("join"),
     cancel: does("cancel"),
     matches: async () => matches,
+    finishedMatches: async () => [],
+    finishedMatch: async () => undefined,
     joinMatch: does("joinMatch"),
     cancelMatch: does("cancelMatch"),
     dismissChallenge: does("dismissChallenge"),
