@@ -124,6 +124,7 @@ func exchanges() map[string]exchange {
 		"room.leave":    {request: &wirepb.RoomLeaveRequest{Number: 3}, reply: &wirepb.RoomReply{Room: &wirepb.Room{Revision: 5}}},
 		"room.rematch":  {request: &wirepb.RoomRematchRequest{Number: 2, Table: exampleTable}, reply: roomExample(1, host)},
 		"room.show":     {request: &wirepb.RoomShowRequest{}, reply: roomExample(2, host, guest)},
+		"room.decline":  {request: &wirepb.RoomDeclineRequest{Table: exampleTable}, reply: &wirepb.RoomDeclineReply{}},
 		"room.screen": {
 			request: &wirepb.ScreenRequest{Screen: &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100}}, reply: &wirepb.ScreenReply{Screen: screenExample()},
 		},
@@ -446,6 +447,7 @@ func noticeExamples() []*wirepb.Notice {
 			Table: exampleTable, Game: "poker", Seats: exampleOpened().Seats, Seat: 2, Totals: []int64{300, -100, -100, -100}, Places: []uint32{1, 2, 4, 3},
 		}}},
 		{Body: &wirepb.Notice_RematchOffered{RematchOffered: &wirepb.RematchOffered{Table: exampleTable, By: friend}}},
+		{Body: &wirepb.Notice_RematchDeclined{RematchDeclined: &wirepb.RematchDeclined{Table: exampleTable, Player: friend.Player}}},
 		{Body: &wirepb.Notice_ChallengeChanged{ChallengeChanged: &wirepb.ChallengeChanged{
 			Kind: wirepb.ChallengeChanged_ACCEPTED, Id: exampleChallenge, By: friend, Title: "Gomoku",
 		}}},

@@ -86,7 +86,7 @@ type Hooks struct {
 	// Noticed gets news of the tables that the client has attached to: Waiting, if nobody runs one for
 	// longer than a moment, and that it is over once that was told; and Moving. There is nothing to be
 	// done: what was sent is not lost. It also gets what people say and do (Said, Friend, Invited, News), MatchChanged, MatchNews,
-	// ChallengeChanged, RoundResult, RematchOffered, Missed and Maintenance.
+	// ChallengeChanged, RoundResult, RematchOffered, RematchDeclined, Missed and Maintenance.
 	Noticed func(*wirepb.Notice)
 	// Consume gets each event and snapshot of the attached table once, in order and not yet decoded. Receive skips those for which
 	// it returns true, and so does the view of Config.Games. It runs under the client's lock and must not call the client.

@@ -4072,6 +4072,7 @@ type RoomAct struct {
 	OpenTables     bool   `protobuf:"varint,141,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Join
 	// From level 13 on, with rematch: the players of that table that have blocked the player, or were blocked by it.
 	Avoids        []uint64 `protobuf:"varint,180,rep,packed,name=avoids,proto3" json:"avoids,omitempty"`
+	MinMembers    uint32   `protobuf:"varint,181,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"` // from level 13 on, with start: as in RoomStartRequest
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4264,6 +4265,13 @@ func (x *RoomAct) GetAvoids() []uint64 {
 		return x.Avoids
 	}
 	return nil
+}
+
+func (x *RoomAct) GetMinMembers() uint32 {
+	if x != nil {
+		return x.MinMembers
+	}
+	return 0
 }
 
 type isRoomAct_What interface {
@@ -8670,7 +8678,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x03 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06ticket\x18\x04 \x01(\x04R\x06ticket\x12\x13\n" +
 	"\x05at_ms\x18\x05 \x01(\x04R\x04atMs\x12\x14\n" +
-	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xff\x04\n" +
+	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xa1\x05\n" +
 	"\aRoomAct\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -8692,7 +8700,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aunix_ms\x18= \x01(\x04R\x06unixMs\x12 \n" +
 	"\vopen_tables\x18\x8d\x01 \x01(\bR\n" +
 	"openTables\x12\x17\n" +
-	"\x06avoids\x18\xb4\x01 \x03(\x04R\x06avoidsB\x06\n" +
+	"\x06avoids\x18\xb4\x01 \x03(\x04R\x06avoids\x12 \n" +
+	"\vmin_members\x18\xb5\x01 \x01(\rR\n" +
+	"minMembersB\x06\n" +
 	"\x04what\" \n" +
 	"\n" +
 	"SeatChoice\x12\x12\n" +

@@ -67,10 +67,18 @@ func (s *State) privateRoomOf(p *players.Player, table game.TableID) *rooms.Room
 	return r
 }
 
+// lastPlayedAt returns a player whose last table was this one, or else nil.
+func (s *State) lastPlayedAt(id game.PlayerID, table game.TableID) *players.Player {
+	if p := s.players.Get(id); p != nil && p.Played.Table == table {
+		return p
+	}
+	return nil
+}
+
 // RematchPlayers returns the other players of a table, if it was the player's last and allows a rematch.
 func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []game.PlayerID) {
-	p := s.players.Get(id)
-	if p == nil || p.Played.Table != table {
+	p := s.lastPlayedAt(id, table)
+	if p == nil {
 		return nil
 	}
 	for _, other := range p.Played.Lineup.GetPlayers() {
@@ -87,7 +95,7 @@ func hasAvoided(r *rooms.Room, a *coordpb.RoomAct) bool {
 }
 
 // offerRematch notifies the other players of a player's last table, once, unless a block stands between them. Those that have come to
-// its rematch see the room instead.
+// its rematch see the room instead. The player learns which of them have gone on to another table.
 func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) {
 	last, r := p.Played, p.Room
 	if last.Lineup == nil || last.Offered {
@@ -95,9 +103,12 @@ func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) 
 	}
 	p.Played.Offered = true
 	o := offer{news: &wirepb.RematchOffered{Table: uint64(last.Table), By: &wirepb.Person{Player: uint64(p.ID), Name: p.Name}}}
-	for _, id := range last.Lineup.Players {
-		other := s.players.Get(game.PlayerID(id))
-		if other == nil || other == p || other.Played.Table != last.Table || r.Kicked(other.ID) || slices.Contains(a.GetAvoids(), id) {
+	for _, id := range s.RematchPlayers(p.ID, last.Table) {
+		other := s.lastPlayedAt(id, last.Table)
+		if other == nil && s.env.Allows(versions.Returns) {
+			e.matchNews = append(e.matchNews, news{noticeTo(p), rematchDeclined(last.Table, id, true)})
+		}
+		if other == nil || r.Kicked(id) || slices.Contains(a.GetAvoids(), uint64(id)) {
 			continue
 		}
 		if other.Room != r || r.RematchOf() != last.Table {
@@ -105,4 +116,20 @@ func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) 
 		}
 	}
 	e.offers = append(e.offers, o)
+}
+
+// DeclineRematch returns the pushes that tell the other players of a player's last table not to wait for that player.
+func (s *State) DeclineRematch(id game.PlayerID, table game.TableID) []Push {
+	var to []notice
+	for _, otherID := range s.RematchPlayers(id, table) {
+		if other := s.lastPlayedAt(otherID, table); other != nil {
+			to = append(to, noticeTo(other))
+		}
+	}
+	return pushes(rematchDeclined(table, id, false), to...)
+}
+
+func rematchDeclined(table game.TableID, id game.PlayerID, left bool) *wirepb.Notice {
+	declined := &wirepb.RematchDeclined{Table: uint64(table), Player: uint64(id), Left: left}
+	return &wirepb.Notice{Body: &wirepb.Notice_RematchDeclined{RematchDeclined: declined}}
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -89,6 +91,64 @@ func TestRematchPassesTheFirstMoveOn(t *testing.T) {
 			}
 		}
 	}
+}
+
+// declines returns the RematchDeclined notices among some pushes, by guest.
+func (d duel) declines(all []Push) map[int]*wirepb.RematchDeclined {
+	found := make(map[int]*wirepb.RematchDeclined)
+	for _, p := range all {
+		var n wirepb.Notice
+		if err := proto.Unmarshal(p.Push.Payload, &n); err == nil && n.GetRematchDeclined() != nil {
+			found[slices.IndexFunc(d.all, func(r Result) bool { return r.Epoch == p.Push.Epoch })] = n.GetRematchDeclined()
+		}
+	}
+	return found
+}
+
+func TestRematchDeclined(t *testing.T) {
+	d := duel{newPeople(t, 3)}
+	d.joins(0)
+	d.joins(1)
+	table := game.TableID(d.round(1, nil).Table)
+	ann, bob := d.all[0].Player, d.all[1].Player
+
+	want := &wirepb.RematchDeclined{Table: uint64(table), Player: uint64(bob)}
+	if got := d.declines(d.DeclineRematch(bob, table)); len(got) != 1 || !proto.Equal(got[0], want) {
+		t.Errorf("after a refusal: %v", got)
+	}
+	if got := append(d.DeclineRematch(d.all[2].Player, table), d.DeclineRematch(bob, table+1)...); len(got) != 0 {
+		t.Errorf("a refusal for a table of other players causes %v", got)
+	}
+
+	d.joins(1)
+	d.joins(2)
+	next, _ := d.matched(2)
+	d.do(0, created(game.TableID(next.Table), false))
+	want.Left = true
+	if got := d.declines(d.Pushes(d.ask(0, rematch(table), wirepb.Code_OK))); len(got) != 1 || !proto.Equal(got[0], want) {
+		t.Errorf("with the opponent at another table: %v", got)
+	}
+	if got := d.DeclineRematch(ann, table); len(got) != 0 {
+		t.Errorf("a player at another table gets %v", got)
+	}
+}
+
+func TestNoBotReplacesAMemberThatLeftBeforeTheStart(t *testing.T) {
+	d := duel{newPeople(t, 2)}
+	d.joins(0)
+	d.joins(1)
+	table := game.TableID(d.round(1, nil).Table)
+	startWithBoth := func(a *coordpb.RoomAct) {
+		start(a)
+		a.MinMembers = 2
+	}
+	if got := d.declines(d.Pushes(d.ask(0, rematch(table), wirepb.Code_OK))); len(got) != 0 {
+		t.Errorf("an opponent that can come causes %v", got)
+	}
+	d.ask(0, startWithBoth, wirepb.Code_ROOM_UNREADY)
+	d.ask(1, rematch(table), wirepb.Code_OK)
+	d.ask(1, ready(d.room(0).PlayRevision()), wirepb.Code_OK)
+	d.ask(0, startWithBoth, wirepb.Code_OK)
 }
 
 func TestRepeatedAbortsBarAPlayer(t *testing.T) {

@@ -164,6 +164,9 @@ func (s *State) inRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) (code 
 	case *coordpb.RoomAct_Kick:
 		return s.kick(r, s.players.Get(game.PlayerID(what.Kick)), e)
 	case *coordpb.RoomAct_Start:
+		if len(r.Members()) < int(a.GetMinMembers()) {
+			return wirepb.Code_ROOM_UNREADY
+		}
 		if r.Correspondence() {
 			return s.startRoomMatch(r, a, e)
 		}

@@ -171,7 +171,7 @@ func (e *Engine) notice(p *wirepb.Push) {
 		}
 	case *wirepb.Notice_Said, *wirepb.Notice_Missed, *wirepb.Notice_Friend, *wirepb.Notice_Invited, *wirepb.Notice_News, *wirepb.Notice_Watched,
 		*wirepb.Notice_Removed, *wirepb.Notice_Moderated, *wirepb.Notice_RoundResult, *wirepb.Notice_RematchOffered,
-		*wirepb.Notice_ChallengeChanged, *wirepb.Notice_MatchNews:
+		*wirepb.Notice_RematchDeclined, *wirepb.Notice_ChallengeChanged, *wirepb.Notice_MatchNews:
 		e.out.Notices = append(e.out.Notices, n)
 	case *wirepb.Notice_Waiting:
 		if t := e.tables[game.TableID(b.Waiting.Table)]; t != nil && t.waiting == b.Waiting.Over {

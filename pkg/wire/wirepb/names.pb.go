@@ -96,6 +96,7 @@ const (
 	MethodRoomStart         = "room.start"
 	MethodRoomSit           = "room.sit"
 	MethodRoomRematch       = "room.rematch"
+	MethodRoomDecline       = "room.decline"
 	MethodRoomTalk          = "room.talk"
 	MethodRoomScreen        = "room.screen"
 	MethodRoomShow          = "room.show"

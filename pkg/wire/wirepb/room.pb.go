@@ -846,8 +846,10 @@ type RoomStartRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Number         uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
 	Correspondence bool                   `protobuf:"varint,2,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // as in RoomReadyRequest
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// With fewer members the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. It needs level 13.
+	MinMembers    uint32 `protobuf:"varint,3,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoomStartRequest) Reset() {
@@ -892,6 +894,13 @@ func (x *RoomStartRequest) GetCorrespondence() bool {
 		return x.Correspondence
 	}
 	return false
+}
+
+func (x *RoomStartRequest) GetMinMembers() uint32 {
+	if x != nil {
+		return x.MinMembers
+	}
+	return 0
 }
 
 type RoomRematchRequest struct {
@@ -946,6 +955,86 @@ func (x *RoomRematchRequest) GetTable() uint64 {
 	return 0
 }
 
+type RoomDeclineRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomDeclineRequest) Reset() {
+	*x = RoomDeclineRequest{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomDeclineRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomDeclineRequest) ProtoMessage() {}
+
+func (x *RoomDeclineRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomDeclineRequest.ProtoReflect.Descriptor instead.
+func (*RoomDeclineRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RoomDeclineRequest) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+type RoomDeclineReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomDeclineReply) Reset() {
+	*x = RoomDeclineReply{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomDeclineReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomDeclineReply) ProtoMessage() {}
+
+func (x *RoomDeclineReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomDeclineReply.ProtoReflect.Descriptor instead.
+func (*RoomDeclineReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
+}
+
 type RoomSitRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -955,7 +1044,7 @@ type RoomSitRequest struct {
 
 func (x *RoomSitRequest) Reset() {
 	*x = RoomSitRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -967,7 +1056,7 @@ func (x *RoomSitRequest) String() string {
 func (*RoomSitRequest) ProtoMessage() {}
 
 func (x *RoomSitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -980,7 +1069,7 @@ func (x *RoomSitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSitRequest.ProtoReflect.Descriptor instead.
 func (*RoomSitRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *RoomSitRequest) GetNumber() uint64 {
@@ -998,7 +1087,7 @@ type RoomShowRequest struct {
 
 func (x *RoomShowRequest) Reset() {
 	*x = RoomShowRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1010,7 +1099,7 @@ func (x *RoomShowRequest) String() string {
 func (*RoomShowRequest) ProtoMessage() {}
 
 func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1023,7 +1112,7 @@ func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomShowRequest.ProtoReflect.Descriptor instead.
 func (*RoomShowRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
 }
 
 // Screen is the playback state that a room shares.
@@ -1041,7 +1130,7 @@ type Screen struct {
 
 func (x *Screen) Reset() {
 	*x = Screen{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1053,7 +1142,7 @@ func (x *Screen) String() string {
 func (*Screen) ProtoMessage() {}
 
 func (x *Screen) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1066,7 +1155,7 @@ func (x *Screen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screen.ProtoReflect.Descriptor instead.
 func (*Screen) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Screen) GetLink() string {
@@ -1120,7 +1209,7 @@ type ScreenRequest struct {
 
 func (x *ScreenRequest) Reset() {
 	*x = ScreenRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1132,7 +1221,7 @@ func (x *ScreenRequest) String() string {
 func (*ScreenRequest) ProtoMessage() {}
 
 func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1145,7 +1234,7 @@ func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenRequest.ProtoReflect.Descriptor instead.
 func (*ScreenRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ScreenRequest) GetScreen() *Screen {
@@ -1164,7 +1253,7 @@ type ScreenReply struct {
 
 func (x *ScreenReply) Reset() {
 	*x = ScreenReply{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1176,7 +1265,7 @@ func (x *ScreenReply) String() string {
 func (*ScreenReply) ProtoMessage() {}
 
 func (x *ScreenReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1189,7 +1278,7 @@ func (x *ScreenReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenReply.ProtoReflect.Descriptor instead.
 func (*ScreenReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ScreenReply) GetScreen() *Screen {
@@ -1279,13 +1368,18 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x05_seat\"A\n" +
 	"\x0fRoomKickRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
-	"\x06player\x18\x02 \x01(\x04R\x06player\"R\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\"s\n" +
 	"\x10RoomStartRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12&\n" +
-	"\x0ecorrespondence\x18\x02 \x01(\bR\x0ecorrespondence\"B\n" +
+	"\x0ecorrespondence\x18\x02 \x01(\bR\x0ecorrespondence\x12\x1f\n" +
+	"\vmin_members\x18\x03 \x01(\rR\n" +
+	"minMembers\"B\n" +
 	"\x12RoomRematchRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x14\n" +
-	"\x05table\x18\x02 \x01(\x04R\x05table\"(\n" +
+	"\x05table\x18\x02 \x01(\x04R\x05table\"*\n" +
+	"\x12RoomDeclineRequest\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\"\x12\n" +
+	"\x10RoomDeclineReply\"(\n" +
 	"\x0eRoomSitRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\"\x11\n" +
 	"\x0fRoomShowRequest\"\x8d\x01\n" +
@@ -1299,7 +1393,7 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\x90\x14\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xb5\x15\n" +
 	"\x05Rooms\x12\xb0\x02\n" +
 	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xed\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xce\x01\n" +
 	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc7\x01\n" +
@@ -1324,7 +1418,9 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x03Sit\x12\x1b.teahouse.v1.RoomSitRequest\x1a\x16.teahouse.v1.RoomReply\"\x84\x01\x88\xb5\x18\x03\x92\xb5\x18\broom.sit\xa2\xb5\x18i\n" +
 	"\f\x1a?@S*)<O\x04n%!\x12YTABLE_GONE if the room has no open table. Only the caller sees the ticket in Room.ticket.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa2\x01\n" +
 	"\aRematch\x12\x1f.teahouse.v1.RoomRematchRequest\x1a\x16.teahouse.v1.RoomReply\"^\x88\xb5\x18\x03\x92\xb5\x18\froom.rematch\xa2\xb5\x18?\n" +
-	"\v\x1a?@R) Q,%\x04!\x120Players must call within 2 minutes of the first.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa6\x01\n" +
+	"\v\x1a?@R) Q,%\x04!\x120Players must call within 2 minutes of the first.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa2\x01\n" +
+	"\aDecline\x12\x1f.teahouse.v1.RoomDeclineRequest\x1a\x1d.teahouse.v1.RoomDeclineReply\"W\x88\xb5\x18\x03\x92\xb5\x18\froom.decline\xa2\xb5\x18<\n" +
+	"\x01\x1a\x127It has no effect unless the table is the player's last.\x90\x02\x02\x12\xa6\x01\n" +
 	"\x04Talk\x12\x18.teahouse.v1.TalkRequest\x1a\x16.teahouse.v1.TalkReply\"l\x88\xb5\x18\x03\x92\xb5\x18\troom.talk\xa2\xb5\x18M\n" +
 	"\x03\x1aSZ\x12FAs for table.talk. A member does not see messages sent before joining.\xb2\xb5\x18\x03\x1a\x01\x02\x90\x02\x02\x12\xe1\x01\n" +
 	"\x06Screen\x12\x1a.teahouse.v1.ScreenRequest\x1a\x18.teahouse.v1.ScreenReply\"\xa0\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.screen\xa2\xb5\x18\x7f\n" +
@@ -1344,7 +1440,7 @@ func file_pkg_wire_wirepb_room_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_room_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_pkg_wire_wirepb_room_proto_goTypes = []any{
 	(*Room)(nil),               // 0: teahouse.v1.Room
 	(*RoomMember)(nil),         // 1: teahouse.v1.RoomMember
@@ -1359,24 +1455,26 @@ var file_pkg_wire_wirepb_room_proto_goTypes = []any{
 	(*RoomKickRequest)(nil),    // 10: teahouse.v1.RoomKickRequest
 	(*RoomStartRequest)(nil),   // 11: teahouse.v1.RoomStartRequest
 	(*RoomRematchRequest)(nil), // 12: teahouse.v1.RoomRematchRequest
-	(*RoomSitRequest)(nil),     // 13: teahouse.v1.RoomSitRequest
-	(*RoomShowRequest)(nil),    // 14: teahouse.v1.RoomShowRequest
-	(*Screen)(nil),             // 15: teahouse.v1.Screen
-	(*ScreenRequest)(nil),      // 16: teahouse.v1.ScreenRequest
-	(*ScreenReply)(nil),        // 17: teahouse.v1.ScreenReply
-	(Code)(0),                  // 18: teahouse.v1.Code
-	(*TalkRequest)(nil),        // 19: teahouse.v1.TalkRequest
-	(*TalkReply)(nil),          // 20: teahouse.v1.TalkReply
+	(*RoomDeclineRequest)(nil), // 13: teahouse.v1.RoomDeclineRequest
+	(*RoomDeclineReply)(nil),   // 14: teahouse.v1.RoomDeclineReply
+	(*RoomSitRequest)(nil),     // 15: teahouse.v1.RoomSitRequest
+	(*RoomShowRequest)(nil),    // 16: teahouse.v1.RoomShowRequest
+	(*Screen)(nil),             // 17: teahouse.v1.Screen
+	(*ScreenRequest)(nil),      // 18: teahouse.v1.ScreenRequest
+	(*ScreenReply)(nil),        // 19: teahouse.v1.ScreenReply
+	(Code)(0),                  // 20: teahouse.v1.Code
+	(*TalkRequest)(nil),        // 21: teahouse.v1.TalkRequest
+	(*TalkReply)(nil),          // 22: teahouse.v1.TalkReply
 }
 var file_pkg_wire_wirepb_room_proto_depIdxs = []int32{
 	1,  // 0: teahouse.v1.Room.members:type_name -> teahouse.v1.RoomMember
 	2,  // 1: teahouse.v1.Room.play:type_name -> teahouse.v1.RoomPlay
-	18, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
+	20, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
 	0,  // 3: teahouse.v1.RoomReply.room:type_name -> teahouse.v1.Room
 	2,  // 4: teahouse.v1.RoomCreateRequest.play:type_name -> teahouse.v1.RoomPlay
 	2,  // 5: teahouse.v1.RoomChangeRequest.play:type_name -> teahouse.v1.RoomPlay
-	15, // 6: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
-	15, // 7: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
+	17, // 6: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
+	17, // 7: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
 	4,  // 8: teahouse.v1.Rooms.Create:input_type -> teahouse.v1.RoomCreateRequest
 	5,  // 9: teahouse.v1.Rooms.Enter:input_type -> teahouse.v1.RoomEnterRequest
 	6,  // 10: teahouse.v1.Rooms.Leave:input_type -> teahouse.v1.RoomLeaveRequest
@@ -1385,26 +1483,28 @@ var file_pkg_wire_wirepb_room_proto_depIdxs = []int32{
 	9,  // 13: teahouse.v1.Rooms.Seat:input_type -> teahouse.v1.RoomSeatRequest
 	10, // 14: teahouse.v1.Rooms.Kick:input_type -> teahouse.v1.RoomKickRequest
 	11, // 15: teahouse.v1.Rooms.Start:input_type -> teahouse.v1.RoomStartRequest
-	13, // 16: teahouse.v1.Rooms.Sit:input_type -> teahouse.v1.RoomSitRequest
+	15, // 16: teahouse.v1.Rooms.Sit:input_type -> teahouse.v1.RoomSitRequest
 	12, // 17: teahouse.v1.Rooms.Rematch:input_type -> teahouse.v1.RoomRematchRequest
-	19, // 18: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
-	16, // 19: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
-	14, // 20: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
-	3,  // 21: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
-	3,  // 22: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
-	3,  // 23: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
-	3,  // 24: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
-	3,  // 25: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
-	3,  // 26: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
-	3,  // 27: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
-	3,  // 28: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
-	3,  // 29: teahouse.v1.Rooms.Sit:output_type -> teahouse.v1.RoomReply
-	3,  // 30: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
-	20, // 31: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
-	17, // 32: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
-	3,  // 33: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
-	21, // [21:34] is the sub-list for method output_type
-	8,  // [8:21] is the sub-list for method input_type
+	13, // 18: teahouse.v1.Rooms.Decline:input_type -> teahouse.v1.RoomDeclineRequest
+	21, // 19: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
+	18, // 20: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
+	16, // 21: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
+	3,  // 22: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
+	3,  // 23: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
+	3,  // 24: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
+	3,  // 25: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
+	3,  // 26: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
+	3,  // 27: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
+	3,  // 28: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
+	3,  // 29: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
+	3,  // 30: teahouse.v1.Rooms.Sit:output_type -> teahouse.v1.RoomReply
+	3,  // 31: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
+	14, // 32: teahouse.v1.Rooms.Decline:output_type -> teahouse.v1.RoomDeclineReply
+	22, // 33: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
+	19, // 34: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
+	3,  // 35: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
+	22, // [22:36] is the sub-list for method output_type
+	8,  // [8:22] is the sub-list for method input_type
 	8,  // [8:8] is the sub-list for extension type_name
 	8,  // [8:8] is the sub-list for extension extendee
 	0,  // [0:8] is the sub-list for field type_name
@@ -1426,7 +1526,7 @@ func file_pkg_wire_wirepb_room_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_room_proto_rawDesc), len(file_pkg_wire_wirepb_room_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   18,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -298,7 +298,7 @@ func (x AutoPlayChanged_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AutoPlayChanged_Reason.Descriptor instead.
 func (AutoPlayChanged_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37, 0}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38, 0}
 }
 
 // Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -329,6 +329,7 @@ type Notice struct {
 	//	*Notice_RematchOffered
 	//	*Notice_ChallengeChanged
 	//	*Notice_MatchNews
+	//	*Notice_RematchDeclined
 	Body          isNotice_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -578,6 +579,15 @@ func (x *Notice) GetMatchNews() *MatchNews {
 	return nil
 }
 
+func (x *Notice) GetRematchDeclined() *RematchDeclined {
+	if x != nil {
+		if x, ok := x.Body.(*Notice_RematchDeclined); ok {
+			return x.RematchDeclined
+		}
+	}
+	return nil
+}
+
 type isNotice_Body interface {
 	isNotice_Body()
 }
@@ -674,6 +684,10 @@ type Notice_MatchNews struct {
 	MatchNews *MatchNews `protobuf:"bytes,26,opt,name=match_news,json=matchNews,proto3,oneof"`
 }
 
+type Notice_RematchDeclined struct {
+	RematchDeclined *RematchDeclined `protobuf:"bytes,27,opt,name=rematch_declined,json=rematchDeclined,proto3,oneof"`
+}
+
 func (*Notice_Matched) isNotice_Body() {}
 
 func (*Notice_Detached) isNotice_Body() {}
@@ -719,6 +733,8 @@ func (*Notice_RematchOffered) isNotice_Body() {}
 func (*Notice_ChallengeChanged) isNotice_Body() {}
 
 func (*Notice_MatchNews) isNotice_Body() {}
+
+func (*Notice_RematchDeclined) isNotice_Body() {}
 
 // MatchChanged reports news about a correspondence match or ticket, wherever the session is attached. match.list is authoritative.
 type MatchChanged struct {
@@ -1136,6 +1152,67 @@ func (x *RematchOffered) GetBy() *Person {
 	return nil
 }
 
+// RematchDeclined means that a player of the last table will not come to its rematch.
+type RematchDeclined struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
+	Player        uint64                 `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
+	Left          bool                   `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"` // the player has not called room.decline, but has gone on to another table
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RematchDeclined) Reset() {
+	*x = RematchDeclined{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RematchDeclined) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RematchDeclined) ProtoMessage() {}
+
+func (x *RematchDeclined) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RematchDeclined.ProtoReflect.Descriptor instead.
+func (*RematchDeclined) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *RematchDeclined) GetTable() uint64 {
+	if x != nil {
+		return x.Table
+	}
+	return 0
+}
+
+func (x *RematchDeclined) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *RematchDeclined) GetLeft() bool {
+	if x != nil {
+		return x.Left
+	}
+	return false
+}
+
 // Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
 // the client has for this hand, there is a gap: call table.watch again, as after Missed.
 type Watched struct {
@@ -1152,7 +1229,7 @@ type Watched struct {
 
 func (x *Watched) Reset() {
 	*x = Watched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1164,7 +1241,7 @@ func (x *Watched) String() string {
 func (*Watched) ProtoMessage() {}
 
 func (x *Watched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1177,7 +1254,7 @@ func (x *Watched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watched.ProtoReflect.Descriptor instead.
 func (*Watched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{6}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Watched) GetTable() uint64 {
@@ -1236,7 +1313,7 @@ type WatchedItem struct {
 
 func (x *WatchedItem) Reset() {
 	*x = WatchedItem{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1248,7 +1325,7 @@ func (x *WatchedItem) String() string {
 func (*WatchedItem) ProtoMessage() {}
 
 func (x *WatchedItem) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1261,7 +1338,7 @@ func (x *WatchedItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchedItem.ProtoReflect.Descriptor instead.
 func (*WatchedItem) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{7}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *WatchedItem) GetBody() isWatchedItem_Body {
@@ -1315,7 +1392,7 @@ type Missed struct {
 
 func (x *Missed) Reset() {
 	*x = Missed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1327,7 +1404,7 @@ func (x *Missed) String() string {
 func (*Missed) ProtoMessage() {}
 
 func (x *Missed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1340,7 +1417,7 @@ func (x *Missed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Missed.ProtoReflect.Descriptor instead.
 func (*Missed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
 }
 
 // Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -1354,7 +1431,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1366,7 +1443,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1379,7 +1456,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Maintenance) GetInMs() uint32 {
@@ -1408,7 +1485,7 @@ type Renewed struct {
 
 func (x *Renewed) Reset() {
 	*x = Renewed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1420,7 +1497,7 @@ func (x *Renewed) String() string {
 func (*Renewed) ProtoMessage() {}
 
 func (x *Renewed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1433,7 +1510,7 @@ func (x *Renewed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Renewed.ProtoReflect.Descriptor instead.
 func (*Renewed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Renewed) GetToken() string {
@@ -1455,7 +1532,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1467,7 +1544,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1480,7 +1557,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Waiting) GetTable() uint64 {
@@ -1507,7 +1584,7 @@ type Moving struct {
 
 func (x *Moving) Reset() {
 	*x = Moving{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1519,7 +1596,7 @@ func (x *Moving) String() string {
 func (*Moving) ProtoMessage() {}
 
 func (x *Moving) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1532,7 +1609,7 @@ func (x *Moving) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Moving.ProtoReflect.Descriptor instead.
 func (*Moving) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Moving) GetTable() uint64 {
@@ -1559,7 +1636,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1571,7 +1648,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1584,7 +1661,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Progress) GetTicket() uint64 {
@@ -1655,7 +1732,7 @@ type Matched struct {
 
 func (x *Matched) Reset() {
 	*x = Matched{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1667,7 +1744,7 @@ func (x *Matched) String() string {
 func (*Matched) ProtoMessage() {}
 
 func (x *Matched) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1680,7 +1757,7 @@ func (x *Matched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Matched.ProtoReflect.Descriptor instead.
 func (*Matched) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Matched) GetTicket() uint64 {
@@ -1715,7 +1792,7 @@ type Unqueued struct {
 
 func (x *Unqueued) Reset() {
 	*x = Unqueued{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1727,7 +1804,7 @@ func (x *Unqueued) String() string {
 func (*Unqueued) ProtoMessage() {}
 
 func (x *Unqueued) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1740,7 +1817,7 @@ func (x *Unqueued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unqueued.ProtoReflect.Descriptor instead.
 func (*Unqueued) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Unqueued) GetTicket() uint64 {
@@ -1769,7 +1846,7 @@ type Detached struct {
 
 func (x *Detached) Reset() {
 	*x = Detached{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1781,7 +1858,7 @@ func (x *Detached) String() string {
 func (*Detached) ProtoMessage() {}
 
 func (x *Detached) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1794,7 +1871,7 @@ func (x *Detached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Detached.ProtoReflect.Descriptor instead.
 func (*Detached) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Detached) GetTable() uint64 {
@@ -1844,7 +1921,7 @@ type TableEvent struct {
 
 func (x *TableEvent) Reset() {
 	*x = TableEvent{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1856,7 +1933,7 @@ func (x *TableEvent) String() string {
 func (*TableEvent) ProtoMessage() {}
 
 func (x *TableEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1869,7 +1946,7 @@ func (x *TableEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableEvent.ProtoReflect.Descriptor instead.
 func (*TableEvent) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TableEvent) GetBody() isTableEvent_Body {
@@ -2217,7 +2294,7 @@ type Opened struct {
 
 func (x *Opened) Reset() {
 	*x = Opened{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2229,7 +2306,7 @@ func (x *Opened) String() string {
 func (*Opened) ProtoMessage() {}
 
 func (x *Opened) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2242,7 +2319,7 @@ func (x *Opened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Opened.ProtoReflect.Descriptor instead.
 func (*Opened) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Opened) GetGame() string {
@@ -2383,7 +2460,7 @@ type Limit struct {
 
 func (x *Limit) Reset() {
 	*x = Limit{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2395,7 +2472,7 @@ func (x *Limit) String() string {
 func (*Limit) ProtoMessage() {}
 
 func (x *Limit) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2408,7 +2485,7 @@ func (x *Limit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Limit.ProtoReflect.Descriptor instead.
 func (*Limit) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Limit) GetQuestion() string {
@@ -2450,7 +2527,7 @@ type SeatInfo struct {
 
 func (x *SeatInfo) Reset() {
 	*x = SeatInfo{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2462,7 +2539,7 @@ func (x *SeatInfo) String() string {
 func (*SeatInfo) ProtoMessage() {}
 
 func (x *SeatInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[20]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2475,7 +2552,7 @@ func (x *SeatInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatInfo.ProtoReflect.Descriptor instead.
 func (*SeatInfo) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{20}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *SeatInfo) GetPlayer() uint64 {
@@ -2531,7 +2608,7 @@ type SeatChanged struct {
 
 func (x *SeatChanged) Reset() {
 	*x = SeatChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2543,7 +2620,7 @@ func (x *SeatChanged) String() string {
 func (*SeatChanged) ProtoMessage() {}
 
 func (x *SeatChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[21]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2556,7 +2633,7 @@ func (x *SeatChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChanged.ProtoReflect.Descriptor instead.
 func (*SeatChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{21}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *SeatChanged) GetSeat() uint32 {
@@ -2591,7 +2668,7 @@ type Seating struct {
 
 func (x *Seating) Reset() {
 	*x = Seating{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2603,7 +2680,7 @@ func (x *Seating) String() string {
 func (*Seating) ProtoMessage() {}
 
 func (x *Seating) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[22]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2616,7 +2693,7 @@ func (x *Seating) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seating.ProtoReflect.Descriptor instead.
 func (*Seating) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{22}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Seating) GetSeats() []*SeatInfo {
@@ -2680,7 +2757,7 @@ type Bystander struct {
 
 func (x *Bystander) Reset() {
 	*x = Bystander{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2692,7 +2769,7 @@ func (x *Bystander) String() string {
 func (*Bystander) ProtoMessage() {}
 
 func (x *Bystander) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[23]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2705,7 +2782,7 @@ func (x *Bystander) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bystander.ProtoReflect.Descriptor instead.
 func (*Bystander) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{23}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Bystander) GetInfo() *SeatInfo {
@@ -2743,7 +2820,7 @@ type SeatStatus struct {
 
 func (x *SeatStatus) Reset() {
 	*x = SeatStatus{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2755,7 +2832,7 @@ func (x *SeatStatus) String() string {
 func (*SeatStatus) ProtoMessage() {}
 
 func (x *SeatStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[24]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2768,7 +2845,7 @@ func (x *SeatStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatStatus.ProtoReflect.Descriptor instead.
 func (*SeatStatus) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{24}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *SeatStatus) GetSeat() uint32 {
@@ -2818,7 +2895,7 @@ type DrawOffer struct {
 
 func (x *DrawOffer) Reset() {
 	*x = DrawOffer{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2830,7 +2907,7 @@ func (x *DrawOffer) String() string {
 func (*DrawOffer) ProtoMessage() {}
 
 func (x *DrawOffer) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[25]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2843,7 +2920,7 @@ func (x *DrawOffer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrawOffer.ProtoReflect.Descriptor instead.
 func (*DrawOffer) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{25}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *DrawOffer) GetSeats() []uint32 {
@@ -2871,7 +2948,7 @@ type Ready struct {
 
 func (x *Ready) Reset() {
 	*x = Ready{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2883,7 +2960,7 @@ func (x *Ready) String() string {
 func (*Ready) ProtoMessage() {}
 
 func (x *Ready) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[26]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2896,7 +2973,7 @@ func (x *Ready) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ready.ProtoReflect.Descriptor instead.
 func (*Ready) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{26}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Ready) GetSeat() uint32 {
@@ -2924,7 +3001,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2936,7 +3013,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[27]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2949,7 +3026,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{27}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Closed) GetPrompt() uint64 {
@@ -2969,7 +3046,7 @@ type Paused struct {
 
 func (x *Paused) Reset() {
 	*x = Paused{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2981,7 +3058,7 @@ func (x *Paused) String() string {
 func (*Paused) ProtoMessage() {}
 
 func (x *Paused) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[28]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2994,7 +3071,7 @@ func (x *Paused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Paused.ProtoReflect.Descriptor instead.
 func (*Paused) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{28}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Paused) GetOver() bool {
@@ -3015,7 +3092,7 @@ type Resigned struct {
 
 func (x *Resigned) Reset() {
 	*x = Resigned{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3027,7 +3104,7 @@ func (x *Resigned) String() string {
 func (*Resigned) ProtoMessage() {}
 
 func (x *Resigned) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[29]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3040,7 +3117,7 @@ func (x *Resigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resigned.ProtoReflect.Descriptor instead.
 func (*Resigned) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{29}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Resigned) GetSeat() uint32 {
@@ -3066,7 +3143,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3078,7 +3155,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[30]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3091,7 +3168,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{30}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Turn) GetSeats() []uint32 {
@@ -3141,7 +3218,7 @@ type SeatClock struct {
 
 func (x *SeatClock) Reset() {
 	*x = SeatClock{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3153,7 +3230,7 @@ func (x *SeatClock) String() string {
 func (*SeatClock) ProtoMessage() {}
 
 func (x *SeatClock) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[31]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3166,7 +3243,7 @@ func (x *SeatClock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatClock.ProtoReflect.Descriptor instead.
 func (*SeatClock) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{31}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *SeatClock) GetLimitMs() uint32 {
@@ -3202,7 +3279,7 @@ type Prolonged struct {
 
 func (x *Prolonged) Reset() {
 	*x = Prolonged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3214,7 +3291,7 @@ func (x *Prolonged) String() string {
 func (*Prolonged) ProtoMessage() {}
 
 func (x *Prolonged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[32]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3227,7 +3304,7 @@ func (x *Prolonged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prolonged.ProtoReflect.Descriptor instead.
 func (*Prolonged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{32}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Prolonged) GetPrompt() uint64 {
@@ -3264,7 +3341,7 @@ type Committed struct {
 
 func (x *Committed) Reset() {
 	*x = Committed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3276,7 +3353,7 @@ func (x *Committed) String() string {
 func (*Committed) ProtoMessage() {}
 
 func (x *Committed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[33]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3289,7 +3366,7 @@ func (x *Committed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Committed.ProtoReflect.Descriptor instead.
 func (*Committed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{33}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Committed) GetHand() uint32 {
@@ -3323,7 +3400,7 @@ type Delayed struct {
 
 func (x *Delayed) Reset() {
 	*x = Delayed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3335,7 +3412,7 @@ func (x *Delayed) String() string {
 func (*Delayed) ProtoMessage() {}
 
 func (x *Delayed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[34]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3348,7 +3425,7 @@ func (x *Delayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delayed.ProtoReflect.Descriptor instead.
 func (*Delayed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{34}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Delayed) GetCode() Code {
@@ -3368,7 +3445,7 @@ type HandStarted struct {
 
 func (x *HandStarted) Reset() {
 	*x = HandStarted{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3380,7 +3457,7 @@ func (x *HandStarted) String() string {
 func (*HandStarted) ProtoMessage() {}
 
 func (x *HandStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[35]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3393,7 +3470,7 @@ func (x *HandStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandStarted.ProtoReflect.Descriptor instead.
 func (*HandStarted) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{35}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *HandStarted) GetHand() uint32 {
@@ -3423,7 +3500,7 @@ type Prompt struct {
 
 func (x *Prompt) Reset() {
 	*x = Prompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3435,7 +3512,7 @@ func (x *Prompt) String() string {
 func (*Prompt) ProtoMessage() {}
 
 func (x *Prompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[36]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3448,7 +3525,7 @@ func (x *Prompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prompt.ProtoReflect.Descriptor instead.
 func (*Prompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{36}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Prompt) GetLimitMs() uint32 {
@@ -3490,7 +3567,7 @@ type AutoPlayChanged struct {
 
 func (x *AutoPlayChanged) Reset() {
 	*x = AutoPlayChanged{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3502,7 +3579,7 @@ func (x *AutoPlayChanged) String() string {
 func (*AutoPlayChanged) ProtoMessage() {}
 
 func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[37]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3515,7 +3592,7 @@ func (x *AutoPlayChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AutoPlayChanged.ProtoReflect.Descriptor instead.
 func (*AutoPlayChanged) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{37}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AutoPlayChanged) GetSeat() uint32 {
@@ -3553,7 +3630,7 @@ type HandEnded struct {
 
 func (x *HandEnded) Reset() {
 	*x = HandEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3565,7 +3642,7 @@ func (x *HandEnded) String() string {
 func (*HandEnded) ProtoMessage() {}
 
 func (x *HandEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[38]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3578,7 +3655,7 @@ func (x *HandEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandEnded.ProtoReflect.Descriptor instead.
 func (*HandEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{38}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *HandEnded) GetHand() uint32 {
@@ -3633,7 +3710,7 @@ type HandSettled struct {
 
 func (x *HandSettled) Reset() {
 	*x = HandSettled{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3645,7 +3722,7 @@ func (x *HandSettled) String() string {
 func (*HandSettled) ProtoMessage() {}
 
 func (x *HandSettled) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[39]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3658,7 +3735,7 @@ func (x *HandSettled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandSettled.ProtoReflect.Descriptor instead.
 func (*HandSettled) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{39}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *HandSettled) GetHand() uint32 {
@@ -3687,7 +3764,7 @@ type RoundEnded struct {
 
 func (x *RoundEnded) Reset() {
 	*x = RoundEnded{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3699,7 +3776,7 @@ func (x *RoundEnded) String() string {
 func (*RoundEnded) ProtoMessage() {}
 
 func (x *RoundEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[40]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3712,7 +3789,7 @@ func (x *RoundEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoundEnded.ProtoReflect.Descriptor instead.
 func (*RoundEnded) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{40}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *RoundEnded) GetTotals() []int64 {
@@ -3798,7 +3875,7 @@ type Revealed struct {
 
 func (x *Revealed) Reset() {
 	*x = Revealed{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3810,7 +3887,7 @@ func (x *Revealed) String() string {
 func (*Revealed) ProtoMessage() {}
 
 func (x *Revealed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[41]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3823,7 +3900,7 @@ func (x *Revealed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revealed.ProtoReflect.Descriptor instead.
 func (*Revealed) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{41}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Revealed) GetHand() uint32 {
@@ -3866,7 +3943,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3878,7 +3955,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[42]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3891,7 +3968,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{42}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Released) GetReason() string {
@@ -3919,7 +3996,7 @@ type Unseated struct {
 
 func (x *Unseated) Reset() {
 	*x = Unseated{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3931,7 +4008,7 @@ func (x *Unseated) String() string {
 func (*Unseated) ProtoMessage() {}
 
 func (x *Unseated) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[43]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3944,7 +4021,7 @@ func (x *Unseated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unseated.ProtoReflect.Descriptor instead.
 func (*Unseated) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{43}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Unseated) GetTable() uint64 {
@@ -4004,7 +4081,7 @@ type TableView struct {
 
 func (x *TableView) Reset() {
 	*x = TableView{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4016,7 +4093,7 @@ func (x *TableView) String() string {
 func (*TableView) ProtoMessage() {}
 
 func (x *TableView) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[44]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4029,7 +4106,7 @@ func (x *TableView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableView.ProtoReflect.Descriptor instead.
 func (*TableView) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{44}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *TableView) GetOpened() *Opened {
@@ -4273,7 +4350,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4285,7 +4362,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[45]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4298,7 +4375,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{45}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -4326,7 +4403,7 @@ type PreviousHand struct {
 
 func (x *PreviousHand) Reset() {
 	*x = PreviousHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4338,7 +4415,7 @@ func (x *PreviousHand) String() string {
 func (*PreviousHand) ProtoMessage() {}
 
 func (x *PreviousHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4351,7 +4428,7 @@ func (x *PreviousHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
 func (*PreviousHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *PreviousHand) GetEnded() *HandEnded {
@@ -4372,7 +4449,8 @@ var File_pkg_wire_wirepb_table_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\n" +
-	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xd8\t\n" +
+	"\x1bpkg/wire/wirepb/table.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1apkg/wire/wirepb/room.proto\"\xa3\n" +
+	"\n" +
 	"\x06Notice\x120\n" +
 	"\amatched\x18\x01 \x01(\v2\x14.teahouse.v1.MatchedH\x00R\amatched\x123\n" +
 	"\bdetached\x18\x02 \x01(\v2\x15.teahouse.v1.DetachedH\x00R\bdetached\x123\n" +
@@ -4398,7 +4476,8 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x0frematch_offered\x18\x18 \x01(\v2\x1b.teahouse.v1.RematchOfferedH\x00R\x0erematchOffered\x12L\n" +
 	"\x11challenge_changed\x18\x19 \x01(\v2\x1d.teahouse.v1.ChallengeChangedH\x00R\x10challengeChanged\x127\n" +
 	"\n" +
-	"match_news\x18\x1a \x01(\v2\x16.teahouse.v1.MatchNewsH\x00R\tmatchNewsB\x06\n" +
+	"match_news\x18\x1a \x01(\v2\x16.teahouse.v1.MatchNewsH\x00R\tmatchNews\x12I\n" +
+	"\x10rematch_declined\x18\x1b \x01(\v2\x1c.teahouse.v1.RematchDeclinedH\x00R\x0frematchDeclinedB\x06\n" +
 	"\x04body\"\xa7\x02\n" +
 	"\fMatchChanged\x122\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1e.teahouse.v1.MatchChanged.KindR\x04kind\x12\x0e\n" +
@@ -4442,7 +4521,11 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06voided\x18\b \x01(\bR\x06voided\"K\n" +
 	"\x0eRematchOffered\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12#\n" +
-	"\x02by\x18\x02 \x01(\v2\x13.teahouse.v1.PersonR\x02by\"\xb6\x01\n" +
+	"\x02by\x18\x02 \x01(\v2\x13.teahouse.v1.PersonR\x02by\"S\n" +
+	"\x0fRematchDeclined\x12\x14\n" +
+	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
+	"\x06player\x18\x02 \x01(\x04R\x06player\x12\x12\n" +
+	"\x04left\x18\x03 \x01(\bR\x04left\"\xb6\x01\n" +
 	"\aWatched\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x12\n" +
@@ -4736,7 +4819,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Out)(0),                    // 0: teahouse.v1.Out
 	(Ending)(0),                 // 1: teahouse.v1.Ending
@@ -4749,146 +4832,148 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*ChallengeChanged)(nil),    // 8: teahouse.v1.ChallengeChanged
 	(*RoundResult)(nil),         // 9: teahouse.v1.RoundResult
 	(*RematchOffered)(nil),      // 10: teahouse.v1.RematchOffered
-	(*Watched)(nil),             // 11: teahouse.v1.Watched
-	(*WatchedItem)(nil),         // 12: teahouse.v1.WatchedItem
-	(*Missed)(nil),              // 13: teahouse.v1.Missed
-	(*Maintenance)(nil),         // 14: teahouse.v1.Maintenance
-	(*Renewed)(nil),             // 15: teahouse.v1.Renewed
-	(*Waiting)(nil),             // 16: teahouse.v1.Waiting
-	(*Moving)(nil),              // 17: teahouse.v1.Moving
-	(*Progress)(nil),            // 18: teahouse.v1.Progress
-	(*Matched)(nil),             // 19: teahouse.v1.Matched
-	(*Unqueued)(nil),            // 20: teahouse.v1.Unqueued
-	(*Detached)(nil),            // 21: teahouse.v1.Detached
-	(*TableEvent)(nil),          // 22: teahouse.v1.TableEvent
-	(*Opened)(nil),              // 23: teahouse.v1.Opened
-	(*Limit)(nil),               // 24: teahouse.v1.Limit
-	(*SeatInfo)(nil),            // 25: teahouse.v1.SeatInfo
-	(*SeatChanged)(nil),         // 26: teahouse.v1.SeatChanged
-	(*Seating)(nil),             // 27: teahouse.v1.Seating
-	(*Bystander)(nil),           // 28: teahouse.v1.Bystander
-	(*SeatStatus)(nil),          // 29: teahouse.v1.SeatStatus
-	(*DrawOffer)(nil),           // 30: teahouse.v1.DrawOffer
-	(*Ready)(nil),               // 31: teahouse.v1.Ready
-	(*Closed)(nil),              // 32: teahouse.v1.Closed
-	(*Paused)(nil),              // 33: teahouse.v1.Paused
-	(*Resigned)(nil),            // 34: teahouse.v1.Resigned
-	(*Turn)(nil),                // 35: teahouse.v1.Turn
-	(*SeatClock)(nil),           // 36: teahouse.v1.SeatClock
-	(*Prolonged)(nil),           // 37: teahouse.v1.Prolonged
-	(*Committed)(nil),           // 38: teahouse.v1.Committed
-	(*Delayed)(nil),             // 39: teahouse.v1.Delayed
-	(*HandStarted)(nil),         // 40: teahouse.v1.HandStarted
-	(*Prompt)(nil),              // 41: teahouse.v1.Prompt
-	(*AutoPlayChanged)(nil),     // 42: teahouse.v1.AutoPlayChanged
-	(*HandEnded)(nil),           // 43: teahouse.v1.HandEnded
-	(*HandSettled)(nil),         // 44: teahouse.v1.HandSettled
-	(*RoundEnded)(nil),          // 45: teahouse.v1.RoundEnded
-	(*Revealed)(nil),            // 46: teahouse.v1.Revealed
-	(*Released)(nil),            // 47: teahouse.v1.Released
-	(*Unseated)(nil),            // 48: teahouse.v1.Unseated
-	(*TableView)(nil),           // 49: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 50: teahouse.v1.OpenPrompt
-	(*PreviousHand)(nil),        // 51: teahouse.v1.PreviousHand
-	(*Said)(nil),                // 52: teahouse.v1.Said
-	(*Room)(nil),                // 53: teahouse.v1.Room
-	(*Friend)(nil),              // 54: teahouse.v1.Friend
-	(*Invited)(nil),             // 55: teahouse.v1.Invited
-	(*News)(nil),                // 56: teahouse.v1.News
-	(*Screen)(nil),              // 57: teahouse.v1.Screen
-	(*Removed)(nil),             // 58: teahouse.v1.Removed
-	(*Moderated)(nil),           // 59: teahouse.v1.Moderated
-	(Code)(0),                   // 60: teahouse.v1.Code
-	(*ChatLine)(nil),            // 61: teahouse.v1.ChatLine
-	(*Person)(nil),              // 62: teahouse.v1.Person
+	(*RematchDeclined)(nil),     // 11: teahouse.v1.RematchDeclined
+	(*Watched)(nil),             // 12: teahouse.v1.Watched
+	(*WatchedItem)(nil),         // 13: teahouse.v1.WatchedItem
+	(*Missed)(nil),              // 14: teahouse.v1.Missed
+	(*Maintenance)(nil),         // 15: teahouse.v1.Maintenance
+	(*Renewed)(nil),             // 16: teahouse.v1.Renewed
+	(*Waiting)(nil),             // 17: teahouse.v1.Waiting
+	(*Moving)(nil),              // 18: teahouse.v1.Moving
+	(*Progress)(nil),            // 19: teahouse.v1.Progress
+	(*Matched)(nil),             // 20: teahouse.v1.Matched
+	(*Unqueued)(nil),            // 21: teahouse.v1.Unqueued
+	(*Detached)(nil),            // 22: teahouse.v1.Detached
+	(*TableEvent)(nil),          // 23: teahouse.v1.TableEvent
+	(*Opened)(nil),              // 24: teahouse.v1.Opened
+	(*Limit)(nil),               // 25: teahouse.v1.Limit
+	(*SeatInfo)(nil),            // 26: teahouse.v1.SeatInfo
+	(*SeatChanged)(nil),         // 27: teahouse.v1.SeatChanged
+	(*Seating)(nil),             // 28: teahouse.v1.Seating
+	(*Bystander)(nil),           // 29: teahouse.v1.Bystander
+	(*SeatStatus)(nil),          // 30: teahouse.v1.SeatStatus
+	(*DrawOffer)(nil),           // 31: teahouse.v1.DrawOffer
+	(*Ready)(nil),               // 32: teahouse.v1.Ready
+	(*Closed)(nil),              // 33: teahouse.v1.Closed
+	(*Paused)(nil),              // 34: teahouse.v1.Paused
+	(*Resigned)(nil),            // 35: teahouse.v1.Resigned
+	(*Turn)(nil),                // 36: teahouse.v1.Turn
+	(*SeatClock)(nil),           // 37: teahouse.v1.SeatClock
+	(*Prolonged)(nil),           // 38: teahouse.v1.Prolonged
+	(*Committed)(nil),           // 39: teahouse.v1.Committed
+	(*Delayed)(nil),             // 40: teahouse.v1.Delayed
+	(*HandStarted)(nil),         // 41: teahouse.v1.HandStarted
+	(*Prompt)(nil),              // 42: teahouse.v1.Prompt
+	(*AutoPlayChanged)(nil),     // 43: teahouse.v1.AutoPlayChanged
+	(*HandEnded)(nil),           // 44: teahouse.v1.HandEnded
+	(*HandSettled)(nil),         // 45: teahouse.v1.HandSettled
+	(*RoundEnded)(nil),          // 46: teahouse.v1.RoundEnded
+	(*Revealed)(nil),            // 47: teahouse.v1.Revealed
+	(*Released)(nil),            // 48: teahouse.v1.Released
+	(*Unseated)(nil),            // 49: teahouse.v1.Unseated
+	(*TableView)(nil),           // 50: teahouse.v1.TableView
+	(*OpenPrompt)(nil),          // 51: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 52: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 53: teahouse.v1.Said
+	(*Room)(nil),                // 54: teahouse.v1.Room
+	(*Friend)(nil),              // 55: teahouse.v1.Friend
+	(*Invited)(nil),             // 56: teahouse.v1.Invited
+	(*News)(nil),                // 57: teahouse.v1.News
+	(*Screen)(nil),              // 58: teahouse.v1.Screen
+	(*Removed)(nil),             // 59: teahouse.v1.Removed
+	(*Moderated)(nil),           // 60: teahouse.v1.Moderated
+	(Code)(0),                   // 61: teahouse.v1.Code
+	(*ChatLine)(nil),            // 62: teahouse.v1.ChatLine
+	(*Person)(nil),              // 63: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
-	19, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
-	21, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
-	20, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
-	16, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
-	17, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
-	18, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
-	15, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	52, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
-	13, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	53, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	54, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	55, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	56, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
-	14, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
-	11, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	57, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	58, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	59, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	20, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
+	22, // 1: teahouse.v1.Notice.detached:type_name -> teahouse.v1.Detached
+	21, // 2: teahouse.v1.Notice.unqueued:type_name -> teahouse.v1.Unqueued
+	17, // 3: teahouse.v1.Notice.waiting:type_name -> teahouse.v1.Waiting
+	18, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
+	19, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
+	16, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
+	53, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	14, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
+	54, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	55, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	56, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	57, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	15, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
+	12, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
+	58, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	59, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	60, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
 	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
 	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
 	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
 	8,  // 21: teahouse.v1.Notice.challenge_changed:type_name -> teahouse.v1.ChallengeChanged
 	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
-	2,  // 23: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	60, // 24: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	61, // 25: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
-	0,  // 26: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
-	3,  // 27: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
-	62, // 28: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
-	25, // 29: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
-	62, // 30: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
-	12, // 31: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	61, // 32: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
-	49, // 33: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
-	22, // 34: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	60, // 35: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	60, // 36: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
-	23, // 37: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
-	40, // 38: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
-	41, // 39: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
-	42, // 40: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
-	43, // 41: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
-	44, // 42: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
-	45, // 43: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
-	47, // 44: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
-	38, // 45: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
-	39, // 46: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
-	26, // 47: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
-	31, // 48: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
-	37, // 49: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
-	34, // 50: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
-	32, // 51: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
-	33, // 52: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
-	27, // 53: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
-	29, // 54: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
-	30, // 55: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
-	35, // 56: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
-	25, // 57: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
-	24, // 58: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
-	25, // 59: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
-	28, // 60: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
-	25, // 61: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
-	36, // 62: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	60, // 63: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
-	4,  // 64: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
-	46, // 65: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
-	1,  // 66: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
-	23, // 67: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	50, // 68: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
-	38, // 69: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
-	46, // 70: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
-	39, // 71: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
-	35, // 72: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
-	1,  // 73: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
-	27, // 74: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
-	29, // 75: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
-	30, // 76: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	51, // 77: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
-	47, // 78: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
-	41, // 79: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	43, // 80: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	81, // [81:81] is the sub-list for method output_type
-	81, // [81:81] is the sub-list for method input_type
-	81, // [81:81] is the sub-list for extension type_name
-	81, // [81:81] is the sub-list for extension extendee
-	0,  // [0:81] is the sub-list for field type_name
+	11, // 23: teahouse.v1.Notice.rematch_declined:type_name -> teahouse.v1.RematchDeclined
+	2,  // 24: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
+	61, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	62, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	0,  // 27: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
+	3,  // 28: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
+	63, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	26, // 30: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
+	63, // 31: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	13, // 32: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
+	62, // 33: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	50, // 34: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
+	23, // 35: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
+	61, // 36: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	61, // 37: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	24, // 38: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
+	41, // 39: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
+	42, // 40: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
+	43, // 41: teahouse.v1.TableEvent.auto_play:type_name -> teahouse.v1.AutoPlayChanged
+	44, // 42: teahouse.v1.TableEvent.hand_ended:type_name -> teahouse.v1.HandEnded
+	45, // 43: teahouse.v1.TableEvent.hand_settled:type_name -> teahouse.v1.HandSettled
+	46, // 44: teahouse.v1.TableEvent.round_ended:type_name -> teahouse.v1.RoundEnded
+	48, // 45: teahouse.v1.TableEvent.released:type_name -> teahouse.v1.Released
+	39, // 46: teahouse.v1.TableEvent.committed:type_name -> teahouse.v1.Committed
+	40, // 47: teahouse.v1.TableEvent.delayed:type_name -> teahouse.v1.Delayed
+	27, // 48: teahouse.v1.TableEvent.seat_changed:type_name -> teahouse.v1.SeatChanged
+	32, // 49: teahouse.v1.TableEvent.ready:type_name -> teahouse.v1.Ready
+	38, // 50: teahouse.v1.TableEvent.prolonged:type_name -> teahouse.v1.Prolonged
+	35, // 51: teahouse.v1.TableEvent.resigned:type_name -> teahouse.v1.Resigned
+	33, // 52: teahouse.v1.TableEvent.closed:type_name -> teahouse.v1.Closed
+	34, // 53: teahouse.v1.TableEvent.paused:type_name -> teahouse.v1.Paused
+	28, // 54: teahouse.v1.TableEvent.seating:type_name -> teahouse.v1.Seating
+	30, // 55: teahouse.v1.TableEvent.seat_status:type_name -> teahouse.v1.SeatStatus
+	31, // 56: teahouse.v1.TableEvent.draw_offer:type_name -> teahouse.v1.DrawOffer
+	36, // 57: teahouse.v1.TableEvent.turn:type_name -> teahouse.v1.Turn
+	26, // 58: teahouse.v1.Opened.seats:type_name -> teahouse.v1.SeatInfo
+	25, // 59: teahouse.v1.Opened.limits:type_name -> teahouse.v1.Limit
+	26, // 60: teahouse.v1.Seating.seats:type_name -> teahouse.v1.SeatInfo
+	29, // 61: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
+	26, // 62: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
+	37, // 63: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
+	61, // 64: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	4,  // 65: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
+	47, // 66: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
+	1,  // 67: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
+	24, // 68: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
+	51, // 69: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	39, // 70: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
+	47, // 71: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
+	40, // 72: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
+	36, // 73: teahouse.v1.TableView.turn:type_name -> teahouse.v1.Turn
+	1,  // 74: teahouse.v1.TableView.ending:type_name -> teahouse.v1.Ending
+	28, // 75: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
+	30, // 76: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
+	31, // 77: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
+	52, // 78: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	48, // 79: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
+	42, // 80: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	44, // 81: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	82, // [82:82] is the sub-list for method output_type
+	82, // [82:82] is the sub-list for method input_type
+	82, // [82:82] is the sub-list for extension type_name
+	82, // [82:82] is the sub-list for extension extendee
+	0,  // [0:82] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -4924,17 +5009,18 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*Notice_RematchOffered)(nil),
 		(*Notice_ChallengeChanged)(nil),
 		(*Notice_MatchNews)(nil),
+		(*Notice_RematchDeclined)(nil),
 	}
 	file_pkg_wire_wirepb_table_proto_msgTypes[2].OneofWrappers = []any{
 		(*MatchNews_Said)(nil),
 		(*MatchNews_Out)(nil),
 		(*MatchNews_DrawOffered)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[7].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[8].OneofWrappers = []any{
 		(*WatchedItem_View)(nil),
 		(*WatchedItem_Event)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[17].OneofWrappers = []any{
+	file_pkg_wire_wirepb_table_proto_msgTypes[18].OneofWrappers = []any{
 		(*TableEvent_Opened)(nil),
 		(*TableEvent_HandStarted)(nil),
 		(*TableEvent_Game)(nil),
@@ -4956,15 +5042,15 @@ func file_pkg_wire_wirepb_table_proto_init() {
 		(*TableEvent_SeatStatus)(nil),
 		(*TableEvent_DrawOffer)(nil),
 	}
-	file_pkg_wire_wirepb_table_proto_msgTypes[22].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_table_proto_msgTypes[25].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_table_proto_msgTypes[23].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_table_proto_msgTypes[26].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   47,
+			NumMessages:   48,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -244,6 +244,7 @@ export class Engine {
       case "screen":
       case "roundResult":
       case "rematchOffered":
+      case "rematchDeclined":
       case "challengeChanged":
       case "matchNews":
         this.out.notices.push(n);

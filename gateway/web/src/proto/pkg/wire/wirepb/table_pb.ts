@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file pkg/wire/wirepb/table.proto.
  */
 export const file_pkg_wire_wirepb_table: GenFile = /*@__PURE__*/
-  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIvIHCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSKdAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgiQAoOUmVtYXRjaE9mZmVyZWQSDQoFdGFibGUYASABKAQSHwoCYnkYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24ikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSI2CgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRvcGVuGAMgASgIIjsKCFVucXVldWVkEg4KBnRpY2tldBgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSI6CghEZXRhY2hlZBINCgV0YWJsZRgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSKNBwoKVGFibGVFdmVudBIlCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWRIABIwCgxoYW5kX3N0YXJ0ZWQYAiABKAsyGC50ZWFob3VzZS52MS5IYW5kU3RhcnRlZEgAEg4KBGdhbWUYAyABKAxIABIlCgZwcm9tcHQYBCABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHRIABIxCglhdXRvX3BsYXkYBSABKAsyHC50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWRIABIsCgpoYW5kX2VuZGVkGAYgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkSAASMAoMaGFuZF9zZXR0bGVkGAcgASgLMhgudGVhaG91c2UudjEuSGFuZFNldHRsZWRIABIuCgtyb3VuZF9lbmRlZBgIIAEoCzIXLnRlYWhvdXNlLnYxLlJvdW5kRW5kZWRIABIpCghyZWxlYXNlZBgJIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkSAASKwoJY29tbWl0dGVkGAogASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkSAASJwoHZGVsYXllZBgLIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWRIABIwCgxzZWF0X2NoYW5nZWQYDCABKAsyGC50ZWFob3VzZS52MS5TZWF0Q2hhbmdlZEgAEiMKBXJlYWR5GA0gASgLMhIudGVhaG91c2UudjEuUmVhZHlIABIrCglwcm9sb25nZWQYDiABKAsyFi50ZWFob3VzZS52MS5Qcm9sb25nZWRIABIpCghyZXNpZ25lZBgQIAEoCzIVLnRlYWhvdXNlLnYxLlJlc2lnbmVkSAASJQoGY2xvc2VkGBEgASgLMhMudGVhaG91c2UudjEuQ2xvc2VkSAASJQoGcGF1c2VkGBIgASgLMhMudGVhaG91c2UudjEuUGF1c2VkSAASJwoHc2VhdGluZxgTIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmdIABIuCgtzZWF0X3N0YXR1cxgUIAEoCzIXLnRlYWhvdXNlLnYxLlNlYXRTdGF0dXNIABIsCgpkcmF3X29mZmVyGBUgASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVySAASHwoEdHVybhgPIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm5CBgoEYm9keSLfAgoGT3BlbmVkEgwKBGdhbWUYASABKAkSDQoFcnVsZXMYAiABKAwSJAoFc2VhdHMYAyADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgVoYW5kcxgEIAEoDRINCgVzdGFrZRgFIAEoDRIiCgZsaW1pdHMYBiADKAsyEi50ZWFob3VzZS52MS5MaW1pdBISCgpyZXNlcnZlX21zGAcgASgNEgwKBGpzb24YCCABKAgSDwoHc2NvcmluZxgJIAEoCRIUCgxpbmNyZW1lbnRfbXMYCiABKA0SDQoFdGl0bGUYCyABKAkSDQoFd2FpdHMYDCABKAgSDQoFbWF0Y2gYDSABKAQSEwoLZHJhd19vZmZlcnMYDiABKAgSDgoGYWJvcnRzGA8gASgIEhIKCm9wZW5fZW5kZWQYECABKAgSDgoGY2hhaXJzGBEgASgNEhEKCW1pbl9zZWF0cxgSIAEoDSI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIsABCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAgSFAoMbW92ZV9vZmZlcmVkGAcgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0idQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDSJCCglTZWF0Q2xvY2sSEAoIbGltaXRfbXMYASABKA0SEgoKcmVzZXJ2ZV9tcxgCIAEoDRIPCgdydW5uaW5nGAMgASgIIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0i2QEKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIioKCFJlbGVhc2VkEg4KBnJlYXNvbhgBIAEoCRIOCgZ0aWNrZXQYAiABKAQiKQoIVW5zZWF0ZWQSDQoFdGFibGUYASABKAQSDgoGcmVhc29uGAIgASgJItQGCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQSJgoHcmVsZWFzZRghIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCJDCgxQcmV2aW91c0hhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDAoEdmlldxgCIAEoDCpPCgNPdXQSEwoPT1VUX1VOU1BFQ0lGSUVEEAASEAoMT1VUX1JFU0lHTkVEEAESDwoLT1VUX1RJTUVPVVQQAhIQCgxPVVRfRklOSVNIRUQQAypyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
+  fileDesc("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIqwICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQifwoJTWF0Y2hOZXdzEgoKAmlkGAEgASgEEiUKBHNhaWQYAiABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZUgAEh8KA291dBgDIAEoDjIQLnRlYWhvdXNlLnYxLk91dEgAEhYKDGRyYXdfb2ZmZXJlZBgEIAEoCEgAQgYKBGJvZHki5AEKEENoYWxsZW5nZUNoYW5nZWQSMAoEa2luZBgBIAEoDjIiLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUNoYW5nZWQuS2luZBIKCgJpZBgCIAEoBBIfCgJieRgDIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgV0aXRsZRgEIAEoCSJiCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIMCghSRUNFSVZFRBABEgwKCEFDQ0VQVEVEEAISDAoIREVDTElORUQQAxINCglXSVRIRFJBV04QBBILCgdFWFBJUkVEEAUinQEKC1JvdW5kUmVzdWx0Eg0KBXRhYmxlGAEgASgEEgwKBGdhbWUYAiABKAkSDQoFdGl0bGUYAyABKAkSJAoFc2VhdHMYBCADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAUgASgNEg4KBnRvdGFscxgGIAMoAxIOCgZwbGFjZXMYByADKA0SDgoGdm9pZGVkGAggASgIIkAKDlJlbWF0Y2hPZmZlcmVkEg0KBXRhYmxlGAEgASgEEh8KAmJ5GAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uIj4KD1JlbWF0Y2hEZWNsaW5lZBINCgV0YWJsZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbGVmdBgDIAEoCCKQAQoHV2F0Y2hlZBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEgwKBGZyb20YAyABKA0SJwoFaXRlbXMYBCADKAsyGC50ZWFob3VzZS52MS5XYXRjaGVkSXRlbRIMCgRvdmVyGAUgASgIEiMKBHNhaWQYBiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZSJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQimgEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIo0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5It8CCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSLZAQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki1AYKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [file_pkg_wire_wirepb_chat, file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people, file_pkg_wire_wirepb_room]);
 
 /**
  * Notice is an unnumbered push that may be lost. For tickets and tables, queue.binding is authoritative.
@@ -175,6 +175,12 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
      */
     value: MatchNews;
     case: "matchNews";
+  } | {
+    /**
+     * @generated from field: teahouse.v1.RematchDeclined rematch_declined = 27;
+     */
+    value: RematchDeclined;
+    case: "rematchDeclined";
   } | { case: undefined; value?: undefined };
 };
 
@@ -496,6 +502,37 @@ export const RematchOfferedSchema: GenMessage<RematchOffered> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_table, 5);
 
 /**
+ * RematchDeclined means that a player of the last table will not come to its rematch.
+ *
+ * @generated from message teahouse.v1.RematchDeclined
+ */
+export type RematchDeclined = Message<"teahouse.v1.RematchDeclined"> & {
+  /**
+   * @generated from field: uint64 table = 1;
+   */
+  table: bigint;
+
+  /**
+   * @generated from field: uint64 player = 2;
+   */
+  player: bigint;
+
+  /**
+   * the player has not called room.decline, but has gone on to another table
+   *
+   * @generated from field: bool left = 3;
+   */
+  left: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.RematchDeclined.
+ * Use `create(RematchDeclinedSchema)` to create a new message.
+ */
+export const RematchDeclinedSchema: GenMessage<RematchDeclined> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_table, 6);
+
+/**
  * Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
  * the client has for this hand, there is a gap: call table.watch again, as after Missed.
  *
@@ -546,7 +583,7 @@ export type Watched = Message<"teahouse.v1.Watched"> & {
  * Use `create(WatchedSchema)` to create a new message.
  */
 export const WatchedSchema: GenMessage<Watched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 6);
+  messageDesc(file_pkg_wire_wirepb_table, 7);
 
 /**
  * WatchedItem is public information about a hand. It contains no hidden tiles.
@@ -581,7 +618,7 @@ export type WatchedItem = Message<"teahouse.v1.WatchedItem"> & {
  * Use `create(WatchedItemSchema)` to create a new message.
  */
 export const WatchedItemSchema: GenMessage<WatchedItem> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 7);
+  messageDesc(file_pkg_wire_wirepb_table, 8);
 
 /**
  * Missed means that notices may have been lost. Fetch chat, friends and the room again. Table events are
@@ -597,7 +634,7 @@ export type Missed = Message<"teahouse.v1.Missed"> & {
  * Use `create(MissedSchema)` to create a new message.
  */
 export const MissedSchema: GenMessage<Missed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 8);
+  messageDesc(file_pkg_wire_wirepb_table, 9);
 
 /**
  * Maintenance announces that no new tables will start. Running rounds play to their end.
@@ -625,7 +662,7 @@ export type Maintenance = Message<"teahouse.v1.Maintenance"> & {
  * Use `create(MaintenanceSchema)` to create a new message.
  */
 export const MaintenanceSchema: GenMessage<Maintenance> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 9);
+  messageDesc(file_pkg_wire_wirepb_table, 10);
 
 /**
  * Renewed delivers a token that replaces the client's. Losing it is harmless, because the next login also
@@ -648,7 +685,7 @@ export type Renewed = Message<"teahouse.v1.Renewed"> & {
  * Use `create(RenewedSchema)` to create a new message.
  */
 export const RenewedSchema: GenMessage<Renewed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 10);
+  messageDesc(file_pkg_wire_wirepb_table, 11);
 
 /**
  * Waiting means that the table has no leader at present. Calls already sent are not lost, and are answered
@@ -675,7 +712,7 @@ export type Waiting = Message<"teahouse.v1.Waiting"> & {
  * Use `create(WaitingSchema)` to create a new message.
  */
 export const WaitingSchema: GenMessage<Waiting> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 11);
+  messageDesc(file_pkg_wire_wirepb_table, 12);
 
 /**
  * Moving announces a planned transfer of the table to another node, which pauses it for some milliseconds.
@@ -694,7 +731,7 @@ export type Moving = Message<"teahouse.v1.Moving"> & {
  * Use `create(MovingSchema)` to create a new message.
  */
 export const MovingSchema: GenMessage<Moving> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 12);
+  messageDesc(file_pkg_wire_wirepb_table, 13);
 
 /**
  * Progress reports the state of a waiting ticket.
@@ -760,7 +797,7 @@ export type Progress = Message<"teahouse.v1.Progress"> & {
  * Use `create(ProgressSchema)` to create a new message.
  */
 export const ProgressSchema: GenMessage<Progress> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 13);
+  messageDesc(file_pkg_wire_wirepb_table, 14);
 
 /**
  * Matched means that the ticket has a table. Attach to it.
@@ -791,7 +828,7 @@ export type Matched = Message<"teahouse.v1.Matched"> & {
  * Use `create(MatchedSchema)` to create a new message.
  */
 export const MatchedSchema: GenMessage<Matched> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 14);
+  messageDesc(file_pkg_wire_wirepb_table, 15);
 
 /**
  * Unqueued means that the ticket has ended and the player is at no table.
@@ -817,7 +854,7 @@ export type Unqueued = Message<"teahouse.v1.Unqueued"> & {
  * Use `create(UnqueuedSchema)` to create a new message.
  */
 export const UnqueuedSchema: GenMessage<Unqueued> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 15);
+  messageDesc(file_pkg_wire_wirepb_table, 16);
 
 /**
  * Detached means that the gateway could not reattach to the table, so its events have stopped. Read
@@ -844,7 +881,7 @@ export type Detached = Message<"teahouse.v1.Detached"> & {
  * Use `create(DetachedSchema)` to create a new message.
  */
 export const DetachedSchema: GenMessage<Detached> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 16);
+  messageDesc(file_pkg_wire_wirepb_table, 17);
 
 /**
  * TableEvent is the payload of a Push of kind EVENT.
@@ -992,7 +1029,7 @@ export type TableEvent = Message<"teahouse.v1.TableEvent"> & {
  * Use `create(TableEventSchema)` to create a new message.
  */
 export const TableEventSchema: GenMessage<TableEvent> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 17);
+  messageDesc(file_pkg_wire_wirepb_table, 18);
 
 /**
  * Opened is the first event of every stream.
@@ -1126,7 +1163,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
  * Use `create(OpenedSchema)` to create a new message.
  */
 export const OpenedSchema: GenMessage<Opened> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 18);
+  messageDesc(file_pkg_wire_wirepb_table, 19);
 
 /**
  * Limit is the time allowed for one kind of prompt.
@@ -1161,7 +1198,7 @@ export type Limit = Message<"teahouse.v1.Limit"> & {
  * Use `create(LimitSchema)` to create a new message.
  */
 export const LimitSchema: GenMessage<Limit> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 19);
+  messageDesc(file_pkg_wire_wirepb_table, 20);
 
 /**
  * SeatInfo describes a seat's player. Clients derive the avatar and rank from it. The avatar is the first
@@ -1218,7 +1255,7 @@ export type SeatInfo = Message<"teahouse.v1.SeatInfo"> & {
  * Use `create(SeatInfoSchema)` to create a new message.
  */
 export const SeatInfoSchema: GenMessage<SeatInfo> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 20);
+  messageDesc(file_pkg_wire_wirepb_table, 21);
 
 /**
  * SeatChanged reports whether a player is connected. The first one for a seat reports its arrival.
@@ -1242,7 +1279,7 @@ export type SeatChanged = Message<"teahouse.v1.SeatChanged"> & {
  * Use `create(SeatChangedSchema)` to create a new message.
  */
 export const SeatChangedSchema: GenMessage<SeatChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 21);
+  messageDesc(file_pkg_wire_wirepb_table, 22);
 
 /**
  * Seating lists the players of an open table, and replaces the last Seating. It follows Opened and every arrival and departure.
@@ -1305,7 +1342,7 @@ export type Seating = Message<"teahouse.v1.Seating"> & {
  * Use `create(SeatingSchema)` to create a new message.
  */
 export const SeatingSchema: GenMessage<Seating> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 22);
+  messageDesc(file_pkg_wire_wirepb_table, 23);
 
 /**
  * Bystander is a player at an open table that has no seat in the current hand.
@@ -1336,7 +1373,7 @@ export type Bystander = Message<"teahouse.v1.Bystander"> & {
  * Use `create(BystanderSchema)` to create a new message.
  */
 export const BystanderSchema: GenMessage<Bystander> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 23);
+  messageDesc(file_pkg_wire_wirepb_table, 24);
 
 /**
  * SeatStatus replaces what is known of a seat's part in the round. It is public.
@@ -1383,7 +1420,7 @@ export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
  * Use `create(SeatStatusSchema)` to create a new message.
  */
 export const SeatStatusSchema: GenMessage<SeatStatus> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 24);
+  messageDesc(file_pkg_wire_wirepb_table, 25);
 
 /**
  * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, with the second move of
@@ -1412,7 +1449,7 @@ export type DrawOffer = Message<"teahouse.v1.DrawOffer"> & {
  * Use `create(DrawOfferSchema)` to create a new message.
  */
 export const DrawOfferSchema: GenMessage<DrawOffer> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 25);
+  messageDesc(file_pkg_wire_wirepb_table, 26);
 
 /**
  * Ready means that a seat wants to skip the rest of the pause before a hand.
@@ -1436,7 +1473,7 @@ export type Ready = Message<"teahouse.v1.Ready"> & {
  * Use `create(ReadySchema)` to create a new message.
  */
 export const ReadySchema: GenMessage<Ready> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 26);
+  messageDesc(file_pkg_wire_wirepb_table, 27);
 
 /**
  * Closed means that the seat's prompt has ended and no other follows yet. Only JSON games (Opened.json) send
@@ -1456,7 +1493,7 @@ export type Closed = Message<"teahouse.v1.Closed"> & {
  * Use `create(ClosedSchema)` to create a new message.
  */
 export const ClosedSchema: GenMessage<Closed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 27);
+  messageDesc(file_pkg_wire_wirepb_table, 28);
 
 /**
  * Paused means that a correspondence match waits for its game's script to work again, or that an operator has paused it. Its clocks stand still meanwhile.
@@ -1477,7 +1514,7 @@ export type Paused = Message<"teahouse.v1.Paused"> & {
  * Use `create(PausedSchema)` to create a new message.
  */
 export const PausedSchema: GenMessage<Paused> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 28);
+  messageDesc(file_pkg_wire_wirepb_table, 29);
 
 /**
  * Resigned means that a seat has given up the round and takes last place. The round may end early. If it
@@ -1497,7 +1534,7 @@ export type Resigned = Message<"teahouse.v1.Resigned"> & {
  * Use `create(ResignedSchema)` to create a new message.
  */
 export const ResignedSchema: GenMessage<Resigned> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 29);
+  messageDesc(file_pkg_wire_wirepb_table, 30);
 
 /**
  * Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
@@ -1546,7 +1583,7 @@ export type Turn = Message<"teahouse.v1.Turn"> & {
  * Use `create(TurnSchema)` to create a new message.
  */
 export const TurnSchema: GenMessage<Turn> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 30);
+  messageDesc(file_pkg_wire_wirepb_table, 31);
 
 /**
  * SeatClock is a seat's remaining time. If it runs, limit_ms is used up first and then reserve_ms.
@@ -1575,7 +1612,7 @@ export type SeatClock = Message<"teahouse.v1.SeatClock"> & {
  * Use `create(SeatClockSchema)` to create a new message.
  */
 export const SeatClockSchema: GenMessage<SeatClock> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 31);
+  messageDesc(file_pkg_wire_wirepb_table, 32);
 
 /**
  * Prolonged gives the remaining time of an open prompt that a leader change has extended.
@@ -1606,7 +1643,7 @@ export type Prolonged = Message<"teahouse.v1.Prolonged"> & {
  * Use `create(ProlongedSchema)` to create a new message.
  */
 export const ProlongedSchema: GenMessage<Prolonged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 32);
+  messageDesc(file_pkg_wire_wirepb_table, 33);
 
 /**
  * Committed commits the table to a hand's seed. Until the deal, each seat may send a nonce
@@ -1640,7 +1677,7 @@ export type Committed = Message<"teahouse.v1.Committed"> & {
  * Use `create(CommittedSchema)` to create a new message.
  */
 export const CommittedSchema: GenMessage<Committed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 33);
+  messageDesc(file_pkg_wire_wirepb_table, 34);
 
 /**
  * Delayed means that the next hand is due but cannot be dealt yet.
@@ -1661,7 +1698,7 @@ export type Delayed = Message<"teahouse.v1.Delayed"> & {
  * Use `create(DelayedSchema)` to create a new message.
  */
 export const DelayedSchema: GenMessage<Delayed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 34);
+  messageDesc(file_pkg_wire_wirepb_table, 35);
 
 /**
  * @generated from message teahouse.v1.HandStarted
@@ -1685,7 +1722,7 @@ export type HandStarted = Message<"teahouse.v1.HandStarted"> & {
  * Use `create(HandStartedSchema)` to create a new message.
  */
 export const HandStartedSchema: GenMessage<HandStarted> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 35);
+  messageDesc(file_pkg_wire_wirepb_table, 36);
 
 /**
  * Prompt asks this seat to act. The number of its push identifies it.
@@ -1727,7 +1764,7 @@ export type Prompt = Message<"teahouse.v1.Prompt"> & {
  * Use `create(PromptSchema)` to create a new message.
  */
 export const PromptSchema: GenMessage<Prompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 36);
+  messageDesc(file_pkg_wire_wirepb_table, 37);
 
 /**
  * @generated from message teahouse.v1.AutoPlayChanged
@@ -1754,7 +1791,7 @@ export type AutoPlayChanged = Message<"teahouse.v1.AutoPlayChanged"> & {
  * Use `create(AutoPlayChangedSchema)` to create a new message.
  */
 export const AutoPlayChangedSchema: GenMessage<AutoPlayChanged> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 37);
+  messageDesc(file_pkg_wire_wirepb_table, 38);
 
 /**
  * Reason says why auto-play changed. The reason given to other seats never depends on hidden information.
@@ -1800,7 +1837,7 @@ export enum AutoPlayChanged_Reason {
  * Describes the enum teahouse.v1.AutoPlayChanged.Reason.
  */
 export const AutoPlayChanged_ReasonSchema: GenEnum<AutoPlayChanged_Reason> = /*@__PURE__*/
-  enumDesc(file_pkg_wire_wirepb_table, 37, 0);
+  enumDesc(file_pkg_wire_wirepb_table, 38, 0);
 
 /**
  * @generated from message teahouse.v1.HandEnded
@@ -1852,7 +1889,7 @@ export type HandEnded = Message<"teahouse.v1.HandEnded"> & {
  * Use `create(HandEndedSchema)` to create a new message.
  */
 export const HandEndedSchema: GenMessage<HandEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 38);
+  messageDesc(file_pkg_wire_wirepb_table, 39);
 
 /**
  * HandSettled means that the hand's result is stored in the database.
@@ -1871,7 +1908,7 @@ export type HandSettled = Message<"teahouse.v1.HandSettled"> & {
  * Use `create(HandSettledSchema)` to create a new message.
  */
 export const HandSettledSchema: GenMessage<HandSettled> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 39);
+  messageDesc(file_pkg_wire_wirepb_table, 40);
 
 /**
  * @generated from message teahouse.v1.RoundEnded
@@ -1949,7 +1986,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
  * Use `create(RoundEndedSchema)` to create a new message.
  */
 export const RoundEndedSchema: GenMessage<RoundEnded> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 40);
+  messageDesc(file_pkg_wire_wirepb_table, 41);
 
 /**
  * Revealed discloses the inputs of a hand's deal.
@@ -1985,7 +2022,7 @@ export type Revealed = Message<"teahouse.v1.Revealed"> & {
  * Use `create(RevealedSchema)` to create a new message.
  */
 export const RevealedSchema: GenMessage<Revealed> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 41);
+  messageDesc(file_pkg_wire_wirepb_table, 42);
 
 /**
  * Released is the last event. The players are no longer bound to the table and may queue again.
@@ -2013,7 +2050,7 @@ export type Released = Message<"teahouse.v1.Released"> & {
  * Use `create(ReleasedSchema)` to create a new message.
  */
 export const ReleasedSchema: GenMessage<Released> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 42);
+  messageDesc(file_pkg_wire_wirepb_table, 43);
 
 /**
  * Unseated says why a player has lost the chair at an open table without leaving it.
@@ -2039,7 +2076,7 @@ export type Unseated = Message<"teahouse.v1.Unseated"> & {
  * Use `create(UnseatedSchema)` to create a new message.
  */
 export const UnseatedSchema: GenMessage<Unseated> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 43);
+  messageDesc(file_pkg_wire_wirepb_table, 44);
 
 /**
  * TableView is the payload of a Push of kind SNAPSHOT.
@@ -2268,7 +2305,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
  * Use `create(TableViewSchema)` to create a new message.
  */
 export const TableViewSchema: GenMessage<TableView> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 44);
+  messageDesc(file_pkg_wire_wirepb_table, 45);
 
 /**
  * @generated from message teahouse.v1.OpenPrompt
@@ -2294,7 +2331,7 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  * Use `create(OpenPromptSchema)` to create a new message.
  */
 export const OpenPromptSchema: GenMessage<OpenPrompt> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 45);
+  messageDesc(file_pkg_wire_wirepb_table, 46);
 
 /**
  * PreviousHand is the public end of the hand before the current one.
@@ -2320,7 +2357,7 @@ export type PreviousHand = Message<"teahouse.v1.PreviousHand"> & {
  * Use `create(PreviousHandSchema)` to create a new message.
  */
 export const PreviousHandSchema: GenMessage<PreviousHand> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_table, 46);
+  messageDesc(file_pkg_wire_wirepb_table, 47);
 
 /**
  * Out says why a player has no further part in a round that continues.
