@@ -6,13 +6,17 @@ import { entry } from "./ui/account/entry.svelte";
 import App from "./ui/App.svelte";
 import "./ui/base.css";
 import { install } from "./ui/install.svelte";
+import { t } from "./ui/texts";
 import { dress } from "./ui/theme.svelte";
 import { toast } from "./ui/toasts.svelte";
 import "./ui/tokens.css";
 
 dress();
 install.listen();
-onRejected((why) => toast(why, { ms: 60_000 }));
+onRejected((why) => {
+  console.warn(why); // for the operator
+  toast(t("wrongOrigin", { origin: location.origin }), { ms: 60_000 });
+});
 const known = new Api(location.origin).resume(); // while the rest is loaded
 const client = late(known, async () => {
   const { openClient } = await import("./net/open");

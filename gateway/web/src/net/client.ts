@@ -94,6 +94,7 @@ export interface Notice {
   floor?: number; // with POINTS_LOW
   points?: number;
   detail?: string; // with RULES_INVALID: the game's reason, as plain text
+  game?: string; // with RULES_INVALID: the game whose settings were rejected
   at: number;
 }
 

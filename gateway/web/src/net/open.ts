@@ -834,7 +834,8 @@ class Playing implements Client {
           let code = outcome(err, explain);
           // Whoever follows the link of his own room is there.
           if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
-          this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err) } : {});
+          const game = (words as RoomWords<"change">).play?.game || e.rooms.room?.play?.game;
+          this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
           done(code);
         }));
     });

@@ -19,7 +19,7 @@ import { offers } from "./lobby/offers";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
   import { isOptional, isPractice, vacate } from "./table/leave";
-  import { count, moment, says, t } from "./texts";
+  import { count, explain, gameSettings, moment, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
   import Toasts from "./Toasts.svelte";
@@ -75,10 +75,12 @@ import { offers } from "./lobby/offers";
   $effect.pre(() => void (offered.queues = [...$client.queues, ...($client.correspondence ?? [])]));
 
   $effect(() => {
-    for (const { id, code, floor, points, detail } of notices) {
-      const text =
-        code === Code.POINTS_LOW && floor !== undefined ? t("notEnough", { floor: count(floor), points: count(points ?? 0) }) : says(code);
-      untrack(() => (detail ? toast(t("rejected", { why: detail }), { ms: 15_000 }) : toast(text)));
+    for (const notice of notices) {
+      const { id, code, floor, points, game } = notice;
+      const fromAuthor = game !== undefined && !games.includes(game);
+      const lacksPoints = code === Code.POINTS_LOW && floor !== undefined;
+      const text = lacksPoints ? t("notEnough", { floor: count(floor), points: count(points ?? 0) }) : explain(notice, fromAuthor ? gameSettings : undefined);
+      untrack(() => toast(text, { about: notice.about, ms: fromAuthor ? 15_000 : undefined }));
       client.dismiss(id);
     }
   });
@@ -87,7 +89,7 @@ import { offers } from "./lobby/offers";
     const { code } = unqueued;
     untrack(() => {
       const wish = settings.wish;
-      const text = code === Code.OK ? t("roundOver") : says(code);
+      const text = code === Code.OK ? t("roundOver") : explain(code);
       const again = wish && !$client.room && { does: t("queueAgain"), act: () => void play(wish) }; // a room's host queues it
       toast(text, { ...again, holds: () => !$client.ticket });
     });
@@ -179,7 +181,7 @@ import { offers } from "./lobby/offers";
       {#if page === "rules" || page === "settings"}
         <Frame {page}>{@render common()}</Frame>
       {:else}
-        <Door {sit} busy={asking} queues={$client.queues} code={connection.code} detail={connection.detail} challenged={page === "challenge"} />
+        <Door {sit} busy={asking} queues={$client.queues} {connection} challenged={page === "challenge"} />
       {/if}
     {/if}
   {:else if page === "watch"}

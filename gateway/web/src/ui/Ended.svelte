@@ -2,7 +2,7 @@
 <script lang="ts">
   import { Code } from "../proto/wire";
   import Notice from "./Notice.svelte";
-  import { says, t } from "./texts";
+  import { explain, t } from "./texts";
 
   let { code, takeOver }: { code: Code; takeOver: () => void } = $props();
   const reload = () => location.reload();
@@ -13,5 +13,5 @@
 {:else if code === Code.VERSION_UNSUPPORTED}
   <Notice lobby={false} title={t("newVersion")} says={t("newVersionSays")} does={t("reload")} act={reload} />
 {:else}
-  <Notice lobby={false} title={t("ended")} says={says(code)} does={t("again")} act={reload} />
+  <Notice lobby={false} title={t("ended")} says={explain(code)} does={t("again")} act={reload} />
 {/if}

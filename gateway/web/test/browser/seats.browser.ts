@@ -93,7 +93,7 @@ test("a player that is out leaves, keeps the place and is told the result", asyn
   await out.check("finished-seat");
   await out.tap("[data-call=leave]");
   await out.page.locator("[data-play]").waitFor();
-  await out.sees("Ring has ended. Your place: 2", () => move([ann, bob], "pass"));
+  await out.sees("Ring has ended · You lost", () => move([ann, bob], "pass"));
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });
 

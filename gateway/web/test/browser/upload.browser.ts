@@ -19,7 +19,7 @@ test.each(sample(looks, 1))("an uploaded hand, $size, $theme, $language", async 
   await p.page.locator(".cards").waitFor();
   await p.page.goto(`${on.cluster.url}/#/profile`);
   await upload(line!.replace('"dealer":2', '"dealer":1'));
-  await p.page.locator("[role=alert] code").waitFor();
+  await p.page.locator("[role=alert] p").waitFor();
   await p.check("upload-refused");
   await upload(line!);
   await p.page.locator("[data-seat]").first().waitFor();

@@ -4,7 +4,7 @@
   import type { Client, Player } from "../../net/client";
   import { ownData, reader } from "../../net/own";
   import { Code } from "../../proto/wire";
-  import { moment, says } from "../texts";
+  import { explain, moment } from "../texts";
   import { toast } from "../toasts.svelte";
   import Bots from "./Bots.svelte";
   import Confirmed from "./Confirmed.svelte";
@@ -40,7 +40,7 @@
     load();
     toast(t("done"));
   }
-  const signOut = (device?: string) => change("signout", { device }).catch(() => toast(says(Code.UNAVAILABLE)));
+  const signOut = (device?: string) => change("signout", { device }).catch((err) => toast(explain(err)));
 
   async function create() {
     const code = await register(client, name, password);
@@ -148,7 +148,7 @@
       </details>
     </section>
   {:else if failed}
-    <p class="quiet">{says(Code.UNAVAILABLE)}</p>
+    <p class="quiet">{explain(Code.UNAVAILABLE)}</p>
   {/if}
   <button class="button leave" onclick={() => void client.logout()}>{t("logout")}</button>
 {/if}

@@ -45,7 +45,7 @@
 </Dialog>
 {:else}
 <Dialog title={t(`${how}Title`)} close={() => (entry.form = undefined)}>
-  <Form does={t(abandons ? "abandonSeat" : how)} danger={abandons} banned={banText($client.connection.detail)} {send} wrong={how === "recover" ? t("codeWrong") : undefined}>
+  <Form does={t(abandons ? "abandonSeat" : how)} danger={abandons} banned={banText($client.connection)} {send} wrong={how === "recover" ? t("codeWrong") : undefined}>
     {#if abandons}<p class="bad" role="alert">{t("seatLost")}</p>{/if}
     {#if $client.player?.guest && how !== "register"}<p class="quiet">{t("guestLost")}</p>{/if}
     <Field label={t("name")} bind:value={name} autocomplete="username" />

@@ -3,7 +3,7 @@
   import type { Snippet } from "svelte";
   import { codeOf } from "../../engine/outcome";
   import { Code } from "../../proto/wire";
-  import { explain, says } from "../texts";
+  import { explain } from "../texts";
 
   interface Props {
     does: string; // on the button
@@ -17,7 +17,8 @@
 
   let busy = $state(false);
   let refusal = $state("");
-  const text = (code: Code) => (code === Code.OK ? "" : code === Code.LOGIN_WRONG && wrong ? wrong : (code === Code.BANNED && banned) || says(code));
+  const particular: Partial<Record<Code, string>> = $derived({ [Code.LOGIN_WRONG]: wrong, [Code.BANNED]: banned });
+  const text = (code: Code): string => (code === Code.OK ? "" : particular[code] || explain(code));
 
   async function submit(e: SubmitEvent) {
     e.preventDefault();

@@ -4,7 +4,8 @@ import { Api } from "../../net/api";
 import type { Client } from "../../net/client";
 import { Code } from "../../proto/wire";
 import { place, replace } from "../route.svelte";
-import { banText, t as common } from "../texts";
+import { explain } from "../texts";
+import * as calls from "../texts/calls";
 import { toast } from "../toasts.svelte";
 import type { Provider } from "./entry.svelte";
 import { t } from "./words";
@@ -22,8 +23,8 @@ interface Attempt {
 }
 
 function fail(err: unknown): void {
-  const detail = err instanceof Refused ? err.detail : "";
-  toast(banText(detail) || common("loginFailed") + (detail && ` (${detail})`), { ms: 20_000 });
+  console.warn(err); // for the operator
+  toast(explain(err, calls.providerLogin), { ms: 20_000 });
 }
 
 export async function begin({ issuer, loginUrl }: Provider, reauthenticate: boolean): Promise<void> {

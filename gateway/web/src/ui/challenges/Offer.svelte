@@ -10,10 +10,11 @@
   import { catalogues } from "../rules/catalogues";
   import { said, sheet, type Value } from "../rules/sheet";
   import { speaks } from "../settings.svelte";
-  import { count, moment, playerName, t as common } from "../texts";
+  import { count, explain, moment, playerName, t as common } from "../texts";
+  import * as calls from "../texts/calls";
   import { exact } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { awaits, linkOf, refusal } from "./describe";
+  import { awaits, linkOf } from "./describe";
   import { t } from "./words";
 
   interface Props {
@@ -64,7 +65,7 @@
       if (what !== "accept" && state === Challenge_State.STARTED) toast(t("tooLate"));
       answered();
     } catch (err) {
-      toast(refusal(err), { ms: 10_000 });
+      toast(explain(err, calls.challengeAnswer), { ms: 10_000 });
       if (!link) answered();
     }
     busy = false;

@@ -15,10 +15,10 @@
   import Editor from "../room/Editor.svelte";
   import { matchHands, roomGames } from "../room/games";
   import { replace } from "../route.svelte";
-  import { count, t as common } from "../texts";
+  import { count, explain, t as common } from "../texts";
+  import * as calls from "../texts/calls";
   import { exact } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { refusal } from "./describe";
   import { byLink, invited, type Opponent } from "./opponents";
   import Opponents from "./Opponents.svelte";
   import { t } from "./words";
@@ -62,7 +62,8 @@
       toast(t(link ? "linkMade" : "sent"));
       replace("matches", "");
     } catch (err) {
-      rejected = refusal(err);
+      const unrated = modeOf(play?.game ?? "")?.json ? calls.customChallenge : calls.challenge;
+      rejected = explain(err, offer ? calls.ratedChallenge : unrated);
     }
     busy = false;
   }

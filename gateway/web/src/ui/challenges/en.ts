@@ -13,7 +13,6 @@ export const en = {
   send: "Send challenge",
   sent: "Challenge sent. You can close this page.",
   linkMade: "Copy the link and send it to your opponent.",
-  notFound: "That player or game was not found. Only players with an account can be found by name.",
   needsAccounts: "In a rated challenge, every player needs an account.",
   free: { one: "{n} free seat", other: "{n} free seats" },
   expires: "expires {time}",
@@ -35,5 +34,4 @@ export const en = {
   declinedUnnamed: "A challenge was declined: {game}",
   withdrawnUnnamed: "A challenge was withdrawn: {game}",
   expired: "A challenge has expired: {game}",
-  withDetail: "{text} ({detail})",
 };

@@ -1,8 +1,10 @@
 import type { Client } from "../../net/client";
 import { Challenge_State } from "../../proto/matches";
 import { listOf } from "../matches/list.svelte";
+import { explain } from "../texts";
+import * as calls from "../texts/calls";
 import { toast } from "../toasts.svelte";
-import { awaits, refusal } from "./describe";
+import { awaits } from "./describe";
 import { t } from "./words";
 
 /** The rematch of a finished match that is waiting: "offered" by another player, or "accepted" by this one. */
@@ -18,7 +20,7 @@ export async function askRematch(client: Client, match: bigint): Promise<boolean
     if (state === Challenge_State.WAITING) toast(t("rematchSent"));
     return true;
   } catch (err) {
-    toast(refusal(err), { ms: 10_000 });
+    toast(explain(err, calls.rematch), { ms: 10_000 });
     return false;
   } finally {
     void listOf(client).refresh();

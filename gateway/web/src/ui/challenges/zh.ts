@@ -13,7 +13,6 @@ export const zh = {
   send: "发出挑战",
   sent: "挑战已发出，可以关闭页面。",
   linkMade: "请复制链接并发给对手。",
-  notFound: "找不到该玩家或对局。只有注册了账号的玩家才能按名字找到。",
   needsAccounts: "计分挑战的所有玩家都需要有账号。",
   free: "{n} 个空位",
   expires: "{time} 过期",
@@ -35,5 +34,4 @@ export const zh = {
   declinedUnnamed: "挑战被拒绝：{game}",
   withdrawnUnnamed: "挑战已撤回：{game}",
   expired: "挑战已过期：{game}",
-  withDetail: "{text}（{detail}）",
 };

@@ -10,7 +10,7 @@
   let { player }: { player: Player } = $props();
 
   let shelf: Shelf | undefined = $state.raw();
-  let wrong: unknown = $state.raw();
+  let error: unknown = $state.raw();
   let sending: AbortController | undefined = $state.raw();
   let sent = $state(0);
   let deleting: Clip | undefined = $state.raw();
@@ -18,12 +18,12 @@
 
   /** load reads the list, once something is done to it. */
   async function load(first?: Promise<unknown>) {
-    wrong = undefined;
+    error = undefined;
     try {
       await first;
       shelf = await list();
     } catch (err) {
-      if (!sending?.signal.aborted) wrong = err;
+      if (!sending?.signal.aborted) error = err;
     }
   }
   $effect(() => {
@@ -74,8 +74,8 @@
     {/if}
     <p class="quiet">{t("bounds", { size: mb(shelf.mostSize), n: shelf.mostClips, total: mb(shelf.mostTotal) })}</p>
   {/if}
-  {#if wrong}
-    <p role="alert">{why(wrong)}</p>
+  {#if error}
+    <p role="alert">{why(error)}</p>
     {#if !shelf}<button class="button" onclick={() => load()}>{common("again")}</button>{/if}
   {/if}
 </section>

@@ -1,5 +1,6 @@
 // A player's clips at the gateway.
-import { known, t as common } from "../texts";
+import { Code } from "../../proto/wire";
+import { explain } from "../texts";
 import { en } from "./en";
 import { t } from "./words";
 
@@ -33,7 +34,7 @@ export async function upload(file: File, shelf: Shelf, sent: (part: number) => v
 /** why is what a failure of these means for the player. */
 export function why(err: unknown): string {
   const code = err instanceof Error ? err.message : "";
-  return Object.hasOwn(en, code) ? t(code as keyof typeof en) : known(code, common("UNAVAILABLE"));
+  return Object.hasOwn(en, code) ? t(code as keyof typeof en) : explain(Code[code as keyof typeof Code] ?? Code.UNAVAILABLE);
 }
 
 // Not by fetch, which does not say how much of a body is sent.

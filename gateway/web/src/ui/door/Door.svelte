@@ -1,5 +1,6 @@
 <!-- The front door: one tap and one sits in the lobby. -->
 <script lang="ts">
+  import type { Connection } from "../../net/client";
   import { Code, type QueueInfo } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
   import Ways from "../account/Ways.svelte";
@@ -7,22 +8,22 @@
   import Fan from "../lobby/Fan.svelte";
   import { address } from "../route.svelte";
   import { settings, speaks } from "../settings.svelte";
-  import { banText, says, t } from "../texts";
+  import { banText, explain, t } from "../texts";
   import Glyph from "../tiles/Glyph.svelte";
 
   interface Props {
     sit: (name: string) => void;
     busy: boolean;
     queues: readonly QueueInfo[];
-    code: Code;
-    detail?: string;
+    connection: Connection;
     challenged?: boolean; // the visitor has come by a challenge's link
   }
-  let { sit, busy, queues, code, detail, challenged }: Props = $props();
+  let { sit, busy, queues, connection, challenged }: Props = $props();
+  const code = $derived(connection.code);
 
-  let banDetail = $state(""); // outlasts a failed login, because a new guest would replace the banned one
+  let banned: Connection | undefined = $state.raw(); // outlasts a failed login, because a new guest would replace the banned one
   $effect(() => {
-    if (banText(detail)) banDetail = detail!;
+    if (banText(connection)) banned = connection;
   });
 
   const people = $derived(queues.flatMap((q) => (q.name === "bench" ? [] : q.modes)).reduce((n, m) => n + m.playing + m.waiting, 0));
@@ -58,13 +59,13 @@
   <div class="middle">
     {#if entry.has("mahjong")}<Fan kinds={[4, 14, 18, 10, 0]} />{/if}
     <h1><span><Glyph name="茶" /><Glyph name="馆" /></span><small>{t("subtitle")}</small></h1>
-    {#if banDetail}
-      <p role="alert">{banText(banDetail)}</p>
+    {#if banned}
+      <p role="alert">{explain(banned)}</p>
       <button class="button" data-does="retry" onclick={() => location.reload()}>{t("again")}</button>
     {:else}
-      <p>{code === Code.TOKEN_EXPIRED ? says(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
+      <p>{code === Code.TOKEN_EXPIRED ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
     {/if}
-    {#if guest && !banDetail}
+    {#if guest && !banned}
     <form onsubmit={enter}>
       <button class="button main" disabled={busy}>{t(busy ? "sittingDown" : "sitDown")}</button>
       <label>

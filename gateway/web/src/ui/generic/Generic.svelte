@@ -1,6 +1,6 @@
 <!-- The table of any JSON game: its view, and its legal moves as buttons. -->
 <script lang="ts">
-  import { codeOf, Refused } from "../../engine/outcome";
+  import { codeOf } from "../../engine/outcome";
   import type { Client, ClientState } from "../../net/client";
   import { Code } from "../../proto/wire";
   import Offers from "../seats/Offers.svelte";
@@ -14,7 +14,8 @@
   import { sitters } from "../table/seat";
   import { deadlines, ticks } from "../table/ticks.svelte";
   import { t as common } from "../table/words";
-  import { says, t as site } from "../texts";
+  import { explain, t as site } from "../texts";
+  import * as calls from "../texts/calls";
   import HowTo from "./HowTo.svelte";
   import { label, parse } from "./moves";
   import Phase from "./Phase.svelte";
@@ -61,15 +62,15 @@
   }
 
   async function play(move: unknown) {
-    const prompt = question!.number;
+    const { number: prompt, moves: listed = [] } = question!;
     rejected = chosen = undefined;
     try {
       await client.play(move);
       typed = "";
     } catch (err) {
       if (codeOf(err) === Code.PROMPT_GONE) return;
-      const fromGame = err instanceof Refused && [Code.NOT_OFFERED, Code.MOVE_MALFORMED, Code.INTERNAL].includes(err.code) && err.detail;
-      rejected = { prompt, why: fromGame || says(codeOf(err)) };
+      const unlisted = listed.length > 0 && !listed.some((other) => JSON.stringify(other) === JSON.stringify(move));
+      rejected = { prompt, why: explain(err, unlisted ? calls.unlistedMove : calls.gameMove) };
     }
   }
 </script>

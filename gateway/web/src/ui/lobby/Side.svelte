@@ -12,7 +12,7 @@
   import Enter from "../room/Enter.svelte";
   import { roomGames } from "../room/games";
   import { address } from "../route.svelte";
-  import { t as common } from "../texts";
+  import { explain, t as common } from "../texts";
   import { t } from "./words";
 
   let { client }: { client: Client } = $props();
@@ -73,8 +73,8 @@
       <a class="button small" href={address("profile")}>{t("allHands")}</a>
     {:else}<p class="quiet">{record("noHands")}</p>{/if}
   </section>
-{:catch}
-  <section class="card"><p class="quiet">{common("UNAVAILABLE")}</p></section>
+{:catch err}
+  <section class="card"><p class="quiet">{explain(err)}</p></section>
 {/await}
 
 <style>

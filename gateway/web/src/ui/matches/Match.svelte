@@ -9,7 +9,7 @@
   import { address, place, replace } from "../route.svelte";
   import Table from "../table/Table.svelte";
   import { t as atTable } from "../table/words";
-  import { moment, says, t as common } from "../texts";
+  import { explain, moment, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
   import { isYourTurn, outOf } from "./describe";
   import { listOf } from "./list.svelte";
@@ -54,7 +54,7 @@
       opened = code === Code.OK;
       if (opened || code === Code.NOT_SENT || code === Code.SUPERSEDED) return;
       if (code === Code.TABLE_GONE) toast(t("lostInRestore"));
-      else if (code !== Code.AT_TABLE) toast(code === Code.NOT_FOUND || own === 0n ? t("gone") : says(code));
+      else if (code !== Code.AT_TABLE) toast(code === Code.NOT_FOUND || own === 0n ? t("gone") : explain(code));
       void toList();
     });
     return () => {

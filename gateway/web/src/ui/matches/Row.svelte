@@ -7,6 +7,7 @@
   import { t as challenges } from "../challenges/words";
   import Icon from "../Icon.svelte";
   import { address } from "../route.svelte";
+  import { voidReason } from "../seats/outcome";
   import { count, moment, playerName, t as common } from "../texts";
   import { longTime, roughly } from "../texts/times";
   import { isFinished, names, outOf, ratingsOf, resultOf, scoreOf, titleOf } from "./describe";
@@ -18,7 +19,7 @@
   const opponent = $derived(match.seats.find((_, seat) => seat !== match.seat));
   const deadline = $derived(match.state === Match_State.OPEN && !match.out ? Number(match.deadlineUnixMs) : 0);
   const status = $derived.by(() => {
-    if (isFinished(match)) return [resultOf(match), match.reason, moment(Number(match.endedUnixMs))];
+    if (isFinished(match)) return [resultOf(match), voidReason(match), moment(Number(match.endedUnixMs))];
     if (match.out) return [outOf(match.out), t("othersContinue")];
     if (match.state === Match_State.PAUSED) return [t("paused")];
     if (match.state !== Match_State.OPEN) return [t("unreachable")];

@@ -2,6 +2,7 @@
 import { Match_State, type Match } from "../../proto/matches";
 import { Ending, Out } from "../../proto/wire";
 import { nameOf } from "../lobby/names.svelte";
+import { standing } from "../seats/outcome";
 import { count, playerName, t as common } from "../texts";
 import { t } from "./words";
 
@@ -41,12 +42,22 @@ export function ratingsOf(m: Match): string {
   return ratings.length > 0 ? t("ratings", { n: ratings.length, ratings: ratings.join(" / ") }) : "";
 }
 
-export function resultOf({ places, seat, seats, ending, aborted, drawn, out }: Match): string {
-  const place = places[seat];
-  if (place === undefined) return t(aborted ? "aborted" : "voided");
-  const kinds = new Set(places).size;
-  if (drawn && kinds === 1) return t("agreed");
-  const result = kinds === 1 && seats.length > 1 ? t("draw") : place === 1 ? t("won") : kinds === 2 ? t("lost") : t("placed", { place, seats: seats.length });
-  if (out === Out.RESIGNED || out === Out.TIMEOUT) return `${result} · ${outOf(out)}`;
-  return ending === Ending.TIMEOUT ? `${result} · ${t("byTimeout")}` : ending === Ending.RESIGNATION ? `${result} · ${t("byResignation")}` : result;
+/** A finished match's result, from the player's side. */
+export function resultOf(m: Match): string {
+  if (m.places[m.seat] === undefined) return t(m.aborted ? "aborted" : "voided");
+  if (m.drawn && new Set(m.places).size === 1) return t("agreed");
+  return [standing(m.places, m.seat, m.seats), causeOf(m)].filter(Boolean).join(" · ");
+}
+
+/** The resignation or timeout that has put the player out or has ended the match; "" = none. */
+function causeOf(m: Match): string {
+  if (m.out === Out.RESIGNED || m.out === Out.TIMEOUT) return outOf(m.out);
+  const resigned = m.ending === Ending.RESIGNATION;
+  if (!resigned && m.ending !== Ending.TIMEOUT) return "";
+  // Only here is the loser certain to be the cause: a JSON game may let a seat win whose time has run out.
+  const duel = m.seats.length === 2 && m.hands === 1 && m.places[0] !== m.places[1];
+  const byLoser = duel && (resigned || m.game === "gomoku");
+  if (!byLoser) return t(resigned ? "byResignation" : "byTimeout");
+  if (m.places[m.seat] !== 1) return t(resigned ? "outResigned" : "youTimedOut");
+  return t(resigned ? "theyResigned" : "theyTimedOut", { name: names(m) });
 }

@@ -40,8 +40,6 @@ export const en = {
   mutedIndefinitely: "You have been muted indefinitely.",
   unmuted: "A moderator has lifted your mute.",
   renamed: "A moderator has changed your name to {name}.",
-  needsAccount: "You need an account to post here.",
-  needsHands: { one: "To post here, you need an account or {n} finished rated hand.", other: "To post here, you need an account or {n} finished rated hands." },
   forgetful: "Messages are not being saved right now.",
   emotes: "Quick chat",
   emote1: "Well played",

@@ -3,7 +3,7 @@
 //   const people = peopleOf(client) // the same for the whole page
 //   people.open(player) // the drawer, with what was said with him
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { codeOf, Refused } from "../../engine/outcome";
+import { codeOf } from "../../engine/outcome";
 import type { Client, MatchTalk, Told } from "../../net/client";
 import {
   AskFriendReplySchema, AskFriendRequestSchema, BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema, DropFriendReplySchema,
@@ -20,7 +20,8 @@ import { spoken } from "../room/code";
 import { shownAt } from "../room/screen";
 import { address } from "../route.svelte";
 import { settings } from "../settings.svelte";
-import { deadline, explain, playerName } from "../texts";
+import { deadline, explain, playerName, type Call } from "../texts";
+import * as calls from "../texts/calls";
 import { clear, retract, toast } from "../toasts.svelte";
 import { heard, lacks, nothing, read, type Lines } from "./talk";
 import { inOwnWords, inWords, t } from "./words";
@@ -93,11 +94,11 @@ export class People {
   }
 
   /** Does something that may be refused, and says why. */
-  async #try<T>(work: Promise<T>): Promise<T | undefined> {
+  async #try<T>(work: Promise<T>, call?: Call): Promise<T | undefined> {
     try {
       return await work;
     } catch (err) {
-      toast(this.refusal(err));
+      toast(this.refusal(err, call));
       return undefined;
     }
   }
@@ -108,10 +109,8 @@ export class People {
   }
 
   /** Explains a failed call, with the end of a mute or the limit on public chat. */
-  refusal(err: unknown): string {
-    if (!(err instanceof Refused) || err.code !== Code.NO_ACCOUNT) return (codeOf(err) === Code.MUTED && this.muteText()) || explain(err);
-    const hands = /hands required: (\d+)/.exec(err.detail);
-    return hands ? t("needsHands", { n: Number(hands[1]) }) : t("needsAccount");
+  refusal(err: unknown, call = calls.chat): string {
+    return (codeOf(err) === Code.MUTED && this.muteText()) || explain(err, call);
   }
 
   #removed({ player, lobby, news }: Removed): void {
@@ -428,7 +427,7 @@ export class People {
   }
 
   async befriend(who: { player: bigint } | { name: string }): Promise<boolean> {
-    const done = await this.#try(this.#ask("friend.ask", AskFriendRequestSchema, who, AskFriendReplySchema));
+    const done = await this.#try(this.#ask("friend.ask", AskFriendRequestSchema, who, AskFriendReplySchema), "name" in who ? calls.friendRequest : undefined);
     if (done) await this.load();
     return done !== undefined;
   }

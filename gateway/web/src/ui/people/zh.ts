@@ -42,8 +42,6 @@ export const zh: Record<keyof typeof en, string> = {
   mutedIndefinitely: "你已被管理员禁言，没有截止时间。",
   unmuted: "管理员已解除你的禁言。",
   renamed: "管理员已将你的昵称改为 {name}。",
-  needsAccount: "注册账号后才能在这里发言。",
-  needsHands: "注册账号或完成 {n} 局计等级分的对局后，才能在这里发言。",
   forgetful: "当前消息不会被保存。",
   emotes: "快捷语",
   emote1: "打得好",

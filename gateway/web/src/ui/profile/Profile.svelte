@@ -7,7 +7,7 @@
   import Dialog from "../Dialog.svelte";
   import Later from "../Later.svelte";
   import { address } from "../route.svelte";
-  import { playerName, t as common } from "../texts";
+  import { explain, playerName, t as common } from "../texts";
   import Hands from "./Hands.svelte";
   import Standing from "./Standing.svelte";
   import { t } from "./words";
@@ -48,7 +48,7 @@
 
   <section class="card">
     <h2>{t("standing")}</h2>
-    {#await profile then profile}<Standing {client} {profile} />{:catch}<p class="quiet">{common("UNAVAILABLE")}</p>{/await}
+    {#await profile then profile}<Standing {client} {profile} />{:catch err}<p class="quiet">{explain(err)}</p>{/await}
   </section>
 
   {#if entry.has("mahjong")}<Later part={() => import("./Progress.svelte")} props={{ client, player }} />{/if}

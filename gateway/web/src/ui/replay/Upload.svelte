@@ -1,10 +1,10 @@
 <!-- Hands from files, to be watched like one's own: what was kept here, or games as `bench verify` reads them, one a line. -->
 <script lang="ts">
-  import { codeOf, Refused } from "../../engine/outcome";
+  import { codeOf } from "../../engine/outcome";
   import { Api } from "../../net/api";
   import { Code } from "../../proto/wire";
   import { address } from "../route.svelte";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import { base64, handsOf } from "./files";
   import { t } from "./words";
 
@@ -12,7 +12,7 @@
 
   let working = $state(false);
   let done = $state(0);
-  let wrong: { n: number; why: string; detail: string }[] = $state.raw([]);
+  let wrong: { n: number; why: string }[] = $state.raw([]);
 
   async function upload(input: HTMLInputElement) {
     const file = input.files?.[0];
@@ -20,16 +20,16 @@
     [working, done, wrong] = [true, 0, []];
     const api = new Api(location.origin);
     const hands = file.size > 4_000_000 ? [] : handsOf(new Uint8Array(await file.arrayBuffer()));
-    if (hands.length === 0) wrong = [{ n: 1, why: t("tooLarge"), detail: "" }];
+    if (hands.length === 0) wrong = [{ n: 1, why: t("tooLarge") }];
     for (const [i, hand] of hands.entries()) {
       try {
         const { table, hand: number } = (await api.change("archive/upload", { file: base64(hand) })) as { table: string; hand: number };
         done++;
         if (hands.length === 1) location.hash = address("replay", `${table}.${number}`);
       } catch (err) {
-        const code = codeOf(err);
-        wrong = [...wrong, { n: i + 1, why: says(code), detail: code === Code.RECORD_INVALID && err instanceof Refused ? err.detail : "" }];
-        if (code !== Code.RECORD_INVALID) break; // the others would fare alike
+        console.warn(err); // says where the record is wrong, for the author of the program that wrote it
+        wrong = [...wrong, { n: i + 1, why: explain(err) }];
+        if (codeOf(err) !== Code.RECORD_INVALID) break; // the others would fare alike
       }
     }
     working = false;
@@ -45,8 +45,8 @@
 <p class="quiet">{t("uploadSays")}</p>
 {#if done > 0}<p role="status">{t("uploadedSo", { n: done })}</p>{/if}
 <div role="alert">
-  {#each wrong as { n, why, detail } (n)}
-    <p>{t("fileHand", { n })} {why}{#if detail}<br /><code lang="en">{detail}</code>{/if}</p>
+  {#each wrong as { n, why } (n)}
+    <p>{t("fileHand", { n })} {why}</p>
   {/each}
 </div>
 
@@ -67,9 +67,5 @@
   }
   [role="alert"] {
     color: var(--bad);
-  }
-  code {
-    color: var(--text-2);
-    overflow-wrap: anywhere;
   }
 </style>

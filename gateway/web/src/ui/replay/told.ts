@@ -1,4 +1,5 @@
 import type { Moment } from "../../model/replay";
+import { gomokuResult } from "../table/result";
 import { sitters, type Sitter } from "../table/seat";
 import { told as logged } from "../table/told";
 import { tileName } from "../table/words";
@@ -24,7 +25,7 @@ export function told({ line, by }: Moment, people: readonly Sitter[], stake: num
     case "gomoku": {
       const { body } = what.event;
       if (body.case === "placed" && body.value.point) return { text: t("stone", { name, x: body.value.point.x + 1, y: body.value.point.y + 1 }) };
-      return { text: t(body.case === "over" ? "over" : "begun") };
+      return { text: body.case === "over" ? gomokuResult(body.value, people) : t("begun") };
     }
   }
   const { text, tile } = logged(line, people, stake);
@@ -37,7 +38,7 @@ export function people({ seats }: Moment, own: number): Sitter[] {
     const self = sitters(table)[seat]!;
     const other = sitters(seats[(seat + 1) % seats.length]!)[seat]!;
     const name = table.seats[seat]?.name ? other.name : t("somebody", { n: seat + 1 }); // a shared hand may hide names
-    return seat === own ? self : { ...self, name, whom: name };
+    return seat === own ? self : { ...self, name, whom: name, own: false };
   });
 }
 

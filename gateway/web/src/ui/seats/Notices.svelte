@@ -2,9 +2,9 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
-  import { nameOf } from "../lobby/names.svelte";
   import { playerName } from "../texts";
   import { retract, toast } from "../toasts.svelte";
+  import { announcement } from "./outcome";
   import { rematch } from "./rematch";
   import { unseated } from "./status";
   import { t } from "./words";
@@ -17,9 +17,8 @@
 
   $effect(() => {
     if (!result) return;
-    const about = { game: result.title || nameOf(result.game), place: result.places[result.seat] ?? 0 };
     untrack(() => {
-      toast(t(result.voided ? "resultVoided" : "result", about), { ms: 20_000 });
+      toast(announcement(result), { ms: 20_000 });
       client.dismissRoundResult();
     });
   });

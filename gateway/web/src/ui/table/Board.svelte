@@ -2,16 +2,15 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client, ClientState } from "../../net/client";
-  import { Over_Reason } from "../../proto/gomoku";
   import Offers from "../seats/Offers.svelte";
   import { drawStatus } from "../seats/status";
-  import { t as seats } from "../seats/words";
   import { t as common } from "../texts";
   import Ask from "./Ask.svelte";
   import { confirms } from "./confirm";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
+  import { boardResult } from "./result";
   import RoundEnd from "./RoundEnd.svelte";
   import { sitters } from "./seat";
   import SeatTime from "./SeatTime.svelte";
@@ -79,17 +78,7 @@
   let resigning = $state(false);
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
-  const result = $derived.by(() => {
-    const over = view?.over;
-    if (table.drawn && table.between) return seats("drawn");
-    if (!over) return "";
-    const name = people[over.winner ?? -1]?.name ?? "";
-    if (over.reason === Over_Reason.FULL) return t("draw");
-    return t(
-      over.reason === Over_Reason.RESIGNED ? "wonResigned" : over.reason === Over_Reason.TIMED_OUT ? "wonTime" : "wonRow",
-      { name },
-    );
-  });
+  const result = $derived(boardResult(table));
   const thinks = $derived(people[view?.turn ?? -1]?.name ?? "");
 </script>
 
@@ -148,7 +137,7 @@
             <Offers {client} {table} />
           </Ask>
         {:else}
-          <Ask title={t("theirStone", { name: thinks })} says={drawStatus(table)} now={clock.now} calm={!table.drawOffer}><Offers {client} {table} /></Ask>
+          <Ask title={view.turn === own ? t("yourStone") : t("theirStone", { name: thinks })} says={drawStatus(table)} now={clock.now} calm={!table.drawOffer}><Offers {client} {table} /></Ask>
         {/if}
       </div>
     </div>

@@ -12,12 +12,14 @@
   import Unread from "../matches/Unread.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
   import { address } from "../route.svelte";
+  import { voidReason } from "../seats/outcome";
   import { rematch } from "../seats/rematch";
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
   import { count, playerName } from "../texts";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
+  import { roundResult } from "./result";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
@@ -27,6 +29,7 @@
 
   const team = ({ seat }: Sitter) => table.seats[seat]?.team ?? 0;
   const ranking = $derived([...people].sort((a, b) => placeOf(table, a.seat) - placeOf(table, b.seat) || team(a) - team(b) || a.seat - b.seat));
+  const result = $derived(table.voided ? voidReason(table) : roundResult(table).join(" · "));
   const room = $derived($client.room);
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
@@ -72,9 +75,7 @@
 </script>
 
 <Sheet title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver")} {close}>
-  {#if table.drawn}<p class="reason" data-ending="draw">{seats("drawn")}</p>{/if}
-  {#if table.reason && !table.aborted}<p class="reason"><bdi>{table.reason}</bdi></p>{/if}
-  {#if table.ending === "timeout" || table.ending === "resignation"}<p class="reason" data-ending={table.ending}>{t(`ending_${table.ending}`)}</p>{/if}
+  {#if result}<p class="reason" data-ending={table.drawn ? "draw" : table.ending}><bdi>{result}</bdi></p>{/if}
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
       <li class:own={sitter.seat === table.seat}>

@@ -6,7 +6,7 @@
   import { Code } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
   import { address } from "../route.svelte";
-  import { count, says, t as common } from "../texts";
+  import { count, explain, t as common } from "../texts";
   import { isPractice } from "./leave";
   import { isLone } from "./lone";
   import type { Sitter } from "./seat";
@@ -68,7 +68,7 @@
     <form onsubmit={report}>
       <label for="report">{t("reportSays")}</label>
       <textarea id="report" rows="3" maxlength={most} bind:value={text}></textarea>
-      {#if answer !== undefined}<p role="alert">{says(answer)}</p>{/if}
+      {#if answer !== undefined}<p role="alert">{explain(answer)}</p>{/if}
       <button class="button" disabled={sending || text.trim() === ""}>{t("report")}</button>
     </form>
   {/if}

@@ -233,8 +233,13 @@ export const en = {
   // the end of the round
   roundOver: "Round over",
   voided: "Round canceled: the unfinished hand does not count",
-  ending_timeout: "A player ran out of time.",
-  ending_resignation: "A player resigned.",
+  ending_timeout: "A player ran out of time",
+  ending_resignation: "A player resigned",
+  endingBy_timeout: "{name} ran out of time",
+  endingBy_resignation: "{name} resigned",
+  othersWon: "{names} won",
+  lastHandDrawn: "The last hand was drawn by agreement",
+  youSubject: "You",
   finalView: "Final position",
   ratingChange: "Rating {rating} ({change})",
   ratingNow: "Rating {rating}",
@@ -267,9 +272,9 @@ export const en = {
   resign: "Resign",
   resignSure: "Resign this game?",
   keepPlaying: "Keep playing",
-  wonRow: "Five in a row: {name} won",
-  wonResigned: "{name} won by resignation",
-  wonTime: "{name} won on time",
+  wonRow: "Five in a row: {winner} won",
+  wonResigned: "{loser} resigned. {winner} won",
+  wonTime: "{loser} ran out of time. {winner} won",
   draw: "Draw: the board is full",
 
   // read aloud

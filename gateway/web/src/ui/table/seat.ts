@@ -14,6 +14,7 @@ export interface Sitter {
   seat: number;
   player: bigint;
   name: string;
+  own?: boolean; // it is the seat of the player at this page
   whom: string; // the name within a sentence
   score: number; // of the round, the hand that is being played included
   dealer: boolean;
@@ -73,6 +74,7 @@ export function sitters(table: TableState): Sitter[] {
       seat: seat.seat,
       player: seat.player === 0n ? BigInt(seat.seat + 1) * 7n : seat.player,
       name: seat.seat === table.seat ? t("you") : name,
+      own: seat.seat === table.seat,
       whom: seat.seat === table.seat ? t("whomYou") : name,
       score: seat.total + seat.score,
       dealer: table.game === "mahjong" && table.hand > 0 && table.dealer === seat.seat,

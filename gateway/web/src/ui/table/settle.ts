@@ -59,7 +59,8 @@ export function sums(items: readonly Item[], seat: number, people: readonly Sitt
     groups.set(key, group);
   }
   return [...groups.values()].map(({ why, gets, others, points }) => {
-    const name = others.length === people.length - 1 ? t("everybody") : others.map((other) => people[other]?.whom).join(t("and"));
+    const all = others.length > 1 && others.length === people.length - 1;
+    const name = all ? t("everybody") : others.map((other) => people[other]?.whom).join(t("and"));
     const selfDrawn = why === Item_Why.WIN && gets && others.length > 1; // a discard has one payer
     return { text: t(selfDrawn ? "itemZimo" : gets ? received[why] : `${received[why]}Paid`, { name }), points };
   });

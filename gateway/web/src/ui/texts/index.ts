@@ -5,7 +5,7 @@
 //   t('waits', { n: 3 })
 //
 // What it returns follows the language of the settings, also while the page is shown.
-import { codeOf } from "../../engine/outcome";
+import { Refused } from "../../engine/outcome";
 import { Code } from "../../proto/wire";
 import { speaks } from "../settings.svelte";
 import { en } from "./en";
@@ -26,19 +26,30 @@ export function known(key: string, otherwise: string): string {
   return Object.hasOwn(en, key) ? t(key as keyof typeof en) : otherwise;
 }
 
-/** says is what a refusal, or an end of the connection, means for the player. */
-export function says(code: Code): string {
-  return known(Code[code] ?? "", t("INTERNAL"));
+/** The texts of one kind of call for the codes that mean something particular there. See ./calls. */
+export type Call = Partial<Record<Code, (detail: string) => string>>;
+
+/** A call with the settings of a JSON game. A rejection carries the message of the game's author. */
+export const gameSettings: Call = { [Code.RULES_INVALID]: (why) => (why ? t("rejected", { why }) : t("RULES_INVALID")) };
+
+/** Reads a code, a Refused, a notice or a connection. Anything else is a fault of this page, and has the code OK. */
+function read(failure: unknown): { code: Code; detail: string } {
+  if (typeof failure === "number") return { code: failure, detail: "" };
+  const foreign = failure instanceof Error && !(failure instanceof Refused); // a DOMException has a code of its own
+  const { code = Code.OK, detail = "" } = (foreign ? {} : Object(failure)) as { code?: Code; detail?: string };
+  return { code, detail: detail.replace(/^[a-z]+\.[a-z]+: /, "").replace(`${Code[code]}: `, "") };
 }
 
-/** explain describes a failed call. An error without a code is a fault of this page, not of the server. */
-export function explain(err: unknown): string {
-  return codeOf(err) === Code.OK ? t("broke") : says(codeOf(err));
+/** The page's only way to put a failure into words. The server's detail is English and for developers, so a player sees none of it. */
+export function explain(failure: unknown, call: Call = {}): string {
+  const { code, detail } = read(failure);
+  const general = code === Code.OK ? t("broke") : known(Code[code] ?? "", t("INTERNAL"));
+  return call[code]?.(detail) ?? (banText(failure) || general);
 }
 
-/** banText translates the detail of a refusal that is due to a ban; "" = it is not. */
-export function banText(detail = ""): string {
-  const ban = /\bbanned (?:until (\d{4}-[\d:T-]+Z)|indefinitely)$/.exec(detail);
+/** Describes the ban that has caused a failure; "" = none has. The protocol defines the format of its detail. */
+export function banText(failure: unknown): string {
+  const ban = /\bbanned (?:until (\d{4}-[\d:T-]+Z)|indefinitely)$/.exec(read(failure).detail);
   return !ban ? "" : ban[1] ? t("bannedUntil", { when: deadline(Date.parse(ban[1])) }) : t("bannedIndefinitely");
 }
 

@@ -13,7 +13,7 @@
   import Goban from "../replay/Goban.svelte";
   import { told } from "../replay/told";
   import { address } from "../route.svelte";
-  import { says } from "../texts";
+  import { explain } from "../texts";
   import Tile from "../tiles/Tile.svelte";
   import { onAsk, sitters } from "../table/seat";
   import { settings } from "../settings.svelte";
@@ -54,7 +54,7 @@
 {#if watching.code !== Code.OK}
   <Notice
     title={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("gone") : t("cannot")}
-    says={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("goneSays") : watching.code === Code.NOT_SEATED ? t("closed") : says(watching.code)}
+    says={watching.code === Code.TABLE_GONE || watching.code === Code.BAD_REQUEST ? t("goneSays") : watching.code === Code.NOT_SEATED ? t("closed") : explain(watching.code)}
   />
 {:else if !table || !moment}
   <Notice title={t("coming")} says={t("comingSays")} />

@@ -1,0 +1,17 @@
+export const en = {
+  challengeNotFound: "That player was not found. Only players with an account can be found by name.",
+  challengeOpponents: "Choose a different opponent for each seat. You can't challenge yourself or a player you have blocked.",
+  challengeSettings: "This game can't be played with these settings or this number of players.",
+  challengesWait: "Too many challenges are unanswered, from you or for this opponent. Withdraw one, or try again later.",
+  ratedLimit: "Too many challenges are unanswered, or you have had this week's rated challenges with this opponent. Try again later, or play unrated.",
+  acceptLimit: "The limit of rated challenges has been reached for this week. You can still play unrated.",
+  acceptSettings: "This challenge can no longer be played with its settings. Send a new one.",
+  matchesFull: "You or an opponent already have 32 correspondence games and searches, which is the limit.",
+  ratedAccounts: "In a rated challenge, every player needs an account.",
+  rematchGone: "A rematch of this game is no longer possible. Send a new challenge.",
+  friendNotFound: "No player has that name. Only players with an account can be found by name.",
+  chatAccount: "You need an account to post here.",
+  chatHands: { one: "To post here, you need an account or {n} finished rated hand.", other: "To post here, you need an account or {n} finished rated hands." },
+  illegalMove: "That is not a legal move.",
+  linkedElsewhere: "This login is linked to another account, or your account already has one.",
+};

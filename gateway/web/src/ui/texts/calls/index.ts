@@ -1,0 +1,63 @@
+// What a code means for one kind of call, where the code's own text is too general: explain(err, calls.rematch).
+import { Code } from "../../../proto/wire";
+import { gameSettings, t as common, texts, type Call } from "..";
+import { en } from "./en";
+import { zh } from "./zh";
+
+const t = texts(en, zh);
+const text = (key: keyof typeof en) => (): string => t(key);
+
+export const challenge: Call = {
+  [Code.NOT_FOUND]: text("challengeNotFound"),
+  [Code.BAD_REQUEST]: text("challengeOpponents"),
+  [Code.RULES_INVALID]: text("challengeSettings"),
+  [Code.CHALLENGES_FULL]: text("challengesWait"),
+  [Code.MATCHES_FULL]: text("matchesFull"),
+  [Code.NO_ACCOUNT]: text("ratedAccounts"),
+};
+
+export const ratedChallenge: Call = { ...challenge, [Code.CHALLENGES_FULL]: text("ratedLimit") };
+
+/** An unrated challenge in a JSON game, whose author checks the settings. */
+export const customChallenge: Call = { ...challenge, ...gameSettings };
+
+export const challengeAnswer: Call = {
+  [Code.RULES_INVALID]: text("acceptSettings"),
+  [Code.CHALLENGES_FULL]: text("acceptLimit"),
+  [Code.MATCHES_FULL]: text("matchesFull"),
+  [Code.NO_ACCOUNT]: text("ratedAccounts"),
+};
+
+export const rematch: Call = {
+  ...ratedChallenge,
+  [Code.NOT_FOUND]: text("rematchGone"),
+  [Code.BAD_REQUEST]: text("rematchGone"),
+  [Code.RULES_INVALID]: text("rematchGone"),
+};
+
+export const friendRequest: Call = { [Code.NOT_FOUND]: text("friendNotFound") };
+
+export const chat: Call = {
+  // Only the detail carries the operator's limit.
+  [Code.NO_ACCOUNT]: (detail) => {
+    const hands = /hands required: (\d+)/.exec(detail);
+    return hands ? t("chatHands", { n: Number(hands[1]) }) : t("chatAccount");
+  },
+};
+
+/** A move that is not in the prompt's list. The server rejects it in its own words, unless the list is partial. */
+export const unlistedMove: Call = { [Code.NOT_OFFERED]: text("illegalMove") };
+
+/** Any other move of a JSON game. A rejection carries the message of the game's author. */
+export const gameMove: Call = { [Code.NOT_OFFERED]: (message) => message || t("illegalMove") };
+
+const loginFailed = (): string => common("loginFailed");
+
+export const providerLogin: Call = {
+  [Code.OK]: loginFailed, // the page could not read the provider's response
+  [Code.BAD_REQUEST]: loginFailed,
+  [Code.TOKEN_INVALID]: loginFailed,
+  [Code.TOKEN_EXPIRED]: loginFailed,
+  [Code.LOGIN_WRONG]: loginFailed,
+  [Code.HAS_ACCOUNT]: text("linkedElsewhere"),
+};

@@ -1,0 +1,17 @@
+export const zh = {
+  challengeNotFound: "找不到该玩家。只有注册了账号的玩家才能按名字找到。",
+  challengeOpponents: "请为每个座位选择不同的对手，不能挑战自己或已屏蔽的玩家。",
+  challengeSettings: "该游戏不支持这些设置或当前人数。",
+  challengesWait: "你发出的或该对手收到的挑战中，未回应的太多了。请撤回一个，或稍后再试。",
+  ratedLimit: "未回应的挑战太多，或本周与该对手的计分挑战已达上限。请稍后再试，或改为不计等级分。",
+  acceptLimit: "本周的计分挑战已达上限，仍可进行不计等级分的对局。",
+  acceptSettings: "该挑战的设置已不可用，请重新发起挑战。",
+  matchesFull: "你或对手的通信对局（含匹配中的）已达 32 局上限。",
+  ratedAccounts: "计分挑战的所有玩家都需要有账号。",
+  rematchGone: "这场对局已无法再战，请重新发起挑战。",
+  friendNotFound: "没有叫这个名字的玩家。只有注册了账号的玩家才能按名字找到。",
+  chatAccount: "注册账号后才能在这里发言。",
+  chatHands: "注册账号或完成 {n} 局计等级分的对局后，才能在这里发言。",
+  illegalMove: "该操作不符合规则。",
+  linkedElsewhere: "该登录方式已关联其他账号，或你的账号已有关联。",
+};

@@ -1,0 +1,136 @@
+import { parse } from "svelte/compiler";
+import { describe, expect, test } from "vitest";
+import reference from "../../../../../pkg/wire/protocol/codes.md?raw"; // generated from the descriptors, their options included
+import { Refused } from "../../engine/outcome";
+import { Code } from "../../proto/wire";
+import { why } from "../clip/store";
+import { settings } from "../settings.svelte";
+import { explain, gameSettings, type Call } from ".";
+import * as calls from "./calls";
+import { en } from "./en";
+
+const rows = [...reference.matchAll(/^\| (\d+) \| `(\w+)` \|.*\| ([^|]*) \|$/gm)];
+const codes = rows.map(([, n]) => Number(n) as Code).filter((code) => code !== Code.OK);
+
+test("every code that a client can receive has a text of its own", () => {
+  expect(rows.map(([, n, name]) => [Number(n), name])).toEqual(
+    Object.entries(Code).flatMap(([name, n]) => (typeof n === "number" ? [[n, name]] : [])),
+  );
+  const received = rows.filter(([, , name, where]) => name !== "OK" && where !== "no client");
+  expect(received.length).toBeGreaterThan(70);
+  for (const [, , name] of received) expect(en, name).toHaveProperty(name!);
+});
+
+const every: Record<string, Call> = { ...calls, gameSettings, none: {} };
+const fromAuthor = ["gameMove NOT_OFFERED", "gameSettings RULES_INVALID", "customChallenge RULES_INVALID"];
+
+describe.each(["en", "zh"] as const)("in %s", (language) => {
+  function expectForPlayers(text: string, label: string): void {
+    expect(text, label).not.toMatch(/challenge\.send|3600|already wait|[A-Z]{2,}_|[{}]|undefined/);
+    if (language === "zh") expect(text, label).toMatch(/^[^A-Za-z]*\p{Script=Han}[^A-Za-z]*$/u);
+    else expect(text, label).toMatch(/^[A-Z][ -~…]+$/);
+  }
+
+  test.each(Object.entries(every))("no code shows the server's detail: %s", (name, call) => {
+    settings.language = language;
+    for (const code of [...codes, 9999 as Code]) {
+      const label = `${name} ${Code[code]}`;
+      const detail = `challenge.send: ${Code[code]}: 3 challenges already wait for player 3600`;
+      const failures = fromAuthor.includes(label) ? [code] : [code, new Refused(code, detail), { code, detail }];
+      for (const failure of failures) expectForPlayers(explain(failure, call), label);
+      expectForPlayers(why(new Error(Code[code])), label);
+    }
+    for (const fault of [new TypeError("player 3600 is undefined"), new DOMException("3600", "NotFoundError"), "3600", undefined, null]) {
+      expect(explain(fault, call)).toBe(explain(Code.OK, call));
+      expectForPlayers(explain(fault, call), name);
+    }
+  });
+
+  test.each(fromAuthor)("an author's message is shown without the server's prefixes: %s", (label) => {
+    settings.language = language;
+    const [name, code] = label.split(" ") as [string, keyof typeof Code];
+    const text = explain(new Refused(Code[code], `table.move: ${code}: Follow suit: hearts`), every[name]);
+    expect(text).toMatch(/(^|settings: |设置：)Follow suit: hearts$/);
+  });
+});
+
+test.each<[unknown, Call, RegExp]>([
+  [Code.CHALLENGES_FULL, calls.challenge, /^Too many challenges are unanswered, from you/],
+  [Code.CHALLENGES_FULL, calls.rematch, /this week's rated challenges/],
+  [Code.NOT_FOUND, calls.challenge, /^That player was not found/],
+  [Code.NOT_FOUND, calls.rematch, /^A rematch of this game/],
+  [Code.MAINTENANCE, calls.rematch, /^Under maintenance/],
+  [new Refused(Code.NO_ACCOUNT, "chat.say: public chat is limited; hands required: 20"), calls.chat, /an account or 20 finished/],
+  [new Refused(Code.BANNED, "banned until 2031-06-15T12:00:00Z"), calls.providerLogin, /banned you until Jun 1\d, 2031/],
+  [{ code: Code.LOGGED_OUT, detail: "banned indefinitely" }, {}, /banned you indefinitely/],
+])("the call chooses the text: %#", (failure, call, want) => {
+  settings.language = "en";
+  expect(explain(failure, call)).toMatch(want);
+});
+
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- a node of Svelte's or TypeScript's syntax tree
+type Node = Record<string, any>;
+
+function* walk(node: Node, parent?: Node): Generator<[Node, Node]> {
+  if (parent && node.type) yield [node, parent];
+  for (const child of Object.values(node)) if (child && typeof child === "object") yield* walk(child, node.type ? node : parent);
+}
+
+/** The functions that may be given a caught error. Each ends in explain, or shows nothing. */
+const takers = /^(explain|codeOf|console\.warn|(this|people)\.refusal|fail|why)$/;
+
+/** Finds code that could show a failure without explain: it reads an error's own text or a code's name, or passes a caught error elsewhere. */
+function bypasses(component: string): string[] {
+  const nodes = [...walk(parse(component, { modern: true }) as Node)];
+  const text = (node: Node): string => component.slice(node.start, node.end);
+  const caught = new Set(["err", "error"]);
+  const declared = new Set<Node>();
+  for (const [node] of nodes) {
+    const handler = node.type === "CallExpression" && /\.catch$/.test(text(node.callee)) ? node.arguments[0] : undefined;
+    for (const name of [node.param, node.error, handler?.params?.[0]]) if (name?.type === "Identifier") caught.add(name.name);
+    for (const name of [node.param, node.error, node.key, ...(node.params ?? []), node.type === "VariableDeclarator" && node.id]) declared.add(name);
+  }
+  const forbidden = ([node, parent]: [Node, Node]): boolean => {
+    if (node.type === "Property" && parent.type === "ObjectPattern") return /^(detail|message)$/.test(node.key.name);
+    if (node.type === "CallExpression" && text(node.callee) === "explain") return node.arguments[1]?.type === "ObjectExpression";
+    const member = node.type === "MemberExpression";
+    if (member && /^Code\[|\.(detail|message|stack)$/.test(text(node))) return text(node) !== "choice.detail"; // a mahjong call's points
+    const isError = member ? node.property.name === "error" : node.type === "Identifier" && caught.has(node.name) && parent.property !== node;
+    if (!isError || declared.has(node)) return false;
+    if (parent.type === "CallExpression") return !takers.test(text(parent.callee));
+    if (parent.type === "AssignmentExpression") return !/\berror\b/.test(text(parent.left));
+    return !["ThrowStatement", "IfBlock"].includes(parent.type);
+  };
+  return nodes.filter(forbidden).map(([node]) => text(node));
+}
+
+const script = (source: string): string => `<script lang="ts" module>${source}</script>`;
+
+test("nothing shows a failure except through explain", () => {
+  const sources = import.meta.glob<string>(["../**/*.{svelte,ts}", "!../**/*.test.ts", "!../**/{en,zh}.ts", "!./**"], { eager: true, query: "?raw", import: "default" });
+  expect(Object.keys(sources).length).toBeGreaterThan(100);
+  const found = Object.entries(sources).flatMap(([file, source]) => bypasses(file.endsWith(".ts") ? script(source) : source).map((code) => `${file}: ${code}`));
+  expect(found).toEqual([
+    "../account/provider.ts: client.state.connection.detail", // into a Refused
+    "../clip/step.ts: err", // reads the name of a media error
+    "../clip/store.ts: err", // why, which is checked above
+    "../clip/store.ts: err.message",
+    "../clip/store.ts: err",
+    "../clip/store.ts: Code[code as keyof typeof Code]",
+    "../matches/list.svelte.ts: this.error", // clears it
+  ]);
+});
+
+test.each([
+  script("try { f() } catch (e) { toast(String(e)) }"),
+  script("f().catch((reason) => toast(`${reason}`))"),
+  script("try { f() } catch (e) { shown = e }"),
+  script("const { detail } = notice"),
+  script("toast(Code[code])"),
+  script("explain(err, { 1: (detail) => detail })"),
+  "{#await p}{:catch problem}<p>{problem}</p>{/await}",
+  "<p>{list.error}</p>",
+  "<Door why={connection.detail} />",
+])("a planted bypass is found: %s", (component) => {
+  expect(bypasses(component)).not.toEqual([]);
+});
