@@ -41,8 +41,11 @@ func (c *issued) pem() string {
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: c.Raw}))
 }
 
-// issue makes a certificate for 127.0.0.1 and localhost, which is a CA unless its name is leaf. A nil key is a new one on P-256.
-func issue(t *testing.T, name string, issuer *issued, key crypto.Signer, changes ...func(*x509.Certificate)) *issued {
+// change edits a certificate before it is signed.
+type change = func(*x509.Certificate)
+
+// issue makes a CA or, if the name is leaf, a certificate for 127.0.0.1 and localhost. A nil key is a new one on P-256.
+func issue(t *testing.T, name string, issuer *issued, key crypto.Signer, changes ...change) *issued {
 	var err error
 	if key == nil {
 		key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -50,18 +53,22 @@ func issue(t *testing.T, name string, issuer *issued, key crypto.Signer, changes
 	}
 	c := &issued{key: key, issuer: issuer, Certificate: &x509.Certificate{
 		Subject: pkix.Name{CommonName: name}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour),
-		BasicConstraintsValid: true, IsCA: name != "leaf", DNSNames: []string{"localhost"}, IPAddresses: []net.IP{{127, 0, 0, 1}},
+		BasicConstraintsValid: true, IsCA: name != "leaf",
 	}}
+	if name == "leaf" {
+		c.DNSNames, c.IPAddresses = []string{"localhost"}, []net.IP{{127, 0, 0, 1}}
+	}
 	for _, change := range changes {
 		change(c.Certificate)
 	}
 	if issuer == nil {
 		issuer = c
 	}
-	der, err := x509.CreateCertificate(rand.Reader, c.Certificate, issuer.Certificate, key.Public(), issuer.key)
+	c.Raw, err = x509.CreateCertificate(rand.Reader, c.Certificate, issuer.Certificate, key.Public(), issuer.key)
 	must(t, err)
-	c.Certificate, err = x509.ParseCertificate(der)
-	must(t, err)
+	if parsed, err := x509.ParseCertificate(c.Raw); err == nil { // some are malformed on purpose
+		c.Certificate = parsed
+	}
 	return c
 }
 
@@ -82,20 +89,14 @@ func checkCertificates(t *testing.T, s *shell, state cluster.State) {
 	must(t, err)
 	rsaKey, err := rsa.GenerateKey(rand.Reader, 2048)
 	must(t, err)
-	otherRSAKey, err := rsa.GenerateKey(rand.Reader, 2048)
-	must(t, err)
-	p384Key, err := ecdsa.GenerateKey(elliptic.P384(), rand.Reader)
-	must(t, err)
-	root, rsaRoot, p384Root := issue(t, "root", nil, nil), issue(t, "RSA root", nil, rsaKey), issue(t, "P-384 root", nil, p384Key)
-	shallow := issue(t, "shallow root", nil, nil, func(c *x509.Certificate) { c.MaxPathLenZero = true })
-	own := issue(t, "leaf", nil, nil)
-	below := func(issuer *issued, changes ...func(*x509.Certificate)) string {
+	root, rsaRoot := issue(t, "root", nil, nil), issue(t, "RSA root", nil, rsaKey)
+	below := func(issuer *issued, changes ...change) string {
 		return proxy(issue(t, "leaf", issuer, nil, changes...))
 	}
-	expired := func(c *x509.Certificate) { c.NotAfter = time.Now().Add(-time.Minute) }
 	named := func(address string) string { return strings.Replace(address, "127.0.0.1", "localhost", 1) }
 	const foreign = "certificate is not trusted: no CA"
 	gateway := "https://" + state.Address
+	indirect := below(issue(t, "middle", root, nil))
 	var cases []map[string]string
 	for _, c := range [][4]string{
 		{"local --tls", gateway, string(local), ""},
@@ -103,18 +104,10 @@ func checkCertificates(t *testing.T, s *shell, state cluster.State) {
 		{"no pin", gateway, "", "certificate is from a private CA, set ClientOptions.CertificateAuthority"},
 		{"another pin", gateway, root.pem(), foreign},
 		{"a bundle with a BOM and CRLF", below(rsaRoot), "\ufeff" + strings.ReplaceAll(root.pem()+"# remark\n"+rsaRoot.pem(), "\n", "\r\n"), ""},
-		{"P-384 and an intermediate", below(issue(t, "middle", p384Root, nil)), p384Root.pem(), ""},
-		{"a pinned leaf", proxy(own), own.pem(), ""},
-		{"a namesake", below(issue(t, "root", nil, nil)), root.pem(), foreign},
-		{"an RSA namesake", below(issue(t, "RSA root", nil, otherRSAKey)), rsaRoot.pem(), foreign},
-		{"issued by a leaf", below(issue(t, "middle", root, nil, func(c *x509.Certificate) { c.IsCA = false })), root.pem(), foreign},
-		{"too deep", below(issue(t, "middle", shallow, nil)), shallow.pem(), foreign},
+		{"an intermediate", named(indirect), root.pem(), ""},
+		{"a TLS session that may resume", named(indirect), root.pem(), ""},
+		{"that session with another pin", named(indirect), rsaRoot.pem(), foreign},
 		{"expired", below(root, expired), root.pem(), "CN=leaf has expired"},
-		{"an expired intermediate", below(issue(t, "middle", root, nil, expired)), root.pem(), "CN=middle has expired"},
-		{"a constrained intermediate", below(issue(t, "middle", root, nil, func(c *x509.Certificate) { c.PermittedDNSDomains = []string{"example"} })), root.pem(), "2.5.29.30"},
-		{"another address", below(root, func(c *x509.Certificate) { c.IPAddresses = nil }), root.pem(), "not valid for 127.0.0.1"},
-		{"another name", named(below(root, func(c *x509.Certificate) { c.DNSNames = []string{"*.localhost", "*"} })), root.pem(), "not valid for localhost"},
-		{"a client's", below(root, func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} }), root.pem(), "not for TLS servers"},
 	} {
 		cases = append(cases, map[string]string{"name": c[0], "url": c[1], "authority": c[2], "error": c[3]})
 	}
@@ -148,6 +141,7 @@ func checkSignatures(t *testing.T, s *shell) {
 				r, s, err := ecdsa.Sign(rand.Reader, key, hash)
 				must(t, err)
 				add(hash, r, s)
+				add(hash, new(big.Int).Sub(r, new(big.Int).Lsh(big.NewInt(1), uint(n.BitLen()))), s) // often r without its leading zero
 				add(append([]byte{1}, hash[1:]...), r, s)
 				add(hash, new(big.Int).Add(r, n), s)
 				add(hash, r, new(big.Int).Add(s, n))

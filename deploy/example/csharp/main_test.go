@@ -149,6 +149,7 @@ func TestClient(t *testing.T) {
 		cp -R "$TEAHOUSE/gateway/web/node_modules/ws" node_modules
 		cp "$TEAHOUSE/deploy/example/play.mjs" "$TEAHOUSE/deploy/example/csharp/testdata/"*.mjs .`)
 	t.Run("library", func(t *testing.T) { t.Log(s.run(t, s.suite("")...)) })
+	t.Run("chains", func(t *testing.T) { checkChains(t, s) })
 
 	provider, err := mockoidc.Run()
 	must(t, err)

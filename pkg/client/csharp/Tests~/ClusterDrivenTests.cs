@@ -1,5 +1,8 @@
 using System;
 using System.IO;
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Threading.Tasks;
 using static Teahouse.Tests.Check;
 
@@ -33,6 +36,26 @@ namespace Teahouse.Tests
             {
                 var curve = one["bits"].AsInt32() == 256 ? Tls.Curve.P256 : Tls.Curve.P384;
                 Equal(one["valid"].AsBool(), curve.Verify(one["key"].AsBytes(), one["hash"].AsBytes(), one["signature"].AsBytes()), one.ToString());
+            }
+        }
+
+        /// <summary>Prints the verdict on the chain that each TLS server presents.</summary>
+        public static async Task Chains()
+        {
+            foreach (var one in Cases.Items)
+            {
+                using var tcp = new TcpClient { NoDelay = true };
+                await tcp.ConnectAsync(IPAddress.Loopback, one["port"].AsInt32());
+                string verdict = "accepted";
+                try
+                {
+                    using var tls = await Tls.PinnedConnection.SecureAsync(tcp.GetStream(), one["host"].AsString(), new Tls.CertificatePin(one["authority"].AsString()));
+                }
+                catch (Exception refusal) when (refusal is AuthenticationException or ArgumentException)
+                {
+                    verdict = refusal.Message;
+                }
+                Console.WriteLine($"{one["name"].AsString()}\t{verdict}");
             }
         }
 

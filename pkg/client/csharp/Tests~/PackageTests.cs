@@ -33,6 +33,7 @@ namespace Teahouse.Tests
                 .SelectMany(path => Regex.Matches(File.ReadAllText(path), pattern).Cast<Match>().Select(use => $"{path}:{use.Value}"));
             Items("", new[] { "Engine", "Json", "Model" }.SelectMany(name => Uses($"Runtime/{name}", @"System\.(Threading|Net|IO|Diagnostics|Security)|(DateTime|DateTimeOffset)\.\w*Now|new Random|Environment\.|SystemClock")));
             Items("", Uses("Runtime", @"System\.Reflection|Linq\.Expressions|RegularExpressions|\bdynamic\b"));
+            Items("", Uses("Runtime", @"\.Get(Property|Method|Field)\(|Activator\.").Where(use => !use.StartsWith("Runtime/Tls/PlatformTrust.cs:", StringComparison.Ordinal)), "reflection");
         }
     }
 }

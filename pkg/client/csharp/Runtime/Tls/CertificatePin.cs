@@ -2,49 +2,57 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
-using System.Net;
+using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 
 namespace Teahouse.Tls
 {
     /// <summary>
-    /// Validates a gateway's certificate against the CAs that the game has pinned. X509Chain cannot: on Mono it knows no ECDSA, and the
-    /// system's validation fails at a name constraint on IP addresses. Revocation and the pinned CAs' own name constraints are not checked.
+    /// Validates a gateway's certificate against those that the game has pinned. The platform builds and validates the path where it can.
+    /// Mono's cannot: it takes no custom root and knows no ECDSA. Nor does .NET end a path at a certificate that is not self-signed.
+    /// In those cases this class builds the path. Every path must also pass PathRules. Revocation is not checked.
     /// </summary>
     internal sealed class CertificatePin
     {
         private const int MaxIntermediates = 4;
-        private const string KeyUsage = "2.5.29.15", AltNames = "2.5.29.17", BasicConstraints = "2.5.29.19", NameConstraints = "2.5.29.30", ExtendedKeyUsage = "2.5.29.37";
-        private const string ServerAuth = "1.3.6.1.5.5.7.3.1", AnyUsage = "2.5.29.37.0";
-        private const byte DnsName = 0x82, IpAddress = 0x87; // tags among AltNames
-
-        private readonly List<X509Certificate2> pinned = new List<X509Certificate2>();
 
         public CertificatePin(string pem)
         {
             const string Begin = "-----BEGIN CERTIFICATE-----", Expected = "CertificateAuthority must be the text of a PEM file with certificates, not its path";
             try
             {
-                foreach (string block in pem.Split(new[] { Begin }, StringSplitOptions.None).Skip(1))
-                {
-                    pinned.Add(new X509Certificate2(Convert.FromBase64String(block.Split('-')[0])));
-                }
+                var blocks = pem.Split(new[] { Begin }, StringSplitOptions.None).Skip(1);
+                Certificates = blocks.Select(block => new X509Certificate2(Convert.FromBase64String(block.Split('-')[0]))).ToArray();
             }
             catch (Exception cause) when (cause is FormatException or CryptographicException)
             {
                 throw new ArgumentException($"CertificateAuthority has a damaged certificate: {cause.Message}", cause);
             }
-            if (pinned.Count == 0) throw new ArgumentException(Expected);
+            if (Certificates.Length == 0) throw new ArgumentException(Expected);
         }
 
-        /// <summary>Returns what is wrong with a certificate, or null. The others are those that the gateway has sent with it.</summary>
-        public string? Objection(string host, X509Certificate2 leaf, IReadOnlyList<X509Certificate2> others, DateTime now)
+        public X509Certificate2[] Certificates { get; }
+
+        /// <summary>Returns what is wrong with a certificate, or null. The verdict is the platform's on the chain, or null if it was not given the pinned roots.</summary>
+        public string? Objection(string host, X509Certificate2 leaf, X509Chain chain, SslPolicyErrors? verdict)
         {
             try
             {
-                return Names(leaf, host) ? ChainObjection(leaf, others, now) : $"it is not valid for {host}";
+                if (!SubjectNames.Include(leaf, host)) return $"it is not valid for {host}";
+                var now = DateTime.UtcNow;
+                var built = chain.ChainElements.Cast<X509ChainElement>().Select(element => new X509Certificate2(element.Certificate.RawData)).ToList();
+                if (verdict != null && !IsPinned(leaf) && built.LastOrDefault() is { } root && IsSelfIssued(root) && IsPinned(root))
+                {
+                    PathRules.Check(built, now, platformValidated: true);
+                    if (verdict == SslPolicyErrors.None) return null;
+                    return $"the platform reports {string.Join(", ", chain.ChainStatus.Select(status => status.Status.ToString()).Prepend(verdict.ToString()))}";
+                }
+                var anchors = Certificates.Where(one => verdict == null || !IsSelfIssued(one));
+                var sent = chain.ChainPolicy.ExtraStore.Cast<X509Certificate2>().Select(one => new X509Certificate2(one.RawData)).Concat(built);
+                if (BuildPath(leaf, anchors.Concat(sent.Where(one => !IsPinned(one))).ToList(), now) is not { } path) return "no CA in ClientOptions.CertificateAuthority has issued it";
+                PathRules.Check(path, now, platformValidated: false);
+                return null;
             }
             catch (Exception cause) when (cause is FormatException or CryptographicException or NotSupportedException)
             {
@@ -52,74 +60,36 @@ namespace Teahouse.Tls
             }
         }
 
-        private string? ChainObjection(X509Certificate2 certificate, IReadOnlyList<X509Certificate2> others, DateTime now)
+        private bool IsPinned(X509Certificate2 certificate) => Certificates.Any(one => one.RawData.SequenceEqual(certificate.RawData));
+
+        private static bool IsSelfIssued(X509Certificate2 certificate) => certificate.SubjectName.RawData.SequenceEqual(certificate.IssuerName.RawData);
+
+        /// <summary>Follows signatures from the leaf to a pinned certificate, without backtracking. Returns null if it reaches none.</summary>
+        private List<X509Certificate2>? BuildPath(X509Certificate2 leaf, List<X509Certificate2> issuers, DateTime now)
         {
-            for (int below = 0; below <= MaxIntermediates + 1; below++) // the intermediates between the leaf and the next issuer
+            var path = new List<X509Certificate2> { leaf };
+            while (!IsPinned(path.Last()))
             {
-                if (now < certificate.NotBefore.ToUniversalTime()) return $"{certificate.Subject} is not valid yet";
-                if (now > certificate.NotAfter.ToUniversalTime()) return $"{certificate.Subject} has expired";
-                if (pinned.Exists(one => one.RawData.SequenceEqual(certificate.RawData))) return null;
-                if (!ServesTls(certificate)) return $"{certificate.Subject} is not for TLS servers";
-                if (certificate.Extensions.Cast<X509Extension>().FirstOrDefault(Unsupported) is { } extension)
-                {
-                    return $"{certificate.Subject} has the unsupported extension {extension.Oid.Value}";
-                }
-                var issuer = pinned.Concat(others).OrderBy(one => now > one.NotAfter.ToUniversalTime()) // a renewed CA may keep its key
-                    .FirstOrDefault(one => MayIssue(one, below) && Signed(one, certificate));
-                if (issuer == null) break;
-                certificate = issuer;
+                var last = path.Last();
+                issuers.RemoveAll(one => one.Subject == last.Subject && one.GetPublicKey().SequenceEqual(last.GetPublicKey())); // a path has no loop
+                var issuer = issuers.OrderBy(one => now < one.NotBefore.ToUniversalTime() || now > one.NotAfter.ToUniversalTime()) // a renewed CA may keep its key
+                    .FirstOrDefault(one => Signed(one, last));
+                if (issuer == null || path.Count > MaxIntermediates + 1) return null;
+                path.Add(issuer);
             }
-            return "no CA in ClientOptions.CertificateAuthority has issued it";
-        }
-
-        private static bool Unsupported(X509Extension extension) => extension.Oid.Value switch
-        {
-            KeyUsage or AltNames or BasicConstraints or ExtendedKeyUsage => false,
-            NameConstraints => true,
-            _ => extension.Critical,
-        };
-
-        private static bool Names(X509Certificate2 certificate, string host)
-        {
-            if (certificate.Extensions[AltNames] is not { } extension) return false;
-            var names = Der.Sequence(extension.RawData);
-            if (IPAddress.TryParse(host, out var address)) return names.Exists(name => name.Tag == IpAddress && name.Content.SequenceEqual(address.GetAddressBytes()));
-            int dot = host.IndexOf('.');
-            string[] wanted = dot > 0 ? new[] { host, "*" + host.Substring(dot) } : new[] { host };
-            return names.Exists(name => name.Tag == DnsName && wanted.Contains(Encoding.ASCII.GetString(name.Content), StringComparer.OrdinalIgnoreCase));
-        }
-
-        private static bool ServesTls(X509Certificate2 certificate) => certificate.Extensions[ExtendedKeyUsage] is not { } extension
-            || new X509EnhancedKeyUsageExtension(extension, false).EnhancedKeyUsages.Cast<Oid>().Any(usage => usage.Value is ServerAuth or AnyUsage);
-
-        private static bool MayIssue(X509Certificate2 issuer, int intermediatesBelow)
-        {
-            if (issuer.Extensions[BasicConstraints] is not { } extension) return false;
-            var limits = new X509BasicConstraintsExtension(extension, false);
-            bool tooDeep = limits.HasPathLengthConstraint && intermediatesBelow > limits.PathLengthConstraint;
-            bool signs = issuer.Extensions[KeyUsage] is not { } usage || new X509KeyUsageExtension(usage, false).KeyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign);
-            return limits.CertificateAuthority && signs && !tooDeep;
+            return path;
         }
 
         private static bool Signed(X509Certificate2 issuer, X509Certificate2 certificate)
         {
             var parts = Der.Sequence(certificate.RawData);
             if (parts.Count != 3 || !issuer.SubjectName.RawData.SequenceEqual(certificate.IssuerName.RawData)) return false;
-            var (byRsa, hashName) = certificate.SignatureAlgorithm.Value switch
-            {
-                "1.2.840.113549.1.1.11" => (true, HashAlgorithmName.SHA256),
-                "1.2.840.113549.1.1.12" => (true, HashAlgorithmName.SHA384),
-                "1.2.840.113549.1.1.13" => (true, HashAlgorithmName.SHA512),
-                "1.2.840.10045.4.3.2" => (false, HashAlgorithmName.SHA256),
-                "1.2.840.10045.4.3.3" => (false, HashAlgorithmName.SHA384),
-                "1.2.840.10045.4.3.4" => (false, HashAlgorithmName.SHA512),
-                var other => throw new NotSupportedException($"{certificate.Subject} has the unsupported signature algorithm {other}"),
-            };
+            var (byRsa, hashName) = PathRules.AlgorithmOf(certificate);
             using var hasher = IncrementalHash.CreateHash(hashName);
             hasher.AppendData(parts[0].Whole);
             byte[] hash = hasher.GetHashAndReset();
             byte[] signature = parts[2].Content.Skip(1).ToArray(); // a bit string begins with its number of unused bits
-            if (issuer.GetKeyAlgorithm() != (byRsa ? "1.2.840.113549.1.1.1" : "1.2.840.10045.2.1")) return false;
+            if (issuer.GetKeyAlgorithm() != (byRsa ? PathRules.RsaKey : "1.2.840.10045.2.1")) return false;
             if (!byRsa) return CurveOf(issuer).Verify(issuer.GetPublicKey(), hash, signature);
             using var key = issuer.GetRSAPublicKey();
             return key.VerifyHash(hash, signature, hashName, RSASignaturePadding.Pkcs1);

@@ -39,7 +39,7 @@ namespace Teahouse.Tls
         public bool Verify(byte[] key, byte[] hash, byte[] signature)
         {
             var numbers = Der.Sequence(signature);
-            if (key.Length != 1 + 2 * size || key[0] != 4 || numbers.Count != 2) return false;
+            if (key.Length != 1 + 2 * size || key[0] != 4 || numbers.Count != 2 || !numbers.TrueForAll(number => number.IsUnsigned)) return false;
             var (x, y) = (p.Of(Words(key, 1)), p.Of(Words(key, 1 + size)));
             bool onCurve = (x * x * x - three * x + b - y * y).IsZero;
             if (!onCurve || Scalar(numbers[0].Content) is not { } r || Scalar(numbers[1].Content) is not { } s) return false;

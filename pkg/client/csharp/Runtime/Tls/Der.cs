@@ -16,6 +16,16 @@ namespace Teahouse.Tls
         public byte[] Content { get; }
         public byte Tag => Whole[0];
 
+        /// <summary>Whether the element is an INTEGER that is not negative, in its shortest form.</summary>
+        public bool IsUnsigned
+        {
+            get
+            {
+                bool padded = Content.Length > 1 && Content[0] == 0 && Content[1] < 0x80;
+                return Tag == 0x02 && Content.Length > 0 && Content[0] < 0x80 && !padded;
+            }
+        }
+
         /// <summary>Returns the members of a SEQUENCE that fills the bytes.</summary>
         public static List<Der> Sequence(byte[] bytes)
         {
@@ -23,7 +33,7 @@ namespace Teahouse.Tls
             return outer.Count == 1 && outer[0].Tag == 0x30 ? Split(outer[0].Content) : throw new FormatException("expected a DER sequence");
         }
 
-        private static List<Der> Split(byte[] bytes)
+        public static List<Der> Split(byte[] bytes)
         {
             var elements = new List<Der>();
             for (int at = 0; at < bytes.Length;)
@@ -32,9 +42,9 @@ namespace Teahouse.Tls
                 var (header, length) = Byte(1) switch
                 {
                     < 0x80 => (2, Byte(1)),
-                    0x81 => (3, Byte(2)),
-                    0x82 => (4, Byte(2) << 8 | Byte(3)),
-                    _ => throw new FormatException("a DER element is too long"),
+                    0x81 when Byte(2) >= 0x80 => (3, Byte(2)),
+                    0x82 when Byte(2) > 0 => (4, Byte(2) << 8 | Byte(3)),
+                    _ => throw new FormatException("a DER element has an unsupported length"),
                 };
                 Byte(header + length - 1);
                 byte[] whole = new byte[header + length];

@@ -52,19 +52,19 @@ namespace Teahouse.Tls
             throw failure;
         }
 
-        private static async Task<Stream> SecureAsync(Stream tcp, string host, CertificatePin pin)
+        public static async Task<Stream> SecureAsync(Stream tcp, string host, CertificatePin pin)
         {
             string? objection = null;
-            var tls = new SslStream(tcp, false, (_, certificate, chain, _) =>
+            var platformHandshake = PlatformTrust.Handshake(host, pin.Certificates);
+            var tls = new SslStream(tcp, false, (_, certificate, chain, errors) =>
             {
                 if (certificate == null || chain == null) return false;
-                var others = chain.ChainPolicy.ExtraStore.Cast<X509Certificate2>().Concat(chain.ChainElements.Cast<X509ChainElement>().Select(element => element.Certificate));
-                objection = pin.Objection(host, new X509Certificate2(certificate.GetRawCertData()), others.Select(one => new X509Certificate2(one.RawData)).ToArray(), DateTime.UtcNow);
+                objection = pin.Objection(host, new X509Certificate2(certificate.GetRawCertData()), chain, platformHandshake == null ? (SslPolicyErrors?)null : errors);
                 return objection == null;
             });
             try
             {
-                await tls.AuthenticateAsClientAsync(host).ConfigureAwait(false);
+                await (platformHandshake?.Invoke(tls) ?? tls.AuthenticateAsClientAsync(host)).ConfigureAwait(false);
                 return tls;
             }
             catch (Exception cause) when (cause is AuthenticationException or IOException)
