@@ -4,6 +4,10 @@
 //
 // Each process of the cluster is on a host of its own, and so are the players, all in this process's lab (netlab.Enter comes
 // first). It takes Linux, root and MariaDB. Only bench and system tests import it.
+//
+// Extra clients join and cancel queues during the swarm, and their history must be linearizable. The archive fixes the order of
+// moves for the audit. Every prompt that a player could not answer must fall within a planned fault or before the plan began. The
+// plan's clock ends the run, so a slow start skips no step.
 package chaos
 
 import (

@@ -34,6 +34,16 @@
 //	go test -tags planted ./bench/simulate
 //
 // Package bench has the command; tests may import it too.
+//
+// # Longer scenarios
+//
+// TestWeeksOfCorrespondence plays three weeks of correspondence matches through kills, a drain, an outage and a game upgrade, and
+// times every turn (-weeks-seeds N, -weeks-trace). Between the players' visits it suspends the doubles' heartbeats, but not the
+// leaders' timers. TestTransfersUnderFaults kills or cuts off leaders after each step of a transfer (-transfer-seeds N), and
+// TestChallengesUnderKills after each challenge call (-challenge-seeds N).
+//
+// TestPeople has six players close tabs, idle, sit out, cancel, abort and block while processes are killed, and checks what
+// players get (-people-seeds N, -people-first N, -people-trace). With -people-level 12 it shows what the earlier level lacks.
 package simulate
 
 import (

@@ -4,6 +4,18 @@
 // All times are milliseconds. The clock has one set of rules, which read a policy.Behaviour.
 //
 // Only node/table imports it.
+//
+// # The public turn
+//
+// The Turn event is sent when a public prompt opens or the phase changes, and in a JSON game also when a seat's wait ends. It
+// carries every seat's real clock. With Policy.HiddenClocks it has only the most that the rules allow. Then, and at an untimed
+// table, it is not sent when one of several seats answers.
+//
+// # Simultaneous timeouts
+//
+// Timeouts are ordered by their deadlines without the grace period. Whichever Deadline command arrives first, the table starts
+// with the earliest, and passes all seats with that deadline to one call of game.Forfeiter. A game without that interface gets
+// them in an order drawn from the hand's seed. A phase expires before prompts that end at the same time.
 package clock
 
 import (
