@@ -22,7 +22,7 @@
 //   - Each finished hand is in the database once, with one result.
 //   - Replicas have equal states after equal entries.
 //   - Nobody whose login was ended gets in again, or stays; nobody else is sent away for it.
-//   - A prompt's time does not run while nobody leads, and starts again after a take-over.
+//   - A prompt's time does not run while nobody leads, and a take-over extends a near deadline.
 //   - While nodes come, go and are lost, no step of a group costs it the majority, or a vote that it need not give up.
 //     In the end the planner rests, all nodes keep equally much, and nobody keeps what is others'.
 //

@@ -13,4 +13,16 @@
 // while fewer than 256 are being told. There is a counter for each reason and no log line for each case.
 //
 // It knows nothing of sessions. Only gateway/edge may import it.
+//
+// # TLS
+//
+// Handshakes use at most half of the cores and hold no worker while they wait for the client. Under overload, started handshakes
+// finish first, and one that has waited 4/5 of --hello-timeout is shed before any work is done. Tokens are likewise verified and
+// signed by a bounded set of workers.
+//
+// Handshake buffers count as incomplete-frame memory, and records without data are limited (gateway/front/records.go). Closing a
+// connection never waits for the client to read, since the closer may hold locks.
+//
+// ACME certificates (gateway/certs, with certmagic) are ordered only once the listener accepts clients, because the CA validates
+// on the same port.
 package front

@@ -12,9 +12,12 @@
 // # Bounds
 //
 // A connection counts as any other of its address (gateway/front), and takes connRoom of the memory for what is unfinished;
-// without room it gets 503. An address has Limits.Requests (else 429). A header has 16 KiB, a body 4 KiB (one with a recorded hand 56, if a player
-// sends it and fewer than 64 are on their way), and both a few seconds to come. Objects and clips are passed on as they come, and nodes bound them.
-// Bodies need a length, so that no proxy before the gateway can read another end of them. Everything is counted in Stats.
+// without room it gets 503. An address has Limits.Requests (else 429). Everything is counted in Stats.
+//
+// Headers may have 32 KiB, and a body 4 KiB, or 16 KiB for an OIDC login. An uploaded hand or a custom RPC may be larger (maxFile,
+// maxApp) if a player sends it and fewer than 64 are in progress. Headers and body must arrive within a few seconds. Objects and
+// clips are streamed, and nodes limit them. A body may be chunked. The connection then closes after the response, so that no
+// proxy can disagree about where the next request starts.
 //
 // It knows neither TLS nor frames, and does not listen. Only gateway/edge may import it.
 package httpapi

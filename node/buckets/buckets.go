@@ -15,7 +15,7 @@
 //
 // # Bounds
 //
-// A bucket has a quota. All uploads of a node together hold 96 MiB of memory, those of one owner half of what is left of that; who waits for longer than 10 s is told SlowDown. An object has 50 GB at most, a
+// A bucket has a quota. All uploads of a node together hold 96 MiB of memory, those of one owner half of what is left of that; who waits for longer than 10 s is told SlowDown. An object has 50 GiB at most, a
 // name 1024 bytes, what goes with it 4 KiB. Who has no key is refused before anything is read of him, and costs no query.
 //
 // It knows neither links nor databases. node/host wires it.

@@ -6,6 +6,15 @@
 // positions and never runs rules, so replicas, replays and audits need no worker.
 //
 // The JSON tags are those of the worker protocol.
+//
+// # Pending actions
+//
+// A deal, a timeout, a resignation or the end of a phase can result from any command, so the leader cannot ask the worker
+// beforehand. The hand records it as pending, and the leader proposes a Step with its outcome ahead of queued moves. Pending
+// actions are in snapshots, and a new leader resumes them. A pending timeout or expiry is dropped if an earlier position has
+// replaced its prompt or phase. Simultaneous timeouts are one action, which may take several calls of the worker. A resignation
+// decides the round only after the pending actions. With afterHand, the end of a hand is one more pending action, during which no
+// clock runs.
 package script
 
 import (
