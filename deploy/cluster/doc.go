@@ -12,6 +12,6 @@
 // on 127.0.0.1 unless configured otherwise. The package is for development, benchmarks and tests: a
 // cluster runs on one machine only. Only deploy/local, bench and tests may import it.
 //
-// deploy/cluster never acts on a state that a signal is about to change. A start or wipe waits up to 15 s for a process that is
+// The package never acts on a state that a signal is about to change. A start or wipe waits up to 15 s for a process that is
 // ending.
 package cluster

@@ -20,7 +20,7 @@
 // finish first, and one that has waited 4/5 of --hello-timeout is shed before any work is done. Tokens are likewise verified and
 // signed by a bounded set of workers.
 //
-// Handshake buffers count as incomplete-frame memory, and records without data are limited (gateway/front/records.go). Closing a
+// Handshake buffers count as incomplete-frame memory, and records without data are limited (records.go). Closing a
 // connection never waits for the client to read, since the closer may hold locks.
 //
 // ACME certificates (gateway/certs, with certmagic) are ordered only once the listener accepts clients, because the CA validates

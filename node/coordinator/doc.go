@@ -100,7 +100,7 @@
 // # Moves between open tables
 //
 // A queue's table reports which players can play (Attendance). While any table is stranded, the leader plans once a second who
-// moves and who gets an offer (internal/tables/regroup.go). Players gather where a move would cost most. A plan names the report
+// moves and who gets an offer (state/internal/tables/regroup.go). Players gather where a move would cost most. A plan names the report
 // that it answers, so a late one has no effect. A move ends the stay and creates a ticket with the stay's id, which Released
 // names, so the gateway polls for it as after a join. A queue.join in the same session returns that ticket.
 package coordinator

@@ -36,7 +36,7 @@
 //
 //   - A seat that is not attached keeps no events, and its next attach gets a snapshot.
 //   - Once the database has the match, each replica keeps only its compressed bytes, until a command decodes it
-//     (node/shard/state/sleep.go). A match stays decoded outside a hand, while it has spectators, above 256 KiB, or if its game
+//     (state/sleep.go). A match stays decoded outside a hand, while it has spectators, above 256 KiB, or if its game
 //     fails to restore the hand.
 //   - From level 12, shard snapshots hold those bytes. Only the executable that wrote them skips decoding and checking every
 //     match, and only on Linux (compact.go).

@@ -6,7 +6,7 @@
 //
 // It keeps only rate limits, and its store cannot read a checkpoint. node/host wires it.
 //
-// match.list (node/internal/matches) asks the coordinator for the player's tables, their shards' leaders for the turns, and the
+// match.list asks the coordinator for the player's tables, their shards' leaders for the turns, and the
 // database for unseen results. It writes no log entry.
 package matches
 
