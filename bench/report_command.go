@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -16,7 +17,8 @@ func reportCommand() *cobra.Command {
 		Long: `Reads a result that bench swarm, failover or chaos saved with --json and prints it. It can also write the HTML report
 and the CSV file, and check new thresholds.
 
-Several results of bench swarm on one cluster are merged into one, with quantiles from their combined histograms.`,
+Several results of bench swarm on one cluster are merged into one, with quantiles from their combined histograms. The report
+gives their overlap and the peak of connected players. It warns below 90 % overlap, and refuses runs that do not overlap or are given twice.`,
 		Example: "  bench swarm --json run.json\n  bench report run.json --html run.html --threshold 'p99<50ms'\n  bench report east.json west.json --json all.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			r, print, err := readResults(args)
@@ -54,6 +56,9 @@ Figures for --threshold, which applies to the ratio to the first file:
 				r, _, err := readResult(file)
 				if err != nil {
 					return err
+				}
+				if r.warning != "" {
+					fmt.Fprintf(cmd.OutOrStdout(), "warning: %s: %s\n", file, r.warning)
 				}
 				all = append(all, report.Measured{Name: strings.TrimSuffix(filepath.Base(file), ".json"), Figures: r.figures})
 			}

@@ -84,7 +84,8 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 }
 
 func swarmResult(s report.Summary) result {
-	return result{raw: s, page: page.Swarm(s), figures: s.Measured()}
+	_, warning := s.Together()
+	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), warning: warning}
 }
 
 // queueResult has the figures of a swarm that a queue has too. A command counts as a move, a table as a hand.

@@ -115,3 +115,19 @@ func TestBrowser(t *testing.T) {
 		t.Errorf("%d charts\n%s", got, errors.String())
 	}
 }
+
+func TestMergedSwarmsShowTheirOverlap(t *testing.T) {
+	var s report.Summary
+	if err := json.Unmarshal([]byte(`{"players": 8, "duration_s": 20, "overlap": {"duration_s": 5, "swarms": [{}, {}]}}`), &s); err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	if err := Write(&out, Swarm(s)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"overlap for only 25 %", "2 swarms for 5.00 s"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+}

@@ -26,6 +26,10 @@ func Swarm(s report.Summary) Page {
 	if s.GeneratorShort {
 		p.Verdict += "; the load generator was short of CPU, which inflates the times"
 	}
+	together, warning := s.Together()
+	if warning != "" {
+		p.Verdict += "; " + warning
+	}
 	m := s.MoveLatencyMS
 	p.Tiles = []Tile{
 		{"Moves per second", report.Number(s.MovesPerS), fmt.Sprintf("%.0f in steady play, %d in all", s.MovesPerS*s.DurationS, s.MovesAcked)},
@@ -45,6 +49,9 @@ func Swarm(s report.Summary) Page {
 			{"Steady play", ph.Steady.String(), report.Number(ph.Steady.Outages.LongestMS) + " ms"},
 			{"Wind-down", ph.WindDown.String(), report.Number(ph.WindDown.Outages.LongestMS) + " ms"},
 		}})
+	}
+	if together != "" {
+		p.Tables = append(p.Tables, Table{Title: "Merged swarms", Rows: [][]string{{"Overlap", together}}})
 	}
 	p.Tables = append(p.Tables, latencies(s), audited(s), costs(s))
 	return p

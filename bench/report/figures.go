@@ -45,6 +45,8 @@ var Figures = []Figure{
 		return max(s.Phases.RampUp.Play.LagMS.Max, s.Phases.Steady.LagMS.Max)
 	})},
 	{"recovery", "ms", "time after an overload to regain 90 % of the earlier move rate (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
+	{"peak_players", "", "most players connected at one time", true, known(func(s Summary) float64 { return float64(s.peakPlayers()) })},
+	{"overlap", "", "percent of steady play in which all swarms played (merged results only)", true, Summary.overlapPercent},
 	{"players_out", "", "players with an outage of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},

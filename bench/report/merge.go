@@ -11,6 +11,7 @@ import (
 
 // Merge combines the results of swarms that played on one cluster, by the names of their files. Counts are added, and quantiles
 // are computed from the merged histograms. A phase lasts while any swarm is in it, by the clocks of their machines.
+// It refuses a run that is given twice, also within a merged result, and runs that share no steady play.
 func Merge(results map[string]Summary) (Summary, error) {
 	if len(results) == 0 {
 		return Summary{}, errors.New("no results to merge")
@@ -22,8 +23,10 @@ func Merge(results map[string]Summary) (Summary, error) {
 		if err := s.mergeable(); err != nil {
 			return Summary{}, fmt.Errorf("cannot merge %s: %w", name, err)
 		}
-		if i := slices.IndexFunc(parts, func(p Summary) bool { return p.Timeline.Zero.Equal(s.Timeline.Zero) }); i >= 0 {
-			return Summary{}, fmt.Errorf("cannot merge %s: it holds the same run as %s", name, names[i])
+		for i, earlier := range parts {
+			if err := s.checkTogether(earlier, names[i]); err != nil {
+				return Summary{}, fmt.Errorf("cannot merge %s: %w", name, err)
+			}
 		}
 		parts = append(parts, s)
 	}
@@ -39,6 +42,8 @@ func Merge(results map[string]Summary) (Summary, error) {
 	all.countHands(parts)
 	all.mergeRates(parts)
 	all.mergeHistograms(parts)
+	all.setOverlap(parts)
+	_, all.Warning = all.Together()
 	return all, nil
 }
 
@@ -82,6 +87,9 @@ func (s Summary) mergeable() error {
 				return fmt.Errorf("the histogram of %s is invalid: %d samples of %d µs", path, n, micros)
 			}
 		}
+	}
+	if s.Overlap != nil {
+		return s.Overlap.validate()
 	}
 	return nil
 }

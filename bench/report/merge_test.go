@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// part is the saved result of a swarm that made 100 moves a second for 10 s, each with the same latency.
-func part(t *testing.T, start, took time.Duration) (s Summary) {
+// saved is the saved result of a swarm that made 100 moves a second for 10 s, each with the same latency.
+func saved(t *testing.T, start, took time.Duration) (s Summary) {
 	var r Recorder
 	var l Latency
 	zero := time.Unix(1000, 0).Add(start)
@@ -29,9 +29,9 @@ func part(t *testing.T, start, took time.Duration) (s Summary) {
 }
 
 func TestMerge(t *testing.T) {
-	slow := part(t, time.Microsecond, 123456*time.Microsecond)
+	slow := saved(t, time.Microsecond, 123456*time.Microsecond)
 	slow.Audit.LostMoves, slow.GeneratorShort, slow.Error = 1, true, "no database"
-	all, err := Merge(map[string]Summary{"a": part(t, 0, time.Millisecond), "b": part(t, 2*time.Microsecond, time.Millisecond), "c": slow})
+	all, err := Merge(map[string]Summary{"a": saved(t, 0, time.Millisecond), "b": saved(t, 2*time.Microsecond, time.Millisecond), "c": slow})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +53,7 @@ func TestMerge(t *testing.T) {
 }
 
 func TestMergeAlignsTimelines(t *testing.T) {
-	all, err := Merge(map[string]Summary{"a": part(t, 5*time.Second, time.Millisecond), "b": part(t, 0, time.Millisecond)})
+	all, err := Merge(map[string]Summary{"a": saved(t, 5*time.Second, time.Millisecond), "b": saved(t, 0, time.Millisecond)})
 	if err != nil || all.DurationS != 15 || len(all.Timeline.Points) != 30 {
 		t.Fatalf("%v s, %+v, %v", all.DurationS, all.Timeline, err)
 	}
@@ -77,9 +77,9 @@ func TestMergeRefuses(t *testing.T) {
 		"did not start":     func(s *Summary) { s.DurationS = 0 },
 		"the same run as a": func(s *Summary) { s.Timeline.Zero = time.Unix(1000, 0) },
 	} {
-		b := part(t, time.Second, time.Millisecond)
+		b := saved(t, time.Second, time.Millisecond)
 		spoil(&b)
-		_, err := Merge(map[string]Summary{"a": part(t, 0, time.Millisecond), "b": b})
+		_, err := Merge(map[string]Summary{"a": saved(t, 0, time.Millisecond), "b": b})
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.HasPrefix(err.Error(), "cannot merge b") {
 			t.Errorf("%v, want %q", err, want)
 		}

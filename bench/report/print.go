@@ -53,6 +53,13 @@ func (s Summary) Print(out io.Writer) error {
 		printLag(w, p.WindDown)
 	}
 	fmt.Fprintf(w, "\nplayers\t%d for %.1f s\n", s.Players, p.RampUp.DurationS+p.Steady.DurationS+p.WindDown.DurationS)
+	together, warning := s.Together()
+	if together != "" {
+		fmt.Fprintf(w, "overlap\t%s\n", together)
+	}
+	if warning != "" {
+		fmt.Fprintf(w, "warning\t%s\n", warning)
+	}
 	fmt.Fprintf(w, "hands\t%d finished, %d unfinished\n", s.HandsFinished, s.HandsUnfinished)
 	if s.RoundsVoided > 0 {
 		fmt.Fprintf(w, "voided\t%d rounds, each counted as an unfinished hand\n", s.RoundsVoided)

@@ -66,6 +66,9 @@ type Summary struct {
 	GeneratorShort bool `json:"generator_short_of_cpu,omitempty"`
 	// Histograms has the samples behind each set of quantiles, by its JSON path, for Merge; nil up to release 0.4.0.
 	Histograms map[string]map[int64]int64 `json:"histograms,omitempty"`
+	// Overlap is set in a merged result, and Warning if that is not the result of one load; see Together.
+	Overlap *overlap `json:"overlap,omitempty"`
+	Warning string   `json:"warning,omitempty"`
 	// Error is why the run or its audit is incomplete. Audit then covers only the tables that were checked.
 	Error string `json:"error,omitempty"`
 	// Run says what was run, and Timeline how it went; nil = nobody noted it.
