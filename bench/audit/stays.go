@@ -164,6 +164,11 @@ func (c *checker) checkOpenHand(hand uint32, stays []*stay) {
 	}
 	c.checkWatchers(hand, stays)
 	c.replay(hand)
+	// The replay excuses a missing record if all seats have left, as stays always have. At an open table it must be there.
+	if len(stored.Scores) > 0 && stored.Archive == nil && c.allCut() {
+		c.HandsUnsettled++
+		c.note("table %v hand %d has no archive", c.table.ID, hand)
+	}
 	finished := c.HandsFinished
 	c.settlement(hand)
 	if !counts {

@@ -153,6 +153,19 @@ func TestFaultsAtAnOpenTableAreFound(t *testing.T) {
 		t.Errorf("a hand is settled for the newcomer: %+v", r)
 	}
 
+	for _, left := range []time.Time{{}, time.Unix(1, 0)} {
+		unrecorded := simulateStays(t, nil)
+		for _, s := range unrecorded.Seats {
+			s.Cut = left
+		}
+		hand := unrecorded.Hands[2]
+		hand.Archive = nil
+		unrecorded.Hands[2] = hand
+		if r := checkStays(t, unrecorded); r.HandsUnsettled != 1 {
+			t.Errorf("a settled hand has no record, and its players left at %v: %+v", left, r)
+		}
+	}
+
 	lost := simulateStays(t, nil)
 	lost.Seats[2].Moves = append(lost.Seats[2].Moves, Move{Prompt: 999, Number: 999})
 	if r := checkStays(t, lost); r.LostMoves != 1 {

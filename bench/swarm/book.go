@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -20,6 +21,8 @@ const (
 	maxAttempts, attemptPause = 3, time.Second
 	// patience is how long the final audit continues without reading any records.
 	patience = 30 * time.Second
+	// closeWait replaces patience while records wait for an open table to close, which by default takes two minutes.
+	closeWait = 3 * time.Minute
 	// maxUnreachable limits the periods kept for timed-out prompts; the rest are only counted.
 	maxUnreachable = 100_000
 )
@@ -60,7 +63,8 @@ type chapter struct {
 	companions int // seats to expect; 0 = unknown
 	queued     time.Time
 	attempts   int
-	stays      bool // the seats are stays at an open table
+	stays      bool     // the seats are stays at an open table
+	releases   []func() // of the stays' records on the shelf
 }
 
 // sample is the digest of an archive that a player downloaded.
@@ -104,7 +108,7 @@ func (b *book) next(ctx context.Context) *chapter {
 		switch {
 		case ctx.Err() != nil:
 			return nil
-		case len(b.queue) > 0 && b.ending && b.failure != nil && time.Since(b.progress) > patience:
+		case len(b.queue) > 0 && b.ending && b.stalledLocked():
 			b.skipped += len(b.queue)
 			b.queue, b.err = nil, cmp.Or(b.err, b.failure)
 			return nil
@@ -120,7 +124,17 @@ func (b *book) next(ctx context.Context) *chapter {
 	}
 }
 
-// audit checks a table and reports whether it could. If not, the table returns to the end of the queue until maxAttempts.
+// stalledLocked reports whether the final audit has failed to read records for too long.
+func (b *book) stalledLocked() bool {
+	limit := patience
+	if errors.Is(b.failure, errTableRuns) {
+		limit = closeWait
+	}
+	return b.failure != nil && time.Since(b.progress) > limit
+}
+
+// audit checks a table and reports whether it could. If not, the table returns to the end of the queue until maxAttempts. Waiting for
+// an open table to close is not an attempt.
 func (b *book) audit(ctx context.Context, c *chapter) bool {
 	var hands map[uint32]audit.Hand
 	fetch := func() (_ map[uint32]audit.Hand, err error) {
@@ -137,8 +151,11 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	c.attempts++
-	switch b.failure = err; {
+	b.failure = err
+	if !errors.Is(err, errTableRuns) {
+		c.attempts++
+	}
+	switch {
 	case err == nil:
 		b.progress = time.Now()
 	case c.attempts < maxAttempts:
@@ -153,6 +170,9 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.hand))
 	}
 	delete(b.samples, c.id)
+	for _, release := range c.releases {
+		release()
+	}
 	b.unreachable += len(r.Unreachable)
 	r.Unreachable = r.Unreachable[:min(len(r.Unreachable), maxUnreachable-len(b.result.Unreachable))]
 	b.result.Add(r)
@@ -173,11 +193,15 @@ func (b *book) left(id game.TableID, s *audit.Seat, companions int) {
 }
 
 // stayed takes a finished stay at an open table. Batches that have waited too long, as those of closed tables do, go to the auditors.
-func (b *book) stayed(id game.TableID, s *audit.Seat) {
+// release is called after the stay's audit, unless it is nil.
+func (b *book) stayed(id game.TableID, s *audit.Seat, release func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	c := b.chapterLocked(id)
 	c.stays, c.queued = true, time.Now()
+	if release != nil {
+		c.releases = append(c.releases, release)
+	}
 	b.addLocked(c, s, staysPerAudit)
 	if time.Since(b.swept) < time.Second {
 		return

@@ -2,6 +2,7 @@ package swarm
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -135,6 +136,14 @@ func (s *seat) listenNoLonger() {
 	s.Cut = time.Now()
 }
 
+// holdRecords keeps the records of the stay's hands for its audit, starting at its first event.
+func (s *sitting) holdRecords(e client.Event) {
+	l, hasDatabase := s.s.book.ledger.(*ledger)
+	if hasDatabase && s.s.churns() && s.release == nil {
+		s.release = l.shelf.hold(s.table.ID(), e.View.GetHand())
+	}
+}
+
 // auditStays checks a batch of stays. Without the database it can check nothing, because players get no archive of a running round.
 func (b *book) auditStays(ctx context.Context, c *chapter) (audit.Result, error) {
 	l, ok := b.ledger.(*ledger)
@@ -165,12 +174,43 @@ func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uin
 		}
 	}
 	for number, hand := range hands {
-		archive, _, err := l.store.SeatArchive(ctx, game.HandKey{Cluster: l.cluster, Table: table, Hand: number}, slices.Max(hand.Players))
-		if err != nil && !absent(err) {
+		archive, err := l.openRecord(ctx, game.HandKey{Cluster: l.cluster, Table: table, Hand: number}, hand.Players)
+		if err != nil {
 			return nil, fmt.Errorf("archive of table %v hand %d: %w", table, number, err)
 		}
 		hand.Archive = archive
 		hands[number] = hand
 	}
 	return hands, nil
+}
+
+// errTableRuns means that a record can be read only after its open table has closed.
+var errTableRuns = errors.New("the record is in the archive store, and its table is still open; raise the nodes' --archive-after")
+
+// openRecord returns the record of a settled hand at an open table: from the shelf, the database, or the archive store through the
+// connection of one of the hand's players. It returns nil if the cluster has no such record.
+func (l *ledger) openRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
+	if record, _ := l.shelf.get(key); record != nil {
+		return record, nil
+	}
+	record, _, err := l.store.SeatArchive(ctx, key, slices.Max(players))
+	switch {
+	case absent(err):
+		return nil, nil
+	case !errors.Is(err, errPacked):
+		return record, err
+	}
+	var failure error
+	for _, player := range players {
+		record, err := l.download(ctx, player, key.Table, key.Hand)
+		switch {
+		case err == nil:
+			return record, nil
+		case game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_OVER:
+			return nil, errTableRuns
+		case failure == nil, errors.Is(failure, errNotOurs):
+			failure = err
+		}
+	}
+	return nil, fmt.Errorf("%w: %w", errPacked, failure)
 }

@@ -17,6 +17,7 @@ type ledger struct {
 	store    *gormstore.Store
 	cluster  string
 	download downloader // for archives that have left the database
+	shelf    shelf
 }
 
 type downloader func(ctx context.Context, player game.PlayerID, table game.TableID, hand uint32) ([]byte, error)

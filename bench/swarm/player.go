@@ -30,13 +30,14 @@ type player struct {
 	client *client.Client
 	id     game.PlayerID
 
-	gateway atomic.Pointer[string] // which one it is connected to
-	absent  atomic.Bool            // the ramp-up ended before its login
-	lost    atomic.Bool            // it has lost a connection
-	closing atomic.Bool            // it is closing its client to vanish
-	seat    atomic.Pointer[seat]   // where pushes are noted; nil = nowhere
-	moving  atomic.Uint64          // table of the unanswered move, or 0
-	movedAt atomic.Int64           // when that move was sent, in nanoseconds since Swarm.made
+	newest  atomic.Pointer[client.Client] // client, for the auditors; it is closed while the player has vanished
+	gateway atomic.Pointer[string]        // which one it is connected to
+	absent  atomic.Bool                   // the ramp-up ended before its login
+	lost    atomic.Bool                   // it has lost a connection
+	closing atomic.Bool                   // it is closing its client to vanish
+	seat    atomic.Pointer[seat]          // where pushes are noted; nil = nowhere
+	moving  atomic.Uint64                 // table of the unanswered move, or 0
+	movedAt atomic.Int64                  // when that move was sent, in nanoseconds since Swarm.made
 
 	phaseEnd atomic.Int64 // of the timed phase at the player's table, in nanoseconds since Swarm.made; past = none
 	past     past
@@ -172,6 +173,7 @@ func (p *player) connect(ctx context.Context, token string) error {
 		return err
 	}
 	p.client = c
+	p.newest.Store(c)
 	return nil
 }
 
@@ -394,7 +396,7 @@ func (s *sitting) rise() {
 	}
 	record := new(seat.Seat) // a copy, so that the book does not keep the rest alive
 	if p.s.churns() {
-		p.s.book.stayed(id, record)
+		p.s.book.stayed(id, record, s.release)
 		return
 	}
 	p.s.hearing.left(id, p.id)

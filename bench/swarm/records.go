@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"teahouse/bench/audit"
@@ -27,6 +28,29 @@ func (s *Swarm) records(ctx context.Context) (r records, done func(), err error)
 		return nil, nil, err
 	}
 	return l, l.close, nil
+}
+
+// followRecords fills the ledger's shelf if the swarm plays at open tables, until stop is called.
+func (s *Swarm) followRecords(ctx context.Context) (stop func()) {
+	l, hasDatabase := s.book.ledger.(*ledger)
+	if !hasDatabase {
+		return func() {}
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	var following sync.WaitGroup
+	following.Go(func() {
+		select {
+		case <-s.begun:
+			if s.churns() {
+				l.follow(ctx)
+			}
+		case <-ctx.Done():
+		}
+	})
+	return func() {
+		cancel()
+		following.Wait()
+	}
 }
 
 // notAudited names the checks that could not be made.
@@ -78,9 +102,16 @@ func absent(err error) bool {
 	return code == wirepb.Code_NOT_FOUND || code == wirepb.Code_NOT_OVER || errors.Is(err, game.ErrNotFound) || errors.Is(err, game.ErrNotOver)
 }
 
+// errNotOurs means that a download needs the connection of a bot, or of another swarm's player.
+var errNotOurs = errors.New("only a player of the hand can download it, and none is in this swarm")
+
 // download gets a hand's archive through the connection of one of its players.
 func (s *Swarm) download(ctx context.Context, player game.PlayerID, table game.TableID, hand uint32) ([]byte, error) {
+	p := s.ours.get(player)
+	if p == nil {
+		return nil, errNotOurs
+	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	return s.ours.get(player).client.Archive(ctx, table, hand)
+	return p.newest.Load().Archive(ctx, table, hand)
 }

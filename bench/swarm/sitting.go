@@ -23,6 +23,7 @@ type sitting struct {
 	witness    *proof.Witness // nil = nobody wants proofs
 	turns      turns
 	departure  departure
+	release    func() // of the stay's records on the shelf; nil = it holds none
 }
 
 // errParked means that the player waits for an event. The goroutine must return without touching the player.
@@ -108,6 +109,7 @@ func (s *sitting) play(ctx context.Context) error {
 		}
 		released := false
 		s.witnessed(ctx, e)
+		s.holdRecords(e)
 		if e.View != nil {
 			s.opened(e.View.Opened)
 			released = e.View.Released

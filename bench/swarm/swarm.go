@@ -152,6 +152,8 @@ func (s *Swarm) Run(ctx context.Context) (sum report.Summary, err error) {
 	defer done()
 	s.book = newBook(records, s.cfg.Memory)
 	s.book.games = s.games
+	stopFollowing := s.followRecords(ctx)
+	defer stopFollowing()
 	auditing := s.book.start(ctx, s.cfg.Auditors)
 	defer auditing.Wait()
 	defer s.book.finish() // so that the auditors end, whatever happens below
