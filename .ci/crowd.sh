@@ -4,8 +4,7 @@
 # It fails unless the audit is clean and no player has lost a connection.
 set -euo pipefail
 bin=$1 dir=$2 players=$3
-state=(--state "$dir/state.json")
-ulimit -n "$(ulimit -Hn)"
+source "$(dirname "$0")/cluster.sh"
 
 # No process needs more than 20,000 open files. Beyond 10,000 players, a slower pace keeps the rate of moves within two cores.
 swarms=$(((players + 14999) / 15000)) gateways=$(((players + 9999) / 10000))
@@ -15,20 +14,8 @@ cat >"$dir/queues.json" <<'END'
 {"queues": [{"name": "bench", "hands": [1], "turn_limit": "40s", "modes": [{"name": "xuezhan", "game": "mahjong", "rules": {"min_claim_ms": 0}}]}]}
 END
 
-# await PID FILE PATTERN waits until a process has written a matching line.
-await() {
-  local deadline=$((SECONDS + 180))
-  until grep -qE "$3" "$2"; do
-    { ((SECONDS < deadline)) && kill -0 "$1" 2>/dev/null; } || { tail -20 "$2"; return 1; }
-    sleep 0.2
-  done
-}
-
-"$bin/local" "${state[@]}" --data "$dir/data" --queues "$dir/queues.json" --gateways "$gateways" --listen "127.0.0.1:${TEAHOUSE_PORT:-18750}" >"$dir/local.log" 2>&1 </dev/null &
-cluster=$!
-running=() results=()
-trap 'kill "${running[@]}" "$cluster" 2>/dev/null || true; wait' EXIT
-await "$cluster" "$dir/local.log" 'is open'
+start "$dir" --queues "$dir/queues.json" --gateways "$gateways"
+results=()
 
 # The swarms arrive one after another, so that few tables are shared and have to be audited twice.
 # With GOGC they trade memory for fewer collections, each of which holds up all their players while the cores are busy.
@@ -41,10 +28,7 @@ for ((i = 1; i <= swarms; i++)); do
 done
 sleep 5
 
-echo "killing node-1"
-"$bin/local" kill node-1 "${state[@]}"
-sleep 5
-"$bin/local" start node-1 "${state[@]}"
+crash node-1 5
 sleep 5
 "$bin/local" upgrade "${state[@]}"
 sleep 3

@@ -11,6 +11,7 @@ package plan
 import (
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
 
 	"teahouse/bench/report"
@@ -55,15 +56,22 @@ type Costs struct {
 	MovesPerHand   float64 `json:"moves_per_hand"`
 	QueriesPerHand float64 `json:"queries_per_hand"`
 	ArchiveBytes   float64 `json:"archive_bytes_per_hand"`
+
+	idleQueries float64 // per second, of all nodes; set only during Measure
 }
 
 //go:embed costs.json
 var known []byte
 
-// Known are those that come with this program.
+// figures is written by ".ci/long figures". It has Small and Large, and the README's other figures.
+//
+//go:embed figures.json
+var figures []byte
+
+// Known returns the built-in costs.
 func Known() Costs {
 	var c Costs
-	if err := json.Unmarshal(known, &c); err != nil {
+	if err := errors.Join(json.Unmarshal(known, &c), json.Unmarshal(figures, &c)); err != nil {
 		panic(err) // a test reads it
 	}
 	return c

@@ -8,7 +8,7 @@ type Trial struct {
 	MovesPerS     float64 `json:"moves_per_s"`
 	NodesMoveUS   float64 `json:"nodes_us_per_move"`
 	GatewayMoveUS float64 `json:"gateway_us_per_move"`
-	PauseMS       float64 `json:"pause_ms"` // median over the leader changes of the longest wait of any player
+	PauseMS       float64 `json:"pause_ms"` // median over the kills of the longest wait of any player
 }
 
 // pause estimates the failover pause in milliseconds for a shard with this many players, or returns 0. Costs without trials use the

@@ -94,6 +94,8 @@ func (c *Costs) play(ctx context.Context, cfg Config, dir string) (err error) {
 	c.GatewayIdle, c.NodeIdle, c.DatabaseIdle = cores("gateway"), cores("node")/nodes, cores("database")
 	c.GatewayMB = idle.mb["gateway"]
 
+	c.idleQueries = (idle.queries - before.queries) / idle.at.Sub(before.at).Seconds()
+
 	heavy := *c
 	heavy.Players *= heavier
 	for _, costs := range []*Costs{c, &heavy} {
@@ -121,6 +123,10 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 	if err != nil {
 		return err
 	}
+	first, err := look(ctx, home.State)
+	if err != nil {
+		return err
+	}
 	s, err := swarm.New(swarm.Config{
 		State: home.File, Players: cfg.Players, Queue: cfg.Queue, Duration: cfg.Duration, Pace: 200 * time.Millisecond, Seed: uint64(number),
 		Grace: 5 * time.Minute, // timing padding also applies while hands are played out
@@ -138,9 +144,10 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 		seen <- outcome{w, err}
 	}()
 	sum, err := s.Run(ctx)
+	last, lookErr := look(ctx, home.State)
 	cancel()
 	w := <-seen
-	if err := errors.Join(err, w.err); err != nil {
+	if err := errors.Join(err, w.err, lookErr); err != nil {
 		return err
 	}
 	if !sum.Audit.Clean() || w.moves == 0 || sum.HandsFinished == 0 {
@@ -154,7 +161,8 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 	note(&c.MovesPerS, w.moves/seconds)
 	note(&c.GatewayMoveUS, took("gateway", c.GatewayIdle))
 	note(&c.NodesMoveUS, took("node", nodes*c.NodeIdle))
-	note(&c.DatabaseMoveUS, took("database", c.DatabaseIdle))
+	databaseUS, queries := c.databaseCosts(first, last, sum)
+	note(&c.DatabaseMoveUS, databaseUS)
 	note(&c.TableKB, 2*max(0, w.held-empty)*1000/float64(cfg.Players/4)) // the collector lets the heap grow to twice what is in use
 	note(&c.NodeMB, after.mb["node"]/nodes)
 	note(&c.DatabaseMB, after.mb["database"])
@@ -164,8 +172,17 @@ func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, numb
 	note(&c.Syncs, (after.syncs-before.syncs)/w.moves)
 	note(&c.Entries, (after.entries-before.entries)/nodes/w.moves)
 	note(&c.MovesPerHand, hand)
-	note(&c.QueriesPerHand, (after.queries-before.queries)/w.moves*hand)
+	note(&c.QueriesPerHand, queries)
 	return nil
+}
+
+// databaseCosts returns the database's CPU time per move and the nodes' queries per hand, without the idle load. It takes a whole
+// round, with its logins and audit, because hands are settled only after the window of watch.
+func (c *Costs) databaseCosts(first, last counted, sum report.Summary) (moveUS, queries float64) {
+	seconds := last.at.Sub(first.at).Seconds()
+	moveUS = max(0, last.cpu["database"]-first.cpu["database"]-c.DatabaseIdle*seconds) * 1e6 / float64(sum.MovesAcked)
+	queries = max(0, last.queries-first.queries-c.idleQueries*seconds) / float64(sum.HandsFinished)
+	return moveUS, queries
 }
 
 // window is what was seen between two moments of a play.
@@ -264,13 +281,13 @@ func live(ctx context.Context, state cluster.State) (mb float64, err error) {
 	return mb, nil
 }
 
-// archives is how long the record of a hand is, in the mean.
+// archives returns the mean size of a hand's record, in the database or in the archive store.
 func archives(ctx context.Context, dsn string) (bytes float64, err error) {
 	db, err := sql.Open("mysql", strings.TrimPrefix(dsn, "mysql:")) // gormstore has brought the driver
 	if err != nil {
 		return 0, err
 	}
 	defer db.Close()
-	err = db.QueryRowContext(ctx, "SELECT AVG(LENGTH(data)) FROM archives").Scan(&bytes)
+	err = db.QueryRowContext(ctx, "SELECT AVG(IF(pack = 0, LENGTH(data), length)) FROM archives").Scan(&bytes)
 	return bytes, err
 }

@@ -162,7 +162,7 @@ func (p Plan) Basis() string {
 	if c.Batched.Players > 0 {
 		load += fmt.Sprintf(" and %d at %s", c.Batched.Players, report.Number(c.Batched.MovesPerS))
 	}
-	text := fmt.Sprintf("Based on a measurement of %s in the queue %q (medians of %d rounds, %s), all on one machine.",
+	text := fmt.Sprintf("Based on a measurement of %s in the queue %q (rounds: %d; %s), all on one machine.",
 		load, cmp.Or(c.Queue, "bench"), c.Rounds, c.Run.Machine)
 	if c.Large.Players > 0 {
 		text += fmt.Sprintf(" CPU time is scaled to a run of %d players at %s moves per second.", c.Large.Players, report.Number(c.Large.MovesPerS))

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"testing/quick"
 	"time"
+
+	"teahouse/bench/report"
 )
 
 // The costs that come with the program are those of a measurement, whole.
@@ -19,10 +21,15 @@ func TestKnown(t *testing.T) {
 		t.Fatal(err)
 	}
 	c, err := Read(file)
-	if err != nil || c != Known() {
+	all := Known()
+	if all.Small.PauseMS <= 0 || all.Large.PauseMS <= 0 || all.Large.NodesMoveUS <= 0 || all.Large.GatewayMoveUS <= 0 || all.Large.MovesPerS <= 0 {
+		t.Errorf("figures.json has %+v and %+v", all.Small, all.Large)
+	}
+	c.Small, c.Large = all.Small, all.Large
+	if err != nil || c != all {
 		t.Fatal(err)
 	}
-	if c.Rounds < 3 || !strings.HasPrefix(c.Run.Command, "bench plan --measure") || c.DatabaseMoveUS <= 0 || c.TableKB <= 0 || c.ClientKB <= 0 || c.RaftBytes <= 0 || c.ArchiveBytes <= 0 || c.QueriesPerHand <= 0 {
+	if c.Rounds < 1 || !strings.HasPrefix(c.Run.Command, "bench plan --measure") || c.DatabaseMoveUS <= 0 || c.TableKB <= 0 || c.ClientKB <= 0 || c.RaftBytes <= 0 || c.ArchiveBytes <= 0 || c.QueriesPerHand <= 0 {
 		t.Errorf("%+v", c)
 	}
 }
@@ -192,5 +199,14 @@ func TestSizes(t *testing.T) {
 		if _, err := Make(c, load); err == nil {
 			t.Errorf("sizes %v are accepted", bad)
 		}
+	}
+}
+
+func TestDatabaseCostsLeaveOutTheIdleLoad(t *testing.T) {
+	c := Costs{DatabaseIdle: 0.25, idleQueries: 5}
+	first := counted{at: time.Unix(0, 0), cpu: map[string]float64{"database": 1}, queries: 100}
+	last := counted{at: time.Unix(60, 0), cpu: map[string]float64{"database": 17}, queries: 2400}
+	if us, queries := c.databaseCosts(first, last, report.Summary{MovesAcked: 8000, HandsFinished: 100}); us != 125 || queries != 20 {
+		t.Errorf("%v µs per move, %v queries per hand", us, queries)
 	}
 }

@@ -2,7 +2,6 @@ package docs
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -43,27 +42,6 @@ func TestCapacity(t *testing.T) {
 	plans.WriteString("\n")
 
 	const file = "en/operating/capacity.md"
-	was, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := string(was)
-	for name, table := range map[string]string{"units": units.String(), "plans": plans.String()} {
-		begin, end := "<!-- "+name+": go test ./deploy/docs -update -->\n", "\n<!-- end -->"
-		head, rest, found := strings.Cut(text, begin)
-		_, tail, ended := strings.Cut(rest, end)
-		if !found || !ended {
-			t.Fatalf("%s has no place for the table of %s", file, name)
-		}
-		text = head + begin + table + end + tail
-	}
-	if text == string(was) {
-		return
-	}
-	if !*update {
-		t.Fatalf("%s is not what bench plan computes: go test ./deploy/docs -update", file)
-	}
-	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	generated(t, file, "units", units.String())
+	generated(t, file, "plans", plans.String())
 }
