@@ -30,7 +30,7 @@ export class Lone {
       answer: nothing, place: nothing, autoPlay: nothing, ready: nothing, hint: async () => undefined,
       report: nothing, guest: nothing, enter: nothing, mine: absent, resume: nothing, logout: nothing, join: nothing, cancel: nothing, leave: nothing,
       resign: nothing, room: nothing, ask: absent, listen: () => () => {},
-      play: absent, app: absent, matches: absent, joinMatch: absent, cancelMatch: absent, dismissMatch: absent, openMatch: absent, closeMatch() {},
+      play: absent, app: absent, matches: absent, finishedMatches: absent, finishedMatch: absent, joinMatch: absent, cancelMatch: absent, dismissMatch: absent, openMatch: absent, closeMatch() {},
       sendChallenge: absent, challengeRematch: absent, dismissChallenge: absent, challenge: absent, talkInMatch: absent, act: nothing,
       takeOver() {}, now() {}, dismiss() {}, dismissRoundResult() {}, close() {},
       watchQueues: () => () => {},
