@@ -1,8 +1,10 @@
 package coordinator
 
 import (
+	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -201,7 +203,16 @@ func decode(req *linkpb.Request, m proto.Message) error {
 
 // refusal is the response for an error.
 func refusal(err error) *linkpb.Response {
-	return &linkpb.Response{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}
+	return refusalOr(wirepb.Code_INTERNAL, err)
+}
+
+// refusalOr is refusal with another code for an error that has none. Clients print the code, so the detail does not repeat it.
+func refusalOr(fallback game.Code, err error) *linkpb.Response {
+	coded, ok := errors.AsType[*game.Error](err)
+	if !ok {
+		return &linkpb.Response{Code: fallback, Detail: err.Error()}
+	}
+	return &linkpb.Response{Code: coded.Code, Detail: strings.Replace(err.Error(), coded.Error(), coded.Detail, 1)}
 }
 
 // encoded is the response for a success.

@@ -84,7 +84,7 @@ func (c call) place() error {
 		defer cancel()
 		names, err := c.namesToRecall(ctx, together.Players)
 		if err != nil {
-			reply(&linkpb.Response{Code: game.CodeOf(err, wirepb.Code_UNAVAILABLE), Detail: err.Error()})
+			reply(refusalOr(wirepb.Code_UNAVAILABLE, err))
 			return
 		}
 		together.Names = names
