@@ -1,6 +1,6 @@
 // The sentences about a result, from the side of the player or spectator that reads them.
 import { placeOf } from "../../model/standings";
-import type { TableState } from "../../model/state";
+import type { Ending, TableState } from "../../model/state";
 import { Over_Reason, type Over } from "../../proto/gomoku";
 import { standing } from "../seats/outcome";
 import { t as seats } from "../seats/words";
@@ -38,20 +38,22 @@ export function roundResult(table: TableState): string[] {
   return [outcome, table.drawn ? t("lastHandDrawn") : earlyEnd(table)].filter(Boolean);
 }
 
+/** The resignation or timeout that has ended a round; "" = none. */
 function earlyEnd(table: TableState): string {
-  const { ending } = table;
+  const forfeit = forfeitOf(table.gomoku?.over);
+  // To the table, resigning a hand of gomoku is a move like any other.
+  const ending = table.hands === 1 && forfeit ? forfeit.ending : table.ending;
   if (ending !== "timeout" && ending !== "resignation") return "";
-  const seat = endedBy(table);
-  return seat === undefined ? t(`ending_${ending}`) : t(`endingBy_${ending}`, { name: subject(sitters(table)[seat]) });
+  const by = (seat: number): string => t(`endingBy_${ending}`, { name: subject(sitters(table)[seat]) });
+  const out = table.seats.filter((seat) => seat.resigned);
+  if (out.length === 0 && forfeit?.ending === ending) return by(forfeit.seat);
+  // Among more players, the seat that is out may have resigned long before another's time ran out.
+  const certain = ending === "resignation" || table.seats.length === 2;
+  return out.length === 1 && certain ? by(out[0]!.seat) : t(`ending_${ending}`);
 }
 
-/** The seat whose resignation or timeout has ended the round, if the table's state tells. */
-function endedBy(table: TableState): number | undefined {
-  const out = table.seats.filter((seat) => seat.resigned);
-  // Among more players, the seat that is out may have resigned long before another's time ran out.
-  const certain = table.ending === "resignation" || table.seats.length === 2;
-  if (out.length > 0) return out.length === 1 && certain ? out[0]!.seat : undefined;
-  const over = table.gomoku?.over;
-  const reason = table.ending === "timeout" ? Over_Reason.TIMED_OUT : Over_Reason.RESIGNED;
-  return over?.reason === reason && over.winner !== undefined ? 1 - over.winner : undefined;
+/** The seat that has lost a hand of gomoku by resignation or on time. */
+function forfeitOf(over: Over | undefined): { seat: number; ending: Ending } | undefined {
+  if (over?.winner === undefined || over.reason === Over_Reason.ROW) return undefined;
+  return { seat: 1 - over.winner, ending: over.reason === Over_Reason.TIMED_OUT ? "timeout" : "resignation" };
 }
