@@ -21,7 +21,7 @@
   $effect(dropStale);
 </script>
 
-<div class="toasts" class:modal aria-live="polite">
+<div class="toasts" aria-live="polite">
   {#each topmost ? toasts : [] as toast (toast.id)}
     <div class="toast">
       <span>{toast.text}</span>
@@ -44,7 +44,7 @@
   .toasts {
     position: fixed;
     z-index: 60;
-    top: calc(56px + env(safe-area-inset-top)); /* below the page's header */
+    top: calc(var(--header, 56px) + env(safe-area-inset-top));
     left: 50%;
     translate: -50%;
     display: grid;
@@ -54,8 +54,15 @@
     max-width: calc(100vw - 2 * var(--s4));
     pointer-events: none;
   }
-  .modal {
-    top: calc(84px + env(safe-area-inset-top)); /* below the header of a dialog that fills the screen */
+  /* Toasts start below what heads the screen: a table's header, a page's title, a table's header with its strip, a dialog's title. */
+  :global(body:has(.frame)) .toasts {
+    --header: 76px;
+  }
+  :global(body:has(.strip)) .toasts {
+    --header: 104px;
+  }
+  :global(dialog) .toasts {
+    --header: 84px;
   }
   .toast {
     display: flex;

@@ -21,11 +21,11 @@ let last = 0;
 
 export const toasts: readonly Toast[] = shown;
 
-/** Shows a text, in place of any toast about the same subject. */
+/** Shows a text, in place of any toast with the same subject or text. */
 export function toast(text: string, options: Options = {}): void {
   if (text === "") return;
   const about = options.about ?? text;
-  retract(about);
+  for (const old of shown.filter((t) => t.about === about || t.text === text)) drop(old.id);
   const id = ++last;
   shown.push({ ...options, id, text, about });
   if (shown.length > most) shown.shift();

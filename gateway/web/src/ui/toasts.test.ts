@@ -4,8 +4,9 @@ import { clear, dropStale, retract, toast, toasts } from "./toasts.svelte";
 beforeEach(clear);
 const shown = () => toasts.map(({ text }) => text);
 
-test("a subject has one toast", () => {
+test("a subject has one toast, and so has a text", () => {
   toast("Ann challenges you", { about: "challenge 1" });
+  toast("Bob challenges you", { about: "challenge 3" });
   toast("Bob challenges you", { about: "challenge 2" });
   toast("Ann withdrew", { about: "challenge 1" });
   expect(shown()).toEqual(["Bob challenges you", "Ann withdrew"]);

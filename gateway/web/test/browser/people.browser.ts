@@ -27,8 +27,11 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await log(ann, "I am.");
 
   await bob.tap("[role=log] a:has-text('Ann of Chengdu')");
+  await ann.page.locator("nav a").first().press("?"); // a toast must work over a modal dialog
+  await ann.page.locator("dialog").waitFor();
   await bob.tap(".button:has-text('Add friend')");
-  await ann.tap(".toast:has-text('Bob sent you a friend request') .button");
+  await ann.tap("dialog .toast:has-text('Bob sent you a friend request') .button");
+  await ann.tap("dialog header button");
   await bob.page.locator(".toast", { hasText: "now friends" }).waitFor();
   await bob.tap(".button:has-text('Message')");
   await say(bob, "psst");

@@ -18,7 +18,7 @@
   import { count, explain, t as common } from "../texts";
   import * as calls from "../texts/calls";
   import { exact } from "../texts/times";
-  import { toast } from "../toasts.svelte";
+  import { retract, toast } from "../toasts.svelte";
   import { byLink, invited, type Opponent } from "./opponents";
   import Opponents from "./Opponents.svelte";
   import { t } from "./words";
@@ -57,9 +57,10 @@
   async function send(play: ChallengeWish["play"]): Promise<void> {
     if (busy) return;
     [busy, rejected] = [true, ""];
+    retract("challenge sent");
     try {
       const { link } = await client.sendChallenge({ ...invited(opponents), play, rated: !!offer });
-      toast(t(link ? "linkMade" : "sent"));
+      toast(t(link ? "linkMade" : "sent"), { about: "challenge sent" });
       replace("matches", "");
     } catch (err) {
       const unrated = modeOf(play?.game ?? "")?.json ? calls.customChallenge : calls.challenge;

@@ -108,7 +108,7 @@
   const received = $derived(pickOut(show.received));
 
   function refused(why: "void" | undefined) {
-    if (why === "void") toast(t("cannotDiscard"));
+    if (why === "void") toast(t("cannotDiscard"), { holds: () => play.discarding });
   }
   // A discard flies from where it was; a tile that the table throws, from the middle of the hand.
   let thrownFrom: DOMRect | undefined;
