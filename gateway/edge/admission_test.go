@@ -12,9 +12,9 @@ import (
 	"teahouse/pkg/peer/peertest"
 )
 
-// While a node answers nothing, the logins beyond the window wait in the gateway. Afterwards all succeed.
+// While a node answers nothing, the logins beyond the limit wait in the gateway. Afterwards all succeed.
 func TestACrowdWaitsAtTheGateway(t *testing.T) {
-	const crowd, window = 300, 256
+	const crowd = 300
 	signer, reg := newSigner(t), newFakeRegistry()
 	node := startNode(t, "node-a", 1, signer)
 	node.mu.Lock()
@@ -47,12 +47,12 @@ func TestACrowdWaitsAtTheGateway(t *testing.T) {
 			c.Close()
 		})
 	}
-	for e.Stats().Admission.Delayed < crowd-window && ctx.Err() == nil {
+	for e.Stats().Admission.Waiting == 0 && ctx.Err() == nil {
 		time.Sleep(time.Millisecond)
 	}
 	node.mu.Unlock()
 	clients.Wait()
-	if s := e.Stats().Admission; s.Delayed < crowd-window || s.Waiting != 0 {
+	if s := e.Stats().Admission; s.Delayed == 0 || s.Waiting != 0 {
 		t.Errorf("%+v", s)
 	}
 }

@@ -3,9 +3,9 @@
 //	gate := admission.New(upstream)
 //	gate.Call(req, scope, done) // in place of upstream.Call
 //
-// Moves, attaches and all other calls pass at once. Logins and joins pass at once while the rate allows it, and otherwise wait: first in
-// line are the resumes of players who have a table, a ticket or a room, and then other logins and joins take turns. The rate follows the
-// latency of the moves that pass the same gate (see pace).
+// Moves, attaches and all other calls pass at once. Logins, joins, and the resumes of players who have a table, a ticket or a room each
+// have a limit on their unanswered calls. Beyond it they wait and are released in batches, those resumes first. The limits follow the
+// latency of the admitted calls and of the moves that pass the same gate (see pace).
 //
 // A call waits rather than being rejected, because clients retry BUSY within half a second, and thousands of retries would be the
 // overload. One that has waited too long is rejected without effect. A join gets BUSY and keeps its place for the retry. A session's login

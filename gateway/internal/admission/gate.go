@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -23,21 +24,14 @@ const (
 )
 
 const (
-	// Costs in tokens, roughly by the cluster's CPU time. A join pays for its share of a new table.
-	resumeCost, loginCost, joinCost = 1, 2, 8
-
-	// maxOpen limits the unanswered calls of a class, and so the queue that they form at the coordinator.
-	maxOpen = 256
 	// maxBytes limits the memory of waiting calls, each of which counts as its payload plus callBytes.
 	maxBytes, callBytes = 32 << 20, 512
 	// A call waits for between once and one and a half times this long, so that a crowd is not rejected in one instant. Clients give up a
 	// login after 20 s, and browsers one over HTTP after 15 s.
 	loginWait, joinWait = 8 * time.Second, 20 * time.Second
-	// engagedWithin raises the rate, whatever moves take, to one that would admit all waiting engaged players in this time.
-	engagedWithin = 4 * time.Second
 
-	// tick is the time between two releases of waiting calls.
-	tick = 10 * time.Millisecond
+	// tick is the time between two releases of waiting calls. The calls of a release share log entries and fsyncs.
+	tick = 20 * time.Millisecond
 	// sampleEvery is the least time between two moves whose latency is measured.
 	sampleEvery = time.Millisecond
 )
@@ -66,18 +60,12 @@ type Gate struct {
 
 	mu      sync.Mutex // never held while calling up or a call's done
 	pace    pace
-	lanes   [classes]lane
-	last    class             // of login and join, the one that was served last
-	places  map[uint64]*place // by session, which has at most one
+	lanes   [classes]list.List // of *place, oldest first
+	places  map[uint64]*place  // by session, which has at most one
 	bytes   int
 	ticking bool
 	lookup  lookup
 	stats   Stats
-}
-
-type lane struct {
-	places list.List // of *place, oldest first
-	open   int       // admitted and not answered
 }
 
 // place is a position in a lane.
@@ -93,7 +81,6 @@ type call struct {
 	scope  wirepb.Scope
 	done   func(*linkpb.Response)
 	class  class
-	cost   float64
 	resume bool        // its player may be engaged
 	expiry *time.Timer // while it waits
 }
@@ -111,20 +98,20 @@ func (g *Gate) now() time.Duration { return time.Since(g.made) }
 func (g *Gate) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	switch m, _ := g.methods.Lookup(req.Method); m.Handling.GetAdmission() {
 	case wirepb.Handling_AS_MOVE:
-		g.up.Call(req, scope, g.timed(done))
+		g.up.Call(req, scope, g.timed(game.TableID(req.Table).Shard(), done))
 	case wirepb.Handling_AS_RESUME:
-		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: resumeCost, resume: true})
+		g.admit(&call{req: req, scope: scope, done: done, class: login, resume: true})
 	case wirepb.Handling_AS_LOGIN:
-		g.admit(&call{req: req, scope: scope, done: done, class: login, cost: loginCost})
+		g.admit(&call{req: req, scope: scope, done: done, class: login})
 	case wirepb.Handling_AS_JOIN:
-		g.admit(&call{req: req, scope: scope, done: done, class: join, cost: joinCost})
+		g.admit(&call{req: req, scope: scope, done: done, class: join})
 	default:
 		g.up.Call(req, scope, done)
 	}
 }
 
 // timed wraps the done of a move so that the pace learns its latency, if a sample is due.
-func (g *Gate) timed(done func(*linkpb.Response)) func(*linkpb.Response) {
+func (g *Gate) timed(shard game.GroupID, done func(*linkpb.Response)) func(*linkpb.Response) {
 	began := g.now()
 	if began < time.Duration(g.nextSample.Load()) {
 		return done
@@ -134,7 +121,7 @@ func (g *Gate) timed(done func(*linkpb.Response)) func(*linkpb.Response) {
 		if r.Code == wirepb.Code_OK {
 			g.mu.Lock()
 			now := g.now()
-			g.pace.observe(now, now-began, g.stats.Waiting > 0)
+			g.pace.moved(now, shard, now-began)
 			g.mu.Unlock()
 		}
 		done(r)
@@ -144,7 +131,10 @@ func (g *Gate) timed(done func(*linkpb.Response)) func(*linkpb.Response) {
 // admit sends a call, makes it wait, or rejects it.
 func (g *Gate) admit(c *call) {
 	g.mu.Lock()
-	passes := g.stats.Waiting == 0 && g.takeLocked(c)
+	passes := g.lanes[c.class].Len() == 0 && g.mayPassLocked(c.class)
+	if passes {
+		g.pace.admitted(c.class)
+	}
 	waits := !passes && g.enqueueLocked(c)
 	g.mu.Unlock()
 	switch {
@@ -155,21 +145,18 @@ func (g *Gate) admit(c *call) {
 	}
 }
 
-// takeLocked reports whether the call may be sent now, and counts it as sent.
-func (g *Gate) takeLocked(c *call) bool {
-	lane := &g.lanes[c.class]
-	floor := float64(resumeCost*g.lanes[engaged].places.Len()) / engagedWithin.Seconds()
-	if lane.open >= maxOpen || !g.pace.take(g.now(), c.class, c.cost, floor) {
-		return false
-	}
-	lane.open++
-	return true
+// mayPassLocked reports whether the first call of a class may be sent now. No other call passes while an engaged player waits.
+func (g *Gate) mayPassLocked(of class) bool {
+	outranked := of != engaged && g.lanes[engaged].Len() > 0
+	return !outranked && g.pace.hasRoom(g.now(), of)
 }
 
 func (g *Gate) send(c *call) {
+	began := g.now()
 	g.up.Call(c.req, c.scope, func(r *linkpb.Response) {
 		g.mu.Lock()
-		g.lanes[c.class].open--
+		now := g.now()
+		g.pace.answered(now, c.class, now-began, r.Code == wirepb.Code_OK)
 		g.mu.Unlock()
 		c.done(r)
 	})
@@ -199,7 +186,7 @@ func (g *Gate) enqueueLocked(c *call) bool {
 	}
 	if p == nil {
 		p = &place{session: c.req.Session, class: c.class}
-		p.element = g.lanes[c.class].places.PushBack(p)
+		p.element = g.lanes[c.class].PushBack(p)
 	}
 	if p.session != 0 {
 		g.places[p.session] = p
@@ -237,7 +224,7 @@ func (g *Gate) vacateLocked(p *place) *call {
 
 // removeLocked takes a place out of its lane, and returns its call, if any.
 func (g *Gate) removeLocked(p *place) *call {
-	g.lanes[p.class].places.Remove(p.element)
+	g.lanes[p.class].Remove(p.element)
 	delete(g.places, p.session)
 	return g.vacateLocked(p)
 }
@@ -276,13 +263,12 @@ func (g *Gate) Withdraw(session uint64) {
 func (g *Gate) release() {
 	var admitted []*call
 	g.mu.Lock()
-	for p := g.nextLocked(); p != nil; p = g.nextLocked() {
-		if p.call != nil && !g.takeLocked(p.call) {
-			break
-		}
-		if c := g.removeLocked(p); c != nil {
-			admitted = append(admitted, c)
-			g.last = c.class
+	for of := range classes {
+		for lane := &g.lanes[of]; lane.Len() > 0 && g.mayPassLocked(of); {
+			if c := g.removeLocked(lane.Front().Value.(*place)); c != nil {
+				g.pace.admitted(of)
+				admitted = append(admitted, c)
+			}
 		}
 	}
 	resumes := g.lookup.next()
@@ -295,24 +281,6 @@ func (g *Gate) release() {
 	for _, c := range admitted {
 		g.send(c)
 	}
-}
-
-// nextLocked returns the place whose turn it is, or nil. Logins and joins take turns, and one with too many open calls does not hold up
-// the other.
-func (g *Gate) nextLocked() *place {
-	if first := g.lanes[engaged].places.Front(); first != nil {
-		return first.Value.(*place)
-	}
-	order := [...]class{login, join}
-	if g.last == login {
-		order = [...]class{join, login}
-	}
-	for _, c := range order {
-		if lane := &g.lanes[c]; lane.places.Len() > 0 && lane.open < maxOpen {
-			return lane.places.Front().Value.(*place)
-		}
-	}
-	return nil
 }
 
 // Stats may be called at any time.

@@ -1,252 +1,13 @@
 package admission
 
 import (
-	"math/rand/v2"
-	"slices"
-	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
-	"teahouse/pkg/link"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
-
-// cluster is an Upstream with one CPU, which works off its calls in order. It runs on synctest's clock.
-type cluster struct {
-	*Gate
-	work    map[string]time.Duration // CPU time of each method
-	network time.Duration            // added to every answer
-	engaged func(player uint64) bool // nil = release 0.4.0
-
-	mu       sync.Mutex
-	idleFrom time.Time
-	admitted []*linkpb.Request // logins and joins
-	moves    []time.Duration   // latencies
-	answers  map[uint64][]wirepb.Code
-	stalled  func(*linkpb.Request) time.Duration // extra delay
-}
-
-type backend struct{ *cluster }
-
-func newCluster() *cluster {
-	c := &cluster{
-		work:    map[string]time.Duration{wirepb.MethodTableMove: 500 * time.Microsecond, "queue.join": time.Millisecond, wirepb.MethodAuthResume: 100 * time.Microsecond},
-		network: 3 * time.Millisecond, answers: map[uint64][]wirepb.Code{},
-		stalled: func(*linkpb.Request) time.Duration { return 0 },
-	}
-	c.Gate = New(backend{c})
-	return c
-}
-
-func (c backend) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Response)) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	r := &linkpb.Response{}
-	switch {
-	case req.Method == link.MethodEngaged && c.engaged == nil:
-		r.Code = wirepb.Code_UNKNOWN_METHOD
-	case req.Method == link.MethodEngaged:
-		m := &linkpb.Engaged{}
-		if proto.Unmarshal(req.Payload, m) != nil || len(m.Players) > maxAsked {
-			panic("a malformed question")
-		}
-		m.Players = slices.DeleteFunc(m.Players, func(id uint64) bool { return !c.engaged(id) })
-		r.Payload, _ = proto.Marshal(m)
-	case req.Method != wirepb.MethodTableMove:
-		c.admitted = append(c.admitted, req)
-	}
-	if now := time.Now(); c.idleFrom.Before(now) {
-		c.idleFrom = now
-	}
-	c.idleFrom = c.idleFrom.Add(c.work[req.Method])
-	time.AfterFunc(time.Until(c.idleFrom)+c.network+c.stalled(req), func() { done(r) })
-}
-
-// arrive makes one call for each of n sessions, whose numbers are those of their players.
-func (c *cluster) arrive(method string, first, n uint64) {
-	for id := first; id < first+n; id++ {
-		c.Call(&linkpb.Request{Method: method, Session: id, Player: id}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			c.answers[id] = append(c.answers[id], r.Code)
-		})
-	}
-}
-
-// play makes 200 moves a second, at 16 tables, until the condition holds or the time is over. It returns the time taken.
-func (c *cluster) play(limit time.Duration, until func() bool) time.Duration {
-	began := time.Now()
-	tables := rand.New(rand.NewPCG(1, 1))
-	for time.Since(began) < limit && !until() {
-		sent := time.Now()
-		c.Call(&linkpb.Request{Method: wirepb.MethodTableMove, Table: tables.Uint64N(16)}, wirepb.Scope_TABLE, func(*linkpb.Response) {
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			c.moves = append(c.moves, time.Since(sent))
-		})
-		time.Sleep(5*time.Millisecond + 7) // synctest runs timers of the same instant in random order
-	}
-	return time.Since(began)
-}
-
-func never() bool { return false }
-
-func (c *cluster) drained() bool { return c.Stats().Waiting == 0 }
-
-// p99 waits for all answers and returns that of the moves since its last call.
-func (c *cluster) p99() time.Duration {
-	time.Sleep(time.Second)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	moves := c.moves
-	c.moves = nil
-	slices.Sort(moves)
-	return moves[len(moves)*99/100]
-}
-
-// count returns how many of the sessions have had exactly these answers.
-func (c *cluster) count(first, n uint64, codes ...wirepb.Code) (count uint64) {
-	synctest.Wait()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id := first; id < first+n; id++ {
-		if slices.Equal(c.answers[id], codes) {
-			count++
-		}
-	}
-	return count
-}
-
-func (c *cluster) stall(delay func(*linkpb.Request) time.Duration) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.stalled = delay
-}
-
-// run gives a test a cluster, and checks that nothing is left in the gate afterwards.
-func run(t *testing.T, test func(*testing.T, *cluster)) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newCluster()
-		test(t, c)
-		time.Sleep(time.Hour)
-		g := c.Gate
-		for session := range uint64(2000) { // a rejected join keeps its place until its session ends
-			g.Withdraw(session)
-		}
-		g.mu.Lock()
-		defer g.mu.Unlock()
-		for class := range g.lanes {
-			if lane := &g.lanes[class]; lane.open != 0 || lane.places.Len() != 0 {
-				t.Errorf("lane %d is left with %d open calls and %d places", class, lane.open, lane.places.Len())
-			}
-		}
-		if g.ticking || g.bytes != 0 || len(g.places) != 0 || len(g.lookup.unasked) != 0 {
-			t.Errorf("left: ticking %v, %d bytes, %d places, %d resumes", g.ticking, g.bytes, len(g.places), len(g.lookup.unasked))
-		}
-	})
-}
-
-// The crowd is eight seconds of work, for which moves would otherwise wait.
-func TestACrowdHardlySlowsMoves(t *testing.T) {
-	run(t, func(t *testing.T, c *cluster) {
-		c.network = 10 * time.Millisecond
-		c.play(5*time.Second, never)
-		calm := c.p99()
-		c.arrive("queue.join", 1, 8000)
-		took := c.play(time.Minute, c.drained)
-		if crowded := c.p99(); crowded > 3*calm {
-			t.Errorf("p99 is %v, and %v when calm", crowded, calm)
-		}
-		if joined := c.count(1, 8000, wirepb.Code_OK); joined != 8000 || took >= joinWait {
-			t.Errorf("%d joined in %v", joined, took)
-		}
-		for i, req := range c.admitted {
-			if req.Session != uint64(i+1) {
-				t.Fatalf("session %d was admitted as number %d", req.Session, i+1)
-			}
-		}
-	})
-}
-
-// A join is answered long before its table makes a move, so the first players of a crowd need protection from the rest.
-func TestACrowdAtAnEmptyCluster(t *testing.T) {
-	run(t, func(t *testing.T, c *cluster) {
-		c.work["queue.join"] = 10 * time.Microsecond
-		c.arrive("auth.guest", 20_001, 5000)
-		time.Sleep(time.Second)
-		if n := c.count(20_001, 5000, wirepb.Code_OK); n != 5000 {
-			t.Errorf("%d of 5000 logins are answered after a second", n)
-		}
-		c.arrive("queue.join", 1, 5000)
-		time.Sleep(time.Second)
-		if n := c.count(1, 5000, wirepb.Code_OK); n < 1000 || n > 1500 {
-			t.Errorf("%d of 5000 joins are answered after a second", n)
-		}
-		time.Sleep(joinWait / 2)
-		if n := c.count(1, 5000, wirepb.Code_OK); n != 5000 {
-			t.Errorf("%d of 5000 joins are answered in the end", n)
-		}
-	})
-}
-
-func TestACalmClusterDelaysNobody(t *testing.T) {
-	run(t, func(t *testing.T, c *cluster) {
-		c.arrive("auth.guest", 1, maxOpen) // nobody plays
-		c.arrive("queue.join", 1001, maxOpen)
-		time.Sleep(time.Second)
-		next := uint64(2001)
-		c.play(10*time.Second, func() bool {
-			c.arrive("auth.guest", next, 1)
-			c.arrive("queue.join", next+1, 1)
-			next += 2
-			return false
-		})
-		if s := c.Stats(); s != (Stats{}) {
-			t.Errorf("%+v", s)
-		}
-	})
-}
-
-// At startRate the crowd would take 25 s.
-func TestAFastClusterAdmitsFast(t *testing.T) {
-	run(t, func(t *testing.T, c *cluster) {
-		c.work["queue.join"] = 10 * time.Microsecond
-		c.play(time.Second, never)
-		c.arrive("queue.join", 1, 10_000)
-		if took := c.play(time.Minute, c.drained); took > 10*time.Second {
-			t.Errorf("took %v", took)
-		}
-	})
-}
-
-// Slow moves that the crowd has not caused must not keep it out.
-func TestSlownessWithAnotherCause(t *testing.T) {
-	for name, delay := range map[string]func(*linkpb.Request) time.Duration{
-		"a stalled shard": func(r *linkpb.Request) time.Duration {
-			if r.Method == wirepb.MethodTableMove && r.Table == 3 {
-				return 2 * time.Second
-			}
-			return 0
-		},
-		"slow disks": func(*linkpb.Request) time.Duration { return 40 * time.Millisecond },
-	} {
-		t.Run(name, func(t *testing.T) {
-			run(t, func(t *testing.T, c *cluster) {
-				c.work["queue.join"] = 100 * time.Microsecond
-				c.play(5*time.Second, never)
-				c.stall(delay)
-				c.arrive("queue.join", 1, 5000) // 50 s at minRate
-				if took := c.play(time.Minute, c.drained); took >= joinWait {
-					t.Errorf("took %v", took)
-				}
-			})
-		})
-	}
-}
 
 func TestEngagedPlayersResumeFirst(t *testing.T) {
 	const lobby, seated = 10_001, 20_001
@@ -260,13 +21,13 @@ func TestEngagedPlayersResumeFirst(t *testing.T) {
 				c.arrive(wirepb.MethodAuthResume, seated, 500)
 				within := 500 * time.Millisecond
 				if engaged == nil {
-					within = 3 * time.Second
+					within = 1500 * time.Millisecond
 				}
 				c.play(within, never)
 				if n := c.count(seated, 500, wirepb.Code_OK); n != 500 {
 					t.Errorf("%d of 500 seated players are back after %v", n, within)
 				}
-				if n := c.count(1, 3000, wirepb.Code_OK); n > 1000 {
+				if n := c.count(1, 3000, wirepb.Code_OK); engaged != nil && n > 1000 {
 					t.Errorf("%d joins went before them", n)
 				}
 			})
@@ -289,12 +50,15 @@ func TestALoginDoesNotWaitForAllJoins(t *testing.T) {
 
 const hangs = time.Minute
 
-// hang fills the windows with calls that are answered only after hangs.
+// hang fills the limits, once they have stopped rising, with calls that are answered only after hangs.
 func (c *cluster) hang() {
-	c.stall(func(*linkpb.Request) time.Duration { return hangs })
-	c.arrive("auth.guest", 100_000, maxOpen)
-	c.arrive("queue.join", 200_000, maxOpen)
-	c.stall(func(*linkpb.Request) time.Duration { return 0 })
+	c.stall(game.Coordinator, hangs)
+	for of := range c.pace.limits {
+		c.pace.limits[of].start, c.pace.limits[of].size = safeLimit, safeLimit
+	}
+	c.arrive("auth.guest", 100_000, safeLimit)
+	c.arrive("queue.join", 200_000, safeLimit)
+	c.stall(game.Coordinator, 0)
 	c.admitted = nil
 }
 

@@ -68,7 +68,7 @@ func (g *Gate) ask(resumes []resume) {
 }
 
 func (g *Gate) promoteLocked(p *place) {
-	g.lanes[p.class].places.Remove(p.element)
+	g.lanes[p.class].Remove(p.element)
 	p.class, p.call.class = engaged, engaged
-	p.element = g.lanes[engaged].places.PushBack(p)
+	p.element = g.lanes[engaged].PushBack(p)
 }

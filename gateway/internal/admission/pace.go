@@ -1,155 +1,182 @@
 package admission
 
 import (
-	"math"
+	"maps"
 	"slices"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
-// Rates and the burst are in tokens, see costs.
 const (
-	minRate   = 800  // per second, however slow moves are
-	startRate = 3200 // per second, at the start of a crowd
-	burst     = 512
-	// desertedBurst replaces burst while nobody plays. It is finite because the first joins of a crowd become players a moment later.
-	desertedBurst = 1000 * joinCost
-
-	// period is the time between two adjustments of the rate, by one of these factors. It rises slowly beyond startRate, because the work
-	// of a join follows its admission by some hundred milliseconds.
-	period                   = 100 * time.Millisecond
-	regain, speedUp, backOff = 1.06, 1.02, 0.7
-	// headroom limits the rate to a multiple of the demand, so that the next crowd starts slowly too.
-	headroom = 1.5
-	// tolerated is the share of moves that may be slow, beyond the usual share. It is taken of at least minMoves.
-	tolerated, minMoves = 0.05, 20
-	// stalled is the latency of a move that has waited for a failed shard or worker. A crowd that causes such a wait delays most moves.
-	stalled = time.Second
+	// period is the time between two adjustments of the limits, and backOff the factor of a decrease.
+	period, backOff = 100 * time.Millisecond, 0.7
+	// maxLimit is as many calls as the coordinator puts into one log entry.
+	maxLimit = 1024
+	// Up to safeLimit, only moves hold a limit down. Calls may be slow or hang because of the database or an identity provider, and
+	// fewer of them would not help.
+	safeLimit = 256
+	// callTarget is the latency of admitted calls beyond which they only queue in the cluster.
+	callTarget = 500 * time.Millisecond
+	// The target for moves is tolerance times their usual latency, within bounds. The lower one allows for a node's commit interval.
+	tolerance                    = 1.5
+	minMoveTarget, maxMoveTarget = 22 * time.Millisecond, 300 * time.Millisecond
+	// A limit returns to its start after this long without a waiting call, so that the next crowd starts slowly too.
+	idle = time.Second
 	// deserted is the time without a move after which nobody counts as playing.
 	deserted = 10 * time.Second
 )
 
-// pace is a token bucket whose rate falls while moves are slower than usual, and rises while they are not. It is pure; times count from
-// any fixed moment.
-type pace struct {
-	rate     float64 // tokens per second
-	tokens   float64 // negative after a call that cost more than was left
-	refilled time.Duration
-	lastMove time.Duration
-	usual    baseline
-
-	began       time.Duration // of this period
-	spent       float64       // tokens, in this period
-	moves, slow int           // since the last verdict on them
-	stuck       int           // of slow: those that have stalled
-}
-
-func newPace() pace { return pace{rate: startRate, tokens: desertedBurst, lastMove: -deserted} }
-
-// observe records the latency of a move. crowded means that calls are waiting for admission.
-func (p *pace) observe(now, took time.Duration, crowded bool) {
-	p.adjust(now)
-	p.lastMove = now
-	var spacing time.Duration
-	switch {
-	case crowded && p.rate < startRate/2:
-		spacing = throttledEvery
-	case crowded:
-		spacing = crowdedEvery
-	}
-	p.usual.add(now, took, spacing)
-	p.moves++
-	if took > p.usual.limit {
-		p.slow++
-	}
-	if took >= stalled {
-		p.stuck++
-	}
-}
-
-// take reports whether a call may pass now, and charges for it. The rate is at least floor. Logins are free while nobody plays.
-func (p *pace) take(now time.Duration, of class, cost, floor float64) bool {
-	p.adjust(now)
-	depth := float64(burst)
-	if now-p.lastMove >= deserted {
-		if of != join {
-			return true
-		}
-		depth = desertedBurst
-	}
-	rate := max(p.rate, floor)
-	p.tokens = min(p.tokens+rate*(now-p.refilled).Seconds(), max(depth, 2*rate*tick.Seconds()))
-	p.refilled = now
-	if p.tokens <= 0 {
-		return false
-	}
-	p.tokens -= cost
-	p.spent += cost
-	return true
-}
-
-// adjust sets the rate once a period is over.
-func (p *pace) adjust(now time.Duration) {
-	elapsed := now - p.began
-	if elapsed < period {
-		return
-	}
-	periods := float64(elapsed / period)
-	moves := float64(max(p.moves, minMoves))
-	expected := p.usual.slowShare * moves
-	slow := p.slow
-	if 2*p.stuck <= p.moves {
-		slow -= p.stuck
-	}
-	suffering := float64(slow) > expected+math.Sqrt(expected)+tolerated*moves // the root allows for chance
-	switch {
-	case suffering:
-		p.rate = max(minRate, p.rate*backOff)
-	case p.rate < startRate:
-		p.rate = min(p.rate*math.Pow(regain, periods), startRate)
-	default:
-		p.rate = min(p.rate*math.Pow(speedUp, periods), max(startRate, headroom*p.spent/elapsed.Seconds()))
-	}
-	if suffering || p.moves >= minMoves {
-		p.moves, p.slow, p.stuck = 0, 0, 0
-	}
-	p.began, p.spent = now, 0
-}
+// load is a latency compared with its target.
+type load int
 
 const (
-	// A move is slow if it takes slowFactor times the usual 90th percentile, within these bounds.
-	slowFactor       = 1.5
-	minSlow, maxSlow = 10 * time.Millisecond, 200 * time.Millisecond
-	// remembered is the number of latencies that are usual; their percentile is computed again after each batch.
-	remembered, batch = 512, 32
-	// While calls are waiting, few latencies count as usual, and more of them at a low rate. A slowdown that lasts for seconds then has
-	// another cause than the arrivals, and must not hold them back.
-	crowdedEvery, throttledEvery = 100 * time.Millisecond, 20 * time.Millisecond
+	light load = iota // below a quarter
+	moderate
+	heavy // above it
 )
 
-// baseline is the usual latency of moves, which depends on the disks, the network and the games.
-type baseline struct {
-	samples   [remembered]time.Duration
-	count     int
-	added     time.Duration // when the last sample was
-	limit     time.Duration // beyond which a move is slow
-	slowShare float64       // of the samples, such as those of a stalled shard or a slow script
+func loadOf(latency, target time.Duration) load {
+	switch {
+	case latency > target:
+		return heavy
+	case latency > target/4:
+		return moderate
+	}
+	return light
 }
 
-// add records a latency, unless the previous one is more recent than spacing.
-func (b *baseline) add(now, took, spacing time.Duration) {
-	if b.count > 0 && now-b.added < spacing {
+// pace limits the unanswered calls of each class as TCP limits its window, by additive increase and multiplicative decrease (AIMD),
+// with latency as the sign of congestion. Under light load a limit doubles (slow start). Under moderate load it rises by a step that
+// grows with the time since the last decrease, as in H-TCP, so that it is gentle near the capacity and still finds a large one.
+//
+// It is pure; times count from any fixed moment.
+type pace struct {
+	limits   [classes]limit
+	began    time.Duration                  // of this period
+	slowest  map[game.GroupID]time.Duration // each shard's slowest move in this period
+	lastMove time.Duration
+	usual    time.Duration // latency of moves without a crowd, which depends on the disks, the network and the games
+}
+
+// limit is the concurrency limit of one class.
+type limit struct {
+	least, start float64 // immutable
+
+	size     float64
+	step     float64       // of the last increase
+	open     int           // admitted and not answered
+	lastFull time.Duration // when a call last found no room
+	// fastest is the lowest latency of a successful call in this period; 0 = none. A queue in the cluster delays even that call,
+	// whereas a password hash does not.
+	fastest time.Duration
+}
+
+func newPace() pace {
+	between := func(least, start float64) limit {
+		return limit{least: least, start: start, size: start, lastFull: -idle}
+	}
+	return pace{
+		limits:  [classes]limit{engaged: between(safeLimit, safeLimit), login: between(16, 64), join: between(8, 32)},
+		slowest: make(map[game.GroupID]time.Duration), lastMove: -deserted,
+	}
+}
+
+// hasRoom reports whether another call of a class may be admitted.
+func (p *pace) hasRoom(now time.Duration, of class) bool {
+	p.adjust(now)
+	l := &p.limits[of]
+	if l.open < int(l.size) {
+		return true
+	}
+	l.lastFull = now
+	return false
+}
+
+func (p *pace) admitted(of class) { p.limits[of].open++ }
+
+// answered ends an admitted call. The latency of a failure says nothing about queues.
+func (p *pace) answered(now time.Duration, of class, took time.Duration, succeeded bool) {
+	p.adjust(now)
+	l := &p.limits[of]
+	l.open--
+	fastest := l.fastest == 0 || took < l.fastest
+	if succeeded && fastest {
+		l.fastest = max(took, 1)
+	}
+}
+
+// moved records the latency of a move.
+func (p *pace) moved(now time.Duration, shard game.GroupID, took time.Duration) {
+	p.adjust(now)
+	if now-p.lastMove >= deserted {
+		p.usual = maxMoveTarget // a crowd at an empty cluster has no earlier latency to keep
+	}
+	p.lastMove = now
+	p.slowest[shard] = max(p.slowest[shard], took)
+}
+
+// adjust sets the limits once a period is over.
+func (p *pace) adjust(now time.Duration) {
+	if now-p.began < period {
 		return
 	}
-	b.samples[b.count%remembered], b.added = took, now
-	b.count++
-	if b.count > batch && b.count%batch != 0 {
-		return
+	moves := p.judgeMoves(now)
+	p.limits[engaged].adjust(p.began, now, light) // a player who is locked out loses more than one whose move is slow
+	p.limits[login].adjust(p.began, now, moves)
+	p.limits[join].adjust(p.began, now, moves)
+	p.began = now
+	clear(p.slowest)
+}
+
+// judgeMoves disregards the slowest third of the shards, because a crowd slows all of them and a failure only some.
+func (p *pace) judgeMoves(now time.Duration) load {
+	switch {
+	case now-p.lastMove >= deserted:
+		return light
+	case len(p.slowest) == 0:
+		return moderate
 	}
-	all := b.samples
-	sorted := all[:min(b.count, remembered)]
-	slices.Sort(sorted)
-	p90 := sorted[len(sorted)*9/10]
-	b.limit = min(max(minSlow, time.Duration(slowFactor*float64(p90))), maxSlow)
-	fast, _ := slices.BinarySearch(sorted, b.limit+1)
-	b.slowShare = 1 - float64(fast)/float64(len(sorted))
+	shards := slices.Sorted(maps.Values(p.slowest))
+	latency := shards[(len(shards)-1)*2/3]
+	p.learn(latency)
+	target := time.Duration(tolerance * float64(p.usual))
+	return loadOf(latency, min(max(target, minMoveTarget), maxMoveTarget))
+}
+
+// learn updates the usual latency, unless a crowd is passing a limit that could be much lower. It follows a fall in about a second
+// and a rise in about six, so that a slow disk becomes usual and a growing overload does not.
+func (p *pace) learn(latency time.Duration) {
+	for _, l := range p.limits {
+		if l.lastFull >= p.began && l.size > 2*l.least {
+			return
+		}
+	}
+	change := min(latency, maxMoveTarget) - p.usual
+	if change < 0 {
+		p.usual += change / 8
+	} else {
+		p.usual += change / 64
+	}
+}
+
+// adjust ends a period.
+func (l *limit) adjust(began, now time.Duration, moves load) {
+	answered, calls := l.fastest != 0, loadOf(l.fastest, callTarget)
+	l.fastest = 0
+	switch {
+	case answered && moves == heavy:
+		l.size, l.step = max(l.size*backOff, l.least), 0
+	case calls == heavy && l.size > safeLimit:
+		l.size, l.step = max(l.size*backOff, safeLimit), 0
+	case now-l.lastFull >= idle:
+		l.size, l.step = l.start, 0
+	case l.lastFull < began: // the limit was not reached, so a higher one is unproven
+	case !answered && l.size >= safeLimit:
+	case answered && max(moves, calls) == light:
+		l.size = min(2*l.size, maxLimit)
+	default:
+		l.step++
+		l.size = min(l.size+l.step, maxLimit)
+	}
 }
