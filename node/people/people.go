@@ -348,7 +348,8 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 			answer.Recent = append(answer.Recent, &wirepb.PublicHand{Queue: h.Queue, Score: h.Score, FinishedUnixMs: h.Finished.UnixMilli()})
 		}
 	}
-	if other == player {
+	if other == player { // a page without the session reads this before it takes the session over
+		answer.Friend = &wirepb.Friend{Player: want.Player, Name: name, Presence: s.cfg.Here(ctx, []game.PlayerID{player})[player]}
 		return answer, nil
 	}
 	state, err := s.standing(ctx, player, other)
