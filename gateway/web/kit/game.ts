@@ -4,6 +4,7 @@ import { Refused } from "../src/engine/outcome";
 import { mayAcceptDraw } from "../src/model/offers";
 import type { TableState, Turn } from "../src/model/state";
 import type { ChallengeAsk, Client, ClientState, Connection, MatchWish, Player, TableAct, Told, Wish } from "../src/net/client";
+import { BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema } from "../src/proto/people";
 import { Code, ListReplySchema, ListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
 import { challengeNoticeOf, challengeOf, refOf, wishOf, type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges";
 import { checkText, messageOf, say, talk, type ChatMessage } from "./chat";
@@ -36,6 +37,17 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
   /** The time for a turn, in a correspondence queue. */
   turnMs?: number;
 };
+
+/** "joining": the join is unanswered, as while it waits for admission. "waiting": for other players. "matched": the table is loading. */
+export type QueueStage = "joining" | "waiting" | "matched";
+
+/** Another tab or device holds the player's session. */
+export interface Standby {
+  /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "unknown": that could not be found out. */
+  reason: "playing" | "elsewhere" | "unknown";
+  /** The number of correspondence matches in which it is the player's turn. */
+  turns: number;
+}
 
 export interface LeaderboardQuery {
   /** Default: "rating". The others add up the scores of all time or of a period. */
@@ -91,7 +103,13 @@ export interface Events<View, Move> {
   matchNews: (news: MatchNews) => void;
   /** Like `match`, for challenges. */
   challenge: (notice: ChallengeNotice) => void;
-  /** The connection's stage has changed. "ended" and "out" are final. */
+  /** The player's way from `join` to a table has reached another stage; undefined once it is over. */
+  queue: (stage: QueueStage | undefined) => void;
+  /** Auto-play has taken over the player's seat, or has stopped. */
+  autoPlay: (on: boolean) => void;
+  /** With the option `standby`: GameClient.standby has changed. */
+  standby: (standby: Standby | undefined) => void;
+  /** The connection's stage has changed. "ended" and "out" are final, except with the option `standby`. */
   connection: (connection: Connection) => void;
 }
 
@@ -123,6 +141,28 @@ export class GameClient<View = unknown, Move = unknown> {
   /** The player's room or party. */
   get room(): Room | undefined {
     return roomOf(this.core.state);
+  }
+
+  get queueStage(): QueueStage | undefined {
+    return queueStageOf(this.core.state);
+  }
+
+  /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
+  get autoPlay(): boolean {
+    return autoPlays(this.core.state);
+  }
+
+  /**
+   * Set while another tab or device holds the session; it needs the option `standby`. The client then has no table, ticket or room. It still
+   * lists matches, queues and leaderboards and reports `match` events. Other calls first try to get the session, and else throw SUPERSEDED.
+   */
+  get standby(): Standby | undefined {
+    return standbyOf(this.core.state);
+  }
+
+  /** Takes the session, with its live seat, from another tab or device. Call it only when the player asks. */
+  takeOver(): void {
+    this.core.takeOver();
   }
 
   /** The id of the table that this client has last resigned from, or 0. */
@@ -357,6 +397,11 @@ export class GameClient<View = unknown, Move = unknown> {
     }
   }
 
+  /** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
+  setAutoPlay(on: boolean): Promise<void> {
+    return checked("setAutoPlay", () => this.core.autoPlay(on));
+  }
+
   /** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */
   async resign(): Promise<void> {
     if (this.table && !this.table.ended) this.#resigned = this.table.id;
@@ -526,6 +571,25 @@ export class GameClient<View = unknown, Move = unknown> {
     return place === "table" ? this.table : undefined;
   }
 
+  /** Blocks a player's messages, requests and challenges. The player is not told. */
+  block(player: bigint | string): Promise<void> {
+    return this.#block(player, false);
+  }
+
+  unblock(player: bigint | string): Promise<void> {
+    return this.#block(player, true);
+  }
+
+  async #block(player: bigint | string, undo: boolean): Promise<void> {
+    await explained(undo ? "unblock" : "block", this.core.ask("chat.block", BlockRequestSchema, { player: idOf("player", player), undo }, BlockReplySchema));
+  }
+
+  /** Lists the players whom this one has blocked. */
+  async blocked(): Promise<{ player: bigint; name: string }[]> {
+    const { players } = await explained("blocked", this.core.ask("chat.blocked", BlockedRequestSchema, {}, BlockedReplySchema));
+    return players.map(({ player, name }) => ({ player, name }));
+  }
+
   /** Starts spectating a table, and stops spectating any other. */
   async watch(table: bigint | string): Promise<Spectator<View>> {
     return Spectator.open<View>(this.core, idOf("table", table));
@@ -556,6 +620,16 @@ function queueOf({ name, stakes, hands, untimed, modes, turnMs, rated, ratedChal
   };
 }
 
+function queueStageOf({ joining, ticket, bound, table, match }: ClientState): QueueStage | undefined {
+  if (joining) return "joining";
+  if (ticket) return "waiting";
+  return bound !== 0n && !table && match === undefined ? "matched" : undefined;
+}
+
+const autoPlays = ({ table }: ClientState): boolean => !!table && !table.ended && !table.released && !!table.seats[table.seat]?.autoPlay;
+
+const standbyOf = ({ standby }: ClientState): Standby | undefined => standby && { reason: standby.reason, turns: standby.turns };
+
 /** For each event that follows from a notice: its argument, or nothing for another notice. */
 const noticed = {
   match: (told: Told) => told.case === "matchChanged" && noticeOf(told.value),
@@ -566,7 +640,7 @@ const noticed = {
 };
 
 /** The events whose listeners also get undefined. */
-const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "table", "draw"];
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "table", "draw", "queue", "autoPlay", "standby"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
 const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
@@ -581,5 +655,8 @@ const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof
   end: ({ table }) => (table?.ended || table?.released ? [table.id, resultOf(table)] : []),
   lost: ({ lost }) => (lost ? [lost, lost] : []),
   room: (state) => [state.room, roomOf(state)],
+  queue: (state) => [queueStageOf(state), queueStageOf(state)],
+  autoPlay: (state) => [autoPlays(state) || undefined, autoPlays(state)],
+  standby: (state) => (state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : []),
   connection: ({ connection }) => [connection.stage, connection],
 };

@@ -5,13 +5,14 @@ import { mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw } from "../src/model/of
 import { timeLeft } from "../src/model/time";
 import { openClient, type Options } from "../src/net/client";
 import { webSocket } from "../src/net/websocket";
+import { browserTab } from "../src/page/tab";
 import { Code } from "../src/proto/wire";
 import { GameClient } from "./game";
 
 export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges";
 export type { ChatMessage } from "./chat";
-export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue } from "./game";
+export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches";
 export type { LateResult, Result, Standing } from "./result";
 export type { Room, RoomMember, RoomSettings } from "./room";
@@ -33,6 +34,13 @@ export interface ConnectOptions {
    * is given. Set it to false on a page of another site, to which browsers do not give the cookie.
    */
   cookie?: boolean;
+  /**
+   * Stand by while another tab or device has the player's live seat, instead of taking the session, and resume when the player returns.
+   * See GameClient.standby. It has no effect outside a page or without the cookie. Default: false.
+   */
+  standby?: boolean;
+  /** With `standby`: whether the current screen needs the session. One that does not leaves it to any other page. Default: always. */
+  needsSession?: () => boolean;
   /** Milliseconds to wait for the first login. Default: 30,000. */
   timeout?: number;
   /** Name and version of your program, for the operator's logs. */
@@ -60,7 +68,9 @@ export async function connect<View = unknown, Move = unknown>(url: string, optio
       ears.closed(why);
     },
   });
-  const core = openClient({ url, program, token, socket, viewDeltas: options.viewDeltas });
+  const sharesSession = options.standby && cookie && typeof document !== "undefined";
+  const tab = sharesSession ? browserTab(url, options.needsSession) : undefined;
+  const core = openClient({ url, program, token, socket, tab, viewDeltas: options.viewDeltas });
 
   async function login(): Promise<Code> {
     if (token && !cookie) return core.resume();
@@ -77,8 +87,8 @@ export async function connect<View = unknown, Move = unknown>(url: string, optio
       timer = setTimeout(() => failed(new Refused(Code.UNAVAILABLE, `no login at ${url} within ${timeout} ms${lastFailure}${hint}`)), timeout);
       login().then((code) => {
         if (code !== Code.OK) return failed(new Refused(code, core.state.connection.detail ?? "the login failed"));
-        unsubscribe = core.subscribe(({ connection: { stage, code, detail } }) => {
-          if (stage === "online") online();
+        unsubscribe = core.subscribe(({ connection: { stage, code, detail }, standby }) => {
+          if (stage === "online" || standby) return online();
           if (stage === "out" || stage === "ended") failed(new Refused(code, detail || "the login failed"));
         });
       }, failed);

@@ -6,6 +6,8 @@ import { entry } from "./ui/account/entry.svelte";
 import App from "./ui/App.svelte";
 import "./ui/base.css";
 import { install } from "./ui/install.svelte";
+import { start } from "./ui/route.svelte";
+import { needsSession } from "./ui/standby/needs";
 import { t } from "./ui/texts";
 import { dress } from "./ui/theme.svelte";
 import { toast } from "./ui/toasts.svelte";
@@ -19,8 +21,9 @@ onRejected((why) => {
 });
 const known = new Api(location.origin).resume(); // while the rest is loaded
 const client = late(known, async () => {
-  const { openClient } = await import("./net/open");
-  const real = openClient({ url: location.origin, known, viewDeltas: true });
+  const [{ openClient }, { browserTab }] = await Promise.all([import("./net/open"), import("./page/tab")]);
+  const tab = browserTab(location.origin, () => needsSession(start(location)));
+  const real = openClient({ url: location.origin, known, viewDeltas: true, tab });
   void real.resume();
   return real;
 });

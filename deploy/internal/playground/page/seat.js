@@ -11,6 +11,8 @@
   // The spectator's links lead to the lobby, from which there is no way back.
   if (seat === "-1") addEventListener("click", (event) => event.target instanceof Element && event.target.closest("a") && event.preventDefault());
 
+  Reflect.deleteProperty(window, "BroadcastChannel"); // a seat shares no session with the same seat in another tab
+
   window.WebSocket = class extends WebSocket {
     /** @param {string | URL} url @param {string | string[]} [protocols] */
     constructor(url, protocols) {

@@ -83,11 +83,11 @@ function u(e) {
 		let o = Number(e.slice(t, a));
 		i *= n, r = r * n + o, r >= ie && (i += r / ie | 0, r %= ie);
 	}
-	return a(-24, -18), a(-18, -12), a(-12, -6), a(-6), t ? te(r, i) : p(r, i);
+	return a(-24, -18), a(-18, -12), a(-12, -6), a(-6), t ? ne(r, i) : te(r, i);
 }
 function d(e, t) {
-	let n = p(e, t), r = n.hi & 2147483648;
-	r && (n = te(n.lo, n.hi));
+	let n = te(e, t), r = n.hi & 2147483648;
+	r && (n = ne(n.lo, n.hi));
 	let i = f(n.lo, n.hi);
 	return r ? "-" + i : i;
 }
@@ -102,16 +102,16 @@ function ee(e, t) {
 		hi: t >>> 0
 	};
 }
-function p(e, t) {
+function te(e, t) {
 	return {
 		lo: e | 0,
 		hi: t | 0
 	};
 }
-function te(e, t) {
-	return t = ~t, e ? e = ~e + 1 : t += 1, p(e, t);
-}
 function ne(e, t) {
+	return t = ~t, e ? e = ~e + 1 : t += 1, te(e, t);
+}
+function p(e, t) {
 	if (e >>> 0 < 128) t.push(e);
 	else if (e >= 0) {
 		for (; e > 127;) t.push(e & 127 | 128), e >>>= 7;
@@ -203,74 +203,74 @@ function ce(e) {
 function le(e) {
 	if (!/^[0-9]+$/.test(e)) throw Error("invalid uint64: " + e);
 }
-var m, h = t((() => {
+var m, ue = t((() => {
 	oe(), m = /*@__PURE__*/ se();
-})), g, _ = t((() => {
+})), h, g = t((() => {
 	(function(e) {
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(g ||= {});
+	})(h ||= {});
 }));
-function ue(e, t) {
+function de(e, t) {
 	switch (e) {
-		case g.STRING: return "";
-		case g.BOOL: return !1;
-		case g.DOUBLE:
-		case g.FLOAT: return 0;
-		case g.INT64:
-		case g.UINT64:
-		case g.SFIXED64:
-		case g.FIXED64:
-		case g.SINT64: return t ? "0" : m.zero;
-		case g.BYTES: return /* @__PURE__ */ new Uint8Array();
+		case h.STRING: return "";
+		case h.BOOL: return !1;
+		case h.DOUBLE:
+		case h.FLOAT: return 0;
+		case h.INT64:
+		case h.UINT64:
+		case h.SFIXED64:
+		case h.FIXED64:
+		case h.SINT64: return t ? "0" : m.zero;
+		case h.BYTES: return /* @__PURE__ */ new Uint8Array();
 		default: return 0;
 	}
 }
-function de(e, t) {
+function fe(e, t) {
 	switch (e) {
-		case g.BOOL: return t === !1;
-		case g.STRING: return t === "";
-		case g.BYTES: return t instanceof Uint8Array && !t.byteLength;
-		case g.DOUBLE:
-		case g.FLOAT: return Object.is(t, 0);
+		case h.BOOL: return t === !1;
+		case h.STRING: return t === "";
+		case h.BYTES: return t instanceof Uint8Array && !t.byteLength;
+		case h.DOUBLE:
+		case h.FLOAT: return Object.is(t, 0);
 		default: return t == 0;
 	}
 }
-var fe = t((() => {
-	h(), _();
+var pe = t((() => {
+	ue(), g();
 }));
-function pe(e, t) {
+function me(e, t) {
 	let n = e[t.localName].case;
 	return n === void 0 ? n : t.fields.find((e) => e.localName === n);
 }
-function me(e, t) {
+function he(e, t) {
 	let n = t.localName;
 	if (t.oneof) return e[t.oneof.localName].case === n;
-	if (t.presence != xe) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
+	if (t.presence != Se) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
 	switch (t.fieldKind) {
 		case "list": return e[n].length > 0;
 		case "map": return Object.keys(e[n]).length > 0;
-		case "scalar": return !de(t.scalar, e[n]);
+		case "scalar": return !fe(t.scalar, e[n]);
 		case "enum": return e[n] !== t.enum.values[0].number;
 	}
 	throw Error("message field with implicit presence");
 }
-function he(e, t) {
+function ge(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) && e[t] !== void 0;
 }
-function ge(e, t) {
+function _e(e, t) {
 	if (t.oneof) {
 		let n = e[t.oneof.localName];
 		return n.case === t.localName ? n.value : void 0;
 	}
 	return e[t.localName];
 }
-function _e(e, t, n) {
+function ve(e, t, n) {
 	t.oneof ? e[t.oneof.localName] = {
 		case: t.localName,
 		value: n
 	} : e[t.localName] = n;
 }
-function ve(e, t, n) {
+function ye(e, t, n) {
 	t === "__proto__" ? Object.defineProperty(e, "__proto__", {
 		value: n,
 		writable: !0,
@@ -278,15 +278,15 @@ function ve(e, t, n) {
 		configurable: !0
 	}) : e[t] = n;
 }
-function ye(e, t) {
+function be(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) ? e[t] : void 0;
 }
-function be(e, t) {
+function xe(e, t) {
 	let n = t.localName;
 	if (t.oneof) {
 		let r = t.oneof.localName;
 		e[r].case === n && (e[r] = { case: void 0 });
-	} else if (t.presence != xe) delete e[n];
+	} else if (t.presence != Se) delete e[n];
 	else switch (t.fieldKind) {
 		case "map":
 			e[n] = {};
@@ -297,53 +297,53 @@ function be(e, t) {
 		case "enum":
 			e[n] = t.enum.values[0].number;
 			break;
-		case "scalar": e[n] = ue(t.scalar, t.longAsString);
+		case "scalar": e[n] = de(t.scalar, t.longAsString);
 	}
 }
-var xe, v, y = t((() => {
-	fe(), xe = 2, v = Symbol.for("reflect unsafe local");
+var Se, _, v = t((() => {
+	pe(), Se = 2, _ = Symbol.for("reflect unsafe local");
 }));
-function Se(e) {
-	for (let t of e.field) he(t, "jsonName") || (t.jsonName = a(t.name));
-	e.nestedType.forEach(Se);
+function Ce(e) {
+	for (let t of e.field) ge(t, "jsonName") || (t.jsonName = a(t.name));
+	e.nestedType.forEach(Ce);
 }
-var Ce = t((() => {
-	c(), y();
+var we = t((() => {
+	c(), v();
 }));
-function we(e, t) {
+function Te(e, t) {
 	let n = e.values.find((e) => e.name === t);
 	if (!n) throw Error(`cannot parse ${e} default value: ${t}`);
 	return n.number;
 }
-function Te(e, t) {
+function Ee(e, t) {
 	switch (e) {
-		case g.STRING: return t;
-		case g.BYTES: {
-			let n = Ee(t);
-			if (n === !1) throw Error(`cannot parse ${g[e]} default value: ${t}`);
+		case h.STRING: return t;
+		case h.BYTES: {
+			let n = De(t);
+			if (n === !1) throw Error(`cannot parse ${h[e]} default value: ${t}`);
 			return n;
 		}
-		case g.INT64:
-		case g.SFIXED64:
-		case g.SINT64: return m.parse(t);
-		case g.UINT64:
-		case g.FIXED64: return m.uParse(t);
-		case g.DOUBLE:
-		case g.FLOAT: switch (t) {
+		case h.INT64:
+		case h.SFIXED64:
+		case h.SINT64: return m.parse(t);
+		case h.UINT64:
+		case h.FIXED64: return m.uParse(t);
+		case h.DOUBLE:
+		case h.FLOAT: switch (t) {
 			case "inf": return Infinity;
 			case "-inf": return -Infinity;
 			case "nan": return NaN;
 			default: return parseFloat(t);
 		}
-		case g.BOOL: return t === "true";
-		case g.INT32:
-		case g.UINT32:
-		case g.SINT32:
-		case g.FIXED32:
-		case g.SFIXED32: return parseInt(t, 10);
+		case h.BOOL: return t === "true";
+		case h.INT32:
+		case h.UINT32:
+		case h.SINT32:
+		case h.FIXED32:
+		case h.SFIXED32: return parseInt(t, 10);
 	}
 }
-function Ee(e) {
+function De(e) {
 	let t = [], n = {
 		tail: e,
 		c: "",
@@ -427,26 +427,26 @@ function Ee(e) {
 	}
 	return new Uint8Array(t);
 }
-var De = t((() => {
-	_(), h();
+var Oe = t((() => {
+	g(), ue();
 }));
-function* Oe(e) {
+function* ke(e) {
 	switch (e.kind) {
 		case "file":
-			for (let t of e.messages) yield t, yield* Oe(t);
+			for (let t of e.messages) yield t, yield* ke(t);
 			yield* e.enums, yield* e.services, yield* e.extensions;
 			break;
 		case "message":
-			for (let t of e.nestedMessages) yield t, yield* Oe(t);
+			for (let t of e.nestedMessages) yield t, yield* ke(t);
 			yield* e.nestedEnums, yield* e.nestedExtensions;
 	}
 }
-var ke = t((() => {}));
-function Ae(e) {
-	Ne = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Me(e.encodeUtf8.bind(e)) });
+var Ae = t((() => {}));
+function je(e) {
+	Pe = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Ne(e.encodeUtf8.bind(e)) });
 }
-function je() {
-	if (!Ne) {
+function Me() {
+	if (!Pe) {
 		let e = globalThis;
 		if (!e.TextEncoder || !e.TextDecoder) throw Error("encoding API missing: install TextEncoder and TextDecoder on globalThis");
 		let t = new e.TextEncoder(), n = new e.TextDecoder("utf-8", { ignoreBOM: !0 }), r, i = {
@@ -469,48 +469,48 @@ function je() {
 		};
 		t.encodeInto && (i.encodeUtf8Into = t.encodeInto.bind(t));
 		let a = String.prototype.isWellFormed;
-		a && (i.checkUtf8 = (e) => a.call(e)), Ae(i);
+		a && (i.checkUtf8 = (e) => a.call(e)), je(i);
 	}
-	return Ne;
+	return Pe;
 }
-function Me(e) {
+function Ne(e) {
 	return (t, n) => {
 		let r = e(t);
 		return n.set(r), { written: r.byteLength };
 	};
 }
-var Ne, Pe = t((() => {}));
-function Fe(e) {
+var Pe, Fe = t((() => {}));
+function Ie(e) {
 	return e < 128 ? 1 : e < 16384 ? 2 : e < 2097152 ? 3 : e < 268435456 ? 4 : 5;
 }
-function Ie(e) {
+function Le(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid int32: " + typeof e);
 	if (!Number.isInteger(e) || e > 2147483647 || e < -2147483648) throw Error("invalid int32: " + e);
 }
-function Le(e) {
+function Re(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid uint32: " + typeof e);
 	if (!Number.isInteger(e) || e > 4294967295 || e < 0) throw Error("invalid uint32: " + e);
 }
-function Re(e) {
+function ze(e) {
 	if (typeof e == "string") {
 		let t = e;
 		if (e = Number(e), Number.isNaN(e) && t !== "NaN") throw Error("invalid float32: " + t);
 	} else if (typeof e != "number") throw Error("invalid float32: " + typeof e);
 	if (!Number.isFinite(Math.fround(e)) && Number.isFinite(e)) throw Error("invalid float32: " + e);
 }
-var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
-	oe(), h(), Pe(), (function(e) {
+var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
+	oe(), ue(), Fe(), (function(e) {
 		e[e.Varint = 0] = "Varint", e[e.Bit64 = 1] = "Bit64", e[e.LengthDelimited = 2] = "LengthDelimited", e[e.StartGroup = 3] = "StartGroup", e[e.EndGroup = 4] = "EndGroup", e[e.Bit32 = 5] = "Bit32";
-	})(b ||= {}), ze = class {
+	})(y ||= {}), Be = class {
 		constructor(e) {
-			this.stackPos = [], this.encodeUtf8Into = e ? Me(e) : je().encodeUtf8Into, this.buffer = He, this.viewCache = Ue, this.pos = 0;
+			this.stackPos = [], this.encodeUtf8Into = e ? Ne(e) : Me().encodeUtf8Into, this.buffer = Ue, this.viewCache = We, this.pos = 0;
 		}
 		ensureCapacity(e) {
 			let t = this.pos + e;
 			if (t > this.buffer.length) {
-				let e = this.buffer.length || Be;
+				let e = this.buffer.length || Ve;
 				for (; e < t;) e *= 2;
 				let n = new Uint8Array(e);
 				this.pos > 0 && n.set(this.buffer), this.buffer = n;
@@ -527,13 +527,13 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 			return this.pos = 0, this.stackPos = [], e;
 		}
 		fork() {
-			return this.stackPos.push(this.pos), this.ensureCapacity(Ve), this.buffer[this.pos++] = 0, this;
+			return this.stackPos.push(this.pos), this.ensureCapacity(He), this.buffer[this.pos++] = 0, this;
 		}
 		join() {
 			let e = this.stackPos.pop();
 			if (e === void 0) throw Error("invalid state, fork stack empty");
-			let t = this.pos - e - Ve, n = Fe(t);
-			return n > Ve && (this.ensureCapacity(n - Ve), this.buffer.copyWithin(e + n, e + Ve, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
+			let t = this.pos - e - He, n = Ie(t);
+			return n > He && (this.ensureCapacity(n - He), this.buffer.copyWithin(e + n, e + He, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
 		}
 		tag(e, t) {
 			return this.uint32((e << 3 | t) >>> 0);
@@ -542,12 +542,12 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 			return this.ensureCapacity(e.length), this.buffer.set(e, this.pos), this.pos += e.length, this;
 		}
 		uint32(e) {
-			if (Le(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
+			if (Re(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
 			for (; e > 127;) this.buffer[this.pos++] = e & 127 | 128, e >>>= 7;
 			return this.buffer[this.pos++] = e, this;
 		}
 		int32(e) {
-			if (Ie(e), e >= 0) return this.uint32(e);
+			if (Le(e), e >= 0) return this.uint32(e);
 			this.ensureCapacity(10);
 			for (let t = 0; t < 9; t++) this.buffer[this.pos++] = e & 127 | 128, e >>= 7;
 			return this.buffer[this.pos++] = 1, this;
@@ -561,7 +561,7 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 		string(e) {
 			typeof e != "string" && (e = String(e));
 			let t = e.length;
-			if (t <= We) {
+			if (t <= Ge) {
 				this.ensureCapacity(t + 1);
 				let n = this.buffer, r = this.pos;
 				n[r++] = t;
@@ -574,23 +574,23 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 				if (i == t) return this.pos = r, this;
 			}
 			this.ensureCapacity(t * 3 + 5);
-			let n = Fe(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Fe(a);
+			let n = Ie(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Ie(a);
 			return o != n && r.copyWithin(i + o, i + n, i + n + a), this.uint32(a), this.pos += a, this;
 		}
 		float(e) {
-			return Re(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
+			return ze(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
 		}
 		double(e) {
 			return this.ensureCapacity(8), this.view().setFloat64(this.pos, e, !0), this.pos += 8, this;
 		}
 		fixed32(e) {
-			return Le(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
+			return Re(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sfixed32(e) {
-			return Ie(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
+			return Le(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sint32(e) {
-			return Ie(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
+			return Le(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
 		}
 		sfixed64(e) {
 			let t = m.enc(e);
@@ -631,8 +631,8 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 			}
 			return n[r++] = t >>> 31 & 1, this.pos = r, this;
 		}
-	}, Be = 128, Ve = 1, He = /* @__PURE__ */ new Uint8Array(), Ue = new DataView(He.buffer), We = 32, Ge = class {
-		constructor(e, t = je().decodeUtf8) {
+	}, Ve = 128, He = 1, Ue = /* @__PURE__ */ new Uint8Array(), We = new DataView(Ue.buffer), Ge = 32, Ke = class {
+		constructor(e, t = Me().decodeUtf8) {
 			this.decodeUtf8 = t, this.varint64Lo = 0, this.varint64Hi = 0, this.varint64 = l, this.uint32 = re, this.buf = e, this.len = e.length, this.pos = 0, this.view = new DataView(e.buffer, e.byteOffset, e.byteLength);
 		}
 		tag() {
@@ -645,22 +645,22 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 		skip(e, t, n = 100) {
 			let r = this.pos;
 			switch (e) {
-				case b.Varint:
+				case y.Varint:
 					for (; this.buf[this.pos++] & 128;);
 					break;
-				case b.Bit64: this.pos += 4;
-				case b.Bit32:
+				case y.Bit64: this.pos += 4;
+				case y.Bit32:
 					this.pos += 4;
 					break;
-				case b.LengthDelimited:
+				case y.LengthDelimited:
 					let r = this.uint32();
 					this.pos += r;
 					break;
-				case b.StartGroup:
+				case y.StartGroup:
 					if (n <= 0) throw Error("maximum recursion depth reached");
 					for (;;) {
 						let [e, r] = this.tag();
-						if (r === b.EndGroup) {
+						if (r === y.EndGroup) {
 							if (t !== void 0 && e !== t) throw Error("invalid end group tag");
 							break;
 						}
@@ -722,7 +722,7 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 			let t = this.uint32(), n = this.pos;
 			this.pos += t, this.assertBounds();
 			let r = this.buf;
-			if (t <= We) {
+			if (t <= Ge) {
 				let i = Array(t);
 				for (let a = 0; a < t; a++) {
 					let t = r[n + a];
@@ -735,14 +735,14 @@ var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
 		}
 	};
 }));
-function qe(e, t) {
-	return Je([e, t]);
-}
 function Je(e, t) {
-	let n = Ye();
+	return Ye([e, t]);
+}
+function Ye(e, t) {
+	let n = Xe();
 	if (!e.length) return n;
 	if ("$typeName" in e[0] && e[0].$typeName == "google.protobuf.FileDescriptorSet") {
-		for (let r of e[0].file) t?.(r), Xe(r, n);
+		for (let r of e[0].file) t?.(r), Ze(r, n);
 		return n;
 	}
 	if ("$typeName" in e[0]) {
@@ -757,11 +757,11 @@ function Je(e, t) {
 			}
 			return t.concat(...t.map(o));
 		}
-		for (let e of [r, ...o(r)].reverse()) t?.(e), Xe(e, n);
+		for (let e of [r, ...o(r)].reverse()) t?.(e), Ze(e, n);
 	} else for (let t of e) for (let e of t.files) n.addFile(e);
 	return n;
 }
-function Ye() {
+function Xe() {
 	let e = /* @__PURE__ */ new Map(), t = /* @__PURE__ */ new Map(), n = /* @__PURE__ */ new Map();
 	return {
 		kind: "registry",
@@ -774,7 +774,7 @@ function Ye() {
 			return n.values();
 		},
 		addFile(e, t, r) {
-			if (n.set(e.proto.name, e), !t) for (let t of Oe(e)) this.add(t);
+			if (n.set(e.proto.name, e), !t) for (let t of ke(e)) this.add(t);
 			if (r) for (let n of e.dependencies) this.addFile(n, t, r);
 		},
 		add(n) {
@@ -811,14 +811,14 @@ function Ye() {
 		}
 	};
 }
-function Xe(e, t) {
+function Ze(e, t) {
 	let n = {
 		kind: "file",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
-		edition: at(e),
+		edition: ot(e),
 		name: e.name.replace(/\.proto$/, ""),
-		dependencies: ot(e, t),
+		dependencies: st(e, t),
 		enums: [],
 		messages: [],
 		extensions: [],
@@ -831,45 +831,45 @@ function Xe(e, t) {
 			return r.get(e);
 		},
 		add(e) {
-			C(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
+			x(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
 		}
 	};
-	for (let r of e.enumType) $e(r, n, void 0, t);
-	for (let r of e.messageType) et(r, n, void 0, t, i);
-	for (let r of e.service) tt(r, n, t);
-	Ze(n, t);
-	for (let e of r.values()) Qe(e, t, i);
-	for (let e of n.messages) Qe(e, t, i), Ze(e, t);
+	for (let r of e.enumType) et(r, n, void 0, t);
+	for (let r of e.messageType) tt(r, n, void 0, t, i);
+	for (let r of e.service) nt(r, n, t);
+	Qe(n, t);
+	for (let e of r.values()) $e(e, t, i);
+	for (let e of n.messages) $e(e, t, i), Qe(e, t);
 	t.addFile(n, !0);
 }
-function Ze(e, t) {
+function Qe(e, t) {
 	switch (e.kind) {
 		case "file":
 			for (let n of e.proto.extension) {
-				let r = it(n, e, t);
+				let r = at(n, e, t);
 				e.extensions.push(r), t.add(r);
 			}
 			break;
 		case "message":
 			for (let n of e.proto.extension) {
-				let r = it(n, e, t);
+				let r = at(n, e, t);
 				e.nestedExtensions.push(r), t.add(r);
 			}
-			for (let n of e.nestedMessages) Ze(n, t);
+			for (let n of e.nestedMessages) Qe(n, t);
 	}
 }
-function Qe(e, t, n) {
-	let r = e.proto.oneofDecl.map((t) => rt(t, e)), i = /* @__PURE__ */ new Set();
+function $e(e, t, n) {
+	let r = e.proto.oneofDecl.map((t) => it(t, e)), i = /* @__PURE__ */ new Set();
 	for (let a of e.proto.field) {
-		let o = dt(a, r), s = it(a, e, t, o, n);
+		let o = ft(a, r), s = at(a, e, t, o, n);
 		e.fields.push(s), e.field[s.localName] = s, o === void 0 ? e.members.push(s) : (o.fields.push(s), i.has(o) || (i.add(o), e.members.push(o)));
 	}
 	for (let t of r.filter((e) => i.has(e))) e.oneofs.push(t);
-	for (let r of e.nestedMessages) Qe(r, t, n);
+	for (let r of e.nestedMessages) $e(r, t, n);
 }
-function $e(e, t, n, r) {
+function et(e, t, n, r) {
 	var i, a;
-	let s = st(e.name, e.value), c = {
+	let s = ct(e.name, e.value), c = {
 		kind: "enum",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
@@ -877,7 +877,7 @@ function $e(e, t, n, r) {
 		parent: n,
 		open: !0,
 		name: e.name,
-		typeName: ut(e, n, t),
+		typeName: dt(e, n, t),
 		value: {},
 		values: [],
 		sharedPrefix: s,
@@ -885,7 +885,7 @@ function $e(e, t, n, r) {
 			return `enum ${this.typeName}`;
 		}
 	};
-	c.open = ht(c), r.add(c);
+	c.open = gt(c), r.add(c);
 	for (let t of e.value) {
 		let e = t.name, n = {
 			kind: "enum_value",
@@ -895,7 +895,7 @@ function $e(e, t, n, r) {
 			name: e,
 			localName: o(s == null ? e : e.substring(s.length)),
 			number: t.number,
-			jsonName: ct(t) ?? e,
+			jsonName: lt(t) ?? e,
 			toString() {
 				return `enum value ${c.typeName}.${e}`;
 			}
@@ -904,7 +904,7 @@ function $e(e, t, n, r) {
 	}
 	(n?.nestedEnums ?? t.enums).push(c);
 }
-function et(e, t, n, r, i) {
+function tt(e, t, n, r, i) {
 	let a = {
 		kind: "message",
 		proto: e,
@@ -912,7 +912,7 @@ function et(e, t, n, r, i) {
 		file: t,
 		parent: n,
 		name: e.name,
-		typeName: ut(e, n, t),
+		typeName: dt(e, n, t),
 		fields: [],
 		field: {},
 		oneofs: [],
@@ -925,17 +925,17 @@ function et(e, t, n, r, i) {
 		}
 	};
 	e.options?.mapEntry === !0 ? i.add(a) : ((n?.nestedMessages ?? t.messages).push(a), r.add(a));
-	for (let n of e.enumType) $e(n, t, a, r);
-	for (let n of e.nestedType) et(n, t, a, r, i);
+	for (let n of e.enumType) et(n, t, a, r);
+	for (let n of e.nestedType) tt(n, t, a, r, i);
 }
-function tt(e, t, n) {
+function nt(e, t, n) {
 	let r = {
 		kind: "service",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
 		file: t,
 		name: e.name,
-		typeName: ut(e, void 0, t),
+		typeName: dt(e, void 0, t),
 		methods: [],
 		method: {},
 		toString() {
@@ -944,15 +944,15 @@ function tt(e, t, n) {
 	};
 	t.services.push(r), n.add(r);
 	for (let t of e.method) {
-		let e = nt(t, r, n);
+		let e = rt(t, r, n);
 		r.methods.push(e), r.method[e.localName] = e;
 	}
 }
-function nt(e, t, n) {
+function rt(e, t, n) {
 	let r;
 	r = e.clientStreaming && e.serverStreaming ? "bidi_streaming" : e.clientStreaming ? "client_streaming" : e.serverStreaming ? "server_streaming" : "unary";
-	let i = n.getMessage(x(e.inputType)), a = n.getMessage(x(e.outputType));
-	C(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), C(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
+	let i = n.getMessage(b(e.inputType)), a = n.getMessage(b(e.outputType));
+	x(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), x(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
 	let s = e.name;
 	return {
 		kind: "rpc",
@@ -964,13 +964,13 @@ function nt(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? kt,
+		idempotency: e.options?.idempotencyLevel ?? jt,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
 	};
 }
-function rt(e, t) {
+function it(e, t) {
 	return {
 		kind: "oneof",
 		proto: e,
@@ -984,7 +984,7 @@ function rt(e, t) {
 		}
 	};
 }
-function it(e, t, n, r, i) {
+function at(e, t, n, r, i) {
 	let s = i === void 0, c = {
 		kind: "field",
 		proto: e,
@@ -994,8 +994,8 @@ function it(e, t, n, r, i) {
 		scalar: void 0,
 		message: void 0,
 		enum: void 0,
-		presence: ft(e, r, s, t),
-		utf8Validation: _t(e, t),
+		presence: pt(e, r, s, t),
+		utf8Validation: vt(e, t),
 		listKind: void 0,
 		mapKind: void 0,
 		mapKey: void 0,
@@ -1005,13 +1005,13 @@ function it(e, t, n, r, i) {
 		getDefaultValue: void 0
 	}, l;
 	if (s) {
-		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = ut(e, i, r);
+		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = dt(e, i, r);
 		c.kind = "extension", c.file = r, c.parent = i, c.oneof = void 0, c.typeName = a, c.jsonName = `[${a}]`, l = () => `extension ${a}`;
-		let o = n.getMessage(x(e.extendee));
-		C(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
+		let o = n.getMessage(b(e.extendee));
+		x(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
 	} else {
 		let n = t;
-		C(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
+		x(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
 	}
 	Object.defineProperty(c, "toString", {
 		value: l,
@@ -1020,60 +1020,60 @@ function it(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === Et) {
-		let r = d == Ct ? i?.get(x(e.typeName)) : void 0;
+	if (u === Ot) {
+		let r = d == Tt ? i?.get(b(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
-			let { key: e, value: t } = mt(r);
+			let { key: e, value: t } = ht(r);
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
-			case Ct:
-			case St:
-				c.listKind = "message", c.message = n.getMessage(x(e.typeName)), C(c.message), c.delimitedEncoding = gt(e, t);
-				break;
 			case Tt:
-				c.listKind = "enum", c.enum = n.getEnum(x(e.typeName)), C(c.enum);
+			case wt:
+				c.listKind = "message", c.message = n.getMessage(b(e.typeName)), x(c.message), c.delimitedEncoding = _t(e, t);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == Ot;
+			case Dt:
+				c.listKind = "enum", c.enum = n.getEnum(b(e.typeName)), x(c.enum);
+				break;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == At;
 		}
-		return c.packed = pt(e, t), c;
+		return c.packed = mt(e, t), c;
 	}
 	switch (d) {
-		case Ct:
-		case St:
-			c.fieldKind = "message", c.message = n.getMessage(x(e.typeName)), C(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = gt(e, t), c.getDefaultValue = () => void 0;
+		case Tt:
+		case wt:
+			c.fieldKind = "message", c.message = n.getMessage(b(e.typeName)), x(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = _t(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case Tt: {
-			let t = n.getEnum(x(e.typeName));
-			C(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(x(e.typeName)), c.getDefaultValue = () => he(e, "defaultValue") ? we(t, e.defaultValue) : void 0;
+		case Dt: {
+			let t = n.getEnum(b(e.typeName));
+			x(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(b(e.typeName)), c.getDefaultValue = () => ge(e, "defaultValue") ? Te(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == Ot, c.getDefaultValue = () => he(e, "defaultValue") ? Te(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == At, c.getDefaultValue = () => ge(e, "defaultValue") ? Ee(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
-function at(e) {
+function ot(e) {
 	switch (e.syntax) {
 		case "":
-		case "proto2": return vt;
-		case "proto3": return yt;
+		case "proto2": return bt;
+		case "proto3": return xt;
 		case "editions":
-			if (e.edition === bt) return Lt;
-			if (e.edition in Rt) return e.edition;
+			if (e.edition === St) return zt;
+			if (e.edition in Bt) return e.edition;
 			throw Error(`${e.name}: unsupported edition`);
 		default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 	}
 }
-function ot(e, t) {
+function st(e, t) {
 	return e.dependency.map((n) => {
 		let r = t.getFile(n);
 		if (!r) throw Error(`Cannot find ${n}, imported by ${e.name}`);
 		return r;
 	});
 }
-function st(e, t) {
-	let n = lt(e) + "_";
+function ct(e, t) {
+	let n = ut(e) + "_";
 	for (let e of t) {
 		if (!e.name.toLowerCase().startsWith(n)) return;
 		let t = e.name.substring(n.length);
@@ -1081,101 +1081,101 @@ function st(e, t) {
 	}
 	return n;
 }
-function ct(e) {
+function lt(e) {
 	let t;
 	for (let n of e.options?.$unknown ?? []) {
-		if (n.no !== 998 || n.wireType !== b.LengthDelimited) continue;
-		let e = new Ge(new Ge(n.data).bytes());
+		if (n.no !== 998 || n.wireType !== y.LengthDelimited) continue;
+		let e = new Ke(new Ke(n.data).bytes());
 		for (; e.pos < e.len;) {
 			let [n, r] = e.tag();
-			n === 1 && r === b.LengthDelimited ? t = e.string() : e.skip(r, n);
+			n === 1 && r === y.LengthDelimited ? t = e.string() : e.skip(r, n);
 		}
 	}
 	return t;
 }
-function lt(e) {
+function ut(e) {
 	return (e.substring(0, 1) + e.substring(1).replace(/[A-Z]/g, (e) => "_" + e)).toLowerCase();
 }
-function ut(e, t, n) {
+function dt(e, t, n) {
 	let r;
 	return r = t ? `${t.typeName}.${e.name}` : n.proto.package.length > 0 ? `${n.proto.package}.${e.name}` : `${e.name}`, r;
 }
-function x(e) {
+function b(e) {
 	return e.startsWith(".") ? e.substring(1) : e;
 }
-function dt(e, t) {
-	if (!he(e, "oneofIndex") || e.proto3Optional) return;
+function ft(e, t) {
+	if (!ge(e, "oneofIndex") || e.proto3Optional) return;
 	let n = t[e.oneofIndex];
-	return C(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
+	return x(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
-function ft(e, t, n, r) {
-	if (e.label == Dt) return Mt;
-	if (e.label == Et) return jt;
-	if (t || e.proto3Optional || n) return At;
-	let i = S("fieldPresence", {
+function pt(e, t, n, r) {
+	if (e.label == kt) return Pt;
+	if (e.label == Ot) return Nt;
+	if (t || e.proto3Optional || n) return Mt;
+	let i = yt("fieldPresence", {
 		proto: e,
 		parent: r
 	});
-	return i == jt && (e.type == Ct || e.type == St) ? At : i;
+	return i == Nt && (e.type == Tt || e.type == wt) ? Mt : i;
 }
-function pt(e, t) {
-	if (e.label != Et) return !1;
+function mt(e, t) {
+	if (e.label != Ot) return !1;
 	switch (e.type) {
-		case xt:
+		case Ct:
+		case Et:
 		case wt:
-		case St:
-		case Ct: return !1;
+		case Tt: return !1;
 	}
 	let n = e.options;
-	return n && he(n, "packed") ? n.packed : Nt == S("repeatedFieldEncoding", {
+	return n && ge(n, "packed") ? n.packed : Ft == yt("repeatedFieldEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function mt(e) {
+function ht(e) {
 	let t = e.fields.find((e) => e.number === 1), n = e.fields.find((e) => e.number === 2);
-	return C(t && t.fieldKind == "scalar" && t.scalar != g.BYTES && t.scalar != g.FLOAT && t.scalar != g.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
+	return x(t && t.fieldKind == "scalar" && t.scalar != h.BYTES && t.scalar != h.FLOAT && t.scalar != h.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
 		key: t,
 		value: n
 	};
 }
-function ht(e) {
-	return Ft == S("enumType", {
+function gt(e) {
+	return Lt == yt("enumType", {
 		proto: e.proto,
 		parent: e.parent ?? e.file
 	});
 }
-function gt(e, t) {
-	return e.type == St || Pt == S("messageEncoding", {
-		proto: e,
-		parent: t
-	});
-}
 function _t(e, t) {
-	return It == S("utf8Validation", {
+	return e.type == wt || It == yt("messageEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function S(e, t) {
+function vt(e, t) {
+	return Rt == yt("utf8Validation", {
+		proto: e,
+		parent: t
+	});
+}
+function yt(e, t) {
 	let n = t.proto.options?.features;
 	if (n) {
 		let t = n[e];
 		if (t != 0) return t;
 	}
 	if ("kind" in t) {
-		if (t.kind == "message") return S(e, t.parent ?? t.file);
-		let n = Rt[t.edition];
+		if (t.kind == "message") return yt(e, t.parent ?? t.file);
+		let n = Bt[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
-	return S(e, t.parent);
+	return yt(e, t.parent);
 }
-function C(e, t) {
+function x(e, t) {
 	if (!e) throw Error(t);
 }
-var vt, yt, bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt = t((() => {
-	_(), De(), ke(), y(), c(), Ke(), vt = 998, yt = 999, bt = 9999, xt = 9, St = 10, Ct = 11, wt = 12, Tt = 14, Et = 3, Dt = 2, Ot = 1, kt = 0, At = 1, jt = 2, Mt = 3, Nt = 1, Pt = 2, Ft = 1, It = 2, Lt = 1002, Rt = {
+var bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, Bt, Vt = t((() => {
+	g(), Oe(), Ae(), v(), c(), qe(), bt = 998, xt = 999, St = 9999, Ct = 9, wt = 10, Tt = 11, Et = 12, Dt = 14, Ot = 3, kt = 2, At = 1, jt = 0, Mt = 1, Nt = 2, Pt = 3, Ft = 1, It = 2, Lt = 1, Rt = 2, zt = 1002, Bt = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1233,11 +1233,11 @@ var vt, yt, bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, 
 		}
 	};
 }));
-function Bt(e) {
-	let t = Vt(e);
-	return t.messageType.forEach(Se), qe(t, () => void 0).getFile(t.name);
+function Ht(e) {
+	let t = Ut(e);
+	return t.messageType.forEach(Ce), Je(t, () => void 0).getFile(t.name);
 }
-function Vt(e) {
+function Ut(e) {
 	return Object.assign(Object.create({
 		syntax: "",
 		edition: 0
@@ -1250,25 +1250,25 @@ function Vt(e) {
 		service: [],
 		extension: []
 	}, e), {
-		messageType: e.messageType.map(Ht),
-		enumType: e.enumType.map(Gt)
+		messageType: e.messageType.map(Wt),
+		enumType: e.enumType.map(qt)
 	}));
 }
-function Ht(e) {
+function Wt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Ut) ?? [],
+		field: e.field?.map(Gt) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(Ht) ?? [],
-		enumType: e.enumType?.map(Gt) ?? [],
+		nestedType: e.nestedType?.map(Wt) ?? [],
+		enumType: e.enumType?.map(qt) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Ut(e) {
+function Gt(e) {
 	return Object.assign(Object.create({
 		label: 1,
 		typeName: "",
@@ -1277,9 +1277,9 @@ function Ut(e) {
 		oneofIndex: 0,
 		jsonName: "",
 		proto3Optional: !1
-	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Wt(e.options) : void 0 }));
+	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Kt(e.options) : void 0 }));
 }
-function Wt(e) {
+function Kt(e) {
 	return Object.assign(Object.create({
 		ctype: 0,
 		packed: !1,
@@ -1296,7 +1296,7 @@ function Wt(e) {
 		uninterpretedOption: []
 	}));
 }
-function Gt(e) {
+function qt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1305,21 +1305,27 @@ function Gt(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var Kt = t((() => {
-	Ce(), zt();
-})), qt = t((() => {}));
-function Jt(e) {
+var Jt = t((() => {
+	we(), Vt();
+}));
+function Yt(e, t) {
+	return t.parent.typeName == e.$typeName && he(e, t);
+}
+var Xt = t((() => {
+	v();
+}));
+function Zt(e) {
 	let t = e.length, n = t - (t + 3 >> 2);
 	!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 	let r = new Uint8Array(n), i = -1;
-	if (Qt) try {
-		let n = Qt.call(r, e);
+	if (tn) try {
+		let n = tn.call(r, e);
 		n.read == t && (i = n.written);
 	} catch {}
-	return i < 0 && (i = Yt(r, e)), i == n ? r : r.subarray(0, i);
+	return i < 0 && (i = Qt(r, e)), i == n ? r : r.subarray(0, i);
 }
-function Yt(e, t) {
-	let n = Zt(), r = 0, i = 0, a, o = 0;
+function Qt(e, t) {
+	let n = en(), r = 0, i = 0, a, o = 0;
 	for (let s = 0; s < t.length; s++) {
 		if (a = n[t.charCodeAt(s)], a === void 0) switch (t[s]) {
 			case "=": i = 0;
@@ -1345,36 +1351,36 @@ function Yt(e, t) {
 	if (i == 1) throw Error("invalid base64 string");
 	return r;
 }
-function Xt(e) {
-	return $t || ($t = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), en = $t.slice(0, -2).concat("-", "_")), e == "url" ? en : $t;
+function $t(e) {
+	return nn || (nn = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), rn = nn.slice(0, -2).concat("-", "_")), e == "url" ? rn : nn;
 }
-function Zt() {
-	if (!tn) {
-		tn = [];
-		let e = Xt("std");
-		for (let t = 0; t < e.length; t++) tn[e[t].charCodeAt(0)] = t;
-		tn[45] = e.indexOf("+"), tn[95] = e.indexOf("/");
+function en() {
+	if (!an) {
+		an = [];
+		let e = $t("std");
+		for (let t = 0; t < e.length; t++) an[e[t].charCodeAt(0)] = t;
+		an[45] = e.indexOf("+"), an[95] = e.indexOf("/");
 	}
-	return tn;
+	return an;
 }
-var Qt, $t, en, tn, nn = t((() => {
-	Qt = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
-})), w, rn = t((() => {
-	w = class extends Error {
+var tn, nn, rn, an, on = t((() => {
+	tn = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
+})), S, sn = t((() => {
+	S = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function an(e, t) {
+function cn(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-var on = t((() => {}));
-function T(e) {
+var ln = t((() => {}));
+function C(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function sn(e, t) {
-	if (T(e) && v in e && "add" in e && "field" in e && typeof e.field == "function") {
+function un(e, t) {
+	if (C(e) && _ in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.listKind == r.listKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1383,8 +1389,8 @@ function sn(e, t) {
 	}
 	return !1;
 }
-function cn(e, t) {
-	if (T(e) && v in e && "has" in e && "field" in e && typeof e.field == "function") {
+function dn(e, t) {
+	if (C(e) && _ in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.mapKey === r.mapKey && n.mapKind == r.mapKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1393,24 +1399,24 @@ function cn(e, t) {
 	}
 	return !1;
 }
-function ln(e, t) {
-	return T(e) && v in e && "desc" in e && T(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function fn(e, t) {
+	return C(e) && _ in e && "desc" in e && C(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var un = t((() => {
-	y();
+var pn = t((() => {
+	v();
 }));
-function dn(e) {
-	return pn(e.$typeName);
+function mn(e) {
+	return gn(e.$typeName);
 }
-function fn(e) {
+function hn(e) {
 	let t = e.fields[0];
-	return pn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
+	return gn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
-function pn(e) {
-	return mn.has(e);
+function gn(e) {
+	return _n.has(e);
 }
-var mn, hn = t((() => {
-	mn = /*@__PURE__*/ new Set([
+var _n, vn = t((() => {
+	_n = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1422,36 +1428,36 @@ var mn, hn = t((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function E(e, t) {
-	return an(t, e) ? t : gn(e)(t);
+function w(e, t) {
+	return cn(t, e) ? t : yn(e)(t);
 }
-function gn(e) {
-	let t = Dn.get(e);
-	return t === void 0 && (t = _n(e), Dn.set(e, t)), t;
+function yn(e) {
+	let t = An.get(e);
+	return t === void 0 && (t = bn(e), An.set(e, t)), t;
 }
-function _n(e) {
-	let t = e.typeName, { properties: n, prototype: r } = vn(e);
+function bn(e) {
+	let t = e.typeName, { properties: n, prototype: r } = xn(e);
 	return (e) => {
 		let i;
 		r === void 0 ? i = { $typeName: t } : (i = Object.create(r), i.$typeName = t);
 		for (let t = 0; t < n.length; t++) {
 			let r = n[t], a = r.name, o = e?.[a];
 			switch (r.kind) {
-				case On:
+				case jn:
 					o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 					break;
-				case kn:
+				case Mn:
 					i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 					break;
-				case An:
-					if (r.convert === void 0 || !T(o)) i[a] = o ?? {};
+				case Nn:
+					if (r.convert === void 0 || !C(o)) i[a] = o ?? {};
 					else {
 						let e = {}, t = Object.keys(o);
-						for (let n = 0; n < t.length; n++) ve(e, t[n], r.convert(o[t[n]]));
+						for (let n = 0; n < t.length; n++) ye(e, t[n], r.convert(o[t[n]]));
 						i[a] = e;
 					}
 					break;
-				case jn: {
+				case Pn: {
 					let e = o;
 					if (e?.case != null) {
 						let t = r.convert.get(e.case);
@@ -1471,48 +1477,48 @@ function _n(e) {
 		return i;
 	};
 }
-function vn(e) {
-	let t = [], n = {}, r = Sn(e);
+function xn(e) {
+	let t = [], n = {}, r = Tn(e);
 	for (let i of e.members) {
 		let e = i.localName;
 		if (i.kind == "oneof") t.push({
 			name: e,
-			kind: jn,
+			kind: Pn,
 			constant: void 0,
-			convert: yn(i)
+			convert: Sn(i)
 		});
 		else switch (i.fieldKind) {
 			case "message":
 				t.push({
 					name: e,
-					kind: On,
+					kind: jn,
 					constant: void 0,
-					convert: bn(i)
+					convert: Cn(i)
 				});
 				break;
 			case "list":
 				t.push({
 					name: e,
-					kind: kn,
+					kind: Mn,
 					constant: void 0,
-					convert: i.listKind == "message" ? bn(i) ?? ((e) => e) : i.scalar == g.BYTES ? xn : void 0
+					convert: i.listKind == "message" ? Cn(i) ?? ((e) => e) : i.scalar == h.BYTES ? wn : void 0
 				});
 				break;
 			case "map":
 				t.push({
 					name: e,
-					kind: An,
+					kind: Nn,
 					constant: void 0,
-					convert: i.mapKind == "message" ? bn(i) ?? ((e) => e) : i.scalar == g.BYTES ? xn : void 0
+					convert: i.mapKind == "message" ? Cn(i) ?? ((e) => e) : i.scalar == h.BYTES ? wn : void 0
 				});
 				break;
 			default: {
-				let a = Cn(i);
+				let a = En(i);
 				t.push({
 					name: e,
-					kind: On,
-					constant: i.presence == En ? a : void 0,
-					convert: i.fieldKind == "scalar" && i.scalar == g.BYTES ? xn : void 0
+					kind: jn,
+					constant: i.presence == kn ? a : void 0,
+					convert: i.fieldKind == "scalar" && i.scalar == h.BYTES ? wn : void 0
 				}), r && (n[e] = a);
 				break;
 			}
@@ -1523,47 +1529,47 @@ function vn(e) {
 		prototype: r ? n : void 0
 	};
 }
-function yn(e) {
+function Sn(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = bn(n) : n.fieldKind == "scalar" && n.scalar == g.BYTES && (e = xn), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = Cn(n) : n.fieldKind == "scalar" && n.scalar == h.BYTES && (e = wn), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function bn(e) {
-	if (e.fieldKind == "message" && !e.oneof && fn(e.message)) return e.message.fields[0].scalar == g.BYTES ? xn : void 0;
+function Cn(e) {
+	if (e.fieldKind == "message" && !e.oneof && hn(e.message)) return e.message.fields[0].scalar == h.BYTES ? wn : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !T(e) || an(e, t) ? e : (n ??= gn(t), n(e));
+	return (e) => !C(e) || cn(e, t) ? e : (n ??= yn(t), n(e));
 }
-function xn(e) {
+function wn(e) {
 	return Array.isArray(e) ? new Uint8Array(e) : e;
 }
-function Sn(e) {
+function Tn(e) {
 	switch (e.file.edition) {
-		case wn: return !1;
-		case Tn: return !0;
-		default: return e.fields.some((e) => e.presence != En && e.fieldKind != "message" && !e.oneof);
+		case Dn: return !1;
+		case On: return !0;
+		default: return e.fields.some((e) => e.presence != kn && e.fieldKind != "message" && !e.oneof);
 	}
 }
-function Cn(e) {
+function En(e) {
 	let t = e.getDefaultValue();
-	return t === void 0 ? e.fieldKind == "scalar" ? ue(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
+	return t === void 0 ? e.fieldKind == "scalar" ? de(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
 }
-var wn, Tn, En, Dn, On, kn, An, jn, Mn = t((() => {
-	on(), _(), fe(), un(), y(), hn(), wn = 999, Tn = 998, En = 2, Dn = /* @__PURE__ */ new WeakMap(), On = 0, kn = 1, An = 2, jn = 3;
+var Dn, On, kn, An, jn, Mn, Nn, Pn, Fn = t((() => {
+	ln(), g(), pe(), pn(), v(), vn(), Dn = 999, On = 998, kn = 2, An = /* @__PURE__ */ new WeakMap(), jn = 0, Mn = 1, Nn = 2, Pn = 3;
 }));
-function Nn(e) {
-	if (Pn(e)) return {
-		toMessage: (e) => Fn(e),
-		toLocal: (e) => In(e)
+function In(e) {
+	if (Ln(e)) return {
+		toMessage: (e) => Rn(e),
+		toLocal: (e) => zn(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && fn(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && hn(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = E(t);
+				let r = w(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1571,36 +1577,36 @@ function Nn(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? E(t) : e,
+		toMessage: (e) => e === void 0 ? w(t) : e,
 		toLocal: (e) => e
 	};
 }
-function Pn(e) {
+function Ln(e) {
 	return e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value";
 }
-function Fn(e) {
+function Rn(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (T(e)) for (let n of Object.keys(e)) ve(t.fields, n, Rn(e[n]));
+	if (C(e)) for (let n of Object.keys(e)) ye(t.fields, n, Vn(e[n]));
 	return t;
 }
-function In(e) {
+function zn(e) {
 	let t = {};
-	for (let n of Object.keys(e.fields)) ve(t, n, Ln(e.fields[n]));
+	for (let n of Object.keys(e.fields)) ye(t, n, Bn(e.fields[n]));
 	return t;
 }
-function Ln(e) {
+function Bn(e) {
 	switch (e.kind.case) {
-		case "structValue": return In(e.kind.value);
-		case "listValue": return e.kind.value.values.map(Ln);
+		case "structValue": return zn(e.kind.value);
+		case "listValue": return e.kind.value.values.map(Bn);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function Rn(e) {
+function Vn(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1626,42 +1632,42 @@ function Rn(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: zn
+			value: Hn
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(Rn(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(Vn(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: Fn(e)
+			value: Rn(e)
 		};
 	}
 	return t;
 }
-var zn, Bn = t((() => {
-	Mn(), un(), y(), hn(), zn = 0;
+var Hn, Un = t((() => {
+	Fn(), pn(), v(), vn(), Hn = 0;
 }));
-function Vn(e) {
-	return e ? Object.assign(Object.assign({}, rr), e) : rr;
+function Wn(e) {
+	return e ? Object.assign(Object.assign({}, or), e) : or;
 }
-function D(e, t, n) {
-	let r = new ze();
-	return Hn(e)(r, Vn(n), t), r.finish();
+function T(e, t, n) {
+	let r = new Be();
+	return Gn(e)(r, Wn(n), t), r.finish();
 }
-function Hn(e) {
-	let t = ir.get(e);
-	return t === void 0 && (t = Un(e)), t;
+function Gn(e) {
+	let t = sr.get(e);
+	return t === void 0 && (t = Kn(e)), t;
 }
-function Un(e) {
+function Kn(e) {
 	let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-		if (a.$typeName !== t && r !== void 0) throw new w(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+		if (a.$typeName !== t && r !== void 0) throw new S(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 		for (let t = 0; t < i.length; t++) i[t](e, n, a);
 		let o = a.$unknown;
 		if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1669,21 +1675,21 @@ function Un(e) {
 			e.tag(n, r).raw(i);
 		}
 	};
-	ir.set(e, a);
-	for (let e of n) i.push(Wn(e));
+	sr.set(e, a);
+	for (let e of n) i.push(qn(e));
 	return a;
 }
-function Wn(e) {
+function qn(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return Gn(e);
-		case "list": return qn(e);
-		case "map": return Jn(e);
+		case "enum": return Jn(e);
+		case "list": return Xn(e);
+		case "map": return Zn(e);
 	}
 }
-function Gn(e) {
-	let t = Kn(e), n = e.localName;
+function Jn(e) {
+	let t = Yn(e), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i, a) => {
@@ -1691,8 +1697,8 @@ function Gn(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != tr) {
-		let r = e.presence == nr ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != ir) {
+		let r = e.presence == ar ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1707,20 +1713,20 @@ function Gn(e) {
 		};
 	}
 	switch (e.scalar) {
-		case g.BOOL: return (e, r, i) => {
+		case h.BOOL: return (e, r, i) => {
 			let a = i[n];
 			a !== !1 && t(e, r, a);
 		};
-		case g.STRING: return (e, r, i) => {
+		case h.STRING: return (e, r, i) => {
 			let a = i[n];
 			a !== "" && t(e, r, a);
 		};
-		case g.BYTES: return (e, r, i) => {
+		case h.BYTES: return (e, r, i) => {
 			let a = i[n];
 			(!(a instanceof Uint8Array) || a.byteLength > 0) && t(e, r, a);
 		};
-		case g.DOUBLE:
-		case g.FLOAT: return (e, r, i) => {
+		case h.DOUBLE:
+		case h.FLOAT: return (e, r, i) => {
 			let a = i[n];
 			Object.is(a, 0) || t(e, r, a);
 		};
@@ -1730,28 +1736,28 @@ function Gn(e) {
 		};
 	}
 }
-function Kn(e) {
+function Yn(e) {
 	switch (e.fieldKind) {
 		case "message": {
-			let { toMessage: t } = Nn(e), n = $n(e);
+			let { toMessage: t } = In(e), n = nr(e);
 			return (e, r, i) => {
 				n(e, r, t(i));
 			};
 		}
 		case "scalar":
 		case "enum": {
-			let t = e.fieldKind == "enum" ? g.INT32 : e.scalar, n = e.number, r = er(t), i = Zn(t, e.parent.typeName, e.name);
+			let t = e.fieldKind == "enum" ? h.INT32 : e.scalar, n = e.number, r = rr(t), i = er(t, e.parent.typeName, e.name);
 			return (e, t, a) => {
 				e.tag(n, r), i(e, a);
 			};
 		}
 	}
 }
-function qn(e) {
+function Xn(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = Nn(e), r = $n(e);
+			let { toMessage: n } = In(e), r = nr(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1759,16 +1765,16 @@ function qn(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? g.INT32 : e.scalar, i = Zn(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? h.INT32 : e.scalar, i = er(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
-					e.tag(n, b.LengthDelimited).fork();
+					e.tag(n, y.LengthDelimited).fork();
 					for (let t = 0; t < o.length; t++) i(e, o[t]);
 					e.join();
 				}
 			};
-			let a = er(r);
+			let a = rr(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1776,48 +1782,48 @@ function qn(e) {
 		}
 	}
 }
-function Jn(e) {
-	let t = e.localName, n = e.number, r = Yn(e);
+function Zn(e) {
+	let t = e.localName, n = e.number, r = Qn(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = Nn(e), a = Hn(e.message);
+		let { toMessage: i } = In(e), a = Gn(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
 				let s = l[t];
-				e.tag(n, b.LengthDelimited).fork(), r(e, s), e.tag(2, b.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
+				e.tag(n, y.LengthDelimited).fork(), r(e, s), e.tag(2, y.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? g.INT32 : e.scalar, a = er(i), o = Zn(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? h.INT32 : e.scalar, a = rr(i), o = er(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
 			let i = l[t];
-			e.tag(n, b.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
+			e.tag(n, y.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
 		}
 	};
 }
-function Yn(e) {
-	let t = er(e.mapKey), n = Zn(e.mapKey, e.parent.typeName, e.name), r = Xn(e.mapKey);
+function Qn(e) {
+	let t = rr(e.mapKey), n = er(e.mapKey, e.parent.typeName, e.name), r = $n(e.mapKey);
 	return (e, i) => {
 		e.tag(1, t), n(e, r(i));
 	};
 }
-function Xn(e) {
+function $n(e) {
 	switch (e) {
-		case g.STRING: return (e) => e;
-		case g.BOOL: return (e) => e === "true" || e !== "false" && e;
-		case g.UINT64:
-		case g.FIXED64: return (e) => {
+		case h.STRING: return (e) => e;
+		case h.BOOL: return (e) => e === "true" || e !== "false" && e;
+		case h.UINT64:
+		case h.FIXED64: return (e) => {
 			try {
 				return m.uParse(e);
 			} catch {
 				return e;
 			}
 		};
-		case g.INT64:
-		case g.SFIXED64:
-		case g.SINT64: return (e) => {
+		case h.INT64:
+		case h.SFIXED64:
+		case h.SINT64: return (e) => {
 			try {
 				return m.parse(e);
 			} catch {
@@ -1830,8 +1836,8 @@ function Xn(e) {
 		};
 	}
 }
-function Zn(e, t, n) {
-	let r = Qn(e);
+function er(e, t, n) {
+	let r = tr(e);
 	return (e, i) => {
 		try {
 			r(e, i);
@@ -1840,92 +1846,92 @@ function Zn(e, t, n) {
 		}
 	};
 }
-function Qn(e) {
+function tr(e) {
 	switch (e) {
-		case g.STRING: return (e, t) => e.string(t);
-		case g.BOOL: return (e, t) => e.bool(t);
-		case g.DOUBLE: return (e, t) => e.double(t);
-		case g.FLOAT: return (e, t) => e.float(t);
-		case g.INT32: return (e, t) => e.int32(t);
-		case g.INT64: return (e, t) => e.int64(t);
-		case g.UINT64: return (e, t) => e.uint64(t);
-		case g.FIXED64: return (e, t) => e.fixed64(t);
-		case g.BYTES: return (e, t) => e.bytes(t);
-		case g.FIXED32: return (e, t) => e.fixed32(t);
-		case g.SFIXED32: return (e, t) => e.sfixed32(t);
-		case g.SFIXED64: return (e, t) => e.sfixed64(t);
-		case g.SINT64: return (e, t) => e.sint64(t);
-		case g.UINT32: return (e, t) => e.uint32(t);
-		case g.SINT32: return (e, t) => e.sint32(t);
+		case h.STRING: return (e, t) => e.string(t);
+		case h.BOOL: return (e, t) => e.bool(t);
+		case h.DOUBLE: return (e, t) => e.double(t);
+		case h.FLOAT: return (e, t) => e.float(t);
+		case h.INT32: return (e, t) => e.int32(t);
+		case h.INT64: return (e, t) => e.int64(t);
+		case h.UINT64: return (e, t) => e.uint64(t);
+		case h.FIXED64: return (e, t) => e.fixed64(t);
+		case h.BYTES: return (e, t) => e.bytes(t);
+		case h.FIXED32: return (e, t) => e.fixed32(t);
+		case h.SFIXED32: return (e, t) => e.sfixed32(t);
+		case h.SFIXED64: return (e, t) => e.sfixed64(t);
+		case h.SINT64: return (e, t) => e.sint64(t);
+		case h.UINT32: return (e, t) => e.uint32(t);
+		case h.SINT32: return (e, t) => e.sint32(t);
 	}
 }
-function $n(e) {
-	let t = e.number, n = Hn(e.message);
+function nr(e) {
+	let t = e.number, n = Gn(e.message);
 	return e.delimitedEncoding ? (e, r, i) => {
-		e.tag(t, b.StartGroup), n(e, r, i), e.tag(t, b.EndGroup);
+		e.tag(t, y.StartGroup), n(e, r, i), e.tag(t, y.EndGroup);
 	} : (e, r, i) => {
-		e.tag(t, b.LengthDelimited).fork(), n(e, r, i), e.join();
+		e.tag(t, y.LengthDelimited).fork(), n(e, r, i), e.join();
 	};
 }
-function er(e) {
+function rr(e) {
 	switch (e) {
-		case g.BYTES:
-		case g.STRING: return b.LengthDelimited;
-		case g.DOUBLE:
-		case g.FIXED64:
-		case g.SFIXED64: return b.Bit64;
-		case g.FIXED32:
-		case g.SFIXED32:
-		case g.FLOAT: return b.Bit32;
-		default: return b.Varint;
+		case h.BYTES:
+		case h.STRING: return y.LengthDelimited;
+		case h.DOUBLE:
+		case h.FIXED64:
+		case h.SFIXED64: return y.Bit64;
+		case h.FIXED32:
+		case h.SFIXED32:
+		case h.FLOAT: return y.Bit32;
+		default: return y.Varint;
 	}
 }
-var tr, nr, rr, ir, ar = t((() => {
-	Ke(), _(), rn(), Bn(), h(), tr = 2, nr = 3, rr = { writeUnknownFields: !0 }, ir = /* @__PURE__ */ new WeakMap();
+var ir, ar, or, sr, cr = t((() => {
+	qe(), g(), sn(), Un(), ue(), ir = 2, ar = 3, or = { writeUnknownFields: !0 }, sr = /* @__PURE__ */ new WeakMap();
 }));
-function or(e, t) {
-	let n = e.fieldKind == "list" ? sn(t, e) : e.fieldKind == "map" ? cn(t, e) : lr(e, t);
+function lr(e, t) {
+	let n = e.fieldKind == "list" ? un(t, e) : e.fieldKind == "map" ? dn(t, e) : fr(e, t);
 	if (n === !0) return;
 	let r;
 	switch (e.fieldKind) {
 		case "list":
-			r = `expected ${mr(e)}, got ${fr(t)}`;
+			r = `expected ${_r(e)}, got ${hr(t)}`;
 			break;
 		case "map":
-			r = `expected ${hr(e)}, got ${fr(t)}`;
+			r = `expected ${vr(e)}, got ${hr(t)}`;
 			break;
-		default: r = dr(e, t, n);
+		default: r = mr(e, t, n);
 	}
-	return new w(e, r);
+	return new S(e, r);
 }
-function sr(e, t, n) {
-	let r = lr(e, n);
-	if (r !== !0) return new w(e, `list item #${t + 1}: ${dr(e, n, r)}`);
+function ur(e, t, n) {
+	let r = fr(e, n);
+	if (r !== !0) return new S(e, `list item #${t + 1}: ${mr(e, n, r)}`);
 }
-function cr(e, t, n) {
-	let r = ur(e.mapKey)(t);
-	if (r !== !0) return new w(e, `invalid map key: ${dr({ scalar: e.mapKey }, t, r)}`);
-	let i = lr(e, n);
-	if (i !== !0) return new w(e, `map entry ${fr(t)}: ${dr(e, n, i)}`);
+function dr(e, t, n) {
+	let r = pr(e.mapKey)(t);
+	if (r !== !0) return new S(e, `invalid map key: ${mr({ scalar: e.mapKey }, t, r)}`);
+	let i = fr(e, n);
+	if (i !== !0) return new S(e, `map entry ${hr(t)}: ${mr(e, n, i)}`);
 }
-function lr(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? ln(t, e.message) : e.enum.open ? ur(g.INT32)(t) : e.enum.values.some((e) => e.number === t) : ur(e.scalar)(t);
+function fr(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? fn(t, e.message) : e.enum.open ? pr(h.INT32)(t) : e.enum.values.some((e) => e.number === t) : pr(e.scalar)(t);
 }
-function ur(e) {
+function pr(e) {
 	switch (e) {
-		case g.DOUBLE: return (e) => typeof e == "number";
-		case g.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
-		case g.INT32:
-		case g.SFIXED32:
-		case g.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
-		case g.FIXED32:
-		case g.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
-		case g.BOOL: return (e) => typeof e == "boolean";
-		case g.STRING: return (e) => typeof e == "string" ? je().checkUtf8(e) || "invalid UTF8" : !1;
-		case g.BYTES: return (e) => e instanceof Uint8Array;
-		case g.INT64:
-		case g.SFIXED64:
-		case g.SINT64: return (e) => {
+		case h.DOUBLE: return (e) => typeof e == "number";
+		case h.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
+		case h.INT32:
+		case h.SFIXED32:
+		case h.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
+		case h.FIXED32:
+		case h.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
+		case h.BOOL: return (e) => typeof e == "boolean";
+		case h.STRING: return (e) => typeof e == "string" ? Me().checkUtf8(e) || "invalid UTF8" : !1;
+		case h.BYTES: return (e) => e instanceof Uint8Array;
+		case h.INT64:
+		case h.SFIXED64:
+		case h.SINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
 				return m.parse(e), !0;
 			} catch {
@@ -1933,8 +1939,8 @@ function ur(e) {
 			}
 			return !1;
 		};
-		case g.FIXED64:
-		case g.UINT64: return (e) => {
+		case h.FIXED64:
+		case h.UINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
 				return m.uParse(e), !0;
 			} catch {
@@ -1944,12 +1950,12 @@ function ur(e) {
 		};
 	}
 }
-function dr(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${fr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${pr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${gr(e.scalar)}` + n;
+function mr(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${hr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${gr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${yr(e.scalar)}` + n;
 }
-function fr(e) {
+function hr(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : sn(e) ? mr(e.field()) : cn(e) ? hr(e.field()) : ln(e) ? pr(e.desc) : an(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : un(e) ? _r(e.field()) : dn(e) ? vr(e.field()) : fn(e) ? gr(e.desc) : cn(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean": return String(e);
 		case "number": return String(e);
@@ -1957,95 +1963,95 @@ function fr(e) {
 		default: return typeof e;
 	}
 }
-function pr(e) {
+function gr(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function mr(e) {
+function _r(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
-		case "scalar": return `ReflectList (${g[e.scalar]})`;
+		case "scalar": return `ReflectList (${h[e.scalar]})`;
 	}
 }
-function hr(e) {
+function vr(e) {
 	switch (e.mapKind) {
-		case "message": return `ReflectMap (${g[e.mapKey]}, ${e.message.toString()})`;
-		case "enum": return `ReflectMap (${g[e.mapKey]}, ${e.enum.toString()})`;
-		case "scalar": return `ReflectMap (${g[e.mapKey]}, ${g[e.scalar]})`;
+		case "message": return `ReflectMap (${h[e.mapKey]}, ${e.message.toString()})`;
+		case "enum": return `ReflectMap (${h[e.mapKey]}, ${e.enum.toString()})`;
+		case "scalar": return `ReflectMap (${h[e.mapKey]}, ${h[e.scalar]})`;
 	}
 }
-function gr(e) {
+function yr(e) {
 	switch (e) {
-		case g.STRING: return "string";
-		case g.BOOL: return "boolean";
-		case g.INT64:
-		case g.SINT64:
-		case g.SFIXED64: return "bigint (int64)";
-		case g.UINT64:
-		case g.FIXED64: return "bigint (uint64)";
-		case g.BYTES: return "Uint8Array";
-		case g.DOUBLE: return "number (float64)";
-		case g.FLOAT: return "number (float32)";
-		case g.FIXED32:
-		case g.UINT32: return "number (uint32)";
-		case g.INT32:
-		case g.SFIXED32:
-		case g.SINT32: return "number (int32)";
+		case h.STRING: return "string";
+		case h.BOOL: return "boolean";
+		case h.INT64:
+		case h.SINT64:
+		case h.SFIXED64: return "bigint (int64)";
+		case h.UINT64:
+		case h.FIXED64: return "bigint (uint64)";
+		case h.BYTES: return "Uint8Array";
+		case h.DOUBLE: return "number (float64)";
+		case h.FLOAT: return "number (float32)";
+		case h.FIXED32:
+		case h.UINT32: return "number (uint32)";
+		case h.INT32:
+		case h.SFIXED32:
+		case h.SINT32: return "number (int32)";
 	}
 }
-var _r = t((() => {
-	_(), on(), rn(), un(), Ke(), Pe(), h();
+var br = t((() => {
+	g(), ln(), sn(), pn(), qe(), Fe(), ue();
 }));
-function vr(e, t, n = !0) {
-	return new jr(e, t, n);
-}
-function yr(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new w(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
-}
-function br(e, t) {
-	return ln(t) ? dn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? In(t.message) : t.message : t;
-}
-function xr(e, t, n) {
-	return t !== void 0 && (fn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
-		$typeName: e.message.typeName,
-		value: Or(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && T(t) && (t = Fn(t))), new jr(e.message, t, n);
+function xr(e, t, n = !0) {
+	return new Pr(e, t, n);
 }
 function Sr(e, t) {
-	return e.listKind == "message" ? br(e, t) : kr(e, t);
+	if (t.parent.typeName !== e.$typeName) throw new S(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
-function Cr(e, t, n) {
-	return e.listKind == "message" ? xr(e, t, n) : Or(e, t);
+function Cr(e, t) {
+	return fn(t) ? mn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? zn(t.message) : t.message : t;
 }
-function wr(e, t) {
-	return e.mapKind == "message" ? br(e, t) : kr(e, t);
+function wr(e, t, n) {
+	return t !== void 0 && (hn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+		$typeName: e.message.typeName,
+		value: jr(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && C(t) && (t = Rn(t))), new Pr(e.message, t, n);
 }
-function Tr(e, t, n) {
-	return e.mapKind == "message" ? xr(e, t, n) : t;
+function Tr(e, t) {
+	return e.listKind == "message" ? Cr(e, t) : Mr(e, t);
 }
-function Er(e) {
-	return typeof e == "string" || typeof e == "number" ? e : String(e);
+function Er(e, t, n) {
+	return e.listKind == "message" ? wr(e, t, n) : jr(e, t);
 }
 function Dr(e, t) {
+	return e.mapKind == "message" ? Cr(e, t) : Mr(e, t);
+}
+function Or(e, t, n) {
+	return e.mapKind == "message" ? wr(e, t, n) : t;
+}
+function kr(e) {
+	return typeof e == "string" || typeof e == "number" ? e : String(e);
+}
+function Ar(e, t) {
 	switch (t) {
-		case g.STRING: return e;
-		case g.INT32:
-		case g.FIXED32:
-		case g.UINT32:
-		case g.SFIXED32:
-		case g.SINT32: {
+		case h.STRING: return e;
+		case h.INT32:
+		case h.FIXED32:
+		case h.UINT32:
+		case h.SFIXED32:
+		case h.SINT32: {
 			let t = Number.parseInt(e);
 			if (Number.isFinite(t)) return t;
 			break;
 		}
-		case g.BOOL:
+		case h.BOOL:
 			switch (e) {
 				case "true": return !0;
 				case "false": return !1;
 			}
 			break;
-		case g.UINT64:
-		case g.FIXED64:
+		case h.UINT64:
+		case h.FIXED64:
 			try {
 				return m.uParse(e);
 			} catch {}
@@ -2056,75 +2062,75 @@ function Dr(e, t) {
 	}
 	return e;
 }
-function Or(e, t) {
+function jr(e, t) {
 	switch (e.scalar) {
-		case g.INT64:
-		case g.SFIXED64:
-		case g.SINT64:
+		case h.INT64:
+		case h.SFIXED64:
+		case h.SINT64:
 			"longAsString" in e && e.longAsString && typeof t == "string" && (t = m.parse(t));
 			break;
-		case g.FIXED64:
-		case g.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = m.uParse(t));
+		case h.FIXED64:
+		case h.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = m.uParse(t));
 	}
 	return t;
 }
-function kr(e, t) {
+function Mr(e, t) {
 	switch (e.scalar) {
-		case g.INT64:
-		case g.SFIXED64:
-		case g.SINT64:
+		case h.INT64:
+		case h.SFIXED64:
+		case h.SINT64:
 			"longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.parse(t));
 			break;
-		case g.FIXED64:
-		case g.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.uParse(t));
+		case h.FIXED64:
+		case h.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.uParse(t));
 	}
 	return t;
 }
-var Ar, jr, Mr, Nr, Pr = t((() => {
-	_(), _r(), rn(), y(), Mn(), hn(), fe(), h(), un(), Bn(), Ar = /* @__PURE__ */ new WeakMap(), jr = class {
+var Nr, Pr, Fr, Ir, Lr = t((() => {
+	g(), br(), sn(), v(), Fn(), vn(), pe(), ue(), pn(), Un(), Nr = /* @__PURE__ */ new WeakMap(), Pr = class {
 		get sortedFields() {
-			let e = Ar.get(this.desc);
+			let e = Nr.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return Ar.set(this.desc, t), t;
+			return Nr.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[v] = t ?? E(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[_] = t ?? w(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return yr(this.message, e), pe(this.message, e);
+			return Sr(this.message, e), me(this.message, e);
 		}
 		isSet(e) {
-			return yr(this.message, e), me(this.message, e);
+			return Sr(this.message, e), he(this.message, e);
 		}
 		clear(e) {
-			yr(this.message, e), be(this.message, e);
+			Sr(this.message, e), xe(this.message, e);
 		}
 		get(e) {
-			yr(this.message, e);
-			let t = ge(this.message, e);
+			Sr(this.message, e);
+			let t = _e(this.message, e);
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[v] === t || this.lists.set(e, n = new Mr(e, t, this.check)), n;
+					return n && n[_] === t || this.lists.set(e, n = new Fr(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[v] === t || this.maps.set(e, r = new Nr(e, t, this.check)), r;
-				case "message": return xr(e, t, this.check);
-				case "scalar": return t === void 0 ? ue(e.scalar, !1) : Or(e, t);
+					return r && r[_] === t || this.maps.set(e, r = new Ir(e, t, this.check)), r;
+				case "message": return wr(e, t, this.check);
+				case "scalar": return t === void 0 ? de(e.scalar, !1) : jr(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (yr(this.message, e), this.check) {
-				let n = or(e, t);
+			if (Sr(this.message, e), this.check) {
+				let n = lr(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? br(e, t) : cn(t) || sn(t) ? t[v] : kr(e, t), _e(this.message, e, n);
+			n = e.fieldKind == "message" ? Cr(e, t) : dn(t) || un(t) ? t[_] : Mr(e, t), ve(this.message, e, n);
 		}
 		getUnknown() {
 			return this.message.$unknown;
@@ -2132,7 +2138,7 @@ var Ar, jr, Mr, Nr, Pr = t((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, Mr = class {
+	}, Fr = class {
 		field() {
 			return this._field;
 		}
@@ -2140,26 +2146,26 @@ var Ar, jr, Mr, Nr, Pr = t((() => {
 			return this._arr.length;
 		}
 		constructor(e, t, n) {
-			this._field = e, this._arr = this[v] = t, this.check = n;
+			this._field = e, this._arr = this[_] = t, this.check = n;
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : Cr(this._field, t, this.check);
+			return t === void 0 ? void 0 : Er(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new w(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new S(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = sr(this._field, e, t);
+				let n = ur(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = Sr(this._field, t);
+			this._arr[e] = Tr(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = sr(this._field, this._arr.length, e);
+				let t = ur(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(Sr(this._field, e));
+			this._arr.push(Tr(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2171,44 +2177,44 @@ var Ar, jr, Mr, Nr, Pr = t((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield Cr(this._field, e, this.check);
+			for (let e of this._arr) yield Er(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, Cr(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, Er(this._field, this._arr[e], this.check)];
 		}
-	}, Nr = class {
+	}, Ir = class {
 		constructor(e, t, n = !0) {
-			this.obj = this[v] = t ?? {}, this.check = n, this._field = e;
+			this.obj = this[_] = t ?? {}, this.check = n, this._field = e;
 		}
 		field() {
 			return this._field;
 		}
 		set(e, t) {
 			if (this.check) {
-				let n = cr(this._field, e, t);
+				let n = dr(this._field, e, t);
 				if (n) throw n;
 			}
-			return ve(this.obj, Er(e), wr(this._field, t)), this;
+			return ye(this.obj, kr(e), Dr(this._field, t)), this;
 		}
 		delete(e) {
-			let t = Er(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = kr(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
 			for (let e of Object.keys(this.obj)) delete this.obj[e];
 		}
 		get(e) {
-			let t = ye(this.obj, Er(e));
-			return t !== void 0 && (t = Tr(this._field, t, this.check)), t;
+			let t = be(this.obj, kr(e));
+			return t !== void 0 && (t = Or(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, Er(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, kr(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield Dr(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield Ar(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [Dr(e[0], this._field.mapKey), Tr(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [Ar(e[0], this._field.mapKey), Or(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2217,43 +2223,43 @@ var Ar, jr, Mr, Nr, Pr = t((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield Tr(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield Or(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function Fr(e, t) {
-	return Ir(vr(e, t)).message;
+function Rr(e, t) {
+	return zr(xr(e, t)).message;
 }
-function Ir(e) {
-	let t = vr(e.desc);
+function zr(e) {
+	let t = xr(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Lr(n, t));
+			for (let t of e.get(n)) r.add(Br(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Lr(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], Br(n, t[1]));
 			break;
-		default: t.set(n, Lr(n, e.get(n)));
+		default: t.set(n, Br(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Lr(e, t) {
-	return e.message !== void 0 && ln(t) ? Ir(t) : e.scalar == g.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function Br(e, t) {
+	return e.message !== void 0 && fn(t) ? zr(t) : e.scalar == h.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var Rr = t((() => {
-	_(), Pr(), un();
+var Vr = t((() => {
+	g(), Lr(), pn();
 }));
-function O(e, t, ...n) {
+function E(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-var zr = t((() => {})), Br = t((() => {})), Vr, Hr, Ur, Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui = t((() => {
-	Kt(), zr(), Vr = /*@__PURE__*/ Bt({
+var Hr = t((() => {})), Ur = t((() => {})), Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui, di, fi, pi = t((() => {
+	Jt(), Hr(), Wr = /*@__PURE__*/ Ht({
 		name: "google/protobuf/descriptor.proto",
 		package: "google.protobuf",
 		messageType: [
@@ -4305,74 +4311,74 @@ var zr = t((() => {})), Br = t((() => {})), Vr, Hr, Ur, Wr, Gr, Kr, qr, Jr, Yr, 
 				}
 			]
 		}]
-	}), Hr = /*@__PURE__*/ O(Vr, 1), (function(e) {
+	}), Gr = /*@__PURE__*/ E(Wr, 1), (function(e) {
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
-	})(Ur ||= {}), (function(e) {
-		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(Wr ||= {}), (function(e) {
-		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
-	})(Gr ||= {}), (function(e) {
-		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	})(Kr ||= {}), (function(e) {
-		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
+		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	})(qr ||= {}), (function(e) {
-		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
+		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
 	})(Jr ||= {}), (function(e) {
-		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
+		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	})(Yr ||= {}), (function(e) {
-		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
+		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	})(Xr ||= {}), (function(e) {
-		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
+		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
 	})(Zr ||= {}), (function(e) {
-		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
+		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
 	})(Qr ||= {}), (function(e) {
-		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
+		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
 	})($r ||= {}), (function(e) {
-		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
+		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
 	})(ei ||= {}), (function(e) {
-		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
+		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
 	})(ti ||= {}), (function(e) {
-		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
+		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
 	})(ni ||= {}), (function(e) {
-		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
+		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
 	})(ri ||= {}), (function(e) {
-		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
+		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
 	})(ii ||= {}), (function(e) {
-		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
+		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
 	})(ai ||= {}), (function(e) {
-		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
+		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
 	})(oi ||= {}), (function(e) {
-		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
+		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
 	})(si ||= {}), (function(e) {
-		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
 	})(ci ||= {}), (function(e) {
+		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
+	})(li ||= {}), (function(e) {
+		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
+	})(ui ||= {}), (function(e) {
+		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
+	})(di ||= {}), (function(e) {
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
-	})(li ||= {});
-})), di = t((() => {})), fi = t((() => {}));
-function pi(e) {
+	})(fi ||= {});
+})), mi = t((() => {})), hi = t((() => {}));
+function gi(e) {
 	return Object.assign(Object.assign({
 		readUnknownFields: !0,
 		recursionLimit: 100
 	}, e), { depth: 0 });
 }
-function k(e, t, n) {
-	let r = E(e);
-	return mi(e).read(r, new Ge(t), pi(n), t.byteLength), r;
+function D(e, t, n) {
+	let r = w(e);
+	return _i(e).read(r, new Ke(t), gi(n), t.byteLength), r;
 }
-function mi(e) {
-	let t = Ei.get(e);
-	return t === void 0 && (t = hi(e)), t;
+function _i(e) {
+	let t = ki.get(e);
+	return t === void 0 && (t = vi(e)), t;
 }
-function hi(e) {
+function vi(e) {
 	let t = String(e), n = /* @__PURE__ */ new Map(), r = {
-		read: gi(t, n),
-		readGroup: _i(t, n)
+		read: yi(t, n),
+		readGroup: bi(t, n)
 	};
-	Ei.set(e, r);
-	for (let t of e.fields) n.set(t.number, vi(t));
+	ki.set(e, r);
+	for (let t of e.fields) n.set(t.number, xi(t));
 	return r;
 }
-function gi(e, t) {
+function yi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o = r.pos + a, s = n.$unknown ?? [];
@@ -4390,11 +4396,11 @@ function gi(e, t) {
 		s.length > 0 && (n.$unknown = s), i.depth--;
 	};
 }
-function _i(e, t) {
+function bi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o, s, c = n.$unknown ?? [];
-		for (; r.pos < r.len && ([o, s] = r.tag(), s != b.EndGroup);) {
+		for (; r.pos < r.len && ([o, s] = r.tag(), s != y.EndGroup);) {
 			let e = t.get(o);
 			if (e === void 0) {
 				let e = r.skip(s, o, i.recursionLimit - i.depth);
@@ -4405,21 +4411,21 @@ function _i(e, t) {
 				});
 			} else e(n, r, i, s);
 		}
-		if (s != b.EndGroup || o !== a) throw Error("invalid end group tag");
+		if (s != y.EndGroup || o !== a) throw Error("invalid end group tag");
 		c.length > 0 && (n.$unknown = c), i.depth--;
 	};
 }
-function vi(e) {
+function xi(e) {
 	switch (e.fieldKind) {
-		case "scalar": return yi(e);
-		case "enum": return bi(e);
-		case "message": return xi(e);
-		case "list": return Ci(e);
-		case "map": return wi(e);
+		case "scalar": return Si(e);
+		case "enum": return Ci(e);
+		case "message": return wi(e);
+		case "list": return Ei(e);
+		case "map": return Di(e);
 	}
 }
-function yi(e) {
-	let t = Ti(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function Si(e) {
+	let t = Oi(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4433,7 +4439,7 @@ function yi(e) {
 		e[n] = t(r);
 	};
 }
-function bi(e) {
+function Ci(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4452,7 +4458,7 @@ function bi(e) {
 		};
 		else if (o.readUnknownFields) {
 			let t = [];
-			ne(c, t);
+			p(c, t);
 			let n = e.$unknown ?? [];
 			n.push({
 				no: i,
@@ -4462,8 +4468,8 @@ function bi(e) {
 		}
 	};
 }
-function xi(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = Nn(e), i = Si(e);
+function wi(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = In(e), i = Ti(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4479,40 +4485,40 @@ function xi(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function Si(e) {
-	let t = mi(e.message);
+function Ti(e) {
+	let t = _i(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function Ci(e) {
+function Ei(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = Nn(e), i = Si(e);
+		let { toMessage: n, toLocal: r } = In(e), i = Ti(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? g.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Ti(n, e.utf8Validation, r), a = n != g.STRING && n != g.BYTES;
+	let n = e.listKind == "enum" ? h.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Oi(n, e.utf8Validation, r), a = n != h.STRING && n != h.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
-		if (o == b.LengthDelimited && a) {
+		if (o == y.LengthDelimited && a) {
 			let e = n.uint32() + n.pos;
 			for (; n.pos < e;) s.push(i(n));
 		} else s.push(i(n));
 	};
 }
-function wi(e) {
-	let t = e.localName, n = Ti(e.mapKey, e.utf8Validation, !1), r = ue(e.mapKey, !1), i, a;
+function Di(e) {
+	let t = e.localName, n = Oi(e.mapKey, e.utf8Validation, !1), r = de(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = Ti(t, e.utf8Validation, !1);
-			if (i = (e) => n(e), t == g.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
+			let t = e.scalar, n = Oi(t, e.utf8Validation, !1);
+			if (i = (e) => n(e), t == h.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
-				let e = ue(t, !1);
+				let e = de(t, !1);
 				a = () => e;
 			}
 			break;
@@ -4523,7 +4529,7 @@ function wi(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = Nn(e), r = mi(e.message).read;
+			let { toMessage: t, toLocal: n } = In(e), r = _i(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4545,78 +4551,80 @@ function wi(e) {
 				default: o.skip(t, e, s.recursionLimit - s.depth);
 			}
 		}
-		l === void 0 && (l = r), u === void 0 && (u = a()), ve(c, l, u);
+		l === void 0 && (l = r), u === void 0 && (u = a()), ye(c, l, u);
 	};
 }
-function Ti(e, t, n) {
+function Oi(e, t, n) {
 	switch (e) {
-		case g.STRING: return (e) => e.string(t);
-		case g.BOOL: return (e) => e.bool();
-		case g.DOUBLE: return (e) => e.double();
-		case g.FLOAT: return (e) => e.float();
-		case g.INT32: return (e) => e.int32();
-		case g.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
-		case g.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
-		case g.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
-		case g.BYTES: return (e) => e.bytes();
-		case g.FIXED32: return (e) => e.fixed32();
-		case g.SFIXED32: return (e) => e.sfixed32();
-		case g.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
-		case g.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
-		case g.UINT32: return (e) => e.uint32();
-		case g.SINT32: return (e) => e.sint32();
+		case h.STRING: return (e) => e.string(t);
+		case h.BOOL: return (e) => e.bool();
+		case h.DOUBLE: return (e) => e.double();
+		case h.FLOAT: return (e) => e.float();
+		case h.INT32: return (e) => e.int32();
+		case h.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
+		case h.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
+		case h.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
+		case h.BYTES: return (e) => e.bytes();
+		case h.FIXED32: return (e) => e.fixed32();
+		case h.SFIXED32: return (e) => e.sfixed32();
+		case h.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
+		case h.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
+		case h.UINT32: return (e) => e.uint32();
+		case h.SINT32: return (e) => e.sint32();
 	}
 }
-var Ei, Di = t((() => {
-	_(), fe(), y(), Bn(), Mn(), Ke(), oe(), Ei = /* @__PURE__ */ new WeakMap();
+var ki, Ai = t((() => {
+	g(), pe(), v(), Un(), Fn(), qe(), oe(), ki = /* @__PURE__ */ new WeakMap();
 }));
-function A(e, t) {
-	let n = k(Hr, Jt(e));
-	return n.messageType.forEach(Se), n.dependency = t?.map((e) => e.proto.name) ?? [], qe(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
+function O(e, t) {
+	let n = D(Gr, Zt(e));
+	return n.messageType.forEach(Ce), n.dependency = t?.map((e) => e.proto.name) ?? [], Je(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var Oi = t((() => {
-	nn(), ui(), zt(), Ce(), Di();
-})), ki = t((() => {})), Ai = t((() => {})), ji = t((() => {})), Mi = t((() => {})), j = t((() => {
-	Kt(), di(), Br(), fi(), Oi(), zr(), ki(), Ai(), ji(), Mi(), zt();
-})), Ni, Pi, Fi, Ii, M, Li, Ri = t((() => {
-	j(), Ni = /*@__PURE__*/ A("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSKkAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3NCDgoMX29wZW5fdGFibGVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYirkCwoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg8KC01BSU5URU5BTkNFEG4SCgoGQkFSUkVEEG8SDgoKTkFNRV9UQUtFThAyEhAKDE5BTUVfSU5WQUxJRBAzEhEKDVBBU1NXT1JEX1dFQUsQNBIPCgtMT0dJTl9XUk9ORxA1Eg8KC0hBU19BQ0NPVU5UEDYSDgoKTk9fQUNDT1VOVBA3EgoKBkJBTk5FRBA4Eg0KCUJPVFNfRlVMTBA5Eg4KClRBQkxFX0dPTkUQPBIVChFUQUJMRV9VTkFWQUlMQUJMRRA9Eg4KCk5PVF9TRUFURUQQPhIRCg1OVU1CRVJfUkVVU0VEED8SEwoPQUxSRUFEWV9ERUNJREVEEEASDgoKTlVNQkVSX0dBUBBBEhIKDlBST01QVF9VTktOT1dOEEISDwoLUFJPTVBUX0dPTkUQQxISCg5SRVNVTUVfSU5WQUxJRBBEEhIKDk1PVkVfSU5fRkxJR0hUEEUSEgoOTU9WRV9NQUxGT1JNRUQQRhIPCgtOT1RfT0ZGRVJFRBBHEhEKDVRJTEVfTk9UX0hFTEQQSBIVChFNVVNUX0RJU0NBUkRfVk9JRBBJEhYKElNFVFRMRU1FTlRfREVMQVlFRBBKEhEKDVJVTEVTX0lOVkFMSUQQSxIMCghOT1RfT1ZFUhBMEhAKDE5PVF9QUkFDVElDRRBNEhIKDlJFQ09SRF9JTlZBTElEEE4SDgoKVEFCTEVfRlVMTBBPEgkKBU1VVEVEEFoSEAoMRlJJRU5EU19GVUxMEFsSEQoMTUFUQ0hFU19GVUxMEIIBEhkKFE1BVENIRVNfQUREUkVTU19GVUxMEIMBEhkKFE1BVENIRVNfQ0xVU1RFUl9GVUxMEIQBEhMKDkNIQUxMRU5HRV9HT05FEIUBEhQKD0NIQUxMRU5HRVNfRlVMTBCGARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Pi = /*@__PURE__*/ O(Ni, 0), Fi = /*@__PURE__*/ O(Ni, 5), Ii = /*@__PURE__*/ O(Ni, 6), M = /* @__PURE__ */ function(e) {
+var ji = t((() => {
+	on(), pi(), Vt(), we(), Ai();
+})), Mi = t((() => {})), Ni = t((() => {})), Pi = t((() => {})), Fi = t((() => {})), k = t((() => {
+	Jt(), mi(), Ur(), hi(), ji(), Hr(), Mi(), Ni(), Pi(), Fi(), Vt();
+})), Ii, Li, Ri, zi, A, Bi, Vi = t((() => {
+	k(), Ii = /*@__PURE__*/ O("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSKkAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3NCDgoMX29wZW5fdGFibGVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYirkCwoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg8KC01BSU5URU5BTkNFEG4SCgoGQkFSUkVEEG8SDgoKTkFNRV9UQUtFThAyEhAKDE5BTUVfSU5WQUxJRBAzEhEKDVBBU1NXT1JEX1dFQUsQNBIPCgtMT0dJTl9XUk9ORxA1Eg8KC0hBU19BQ0NPVU5UEDYSDgoKTk9fQUNDT1VOVBA3EgoKBkJBTk5FRBA4Eg0KCUJPVFNfRlVMTBA5Eg4KClRBQkxFX0dPTkUQPBIVChFUQUJMRV9VTkFWQUlMQUJMRRA9Eg4KCk5PVF9TRUFURUQQPhIRCg1OVU1CRVJfUkVVU0VEED8SEwoPQUxSRUFEWV9ERUNJREVEEEASDgoKTlVNQkVSX0dBUBBBEhIKDlBST01QVF9VTktOT1dOEEISDwoLUFJPTVBUX0dPTkUQQxISCg5SRVNVTUVfSU5WQUxJRBBEEhIKDk1PVkVfSU5fRkxJR0hUEEUSEgoOTU9WRV9NQUxGT1JNRUQQRhIPCgtOT1RfT0ZGRVJFRBBHEhEKDVRJTEVfTk9UX0hFTEQQSBIVChFNVVNUX0RJU0NBUkRfVk9JRBBJEhYKElNFVFRMRU1FTlRfREVMQVlFRBBKEhEKDVJVTEVTX0lOVkFMSUQQSxIMCghOT1RfT1ZFUhBMEhAKDE5PVF9QUkFDVElDRRBNEhIKDlJFQ09SRF9JTlZBTElEEE4SDgoKVEFCTEVfRlVMTBBPEgkKBU1VVEVEEFoSEAoMRlJJRU5EU19GVUxMEFsSEQoMTUFUQ0hFU19GVUxMEIIBEhkKFE1BVENIRVNfQUREUkVTU19GVUxMEIMBEhkKFE1BVENIRVNfQ0xVU1RFUl9GVUxMEIQBEhMKDkNIQUxMRU5HRV9HT05FEIUBEhQKD0NIQUxMRU5HRVNfRlVMTBCGARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Li = /*@__PURE__*/ E(Ii, 0), Ri = /*@__PURE__*/ E(Ii, 5), zi = /*@__PURE__*/ E(Ii, 6), A = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
-	}({}), Li = /* @__PURE__ */ function(e) {
+	}({}), Bi = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
 	}({});
-})), zi, Bi = t((() => {
-	j(), zi = /*@__PURE__*/ A("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw");
-})), Vi, Hi, Ui, Wi, Gi = t((() => {
-	j(), Vi = /*@__PURE__*/ A("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Hi = /* @__PURE__ */ function(e) {
+})), Hi, Ui, Wi = t((() => {
+	k(), Hi = /*@__PURE__*/ O("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ui = /* @__PURE__ */ function(e) {
+		return e[e.AWAY = 0] = "AWAY", e[e.ONLINE = 1] = "ONLINE", e[e.WAITING = 2] = "WAITING", e[e.PLAYING = 3] = "PLAYING", e;
+	}({});
+})), Gi, Ki, qi, Ji, Yi = t((() => {
+	k(), Gi = /*@__PURE__*/ O("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ki = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), Ui = /*@__PURE__*/ O(Vi, 2), Wi = /*@__PURE__*/ O(Vi, 3);
-})), N, Ki, qi, Ji, Yi, Xi, Zi, Qi, $i, ea, ta, na, ra = t((() => {
-	j(), Ri(), N = /*@__PURE__*/ A("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCI6ChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCCIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Ni]), Ki = /*@__PURE__*/ O(N, 3), qi = /*@__PURE__*/ O(N, 4), Ji = /*@__PURE__*/ O(N, 5), Yi = /*@__PURE__*/ O(N, 6), Xi = /*@__PURE__*/ O(N, 7), Zi = /*@__PURE__*/ O(N, 8), Qi = /*@__PURE__*/ O(N, 9), $i = /*@__PURE__*/ O(N, 10), ea = /*@__PURE__*/ O(N, 11), ta = /*@__PURE__*/ O(N, 12), na = /*@__PURE__*/ O(N, 13);
-})), ia, aa, oa, sa, ca, la, ua, da, fa, pa = t((() => {
-	j(), Gi(), Ri(), Bi(), ra(), ia = /*@__PURE__*/ A("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIvIHCgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSKdAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgiQAoOUmVtYXRjaE9mZmVyZWQSDQoFdGFibGUYASABKAQSHwoCYnkYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24ikAEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUiZwoLV2F0Y2hlZEl0ZW0SJgoEdmlldxgBIAEoCzIWLnRlYWhvdXNlLnYxLlRhYmxlVmlld0gAEigKBWV2ZW50GAIgASgLMhcudGVhaG91c2UudjEuVGFibGVFdmVudEgAQgYKBGJvZHkiCAoGTWlzc2VkIioKC01haW50ZW5hbmNlEg0KBWluX21zGAEgASgNEgwKBG92ZXIYAiABKAgiGAoHUmVuZXdlZBINCgV0b2tlbhgBIAEoCSImCgdXYWl0aW5nEg0KBXRhYmxlGAEgASgEEgwKBG92ZXIYAiABKAgiFwoGTW92aW5nEg0KBXRhYmxlGAEgASgEIpoBCghQcm9ncmVzcxIOCgZ0aWNrZXQYASABKAQSEQoJd2FpdGVkX21zGAIgASgNEg4KBnBlb3BsZRgDIAEoDRINCgVzZWF0cxgEIAEoDRISCgpib3RzX2luX21zGAUgASgNEg8KB3dhaXRfbXMYBiABKA0SEQoJbWluX3NlYXRzGAcgASgNEhQKDHN0YXJ0c19pbl9tcxgIIAEoDSI2CgdNYXRjaGVkEg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBIMCgRvcGVuGAMgASgIIjsKCFVucXVldWVkEg4KBnRpY2tldBgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSI6CghEZXRhY2hlZBINCgV0YWJsZRgBIAEoBBIfCgRjb2RlGAIgASgOMhEudGVhaG91c2UudjEuQ29kZSKNBwoKVGFibGVFdmVudBIlCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWRIABIwCgxoYW5kX3N0YXJ0ZWQYAiABKAsyGC50ZWFob3VzZS52MS5IYW5kU3RhcnRlZEgAEg4KBGdhbWUYAyABKAxIABIlCgZwcm9tcHQYBCABKAsyEy50ZWFob3VzZS52MS5Qcm9tcHRIABIxCglhdXRvX3BsYXkYBSABKAsyHC50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWRIABIsCgpoYW5kX2VuZGVkGAYgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkSAASMAoMaGFuZF9zZXR0bGVkGAcgASgLMhgudGVhaG91c2UudjEuSGFuZFNldHRsZWRIABIuCgtyb3VuZF9lbmRlZBgIIAEoCzIXLnRlYWhvdXNlLnYxLlJvdW5kRW5kZWRIABIpCghyZWxlYXNlZBgJIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkSAASKwoJY29tbWl0dGVkGAogASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkSAASJwoHZGVsYXllZBgLIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWRIABIwCgxzZWF0X2NoYW5nZWQYDCABKAsyGC50ZWFob3VzZS52MS5TZWF0Q2hhbmdlZEgAEiMKBXJlYWR5GA0gASgLMhIudGVhaG91c2UudjEuUmVhZHlIABIrCglwcm9sb25nZWQYDiABKAsyFi50ZWFob3VzZS52MS5Qcm9sb25nZWRIABIpCghyZXNpZ25lZBgQIAEoCzIVLnRlYWhvdXNlLnYxLlJlc2lnbmVkSAASJQoGY2xvc2VkGBEgASgLMhMudGVhaG91c2UudjEuQ2xvc2VkSAASJQoGcGF1c2VkGBIgASgLMhMudGVhaG91c2UudjEuUGF1c2VkSAASJwoHc2VhdGluZxgTIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmdIABIuCgtzZWF0X3N0YXR1cxgUIAEoCzIXLnRlYWhvdXNlLnYxLlNlYXRTdGF0dXNIABIsCgpkcmF3X29mZmVyGBUgASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVySAASHwoEdHVybhgPIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm5CBgoEYm9keSLfAgoGT3BlbmVkEgwKBGdhbWUYASABKAkSDQoFcnVsZXMYAiABKAwSJAoFc2VhdHMYAyADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgVoYW5kcxgEIAEoDRINCgVzdGFrZRgFIAEoDRIiCgZsaW1pdHMYBiADKAsyEi50ZWFob3VzZS52MS5MaW1pdBISCgpyZXNlcnZlX21zGAcgASgNEgwKBGpzb24YCCABKAgSDwoHc2NvcmluZxgJIAEoCRIUCgxpbmNyZW1lbnRfbXMYCiABKA0SDQoFdGl0bGUYCyABKAkSDQoFd2FpdHMYDCABKAgSDQoFbWF0Y2gYDSABKAQSEwoLZHJhd19vZmZlcnMYDiABKAgSDgoGYWJvcnRzGA8gASgIEhIKCm9wZW5fZW5kZWQYECABKAgSDgoGY2hhaXJzGBEgASgNEhEKCW1pbl9zZWF0cxgSIAEoDSI7CgVMaW1pdBIQCghxdWVzdGlvbhgBIAEoCRIQCghsaW1pdF9tcxgCIAEoDRIOCgZzZWNyZXQYAyABKAgiZwoIU2VhdEluZm8SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIc3RyZW5ndGgYAyABKA0SDgoGcmF0aW5nGAQgASgDEgwKBHRlYW0YBSABKA0SDQoFY2hhaXIYBiABKA0iKQoLU2VhdENoYW5nZWQSDAoEc2VhdBgBIAEoDRIMCgRoZXJlGAIgASgIIsABCgdTZWF0aW5nEiQKBXNlYXRzGAEgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDgoGdG90YWxzGAIgAygDEhEKBHNlYXQYAyABKA1IAIgBARIQCghyZXNlYXRlZBgEIAEoCBIqCgpieXN0YW5kZXJzGAUgAygLMhYudGVhaG91c2UudjEuQnlzdGFuZGVyEg8KB3Rvb19mZXcYBiABKAgSFAoMbW92ZV9vZmZlcmVkGAcgASgIQgcKBV9zZWF0IlEKCUJ5c3RhbmRlchIjCgRpbmZvGAEgASgLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFdG90YWwYAiABKAMSEAoIc2l0c19vdXQYAyABKAgiWwoKU2VhdFN0YXR1cxIMCgRzZWF0GAEgASgNEhAKCGZpbmlzaGVkGAIgASgIEgwKBGxlZnQYAyABKAgSEAoIc2l0c19vdXQYBCABKAgSDQoFbW92ZWQYBSABKAgiRAoJRHJhd09mZmVyEg0KBXNlYXRzGAEgAygNEhgKC2RlY2xpbmVkX2J5GAIgASgNSACIAQFCDgoMX2RlY2xpbmVkX2J5IiMKBVJlYWR5EgwKBHNlYXQYASABKA0SDAoEaGFuZBgCIAEoDSIYCgZDbG9zZWQSDgoGcHJvbXB0GAEgASgEIhYKBlBhdXNlZBIMCgRvdmVyGAEgASgIIhgKCFJlc2lnbmVkEgwKBHNlYXQYASABKA0idQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDSJCCglTZWF0Q2xvY2sSEAoIbGltaXRfbXMYASABKA0SEgoKcmVzZXJ2ZV9tcxgCIAEoDRIPCgdydW5uaW5nGAMgASgIIkEKCVByb2xvbmdlZBIOCgZwcm9tcHQYASABKAQSEAoIbGltaXRfbXMYAiABKA0SEgoKcmVzZXJ2ZV9tcxgDIAEoDSI+CglDb21taXR0ZWQSDAoEaGFuZBgBIAEoDRISCgpjb21taXRtZW50GAIgASgMEg8KB3dhaXRfbXMYAyABKA0iKgoHRGVsYXllZBIfCgRjb2RlGAEgASgOMhEudGVhaG91c2UudjEuQ29kZSIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0i2QEKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIIkYKCFJldmVhbGVkEgwKBGhhbmQYASABKA0SDAoEc2VlZBgCIAEoDBIOCgZub25jZXMYAyADKAwSDgoGZGVhbGVyGAQgASgNIioKCFJlbGVhc2VkEg4KBnJlYXNvbhgBIAEoCRIOCgZ0aWNrZXQYAiABKAQiKQoIVW5zZWF0ZWQSDQoFdGFibGUYASABKAQSDgoGcmVhc29uGAIgASgJItQGCglUYWJsZVZpZXcSIwoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEgwKBGhhbmQYAiABKA0SDgoGZGVhbGVyGAMgASgNEg4KBnRvdGFscxgEIAMoAxIRCglhdXRvX3BsYXkYBSADKAgSDAoEZ2FtZRgGIAEoDBInCgZwcm9tcHQYByABKAsyFy50ZWFob3VzZS52MS5PcGVuUHJvbXB0EhMKC3JvdW5kX2VuZGVkGAggASgIEhAKCHJlbGVhc2VkGAkgASgIEgwKBHNlYXQYCiABKA0SEwoLbmV4dF9udW1iZXIYCyABKAQSDgoGdm9pZGVkGAwgASgIEikKCWNvbW1pdHRlZBgNIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZBInCghyZXZlYWxlZBgOIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEiUKB2RlbGF5ZWQYDyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkEgwKBGhlcmUYECADKAgSDQoFcmVhZHkYESADKAgSHwoEdHVybhgSIAEoCzIRLnRlYWhvdXNlLnYxLlR1cm4SEAoIcmVzaWduZWQYEyADKAgSDgoGcmVhc29uGBQgASgJEiMKBmVuZGluZxgVIAEoDjITLnRlYWhvdXNlLnYxLkVuZGluZxIOCgZwbGFjZXMYFiADKA0SEgoKZmluYWxfdmlldxgXIAEoDBIPCgd1bnJhdGVkGBggASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYGSABKAMSDgoGcGF1c2VkGBogASgIEiUKB3NlYXRpbmcYGyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nEikKCHN0YXR1c2VzGBwgAygLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1cxIqCgpkcmF3X29mZmVyGB0gASgLMhYudGVhaG91c2UudjEuRHJhd09mZmVyEg0KBWRyYXduGB4gASgIEg8KB2Fib3J0ZWQYHyABKAgSKwoIcHJldmlvdXMYICABKAsyGS50ZWFob3VzZS52MS5QcmV2aW91c0hhbmQSJgoHcmVsZWFzZRghIAEoCzIVLnRlYWhvdXNlLnYxLlJlbGVhc2VkIkEKCk9wZW5Qcm9tcHQSDgoGbnVtYmVyGAEgASgEEiMKBnByb21wdBgCIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdCJDCgxQcmV2aW91c0hhbmQSJQoFZW5kZWQYASABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQSDAoEdmlldxgCIAEoDCpPCgNPdXQSEwoPT1VUX1VOU1BFQ0lGSUVEEAASEAoMT1VUX1JFU0lHTkVEEAESDwoLT1VUX1RJTUVPVVQQAhIQCgxPVVRfRklOSVNIRUQQAypyCgZFbmRpbmcSFgoSRU5ESU5HX1VOU1BFQ0lGSUVEEAASEQoNRU5ESU5HX1BMQVlFRBABEhIKDkVORElOR19USU1FT1VUEAISFgoSRU5ESU5HX1JFU0lHTkFUSU9OEAMSEQoNRU5ESU5HX1ZPSURFRBAEQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
-		Vi,
-		Ni,
-		zi,
-		N
-	]), aa = /*@__PURE__*/ O(ia, 0), oa = /* @__PURE__ */ function(e) {
+	}({}), qi = /*@__PURE__*/ E(Gi, 2), Ji = /*@__PURE__*/ E(Gi, 3);
+})), j, Xi, Zi, Qi, $i, ea, ta, na, ra, ia, aa, oa, sa = t((() => {
+	k(), Vi(), j = /*@__PURE__*/ O("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCJPChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCBITCgttaW5fbWVtYmVycxgDIAEoDSIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiMKElJvb21EZWNsaW5lUmVxdWVzdBINCgV0YWJsZRgBIAEoBCISChBSb29tRGVjbGluZVJlcGx5IiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Ii]), Xi = /*@__PURE__*/ E(j, 3), Zi = /*@__PURE__*/ E(j, 4), Qi = /*@__PURE__*/ E(j, 5), $i = /*@__PURE__*/ E(j, 6), ea = /*@__PURE__*/ E(j, 7), ta = /*@__PURE__*/ E(j, 8), na = /*@__PURE__*/ E(j, 9), ra = /*@__PURE__*/ E(j, 10), ia = /*@__PURE__*/ E(j, 11), aa = /*@__PURE__*/ E(j, 12), oa = /*@__PURE__*/ E(j, 15);
+})), M, ca, la, N, ua, da, fa, pa, ma, ha, ga = t((() => {
+	k(), Yi(), Vi(), Wi(), sa(), M = /*@__PURE__*/ O("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIqwICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQifwoJTWF0Y2hOZXdzEgoKAmlkGAEgASgEEiUKBHNhaWQYAiABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZUgAEh8KA291dBgDIAEoDjIQLnRlYWhvdXNlLnYxLk91dEgAEhYKDGRyYXdfb2ZmZXJlZBgEIAEoCEgAQgYKBGJvZHki5AEKEENoYWxsZW5nZUNoYW5nZWQSMAoEa2luZBgBIAEoDjIiLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUNoYW5nZWQuS2luZBIKCgJpZBgCIAEoBBIfCgJieRgDIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgV0aXRsZRgEIAEoCSJiCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIMCghSRUNFSVZFRBABEgwKCEFDQ0VQVEVEEAISDAoIREVDTElORUQQAxINCglXSVRIRFJBV04QBBILCgdFWFBJUkVEEAUinQEKC1JvdW5kUmVzdWx0Eg0KBXRhYmxlGAEgASgEEgwKBGdhbWUYAiABKAkSDQoFdGl0bGUYAyABKAkSJAoFc2VhdHMYBCADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAUgASgNEg4KBnRvdGFscxgGIAMoAxIOCgZwbGFjZXMYByADKA0SDgoGdm9pZGVkGAggASgIIkAKDlJlbWF0Y2hPZmZlcmVkEg0KBXRhYmxlGAEgASgEEh8KAmJ5GAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uIj4KD1JlbWF0Y2hEZWNsaW5lZBINCgV0YWJsZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbGVmdBgDIAEoCCKQAQoHV2F0Y2hlZBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEgwKBGZyb20YAyABKA0SJwoFaXRlbXMYBCADKAsyGC50ZWFob3VzZS52MS5XYXRjaGVkSXRlbRIMCgRvdmVyGAUgASgIEiMKBHNhaWQYBiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZSJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQimgEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIo0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5It8CCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSLZAQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki1AYKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+		Gi,
+		Ii,
+		Hi,
+		j
+	]), ca = /*@__PURE__*/ E(M, 0), la = /*@__PURE__*/ E(M, 1), N = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
-	}({}), sa = /* @__PURE__ */ function(e) {
+	}({}), ua = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
-	}({}), ca = /*@__PURE__*/ O(ia, 17), la = /* @__PURE__ */ function(e) {
+	}({}), da = /*@__PURE__*/ E(M, 18), fa = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), ua = /*@__PURE__*/ O(ia, 44), da = /* @__PURE__ */ function(e) {
+	}({}), pa = /*@__PURE__*/ E(M, 45), ma = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
-	}({}), fa = /* @__PURE__ */ function(e) {
+	}({}), ha = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
 	}({});
-})), P, ma, ha, ga, _a, va, ya, ba, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja, F, Ya, Xa = t((() => {
-	j(), Bi(), pa(), P = /*@__PURE__*/ A("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIRCg9XaXRoZHJhd1JlcXVlc3QiDwoNV2l0aGRyYXdSZXBseSIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi7AEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBAUIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [zi, ia]), ma = /*@__PURE__*/ O(P, 0), ha = /*@__PURE__*/ O(P, 1), ga = /*@__PURE__*/ O(P, 2), _a = /*@__PURE__*/ O(P, 3), va = /*@__PURE__*/ O(P, 12), ya = /*@__PURE__*/ O(P, 13), ba = /*@__PURE__*/ O(P, 14), xa = /*@__PURE__*/ O(P, 18), Sa = /*@__PURE__*/ O(P, 19), Ca = /*@__PURE__*/ O(P, 20), wa = /*@__PURE__*/ O(P, 21), Ta = /*@__PURE__*/ O(P, 22), Ea = /*@__PURE__*/ O(P, 23), Da = /*@__PURE__*/ O(P, 25), Oa = /*@__PURE__*/ O(P, 28), ka = /*@__PURE__*/ O(P, 29), Aa = /*@__PURE__*/ O(P, 33), ja = /*@__PURE__*/ O(P, 34), Ma = /*@__PURE__*/ O(P, 36), Na = /*@__PURE__*/ O(P, 37), Pa = /*@__PURE__*/ O(P, 38), Fa = /*@__PURE__*/ O(P, 39), Ia = /*@__PURE__*/ O(P, 40), La = /*@__PURE__*/ O(P, 41), Ra = /*@__PURE__*/ O(P, 42), za = /*@__PURE__*/ O(P, 43), Ba = /*@__PURE__*/ O(P, 44), Va = /*@__PURE__*/ O(P, 45), Ha = /*@__PURE__*/ O(P, 46), Ua = /*@__PURE__*/ O(P, 47), Wa = /*@__PURE__*/ O(P, 48), Ga = /*@__PURE__*/ O(P, 49), Ka = /*@__PURE__*/ O(P, 50), qa = /*@__PURE__*/ O(P, 52), Ja = /*@__PURE__*/ O(P, 53), F = /* @__PURE__ */ function(e) {
+})), P, _a, va, ya, ba, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja, Ya, Xa, Za, F, Qa, $a = t((() => {
+	k(), Wi(), ga(), P = /*@__PURE__*/ O("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIRCg9XaXRoZHJhd1JlcXVlc3QiDwoNV2l0aGRyYXdSZXBseSIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi+wEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARINCgVtYXRjaBgMIAEoBEIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [Hi, M]), _a = /*@__PURE__*/ E(P, 0), va = /*@__PURE__*/ E(P, 1), ya = /*@__PURE__*/ E(P, 2), ba = /*@__PURE__*/ E(P, 3), xa = /*@__PURE__*/ E(P, 12), Sa = /*@__PURE__*/ E(P, 13), Ca = /*@__PURE__*/ E(P, 14), wa = /*@__PURE__*/ E(P, 18), Ta = /*@__PURE__*/ E(P, 19), Ea = /*@__PURE__*/ E(P, 20), Da = /*@__PURE__*/ E(P, 21), Oa = /*@__PURE__*/ E(P, 22), ka = /*@__PURE__*/ E(P, 23), Aa = /*@__PURE__*/ E(P, 25), ja = /*@__PURE__*/ E(P, 28), Ma = /*@__PURE__*/ E(P, 29), Na = /*@__PURE__*/ E(P, 33), Pa = /*@__PURE__*/ E(P, 34), Fa = /*@__PURE__*/ E(P, 36), Ia = /*@__PURE__*/ E(P, 37), La = /*@__PURE__*/ E(P, 38), Ra = /*@__PURE__*/ E(P, 39), za = /*@__PURE__*/ E(P, 40), Ba = /*@__PURE__*/ E(P, 41), Va = /*@__PURE__*/ E(P, 42), Ha = /*@__PURE__*/ E(P, 43), Ua = /*@__PURE__*/ E(P, 44), Wa = /*@__PURE__*/ E(P, 45), Ga = /*@__PURE__*/ E(P, 46), Ka = /*@__PURE__*/ E(P, 47), qa = /*@__PURE__*/ E(P, 48), Ja = /*@__PURE__*/ E(P, 49), Ya = /*@__PURE__*/ E(P, 50), Xa = /*@__PURE__*/ E(P, 52), Za = /*@__PURE__*/ E(P, 53), F = /* @__PURE__ */ function(e) {
 		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e[e.MOVE_TABLE = 7] = "MOVE_TABLE", e;
-	}({}), Ya = /* @__PURE__ */ function(e) {
+	}({}), Qa = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
 	}({});
-})), Za = t((() => {})), I = t((() => {
-	i(), Ri(), Xa(), ra(), pa(), Za();
+})), eo = t((() => {})), I = t((() => {
+	i(), Vi(), $a(), sa(), ga(), eo();
 }));
 I();
 var L = class extends Error {
@@ -4625,11 +4633,11 @@ var L = class extends Error {
 	constructor(e, t = "", n) {
 		super(`${r[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
 	}
-}, Qa = class extends Error {};
+}, to = class extends Error {};
 function R(e) {
 	return e instanceof L ? e.code : r.OK;
 }
-var $a = /* @__PURE__ */ new Set([
+var no = /* @__PURE__ */ new Set([
 	r.NOT_SENT,
 	r.BUSY,
 	r.MOVE_IN_FLIGHT,
@@ -4643,7 +4651,7 @@ var $a = /* @__PURE__ */ new Set([
 	r.SESSION_FORGOTTEN,
 	r.TOO_OFTEN
 ]);
-function eo(e) {
+function ro(e) {
 	return [
 		r.NOT_LOGGED_IN,
 		r.TOKEN_INVALID,
@@ -4651,45 +4659,45 @@ function eo(e) {
 		r.LOGGED_OUT
 	].includes(e);
 }
-var to = (e) => e === r.OUTCOME_UNKNOWN;
-function no(e) {
-	let t = R(e);
-	return to(t) || $a.has(t);
-}
-function ro(e) {
-	let t = e.seats[e.seat];
-	return t && co(t) && !e.ended && !e.released ? t : void 0;
-}
-function io(e) {
-	let t = e.seats.some((e) => e.player === 0n && co(e));
-	return !!e.drawOffers && !!ro(e) && !e.between && !e.drawOffer && !t;
-}
+var io = (e) => e === r.OUTCOME_UNKNOWN;
 function ao(e) {
-	return !!ro(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
+	let t = R(e);
+	return io(t) || no.has(t);
 }
 function oo(e) {
-	let t = ro(e);
-	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
+	let t = e.seats[e.seat];
+	return t && fo(t) && !e.ended && !e.released ? t : void 0;
 }
 function so(e) {
+	let t = e.seats.some((e) => e.player === 0n && fo(e));
+	return !!e.drawOffers && !!oo(e) && !e.between && !e.drawOffer && !t;
+}
+function co(e) {
+	return !!oo(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
+}
+function lo(e) {
+	let t = oo(e);
+	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
+}
+function uo(e) {
 	return e.ended || e.released || !!e.chairs || !!e.seats[e.seat]?.finished;
 }
-var co, lo = t((() => {
-	co = (e) => !e.resigned && !e.finished && !e.left;
+var fo, po = t((() => {
+	fo = (e) => !e.resigned && !e.finished && !e.left;
 }));
-lo();
-function uo(e, t) {
+po();
+function mo(e, t) {
 	let n = e.running ? Math.max(0, t - e.at) : 0, r = Math.max(0, n - e.limitMs);
 	return {
 		limitMs: Math.max(0, e.limitMs - n),
 		reserveMs: Math.max(0, e.reserveMs - r)
 	};
 }
-var fo = t((() => {})), po = t((() => {})), mo = t((() => {})), ho = t((() => {})), go = t((() => {})), _o = t((() => {})), z = t((() => {
-	fo(), on(), Mn(), Rr(), _(), po(), qt(), zt(), ar(), Di(), mo(), ho(), go(), Mn(), Pr(), fe(), Ke(), hn(), h(), _o();
+var ho = t((() => {})), go = t((() => {})), _o = t((() => {})), vo = t((() => {})), yo = t((() => {})), bo = t((() => {})), z = t((() => {
+	ho(), ln(), Fn(), Vr(), g(), go(), Xt(), Vt(), cr(), Ai(), _o(), vo(), yo(), Fn(), Lr(), pe(), qe(), vn(), ue(), bo();
 }));
 z(), I();
-var vo = class {
+var xo = class {
 	e;
 	next = 0n;
 	lane = [];
@@ -4732,8 +4740,8 @@ var vo = class {
 		this.table === e && (this.table = 0n, this.ticket = t, this.e.changed());
 	}
 	join(e, t) {
-		let n = Fr(Ca, e), i = this.table;
-		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, D(Ca, n)), wa, (e, n, a) => {
+		let n = Rr(Ea, e), i = this.table;
+		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, T(Ea, n)), Da, (e, n, a) => {
 			let o = R(n);
 			n === void 0 || o === r.ALREADY_QUEUED ? (this.table === i && this.announced !== a?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = a?.ticket ?? 0n, this.lost = !1) : o === r.AT_TABLE && this.bound(a?.table ?? 0n), e && (o === r.ALREADY_QUEUED || o === r.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, a));
 		});
@@ -4743,12 +4751,12 @@ var vo = class {
 	}
 	cancel(e, t) {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
-		for (let e of n) e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), Da, () => {});
+		for (let e of n) e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), Aa, () => {});
 		let i;
-		return this.command("queue.cancel", (t) => D(Ta, E(Ta, {
+		return this.command("queue.cancel", (t) => T(Oa, w(Oa, {
 			number: t,
 			ticket: i ??= e || this.ticket
-		})), Ea, (e, i, a) => {
+		})), ka, (e, i, a) => {
 			let o = R(i);
 			o === r.AT_TABLE ? this.bound(a?.table ?? 0n) : (i === void 0 || o === r.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && o === r.NO_TICKET && (i = void 0), this.e.out.changed = !0, this.e.later(() => t(i));
 		});
@@ -4763,14 +4771,14 @@ var vo = class {
 			ready: () => this.e.online,
 			payload: () => (i !== this.e.gen && (i = this.e.gen, a = this.next++, o ||= s, s = !1), t(a)),
 			open: (e) => {
-				s ||= to(R(e));
+				s ||= io(R(e));
 			},
 			done: (e, t) => r(o, e, t)
 		});
 	}
 };
 z(), I();
-var yo = 5, bo = 500, xo = 250, So = class {
+var So = 5, Co = 500, wo = 250, To = class {
 	e;
 	q;
 	id = 0n;
@@ -4802,7 +4810,7 @@ var yo = 5, bo = 500, xo = 250, So = class {
 			this.unknown ? this.end(new L(r.OUTCOME_UNKNOWN, `${t.method} was given up`, { cause: e })) : this.end(e instanceof L ? e : new L(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 			return;
 		}
-		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(E(Fi, {
+		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(w(Ri, {
 			id: this.id,
 			method: t.method,
 			table: t.table,
@@ -4818,7 +4826,7 @@ var yo = 5, bo = 500, xo = 250, So = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === r.OK || e.payload.length > 0) && (t = k(this.q.reply, e.payload)), e.code !== r.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === r.OK || e.payload.length > 0) && (t = D(this.q.reply, e.payload)), e.code !== r.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4828,13 +4836,13 @@ var yo = 5, bo = 500, xo = 250, So = class {
 		this.outcome(e, void 0, !1);
 	}
 	outcome(e, t, n) {
-		if (this.flying = !1, this.q.once || !no(e)) {
+		if (this.flying = !1, this.q.once || !ao(e)) {
 			this.replied = n && (e === void 0 || R(e) !== r.OK), this.end(e, t);
 			return;
 		}
-		if (this.unknown ||= to(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
-		let i = Math.min(yo * 2 ** Math.min(this.tries, 10), bo);
-		if (this.tries++, this.e.out.changed = !0, R(e) === r.TOO_OFTEN) i = Math.max(i, xo);
+		if (this.unknown ||= io(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
+		let i = Math.min(So * 2 ** Math.min(this.tries, 10), Co);
+		if (this.tries++, this.e.out.changed = !0, R(e) === r.TOO_OFTEN) i = Math.max(i, wo);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4862,26 +4870,26 @@ var yo = 5, bo = 500, xo = 250, So = class {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
 	}
 	leave() {
-		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, Co(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && Co(this.q.lane, this), this.q.ended?.();
+		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, Eo(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && Eo(this.q.lane, this), this.q.ended?.();
 	}
 };
-function Co(e, t) {
+function Eo(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
 z(), I();
-var wo = {
-	create: [qi, [r.IN_ROOM]],
-	enter: [Ji, [r.IN_ROOM]],
-	rematch: [ta, [r.IN_ROOM]],
-	leave: [Yi, [r.NO_ROOM]],
-	ready: [Xi, []],
-	seat: [Qi, []],
-	change: [Zi, []],
-	kick: [$i, [r.NOT_FOUND]],
-	start: [ea, [r.ALREADY_QUEUED, r.AT_TABLE]],
-	sit: [na, [r.ALREADY_QUEUED, r.AT_TABLE]]
-}, To = class {
+var Do = {
+	create: [Zi, [r.IN_ROOM]],
+	enter: [Qi, [r.IN_ROOM]],
+	rematch: [aa, [r.IN_ROOM]],
+	leave: [$i, [r.NO_ROOM]],
+	ready: [ea, []],
+	seat: [na, []],
+	change: [ta, []],
+	kick: [ra, [r.NOT_FOUND]],
+	start: [ia, [r.ALREADY_QUEUED, r.AT_TABLE]],
+	sit: [oa, [r.ALREADY_QUEUED, r.AT_TABLE]]
+}, Oo = class {
 	e;
 	known;
 	constructor(e) {
@@ -4906,46 +4914,46 @@ var wo = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [i, a] = wo[e], o = E(i, t), s = (e) => (o.number = e, D(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
-		return l.command(`room.${e}`, s, Ki, (t, i, s) => {
+		let [i, a] = Do[e], o = w(i, t), s = (e) => (o.number = e, T(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
+		return l.command(`room.${e}`, s, Xi, (t, i, s) => {
 			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room);
 			let d = e !== "enter" || s?.room?.code === o.code;
 			t && d && a.includes(R(i)) && (i = void 0), t && c && R(i) === r.NO_ROOM && (i = new L(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.later(() => n(i));
 		});
 	}
 };
-j(), ra(), pa();
-var Eo = /*@__PURE__*/ A("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [N, ia]), Do = /* @__PURE__ */ function(e) {
+k(), sa(), ga();
+var ko = /*@__PURE__*/ O("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, M]), Ao = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), Oo = /*@__PURE__*/ O(Eo, 2), ko = /*@__PURE__*/ O(Eo, 3), Ao = /*@__PURE__*/ O(Eo, 4), jo = /*@__PURE__*/ O(Eo, 5);
-j(), Gi(), pa();
-var B = /*@__PURE__*/ A("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIoAFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSISChBNYXRjaExpc3RSZXF1ZXN0IvUBCg5NYXRjaExpc3RSZXBseRIjCgdtYXRjaGVzGAEgAygLMhIudGVhaG91c2UudjEuTWF0Y2gSKQoHdGlja2V0cxgCIAMoCzIYLnRlYWhvdXNlLnYxLk1hdGNoVGlja2V0EhsKE3Jlc3VsdHNfdW5hdmFpbGFibGUYAyABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgEIAEoAxIqCgpjaGFsbGVuZ2VzGAUgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlEjAKEGVuZGVkX2NoYWxsZW5nZXMYBiADKAsyFi50ZWFob3VzZS52MS5DaGFsbGVuZ2UiSwoQTWF0Y2hKb2luUmVxdWVzdBILCgNrZXkYASABKAYSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVoYW5kcxgEIAEoDSIgCg5NYXRjaEpvaW5SZXBseRIOCgZ0aWNrZXQYASABKAQiJAoSTWF0Y2hDYW5jZWxSZXF1ZXN0Eg4KBnRpY2tldBgBIAEoBCISChBNYXRjaENhbmNlbFJlcGx5IiAKEk1hdGNoUmVzdWx0UmVxdWVzdBIKCgJpZBgBIAEoBCI4ChBNYXRjaFJlc3VsdFJlcGx5EiQKBHZpZXcYASABKAsyFi50ZWFob3VzZS52MS5UYWJsZVZpZXciHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
-	Eo,
-	Vi,
-	ia
-]), Mo = /* @__PURE__ */ function(e) {
+}({}), jo = /*@__PURE__*/ E(ko, 2), Mo = /*@__PURE__*/ E(ko, 3), No = /*@__PURE__*/ E(ko, 4), Po = /*@__PURE__*/ E(ko, 5);
+k(), Yi(), ga();
+var B = /*@__PURE__*/ O("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIoAFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+	ko,
+	Gi,
+	M
+]), V = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), No = /*@__PURE__*/ O(B, 2), Po = /*@__PURE__*/ O(B, 3), Fo = /*@__PURE__*/ O(B, 4), Io = /*@__PURE__*/ O(B, 5), Lo = /*@__PURE__*/ O(B, 6), Ro = /*@__PURE__*/ O(B, 7), zo = /*@__PURE__*/ O(B, 8), Bo = /*@__PURE__*/ O(B, 9), Vo = /*@__PURE__*/ O(B, 10), Ho = /*@__PURE__*/ O(B, 11), Uo = /*@__PURE__*/ O(B, 12);
+}({}), Fo = /*@__PURE__*/ E(B, 2), Io = /*@__PURE__*/ E(B, 3), Lo = /*@__PURE__*/ E(B, 4), Ro = /*@__PURE__*/ E(B, 5), zo = /*@__PURE__*/ E(B, 6), Bo = /*@__PURE__*/ E(B, 7), Vo = /*@__PURE__*/ E(B, 8), Ho = /*@__PURE__*/ E(B, 9), Uo = /*@__PURE__*/ E(B, 10), Wo = /*@__PURE__*/ E(B, 11), Go = /*@__PURE__*/ E(B, 12);
 z(), I();
-var Wo = class extends Error {}, V = class extends L {
+var Ko = class extends Error {}, H = class extends L {
 	constructor() {
 		super(r.BAD_REQUEST, "the client has detached from the table");
 	}
-}, Go = -1;
-function Ko({ kind: e, payload: t }) {
+}, qo = -1;
+function Jo({ kind: e, payload: t }) {
 	try {
-		if (e === M.SNAPSHOT) return k(ua, t);
-		let { body: n } = k(ca, t);
+		if (e === A.SNAPSHOT) return D(pa, t);
+		let { body: n } = D(da, t);
 		return n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
 		return {};
 	}
 }
-var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
+var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 	r.NUMBER_REUSED,
 	r.ALREADY_DECIDED,
 	r.NUMBER_GAP
-]), Qo = class {
+]), es = class {
 	e;
 	id;
 	wakeUp;
@@ -4979,11 +4987,11 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 	attach() {
 		let e = this.e;
 		if (!e.online || e.held || this.pending === e.gen || this.attached === e.gen && !this.behind || e.current !== this) return;
-		let t = e.gen, n = D(Aa, E(Aa, { lastEvent: this.last }));
+		let t = e.gen, n = T(Na, w(Na, { lastEvent: this.last }));
 		this.pending = t, this.behind = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
-			reply: ja,
+			reply: Pa,
 			once: !0,
 			payload: () => n,
 			ready: () => e.online,
@@ -4994,7 +5002,7 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 		let i = this.e;
 		if (this.pending === e && (this.pending = 0), e === i.gen && i.online && i.seats.get(this.id) === this) {
 			if (t === void 0 || R(t) === r.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? Go : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(E(aa, { body: {
+				if (this.reseats || (this.seat = n?.watching ? qo : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(w(ca, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5004,14 +5012,14 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 					this.attach();
 					return;
 				}
-				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new V());
+				if (this.attached = e, i.current === this) for (let e of [...i.seats.values()]) e !== this && e.close(new H());
 				this.behind && this.wake(), i.changed();
-			} else no(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
+			} else ao(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === r.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
 		this.e.out.timers.push({
-			after: qo,
+			after: Yo,
 			fire: () => this.attach()
 		});
 	}
@@ -5019,7 +5027,7 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 		this.e.ask({
 			method: "match.list",
 			table: 0n,
-			reply: Po,
+			reply: Io,
 			once: !0,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			ready: () => this.e.online,
@@ -5027,20 +5035,20 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 		});
 	}
 	matchChanged({ kind: e, id: t, table: n }) {
-		e === oa.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
+		e === N.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
 	}
 	lost() {
 		this.end(new L(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === M.EVENT;
+		let { stats: t } = this.e, n = e.kind === A.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
 					t.gaps++, this.behind = !0;
-				} else if (!n && e.kind !== M.SNAPSHOT) return;
+				} else if (!n && e.kind !== A.SNAPSHOT) return;
 				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : this.accept(e);
 				this.wake();
 			}
@@ -5048,8 +5056,8 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 	}
 	accept(e) {
 		this.events.push(e), this.last = e.number, this.faults = 0;
-		let { seating: t, release: n } = Ko(e);
-		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? Go, this.reseats = this.moves.open = !0);
+		let { seating: t, release: n } = Jo(e);
+		n?.ticket && this.e.queue.moved(this.id, n.ticket), t && (this.seat = t.seat ?? qo, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
@@ -5059,28 +5067,28 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 		this.behind && this.attach();
 	}
 	fault(e) {
-		this.faults++, this.faults >= Yo ? this.end(new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= Jo && (this.last = Xo);
+		this.faults++, this.faults >= Zo ? this.end(new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= Xo && (this.last = Qo);
 	}
 	startOver() {
-		this.events = [], this.last = Xo, this.behind = !0, this.attach();
+		this.events = [], this.last = Qo, this.behind = !0, this.attach();
 	}
 	move(e, t) {
-		let n = Fr(Na, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
+		let n = Rr(Ia, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
 		this.err || a.moves.set(this.id, o);
-		let l = new So(a, {
+		let l = new To(a, {
 			method: "table.move",
 			table: this.id,
-			reply: Pa,
+			reply: La,
 			lane: o.lane,
 			ended: c,
 			ready: () => {
-				if (o.over) throw new V();
-				return l.sent && this.err instanceof V ? a.online : this.ready();
+				if (o.over) throw new H();
+				return l.sent && this.err instanceof H ? a.online : this.ready();
 			},
-			payload: () => (i ||= (n.number = o.next, D(Na, n)), i),
+			payload: () => (i ||= (n.number = o.next, T(Ia, n)), i),
 			doubt: s,
 			done: (e) => {
-				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? Zo.has(R(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && R(e) === r.TABLE_GONE && (e = new L(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
+				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? $o.has(R(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && R(e) === r.TABLE_GONE && (e = new L(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
 			}
 		});
 		return l.start();
@@ -5089,32 +5097,32 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = D(Va, E(Va));
+		let t = T(Wa, w(Wa));
 		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
-			reply: Ha,
+			reply: Ga,
 			payload: () => t,
 			ended: () => this.e.leaving.delete(this),
 			ready: () => {
-				if (this.moves.over) throw new V();
+				if (this.moves.over) throw new H();
 				return this.e.online;
 			},
 			done: (t) => {
-				this.end(new Wo("the table was left")), this.e.later(() => e(this.moves.over || R(t) === r.TABLE_GONE ? void 0 : t));
+				this.end(new Ko("the table was left")), this.e.later(() => e(this.moves.over || R(t) === r.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
 	detach() {
 		let { e } = this, { gen: t } = e;
-		e.seats.get(this.id) === this && (this.close(new V()), e.ask({
+		e.seats.get(this.id) === this && (this.close(new H()), e.ask({
 			method: "table.detach",
 			table: this.id,
-			reply: Ma,
+			reply: Fa,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
-				if (!e.online || e.gen !== t || e.seats.size > 0) throw new V();
+				if (!e.online || e.gen !== t || e.seats.size > 0) throw new H();
 				return !0;
 			}
 		}));
@@ -5136,18 +5144,18 @@ var qo = 100, [Jo, Yo] = [2, 4], Xo = 2n ** 63n, Zo = /* @__PURE__ */ new Set([
 	}
 };
 z(), I();
-var $o = () => ({
+var ts = () => ({
 	calls: [],
 	timers: [],
 	done: [],
 	changed: !1,
 	notices: []
-}), es = class extends Error {
+}), ns = class extends Error {
 	bye;
 	constructor(e) {
 		super(`the gateway said goodbye: ${r[e.code] ?? e.code} ${e.detail}`), this.bye = e;
 	}
-}, ts = class {
+}, rs = class {
 	cfg;
 	stats = {
 		disconnects: 0,
@@ -5157,8 +5165,8 @@ var $o = () => ({
 		gaps: 0,
 		overflows: 0
 	};
-	queue = new vo(this);
-	rooms = new To(this);
+	queue = new xo(this);
+	rooms = new Oo(this);
 	err;
 	online = !1;
 	held = !1;
@@ -5168,53 +5176,53 @@ var $o = () => ({
 	seats = /* @__PURE__ */ new Map();
 	moves = /* @__PURE__ */ new Map();
 	leaving = /* @__PURE__ */ new Set();
-	out = $o();
+	out = ts();
 	late = !1;
 	login;
 	logins = 0n;
 	lastID = 0n;
 	constructor(e) {
-		this.cfg = e, this.login = E(ba, { token: e.token });
+		this.cfg = e, this.login = w(Ca, { token: e.token });
 	}
 	take() {
 		let e = this.out;
-		return this.out = $o(), e;
+		return this.out = ts(), e;
 	}
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return E(Fi, {
+		if (this.login.token === "" && n !== void 0) return w(Ri, {
 			method: "auth.oidc",
-			payload: D(_a, E(_a, { idToken: n }))
+			payload: T(ba, w(ba, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return E(Fi, {
+		if (this.login.token === "" && t !== void 0) return w(Ri, {
 			method: "auth.login",
-			payload: D(ga, E(ga, {
+			payload: T(ya, w(ya, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = D(ma, E(ma, { name: e }));
-			return E(Fi, {
+			let t = T(_a, w(_a, { name: e }));
+			return w(Ri, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = E(ha, {
+		let r = w(va, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return E(Fi, {
+		return w(Ri, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: D(ha, r)
+			payload: T(va, r)
 		});
 	}
 	static loggedIn(e) {
 		if (e.code !== r.OK) throw new L(e.code, `the login: ${e.detail}`);
-		return k(ba, e.payload);
+		return D(Ca, e.payload);
 	}
 	up(e) {
 		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen++, this.online = !0, this.late = !1, this.login = {
@@ -5257,12 +5265,12 @@ var $o = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === M.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === A.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
 	}
 	notice(e) {
 		let t;
 		try {
-			t = k(aa, e.payload);
+			t = D(ca, e.payload);
 		} catch {
 			return;
 		}
@@ -5296,6 +5304,7 @@ var $o = () => ({
 			case "screen":
 			case "roundResult":
 			case "rematchOffered":
+			case "rematchDeclined":
 			case "challengeChanged":
 			case "matchNews":
 				this.out.notices.push(t);
@@ -5310,7 +5319,7 @@ var $o = () => ({
 		}
 	}
 	comeBack(e) {
-		if (e instanceof es) {
+		if (e instanceof ns) {
 			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye;
 			return r ? { wait: i } : {
 				wait: 0,
@@ -5353,7 +5362,7 @@ var $o = () => ({
 		return this.login.token;
 	}
 	use(e, t, n = 0n) {
-		let r = this.seats.get(e) ?? new Qo(this, e, t, n), i = this.current !== r;
+		let r = this.seats.get(e) ?? new es(this, e, t, n), i = this.current !== r;
 		return this.seats.delete(e), this.seats.set(e, r), i ? r.doubt() : r.attach(), r;
 	}
 	get current() {
@@ -5377,7 +5386,7 @@ var $o = () => ({
 		});
 	}
 	ask(e) {
-		return new So(this, e).start();
+		return new To(this, e).start();
 	}
 	nextID() {
 		return ++this.lastID;
@@ -5390,7 +5399,7 @@ var $o = () => ({
 		].filter((e) => e?.open);
 		if (r.length !== 0) {
 			for (let e of r) e.over = !0;
-			this.moves.delete(e), t?.close(new Wo("the player has returned to the table"));
+			this.moves.delete(e), t?.close(new Ko("the player has returned to the table"));
 		}
 	}
 	unbind(e) {
@@ -5404,7 +5413,7 @@ var $o = () => ({
 		this.out.done.push(e);
 	}
 };
-function ns(e, t) {
+function is(e, t) {
 	return (e) => t({
 		opened: () => {
 			e.opened();
@@ -5416,7 +5425,7 @@ function ns(e, t) {
 	});
 }
 I();
-var rs = class {
+var as = class {
 	base;
 	constructor(e) {
 		this.base = e;
@@ -5428,13 +5437,13 @@ var rs = class {
 		return this.login(e, t);
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? is(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? os(t) : {})).json();
 	}
 	resume() {
 		return this.login("resume", {});
 	}
 	async logout() {
-		await this.ask("auth/logout", is({}));
+		await this.ask("auth/logout", os({}));
 	}
 	queues() {
 		return this.read("queues");
@@ -5447,10 +5456,10 @@ var rs = class {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, is(t))).json();
+		return (await this.ask(e, os(t))).json();
 	}
 	async login(e, t) {
-		let n = await (await this.ask(`auth/${e}`, is(t))).json();
+		let n = await (await this.ask(`auth/${e}`, os(t))).json();
 		return {
 			...n,
 			id: BigInt(n.player)
@@ -5469,13 +5478,13 @@ var rs = class {
 		let o = await a.json().catch(() => ({})), s = r[o.code];
 		throw s ? new L(s, o.detail) : a.status === 401 ? new L(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new L(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
 	}
-}, is = (e) => ({
+}, os = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
 I();
-var as = () => ({
+var ss = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5488,76 +5497,86 @@ var as = () => ({
 	bound: 0n,
 	notices: []
 });
-Gi(), I();
-var os = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, ss = class {
+Yi(), I();
+var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, ls = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
 		this.repeat = e;
 	}
 	async list() {
-		let e = new Set(this.dismissed), t = await this.repeat("match.list", No, {}, Po);
+		let e = new Set(this.dismissed), t = await this.repeat("match.list", Fo, {}, Io);
 		return {
 			...t,
 			matches: t.matches.filter((t) => !e.has(t.id) && !this.dismissed.has(t.id))
 		};
 	}
+	async finished(e) {
+		let { matches: t } = await this.repeat("match.list", Fo, {
+			finished: !0,
+			before: e
+		}, Io), n = t.filter((e) => e.state === V.FINISHED);
+		return n.slice(1 + n.findIndex((t) => t.id === e));
+	}
+	async summary(e) {
+		return (await this.repeat("match.result", Vo, { id: e }, Ho)).match;
+	}
 	async join({ queue: e, mode: t, hands: n }) {
-		return (await this.repeat("match.join", Fo, {
-			key: os(),
+		return (await this.repeat("match.join", Lo, {
+			key: cs(),
 			queue: e,
 			mode: t,
 			hands: n
-		}, Io)).ticket;
+		}, Ro)).ticket;
 	}
 	async cancel(e) {
-		await this.repeat("match.cancel", Lo, { ticket: e }, Ro);
+		await this.repeat("match.cancel", zo, { ticket: e }, Bo);
 	}
 	sendChallenge(e) {
-		return this.challengeCall("challenge.send", Oo, {
+		return this.challengeCall("challenge.send", jo, {
 			...e,
-			key: os()
+			key: cs()
 		});
 	}
 	challengeRematch(e) {
-		return this.challengeCall("match.rematch", ko, {
+		return this.challengeCall("match.rematch", Mo, {
 			id: e,
-			key: os()
+			key: cs()
 		});
 	}
 	challenge(e, t) {
-		return this.challengeCall(`challenge.${e}`, Ao, t);
+		return this.challengeCall(`challenge.${e}`, No, t);
 	}
 	async dismissChallenge(e) {
-		await this.repeat("challenge.dismiss", Ao, { id: e }, jo);
+		await this.repeat("challenge.dismiss", No, { id: e }, Po);
 	}
 	async challengeCall(e, t, n) {
-		let { challenge: i } = await this.repeat(e, t, n, jo);
+		let { challenge: i } = await this.repeat(e, t, n, Po);
 		if (!i) throw new L(r.BAD_FRAME, "the reply has no challenge");
 		return i;
 	}
 	talk(e, t) {
 		let n = !!(t.text || t.emote);
-		return this.repeat("match.talk", Uo, {
+		return this.repeat("match.talk", Go, {
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? os() : 0n)
+				key: t.key || (n ? cs() : 0n)
 			}
-		}, Wi);
+		}, Ji);
 	}
 	async dismiss(e, t = Promise.resolve(r.OK)) {
 		this.dismissed.add(e);
 		try {
-			await t === r.OK && await this.repeat("match.seen", Vo, { id: e }, Ho);
+			await t === r.OK && await this.repeat("match.seen", Uo, { id: e }, Wo);
 		} finally {
 			this.dismissed.delete(e);
 		}
 	}
 	async locate(e) {
 		let t = (await this.list()).matches.find((t) => t.id === e);
-		if (t && t.state !== Mo.FINISHED) return t.table;
-		let { view: n } = await this.repeat("match.result", zo, { id: e }, Bo);
+		if (t && t.state !== V.FINISHED) return t.table;
+		let { view: n } = await this.repeat("match.result", Vo, { id: e }, Ho);
 		if (!n?.opened) throw new L(r.BAD_FRAME, "the result has no view");
 		return {
 			...n,
@@ -5570,7 +5589,7 @@ var os = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, cs = 5e3, ls = class {
+}, us = 5e3, ds = class {
 	id;
 	bound;
 	on;
@@ -5590,7 +5609,7 @@ var os = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, cs));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, us));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5599,8 +5618,25 @@ var os = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		return clearTimeout(this.timer), ++this.searches;
 	}
 };
+z();
+var fs = {
+	"account.hands": "me/hands",
+	"account.profile": "me",
+	"board.show": "boards",
+	"chat.blocked": "chat/blocked",
+	"friend.list": "friends",
+	"ladder.show": "ladder",
+	"match.list": "me/matches",
+	"match.result": "me/matches/result",
+	"player.profile": "players",
+	"queue.list": "queues"
+}, ps = (e) => Object.hasOwn(fs, e);
+async function ms(e, t, n, r, i) {
+	let a = w(n, r), o = n.fields.filter((e) => Yt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
+	return D(i, await e.read(o.length > 0 ? `${fs[t]}?${s}` : fs[t]));
+}
 I();
-var us = 1e3, ds = class {
+var hs = 1e3, gs = class {
 	s;
 	old;
 	line;
@@ -5621,7 +5657,7 @@ var us = 1e3, ds = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = ts.loggedIn(t);
+					n = rs.loggedIn(t);
 				} catch (t) {
 					e.close(), this.failed(t);
 					return;
@@ -5635,26 +5671,26 @@ var us = 1e3, ds = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, us), this.changed());
+		}, hs), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
 	}
 	failed(e) {
 		let t = this.stage === "resuming";
-		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (R(e) === r.OK || to(R(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), Date.now() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
+		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (R(e) === r.OK || io(R(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), Date.now() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
 	}
 	ended(e) {
 		if (this.stage === "resuming") this.lost = e;
 		else return this.stop(), this.reason(e);
 	}
 	reason(e) {
-		return this.doubt && e instanceof es && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
+		return this.doubt && e instanceof ns && !e.bye.reconnect ? Error("lost while it changed gateways", { cause: e }) : e;
 	}
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, fs = (e) => e.back - e.sent, ps = (e) => e.sent + fs(e) / 2, ms = 10, hs = 864e5, gs = 2 ** 32, _s = 2 ** 43, vs = class {
+}, _s = (e) => e.back - e.sent, vs = (e) => e.sent + _s(e) / 2, ys = 10, bs = 864e5, xs = 2 ** 32, Ss = 2 ** 43, Cs = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5667,31 +5703,31 @@ var us = 1e3, ds = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > _s) return;
+		if (r === 0 || r > Ss) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && ys(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && ws(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || fs(t) <= fs(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || _s(t) <= _s(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && fs(e);
+		return e && _s(e);
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > _s || n - t.time > hs || t.time - n > gs)) return ps(t) + n - t.time;
+		if (!(!t || n === 0 || n > Ss || n - t.time > bs || t.time - n > xs)) return vs(t) + n - t.time;
 	}
 };
-function ys(e, t) {
-	return Math.abs(ps(t) - ps(e) - (t.time - e.time)) > (fs(e) + fs(t)) / 2 + ms;
+function ws(e, t) {
+	return Math.abs(vs(t) - vs(e) - (t.time - e.time)) > (_s(e) + _s(t)) / 2 + ys;
 }
-var bs = 16 << 20;
-function xs(e, t) {
+var Ts = 16 << 20;
+function Es(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5701,7 +5737,7 @@ function xs(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(bs)), o = 0;
+	let a = new Uint8Array(i(Ts)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5717,9 +5753,9 @@ function xs(e, t) {
 	return a;
 }
 z(), I();
-var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = class {
+var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = class {
 	owner;
-	clock = new vs();
+	clock = new Cs();
 	welcome;
 	away = 0;
 	socket;
@@ -5742,7 +5778,7 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Ss,
+						version: Ds,
 						client: n,
 						openTables: !0,
 						...i && { viewDeltas: i }
@@ -5751,7 +5787,7 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 			},
 			received: (e) => this.received(e),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(ws, r));
+		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(ks, r));
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5759,7 +5795,7 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ds, this.watched = !0, this.due = Date.now(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ms, this.watched = !0, this.due = Date.now(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5771,21 +5807,21 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Os, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ds;
-		e >= r && !i && (this.open = r - Ds, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ns, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ms;
+		e >= r && !i && (this.open = r - Ms, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= Ts && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= Ts && e - this.probed >= Es) {
+		if (a >= As && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= As && e - this.probed >= js) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Es - e) : this.open && this.lookIn(this.open + Ts - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + js - e) : this.open && this.lookIn(this.open + As - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= Date.now() - Ts, this.beat();
+		this.open ||= Date.now() - As, this.beat();
 	}
 	lookIn(e) {
 		let t = Date.now() + Math.max(e, 0);
@@ -5815,11 +5851,11 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 		});
 	}
 	send(e) {
-		let t = D(Pi, E(Pi, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || Cs)) return !1;
+		let t = T(Li, w(Li, { body: e }));
+		if (t.length > (this.welcome?.maxFrame || Os)) return !1;
 		this.sent = Date.now();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(Ts)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(As)), this.socket.send(t), !0;
 	}
 	received(e) {
 		if (this.over) return;
@@ -5827,9 +5863,9 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 		this.heard = Date.now(), this.open = this.probed = 0, t && this.owner.doubted?.();
 		let n;
 		try {
-			({body: n} = k(Pi, e)), n.case === "push" && this.expand(n.value);
+			({body: n} = D(Li, e)), n.case === "push" && this.expand(n.value);
 		} catch (e) {
-			this.end(new Qa("the gateway sent a message that cannot be decoded", { cause: e }));
+			this.end(new to("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
 		}
 		switch (n.case) {
@@ -5847,7 +5883,7 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 				this.clock.pong(n.value, this.heard);
 				return;
 			case "bye":
-				this.end(new es(n.value));
+				this.end(new ns(n.value));
 				return;
 			case "goingAway":
 				this.away === 0 && (this.away = this.heard + n.value.inMs, this.owner.goingAway(this));
@@ -5868,14 +5904,14 @@ var Ss = 2, Cs = 16384, ws = 8e3, Ts = 3e3, Es = 5e3, Ds = 2e3, Os = 3e4, ks = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${n.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Li.DELTA && (e.payload = xs(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Bi.DELTA && (e.payload = Es(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
 		return Math.min(this.clock.local(e.timeMs) ?? this.heard, this.heard);
 	}
 };
 z(), I();
-var As = 50, js = 5e3, Ms = class {
+var Fs = 50, Is = 5e3, Ls = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -5896,7 +5932,7 @@ var As = 50, js = 5e3, Ms = class {
 			...e
 		};
 		let t = BigInt(Math.floor(this.cfg.random() * 2 ** 52)) + 1n;
-		this.engine = new ts({
+		this.engine = new rs({
 			name: e.name,
 			password: e.password,
 			idToken: e.idToken,
@@ -5939,7 +5975,7 @@ var As = 50, js = 5e3, Ms = class {
 			answered: (e, t) => {
 				let n;
 				try {
-					n = ts.loggedIn(t);
+					n = rs.loggedIn(t);
 				} catch (t) {
 					e.close(), this.lost(e, t);
 					return;
@@ -5950,7 +5986,7 @@ var As = 50, js = 5e3, Ms = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new ks((e) => this.cfg.open(e, this.failures), {
+		return new Ps((e) => this.cfg.open(e, this.failures), {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -5959,12 +5995,12 @@ var As = 50, js = 5e3, Ms = class {
 			},
 			doubted: () => this.cfg.changed(),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new ds(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new gs(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new ds(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new gs(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -5976,7 +6012,7 @@ var As = 50, js = 5e3, Ms = class {
 			if (t = this.departure.ended(t), t === void 0) return;
 			this.departure = void 0;
 		}
-		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof Qa ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
+		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof to ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
 		let { wait: n, final: r } = this.engine.comeBack(t);
 		if (r) {
 			this.stop(r);
@@ -5986,7 +6022,7 @@ var As = 50, js = 5e3, Ms = class {
 		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(As * 2 ** Math.min(e, 20), js);
+		return this.cfg.random() * Math.min(Fs * 2 ** Math.min(e, 20), Is);
 	}
 	settle() {
 		if (this.settling) return;
@@ -5996,7 +6032,7 @@ var As = 50, js = 5e3, Ms = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(E(Ii, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(w(zi, {
 					id: e.id,
 					code: r.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
@@ -6012,10 +6048,238 @@ var As = 50, js = 5e3, Ms = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, Ns = "teahouse.v1";
-function Ps(e, t = (e, t) => new WebSocket(e, t)) {
+}, Rs = 1e3, zs = 3, Bs = 2e3, Vs = 6e4, Hs = class {
+	holds = !1;
+	lost;
+	attended = !1;
+	returnedAt = -Infinity;
+	notBefore = -Infinity;
+	wish;
+	get due() {
+		return this.wish?.at;
+	}
+	opened(e, t) {
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, zs, t);
+	}
+	touched(e) {
+		this.attended = !0, this.needed(e);
+	}
+	needed(e) {
+		this.attended && this.want(e, 1, !0);
+	}
+	abandoned(e, t, n) {
+		this.want(e + Bs + (t ? 0 : 1e3) + n * 1e3, zs, !1);
+	}
+	checked(e, t, n) {
+		let { wish: r } = this;
+		if (!r) return !1;
+		let i = r.displaces && n.visible;
+		return t === "nobody" || i && this.mayDisplace(t, n.needsSession) ? !0 : (this.notBefore = e + Rs, this.wish = r.checks > 1 ? {
+			at: this.notBefore,
+			checks: r.checks - 1,
+			displaces: r.displaces && t === "unknown"
+		} : void 0, !1);
+	}
+	mayDisplace(e, t) {
+		return e === "idle" ? t || this.lost !== void 0 : e === "hidden" && t && this.lost === "live";
+	}
+	took() {
+		this.holds = !0, this.wish = void 0;
+	}
+	superseded(e, t, n) {
+		this.lost = t;
+		let r = e - this.returnedAt < (n ? Vs : Rs);
+		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + Rs, r && this.opened(e, !0);
+	}
+	want(e, t, n) {
+		if (this.holds) return;
+		let { wish: r } = this;
+		this.wish = {
+			at: Math.max(Math.min(e, r?.at ?? e), this.notBefore),
+			checks: Math.max(t, r?.checks ?? 0),
+			displaces: n || !!r?.displaces
+		};
+	}
+};
+k(), Yi(), Wi();
+var Us = /*@__PURE__*/ O("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCItCgxUYWxrc1JlcXVlc3QSDwoHdGltZV9tcxgBIAEoAxIMCgR3aXRoGAIgASgEIkYKClRhbGtzUmVwbHkSIAoFdGFsa3MYASADKAsyES50ZWFob3VzZS52MS5UYWxrEhYKDm11dGVkX3VudGlsX21zGAIgASgDIlEKBFRhbGsSDAoEd2l0aBgBIAEoBBIMCgRuYW1lGAIgASgJEgwKBGxhc3QYAyABKAQSDgoGdW5yZWFkGAQgASgNEg8KB3RpbWVfbXMYBSABKAMiHwoPUmVhZFRhbGtSZXF1ZXN0EgwKBHdpdGgYASABKAQiDwoNUmVhZFRhbGtSZXBseSIsCgxCbG9ja1JlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBHVuZG8YAiABKAgiDAoKQmxvY2tSZXBseSIQCg5CbG9ja2VkUmVxdWVzdCI0CgxCbG9ja2VkUmVwbHkSJAoHcGxheWVycxgBIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI/ChFSZXBvcnRMaW5lUmVxdWVzdBIMCgR3aXRoGAEgASgEEg4KBm51bWJlchgCIAEoBBIMCgR0ZXh0GAMgASgJIhEKD1JlcG9ydExpbmVSZXBseSIQCg5GcmllbmRzUmVxdWVzdCI0CgxGcmllbmRzUmVwbHkSJAoHZnJpZW5kcxgBIAMoCzITLnRlYWhvdXNlLnYxLkZyaWVuZCIwChBBc2tGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJIhAKDkFza0ZyaWVuZFJlcGx5IiMKEURyb3BGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCIRCg9Ecm9wRnJpZW5kUmVwbHkiLQoNSW52aXRlUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEcm9vbRgCIAEoDSIcCgtJbnZpdGVSZXBseRINCgV0aGVyZRgBIAEoCCIfCg1QZXJzb25SZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCLgAQoLUGVyc29uUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDgoGcmF0aW5nGAMgASgDEg0KBXNjb3JlGAQgASgDEg0KBWhhbmRzGAUgASgEEiYKBW1vZGVzGAYgAygLMhcudGVhaG91c2UudjEuTW9kZVJlY29yZBInCgZyZWNlbnQYByADKAsyFy50ZWFob3VzZS52MS5QdWJsaWNIYW5kEiMKBmZyaWVuZBgIIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZBIPCgdibG9ja2VkGAkgASgIIjkKCk1vZGVSZWNvcmQSDAoEbW9kZRgBIAEoCRIOCgZyYXRpbmcYAiABKAMSDQoFc2NvcmUYAyABKAMiRAoKUHVibGljSGFuZBINCgVxdWV1ZRgBIAEoCRINCgVzY29yZRgCIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAMgASgDIg0KC05ld3NSZXF1ZXN0IiwKCU5ld3NSZXBseRIfCgRuZXdzGAEgAygLMhEudGVhaG91c2UudjEuTmV3c0IhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Gi, Hi]), Ws = /*@__PURE__*/ E(Us, 13), Gs = /*@__PURE__*/ E(Us, 14), Ks = /*@__PURE__*/ E(Us, 15), qs = /*@__PURE__*/ E(Us, 16), Js = /*@__PURE__*/ E(Us, 27), Ys = /*@__PURE__*/ E(Us, 28);
+z(), Wi(), I();
+var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setTimeout(t, e)), tc = class {
+	tab;
+	api;
+	owner;
+	claim = new Hs();
+	player = 0n;
+	standby;
+	sibling;
+	reports = 0;
+	checking = !1;
+	waiting = [];
+	loginChanged = !1;
+	checkTimer;
+	timers = [];
+	deafen;
+	constructor(e, t, n) {
+		this.tab = e, this.api = t, this.owner = n, this.deafen = e.listen((e) => this.happened(e), (e) => this.received(e));
+	}
+	get waits() {
+		return this.player !== 0n && !this.claim.holds;
+	}
+	async begin(e, t) {
+		if (e !== this.player) {
+			if (this.reset(e), this.tab.inherits(`${e}`)) return this.owner.start();
+			this.claim.opened(Date.now(), t && this.tab.visible()), await this.nextCheck();
+		}
+	}
+	async demand() {
+		this.claim.needed(Date.now()), this.claim.due !== void 0 && await this.nextCheck();
+	}
+	took(e) {
+		this.player = e, this.claim.took(), this.stop(), this.report();
+	}
+	superseded(e, t) {
+		this.claim.superseded(Date.now(), e, t), this.show(e), this.schedule(), this.loginChanged && this.owner.identify(), this.loginChanged = !1;
+	}
+	loggedOut() {
+		let { loginChanged: e } = this;
+		this.reset(0n), e && this.owner.identify();
+	}
+	announce(e) {
+		this.tab.post({
+			kind: e,
+			player: `${this.player}`
+		});
+	}
+	close() {
+		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
+	}
+	reset(e) {
+		this.stop(), this.player = e, this.claim = new Hs(), this.loginChanged = !1;
+	}
+	stop() {
+		clearTimeout(this.checkTimer);
+		for (let e of this.timers.splice(0)) clearInterval(e);
+		this.standby = this.sibling = void 0, this.wake();
+	}
+	wake() {
+		for (let e of this.waiting.splice(0)) e();
+	}
+	happened(e) {
+		if (this.player !== 0n) {
+			if (e === "closing") return this.release();
+			e === "shown" && this.claim.opened(Date.now(), !0), e === "touched" && this.claim.touched(Date.now()), e === "navigated" && this.claim.needed(Date.now()), this.schedule();
+		}
+	}
+	release() {
+		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
+	}
+	received(e) {
+		e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+	}
+	report() {
+		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
+		this.tab.post({
+			kind: "holds",
+			player: `${this.player}`,
+			holder: t
+		});
+	}
+	abandoned() {
+		this.sibling = void 0, this.claim.abandoned(Date.now(), this.tab.visible(), Math.random()), this.schedule();
+	}
+	nextCheck() {
+		return this.schedule(), new Promise((e) => this.waiting.push(e));
+	}
+	schedule() {
+		clearTimeout(this.checkTimer);
+		let { due: e } = this.claim;
+		e !== void 0 && !this.checking && (this.checkTimer = setTimeout(() => void this.check(), e - Date.now()));
+	}
+	async check() {
+		let { claim: e } = this;
+		this.checking = !0;
+		let t = await this.findHolder();
+		if (this.checking = !1, e === this.claim && this.waits) {
+			let n = this.waiting.length > 0 && !!this.standby, r = {
+				visible: this.tab.visible(),
+				needsSession: n || this.tab.needsSession()
+			};
+			e.checked(Date.now(), t, r) ? this.owner.start() : this.show(t), this.wake();
+		}
+		this.schedule();
+	}
+	async findHolder() {
+		let { reports: e } = this, t = this.sibling ? void 0 : this.askCluster(), n = await this.askTabs() ? "unknown" : await (t ?? this.askCluster());
+		return this.reports === e ? n : this.sibling ?? "unknown";
+	}
+	async askTabs() {
+		let { reports: e } = this;
+		return this.announce("who"), await ec(Xs), this.reports !== e;
+	}
+	async rollCall() {
+		this.sibling && !await this.askTabs() && this.abandoned();
+	}
+	askCluster() {
+		let e = ms(this.api, "player.profile", Js, { player: this.player }, Ys).then(({ friend: e }) => nc[e?.presence ?? Ui.AWAY] ?? "live", (e) => {
+			let t = R(e);
+			return ro(t) && this.owner.identify(), t === r.NOT_FOUND || t === r.UNKNOWN_METHOD ? "nobody" : "unknown";
+		});
+		return Promise.race([e, ec(Zs).then(() => "unknown")]);
+	}
+	show(e) {
+		let t = !this.standby;
+		this.standby = {
+			turns: 0,
+			...this.standby,
+			reason: rc[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void this.list(), $s), setInterval(() => void this.rollCall(), Qs)], this.list());
+	}
+	async list() {
+		let { timers: e } = this, t;
+		try {
+			t = await ms(this.api, "match.list", Fo, {}, Io);
+		} catch (e) {
+			ro(R(e)) && this.owner.identify();
+			return;
+		}
+		if (!this.standby || e !== this.timers) return;
+		let n = this.standby.list;
+		this.standby = {
+			...this.standby,
+			list: t,
+			turns: t.matches.filter(ic).length
+		}, this.owner.show(this.standby);
+		for (let e of n ? ac(n, t) : []) this.owner.tell(e);
+	}
+}, nc = {
+	[Ui.AWAY]: "nobody",
+	[Ui.ONLINE]: "idle"
+}, rc = {
+	nobody: "elsewhere",
+	idle: "elsewhere",
+	hidden: "playing",
+	live: "playing",
+	unknown: "unknown"
+}, ic = (e) => e.state === V.OPEN && e.yourTurn;
+function ac(e, t) {
+	return t.matches.flatMap((t) => {
+		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
+			case: "matchChanged",
+			value: w(la, {
+				kind: e,
+				id: t.id,
+				deadlineUnixMs: t.deadlineUnixMs
+			})
+		}];
+		if (t.state === V.FINISHED) return n && n.state !== V.FINISHED ? r(N.FINISHED) : [];
+		let i = ic(t) && !(n && ic(n));
+		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
+	});
+}
+var oc = "teahouse.v1";
+function sc(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(e, Ns);
+		let r = t(e, oc);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
 			e.data instanceof ArrayBuffer ? n.received(new Uint8Array(e.data)) : r.close();
 		};
@@ -6030,28 +6294,28 @@ function Ps(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var Fs, Is, Ls, Rs, zs = t((() => {
-	j(), Fs = /*@__PURE__*/ A("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), Is = /*@__PURE__*/ O(Fs, 0), Ls = /*@__PURE__*/ O(Fs, 3), Rs = /*@__PURE__*/ O(Fs, 8);
-})), Bs = t((() => {
-	zs();
-})), H, Vs, Hs, U, Us, Ws, Gs, W, Ks, qs, Js = t((() => {
-	j(), H = /*@__PURE__*/ A("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), Vs = /*@__PURE__*/ O(H, 0), Hs = /*@__PURE__*/ O(H, 2), U = /* @__PURE__ */ function(e) {
+var cc, lc, uc, dc, fc = t((() => {
+	k(), cc = /*@__PURE__*/ O("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), lc = /*@__PURE__*/ E(cc, 0), uc = /*@__PURE__*/ E(cc, 3), dc = /*@__PURE__*/ E(cc, 8);
+})), pc = t((() => {
+	fc();
+})), U, mc, hc, W, gc, _c, vc, G, yc, bc, xc = t((() => {
+	k(), U = /*@__PURE__*/ O("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), mc = /*@__PURE__*/ E(U, 0), hc = /*@__PURE__*/ E(U, 2), W = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), Us = /* @__PURE__ */ function(e) {
+	}({}), gc = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), Ws = /*@__PURE__*/ O(H, 20), Gs = /*@__PURE__*/ O(H, 23), W = /* @__PURE__ */ function(e) {
+	}({}), _c = /*@__PURE__*/ E(U, 20), vc = /*@__PURE__*/ E(U, 23), G = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), Ks = /*@__PURE__*/ O(H, 24), qs = /*@__PURE__*/ O(H, 25);
-})), Ys = t((() => {
-	Js();
+	}({}), yc = /*@__PURE__*/ E(U, 24), bc = /*@__PURE__*/ E(U, 25);
+})), Sc = t((() => {
+	xc();
 }));
-function Xs(e, t, n, r) {
-	if (t.body.case === "deal") return Qs(t.body.value, n, r);
-	if (e?.seats.length !== 4) throw new K("an event before the deal");
-	let i = $s(e, t, n, r);
+function Cc(e, t, n, r) {
+	if (t.body.case === "deal") return Tc(t.body.value, n, r);
+	if (e?.seats.length !== 4) throw new q("an event before the deal");
+	let i = Ec(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[Zs(e.from)] -= e.points, a[Zs(e.to)] += e.points;
+	for (let e of t.items) a[wc(e.from)] -= e.points, a[wc(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -6060,28 +6324,28 @@ function Xs(e, t, n, r) {
 		})
 	};
 }
-function Zs(e) {
-	if (e >= 4) throw new K(`no seat ${e}`);
+function wc(e) {
+	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function Qs(e, t, n) {
-	return E(Gs, {
+function Tc(e, t, n) {
+	return w(vc, {
 		seat: t < 0 ? void 0 : t,
-		dealer: Zs(e.dealer),
-		phase: n.swap === !1 ? W.VOID : W.SWAP,
+		dealer: wc(e.dealer),
+		phase: n.swap === !1 ? G.VOID : G.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => E(Ks, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => w(yc, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function $s(e, t, n, r) {
+function Ec(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: uc(t.value.tiles)
+				given: Lc(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -6089,7 +6353,7 @@ function $s(e, t, n, r) {
 		}
 		case "swapped": return {
 			...e,
-			phase: W.VOID,
+			phase: G.VOID,
 			swapDirection: i.value.direction,
 			given: i.value.given,
 			received: i.value.received,
@@ -6097,8 +6361,8 @@ function $s(e, t, n, r) {
 		};
 		case "voids": {
 			let t = i.value.suits;
-			if (t.length !== 4) throw new K(`${t.length} void suits`);
-			return ec({
+			if (t.length !== 4) throw new q(`${t.length} void suits`);
+			return Dc({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -6106,19 +6370,19 @@ function $s(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return nc(e, i.value, n);
-		case "discard": return rc(e, i.value, n);
-		case "buGangDeclared": return tc(e, W.ROB, Zs(i.value.seat), i.value.tile);
+		case "draw": return kc(e, i.value, n);
+		case "discard": return Ac(e, i.value, n);
+		case "buGangDeclared": return Oc(e, G.ROB, wc(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return ec(oc(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return cc(e, i.value, n, r.mode === "xueliu");
-		case "left": return G(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return lc(e, i.value);
+		case "gang": return Dc(Nc(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return Fc(e, i.value, n, r.mode === "xueliu");
+		case "left": return K(e, i.value.seat, () => ({ out: !0 }));
+		case "handOver": return Ic(e, i.value);
 	}
-	throw new K("an event of no kind");
+	throw new q("an event of no kind");
 }
-function G(e, t, n) {
-	return Zs(t), {
+function K(e, t, n) {
+	return wc(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6126,16 +6390,16 @@ function G(e, t, n) {
 		} : e)
 	};
 }
-function ec(e, t) {
+function Dc(e, t) {
 	return {
 		...e,
-		phase: W.TURN,
+		phase: G.TURN,
 		turn: t,
 		open: void 0,
 		drawn: void 0
 	};
 }
-function tc(e, t, n, r) {
+function Oc(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6144,66 +6408,66 @@ function tc(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function nc(e, t, n) {
-	if (e = ec(G(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
-	if (t.tile === void 0) throw new K("an own draw without a tile");
+function kc(e, t, n) {
+	if (e = Dc(K(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: uc([...e.hand, t.tile])
+		hand: Lc([...e.hand, t.tile])
 	};
 }
-function rc(e, t, n) {
+function Ac(e, t, n) {
 	let r = t.tile;
-	if (r === void 0) throw new K("a discard without a tile");
-	return e = G(ic(e, t.seat, r, 1, n), t.seat, (e) => ({
+	if (r === void 0) throw new q("a discard without a tile");
+	return e = K(jc(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), tc(e, W.CLAIM, t.seat, r);
+	})), Oc(e, G.CLAIM, t.seat, r);
 }
-function ic(e, t, n, r, i) {
-	if (e = G(e, t, (e) => {
-		if (e.concealed < r) throw new K(`seat ${t} has no ${r} tiles`);
+function jc(e, t, n, r, i) {
+	if (e = K(e, t, (e) => {
+		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = ac(e.hand, n, r);
-	if (a.length !== e.hand.length - r) throw new K(`the hand has no ${r} of kind ${n}`);
+	let a = Mc(e.hand, n, r);
+	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function ac(e, t, n) {
+function Mc(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function oc(e, t, n, r) {
+function Nc(e, t, n, r) {
 	let i = {
-		[U.TYPE_UNSPECIFIED]: 0,
-		[U.PENG]: 2,
-		[U.ZHI_GANG]: 3,
-		[U.BU_GANG]: 1,
-		[U.AN_GANG]: 4
+		[W.TYPE_UNSPECIFIED]: 0,
+		[W.PENG]: 2,
+		[W.ZHI_GANG]: 3,
+		[W.BU_GANG]: 1,
+		[W.AN_GANG]: 4
 	}, a = n && i[n.type];
-	if (!n || !a || n.kind === void 0 && n.type !== U.AN_GANG) throw new K("a meld of nothing");
+	if (!n || !a || n.kind === void 0 && n.type !== W.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = ic(e, t, o, a, r), (n.type === U.ZHI_GANG || n.type === U.AN_GANG) && (e = G(e, t, (e) => ({ hand: ac(e.hand, o, 3) }))), (n.type === U.PENG || n.type === U.ZHI_GANG) && (e = sc(e, n.from ?? 0, t)), G(e, t, (e) => {
-		if (n.type !== U.BU_GANG) return { melds: [...e.melds, n] };
-		let t = e.melds.findIndex((e) => e.type === U.PENG && e.kind === o);
-		if (t < 0) throw new K("a bu-gang without its peng");
+	return e = jc(e, t, o, a, r), (n.type === W.ZHI_GANG || n.type === W.AN_GANG) && (e = K(e, t, (e) => ({ hand: Mc(e.hand, o, 3) }))), (n.type === W.PENG || n.type === W.ZHI_GANG) && (e = Pc(e, n.from ?? 0, t)), K(e, t, (e) => {
+		if (n.type !== W.BU_GANG) return { melds: [...e.melds, n] };
+		let t = e.melds.findIndex((e) => e.type === W.PENG && e.kind === o);
+		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function sc(e, t, n) {
-	return G(e, t, (e) => {
+function Pc(e, t, n) {
+	return K(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
-		if (r < 0) throw new K(`seat ${t} has discarded nothing`);
+		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function cc(e, t, n, r) {
-	if (t.tile === void 0) throw new K("a win without a tile");
-	if (e.turn === void 0) throw new K("a win before the first turn");
-	return t.how === Us.DIANPAO && (e = sc(e, t.from, t.seat)), t.how === Us.QIANGGANG && e.phase === W.ROB && (e = ic(e, t.from, t.tile, 1, n)), t.how === Us.ZIMO && r && (e = ic(e, t.seat, t.tile, 1, n)), G(ec(e, e.turn), t.seat, (e) => ({
+function Fc(e, t, n, r) {
+	if (t.tile === void 0) throw new q("a win without a tile");
+	if (e.turn === void 0) throw new q("a win before the first turn");
+	return t.how === gc.DIANPAO && (e = Pc(e, t.from, t.seat)), t.how === gc.QIANGGANG && e.phase === G.ROB && (e = jc(e, t.from, t.tile, 1, n)), t.how === gc.ZIMO && r && (e = jc(e, t.seat, t.tile, 1, n)), K(Dc(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6213,11 +6477,11 @@ function cc(e, t, n, r) {
 		}]
 	}));
 }
-function lc(e, t) {
-	if (t.hands.length !== 4 || t.melds.length !== 4) throw new K("an end without all hands");
+function Ic(e, t) {
+	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
-		phase: W.END,
+		phase: G.END,
 		turn: void 0,
 		open: void 0,
 		drawn: void 0,
@@ -6229,16 +6493,16 @@ function lc(e, t) {
 		}))
 	};
 }
-function uc(e) {
+function Lc(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var K, dc = t((() => {
-	z(), Ys(), K = class extends Error {};
+var q, Rc = t((() => {
+	z(), Sc(), q = class extends Error {};
 }));
-function fc(e) {
-	return Promise.all(e.revealed.map((t) => pc(e, t, e.deals.find((e) => e.hand === t.hand))));
+function zc(e) {
+	return Promise.all(e.revealed.map((t) => Bc(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function pc(e, t, n) {
+async function Bc(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6247,7 +6511,7 @@ async function pc(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!bc(await gc(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!qc(await Uc(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6256,24 +6520,24 @@ async function pc(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && bc(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && qc(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!bc(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!qc(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: a, direction: o } = vc(await _c(t.seed, t.nonces));
-		return yc(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		let { wall: a, direction: o } = Gc(await Wc(t.seed, t.nonces));
+		return Kc(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...mc(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
+			...Vc(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6281,8 +6545,8 @@ async function pc(e, t, n) {
 	}
 	return r;
 }
-function mc(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => yc(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function Vc(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => Kc(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6290,46 +6554,46 @@ function mc(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === Us.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === gc.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
-		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === U.AN_GANG ? 4 : n === U.ZHI_GANG ? 3 : 2).fill(r));
+		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === W.AN_GANG ? 4 : n === W.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && hc([...o[e], ...t], s[e]);
-		return n && n.length === t.length && hc(a[e], n) ? n : void 0;
+		let n = t && Hc([...o[e], ...t], s[e]);
+		return n && n.length === t.length && Hc(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === uc(t).join();
+		return r?.join() === Lc(t).join();
 	};
-	return (l?.direction !== 2 || Cc(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || Xc(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function hc(e, t) {
-	let n = t.reduce((e, t) => ac(e, t, 1), uc(e));
+function Hc(e, t) {
+	let n = t.reduce((e, t) => Mc(e, t, 1), Lc(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function gc(e, t, n) {
+async function Uc(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function _c(e, t) {
+async function Wc(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function vc(e) {
-	let t = xc(e), n = (e) => {
+function Gc(e) {
+	let t = Jc(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6345,7 +6609,7 @@ function vc(e) {
 		direction: 1 + n(3)
 	};
 }
-function yc(e, t, n) {
+function Kc(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6356,24 +6620,24 @@ function yc(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), uc(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), Lc(i.map((t) => Math.floor(e[t] / 4)));
 }
-function bc(e, t) {
+function qc(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* xc(e) {
+function* Jc(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = Sc(n, t), i = Math.floor(t / wc) * Tc;
-			for (let n = 0; n < 16; n++) e[i + n * wc + t % wc] = r[n];
+			let r = Yc(n, t), i = Math.floor(t / Zc) * Qc;
+			for (let n = 0; n < 16; n++) e[i + n * Zc + t % Zc] = r[n];
 		}
-		for (let t = 0; t < e.length - Ec; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - $c; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function Sc(e, t) {
+function Yc(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6395,22 +6659,22 @@ function Sc(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var Cc, wc, Tc, Ec, Dc = t((() => {
-	Ys(), dc(), Cc = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var Xc, Zc, Qc, $c, el = t((() => {
+	Sc(), Rc(), Xc = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), wc = 4, Tc = 64, Ec = 8;
+	]))), Zc = 4, Qc = 64, $c = 8;
 }));
-function Oc(e, t, n) {
+function tl(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return E(Rs, {
+	if (r.case === "begun") return w(dc, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
 		exact: n
 	});
-	if (!e) throw new K("an event before the game");
+	if (!e) throw new q("an event before the game");
 	if (r.case === "placed" && r.value.point && r.value.seat < 2) return {
 		...e,
 		stones: [...e.stones, r.value.point],
@@ -6421,24 +6685,24 @@ function Oc(e, t, n) {
 		over: r.value,
 		turn: void 0
 	};
-	throw new K("an event of no kind");
+	throw new q("an event of no kind");
 }
-var kc = t((() => {
-	z(), Bs(), dc();
+var nl = t((() => {
+	z(), pc(), Rc();
 }));
-function Ac(e, t) {
+function rl(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-var jc, Mc = t((() => {
-	I(), jc = {
-		[fa.PLAYED]: "played",
-		[fa.TIMEOUT]: "timeout",
-		[fa.RESIGNATION]: "resignation",
-		[fa.VOIDED]: "voided"
+var il, al = t((() => {
+	I(), il = {
+		[ha.PLAYED]: "played",
+		[ha.TIMEOUT]: "timeout",
+		[ha.RESIGNATION]: "resignation",
+		[ha.VOIDED]: "voided"
 	};
 }));
-function Nc(e, t) {
+function ol(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6462,17 +6726,17 @@ function Nc(e, t) {
 		released: !1
 	};
 }
-function Pc(e, t, n) {
-	return t.kind === M.SNAPSHOT ? al(e, k(ua, t.payload), n) : t.kind === M.EVENT ? Fc(e, k(ca, t.payload), t.number, n) : e;
+function sl(e, t, n) {
+	return t.kind === A.SNAPSHOT ? Nl(e, D(pa, t.payload), n) : t.kind === A.EVENT ? cl(e, D(da, t.payload), t.number, n) : e;
 }
-function Fc(e, t, n, r) {
-	return e = qc(e, t, n, r), t.turn ? {
+function cl(e, t, n, r) {
+	return e = bl(e, t, n, r), t.turn ? {
 		...e,
-		turn: Xc(t.turn, r.at)
+		turn: wl(t.turn, r.at)
 	} : e;
 }
-function Ic(e, t) {
-	let n = t.rules.length > 0 ? cl(t.rules) : {};
+function ll(e, t) {
+	let n = t.rules.length > 0 ? Il(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -6494,10 +6758,10 @@ function Ic(e, t) {
 			chairs: t.chairs,
 			minSeats: t.minSeats
 		},
-		seats: t.seats.map(Lc)
+		seats: t.seats.map(ul)
 	};
 }
-function Lc(e, t) {
+function ul(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -6507,18 +6771,18 @@ function Lc(e, t) {
 		here: e.player === 0n,
 		ready: !1,
 		autoPlay: !1,
-		autoPlayWhy: la.REASON_UNSPECIFIED,
+		autoPlayWhy: fa.REASON_UNSPECIFIED,
 		total: 0,
 		score: 0,
 		...e.team > 0 && { team: e.team },
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function Rc(e, t) {
+function dl(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : Lc(n, r),
+			...!t.reseated && i?.player === n.player ? i : ul(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -6537,9 +6801,9 @@ function Rc(e, t) {
 		}] : [])
 	};
 }
-function zc(e, t, n) {
+function fl(e, t, n) {
 	let r = e;
-	return e = Rc(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = dl(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -6549,9 +6813,9 @@ function zc(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? Bc(r, e, n) : e;
+	}), r.bystanders ? pl(r, e, n) : e;
 }
-function Bc(e, t, n) {
+function pl(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -6568,29 +6832,29 @@ function Bc(e, t, n) {
 	}));
 	return t;
 }
-function Vc(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return Jc(e, t, {
+function ml(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return xl(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function Hc(e, t, n) {
+function hl(e, t, n) {
 	let r = e;
-	return e = Vc(e, t), t.left && t.seat === e.seat && (e = {
+	return e = ml(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? Bc(r, e, n) : e;
+	})), e.chairs ? pl(r, e, n) : e;
 }
-function Uc(e, t, n) {
+function gl(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: ul(t)
+		drawOffer: Rl(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -6599,29 +6863,29 @@ function Uc(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function Wc(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function _l(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? k(qs, i) : void 0,
+		mahjong: e.game === "mahjong" ? D(bc, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function Gc(e, { ended: t, view: n }) {
+function vl(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = Wc(e, t);
-	return n.length > 0 && e.json && (r.view = cl(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = k(Rs, n)), r;
+	let r = _l(e, t);
+	return n.length > 0 && e.json && (r.view = Il(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = D(dc, n)), r;
 }
-function Kc(e, t, n) {
+function yl(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = q(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = Sl(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -6641,23 +6905,23 @@ function Kc(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function qc(e, t, n, r) {
+function bl(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return Ic(e, i.value);
-		case "handStarted": return Kc(e, i.value.hand, i.value.dealer);
-		case "seating": return zc(e, i.value, r);
-		case "seatStatus": return Hc(e, i.value, r);
-		case "drawOffer": return Uc(e, i.value, r);
-		case "game": return el(e, i.value, r);
+		case "opened": return ll(e, i.value);
+		case "handStarted": return yl(e, i.value.hand, i.value.dealer);
+		case "seating": return fl(e, i.value, r);
+		case "seatStatus": return hl(e, i.value, r);
+		case "drawOffer": return gl(e, i.value, r);
+		case "game": return Ol(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: Zc(e, n, i.value, r.at)
+			question: Tl(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? dl(e) : e;
+		case "closed": return e.question?.number === i.value.prompt ? zl(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = Jc(t === e.seat ? {
+			return e = xl(t === e.seat ? {
 				...e,
 				question: void 0
 			} : e, t, { resigned: !0 }), J(e, r, {
@@ -6667,7 +6931,7 @@ function qc(e, t, n, r) {
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = Jc(e, t, {
+			return e = xl(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
 			}), J(e, r, {
@@ -6678,7 +6942,7 @@ function qc(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = Wc(e, i.value);
+			let t = _l(e, i.value);
 			return {
 				...e,
 				between: !0,
@@ -6708,7 +6972,7 @@ function qc(e, t, n, r) {
 				hand: t
 			});
 		}
-		case "roundEnded": return $c(e, i.value, r);
+		case "roundEnded": return Dl(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -6716,7 +6980,7 @@ function qc(e, t, n, r) {
 		case "released": return {
 			...e,
 			released: !0,
-			...ll(i.value)
+			...Ll(i.value)
 		};
 		case "committed": {
 			let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -6727,7 +6991,7 @@ function qc(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = q(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+			}, e = Sl(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 		}
 		case "delayed": return J({
 			...e,
@@ -6736,18 +7000,18 @@ function qc(e, t, n, r) {
 			kind: "delayed",
 			code: i.value.code
 		});
-		case "seatChanged": return J(Jc(e, i.value.seat, { here: i.value.here }), r, {
+		case "seatChanged": return J(xl(e, i.value.seat, { here: i.value.here }), r, {
 			kind: "here",
 			seat: i.value.seat,
 			here: i.value.here
 		});
-		case "ready": return J(Jc(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return J(xl(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Yc(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Cl(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -6767,8 +7031,8 @@ function qc(e, t, n, r) {
 	}
 	return t.turn ? e : J(e, r, { kind: "unknown" });
 }
-function Jc(e, t, n) {
-	if (t >= e.seats.length) throw new K(`no seat ${t}`);
+function xl(e, t, n) {
+	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
@@ -6777,7 +7041,7 @@ function Jc(e, t, n) {
 		} : e)
 	};
 }
-function q(e, t, n) {
+function Sl(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -6809,10 +7073,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < sl ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < Fl ? e.log : e.log.slice(-399), i]
 	};
 }
-function Yc(e, t, n) {
+function Cl(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -6821,11 +7085,11 @@ function Yc(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function Xc(e, t) {
+function wl(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...Yc(t, e.limitMs, e.reserveMs)
+		...Cl(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -6834,25 +7098,25 @@ function Xc(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), n;
 }
-function Zc({ game: e, json: t }, n, r, i) {
+function Tl({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...Yc(i, r.limitMs, r.reserveMs)
+		...Cl(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = k(Ws, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = cl(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = D(_c, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Il(r.game).moves), a;
 }
-function Qc(e, { ending: t, places: n, unrated: r, drawn: i, aborted: a }, o) {
+function El(e, { ending: t, places: n, unrated: r, drawn: i, aborted: a }, o) {
 	return {
-		...jc[t] && { ending: jc[t] },
+		...il[t] && { ending: il[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { drawn: i },
 		...a && { aborted: a },
-		...e.json && o.length > 0 && { finalView: cl(o) }
+		...e.json && o.length > 0 && { finalView: Il(o) }
 	};
 }
-function $c(e, t, n) {
+function Dl(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -6867,7 +7131,7 @@ function $c(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...Qc(e, t, t.view),
+		...El(e, t, t.view),
 		seats: e.seats.map((e, t) => ({
 			...e,
 			total: r[t] ?? e.total,
@@ -6879,15 +7143,15 @@ function $c(e, t, n) {
 		voided: t.voided
 	});
 }
-function el(e, t, n) {
+function Ol(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: cl(t)
+		view: Il(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = k(Ls, t), i = Oc(e.gomoku, r, e.rules.exact === !0);
+		let r = D(uc, t), i = tl(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...dl(e),
+			...zl(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -6900,26 +7164,26 @@ function el(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = k(Hs, t), i = Xs(e.mahjong, r, e.seat, e.rules);
-	if (e = tl({
-		...dl(e),
+	let r = D(hc, t), i = Cc(e.mahjong, r, e.seat, e.rules);
+	if (e = kl({
+		...zl(e),
 		mahjong: i
-	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = nl(e.lastDiscard, i, r), r.body.case === "deal") {
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Al(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = q(e, e.hand, () => ({
+		e = Sl(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = q(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = Sl(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = q(e, e.hand, () => ({ direction: t }));
+		e = Sl(e, e.hand, () => ({ direction: t }));
 	}
-	return J(e, n, il(r), r.items);
+	return J(e, n, Ml(r), r.items);
 }
-function tl(e) {
+function kl(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -6929,23 +7193,23 @@ function tl(e) {
 		})
 	};
 }
-function nl(e, t, n) {
-	if (n.body.case === "discard") return rl(t);
+function Al(e, t, n) {
+	if (n.body.case === "discard") return jl(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function rl(e) {
+function jl(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
-	if (e.phase === W.CLAIM && t?.length) return {
+	if (e.phase === G.CLAIM && t?.length) return {
 		seat: e.turn,
 		tile: t.at(-1),
 		index: t.length - 1,
 		open: !0
 	};
 }
-function il(e) {
+function Ml(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -7009,10 +7273,10 @@ function il(e) {
 		event: e
 	};
 }
-function al(e, t, n) {
-	if (!t.opened) throw new K("a view of no table");
+function Nl(e, t, n) {
+	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = Ic(Nc(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = Rc(e, t.seating)), e = t.statuses.reduce(Vc, e), e = {
+	if (e = ll(ol(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = dl(e, t.seating)), e = t.statuses.reduce(ml, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7022,10 +7286,10 @@ function al(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: ul(t.drawOffer),
-		previous: t.previous && Gc(e, t.previous),
+		drawOffer: Rl(t.drawOffer),
+		previous: t.previous && vl(e, t.previous),
 		...r.places && { places: r.places },
-		...Qc(e, t, t.finalView),
+		...El(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7034,7 +7298,7 @@ function al(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		...ll(t.release),
+		...Ll(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
 		seats: e.seats.map((e, n) => ({
@@ -7044,7 +7308,7 @@ function al(e, t, n) {
 			here: t.here[n] ?? !0,
 			ready: t.ready[n] ?? !1,
 			...t.resigned[n] && { resigned: !0 },
-			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : la.REASON_UNSPECIFIED
+			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : fa.REASON_UNSPECIFIED
 		}))
 	}, t.committed) {
 		let { hand: r, commitment: i, waitMs: a } = t.committed;
@@ -7052,67 +7316,67 @@ function al(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = q(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = Sl(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = k(Gs, t.game), e.between = e.mahjong.phase === W.END, e.lastDiscard = rl(e.mahjong), e = tl(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = k(Rs, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = cl(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = Zc(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = Xc(t.turn, n.at)), e;
+	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = D(vc, t.game), e.between = e.mahjong.phase === G.END, e.lastDiscard = jl(e.mahjong), e = kl(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = D(dc, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = Il(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = Tl(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = wl(t.turn, n.at)), e;
 }
-function ol(e, t) {
+function Pl(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var sl, cl, ll, ul, dl, fl = t((() => {
-	z(), Bs(), Ys(), I(), kc(), dc(), Mc(), sl = 400, cl = (e) => JSON.parse(new TextDecoder().decode(e)), ll = (e) => e?.reason ? {
+var Fl, Il, Ll, Rl, zl, Bl = t((() => {
+	z(), pc(), Sc(), I(), nl(), Rc(), al(), Fl = 400, Il = (e) => JSON.parse(new TextDecoder().decode(e)), Ll = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, ul = (e) => e?.seats.length ? e.seats : void 0, dl = (e) => e.question ? {
+	} : {}, Rl = (e) => e?.seats.length ? e.seats : void 0, zl = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), pl = /* @__PURE__ */ n({
-	answered: () => ml,
-	dealt: () => q,
-	mayLeave: () => so,
-	paused: () => ol,
-	placed: () => hl,
-	shown: () => al,
-	sitDown: () => Nc,
-	take: () => Pc,
-	verify: () => fc
-}), ml, hl, gl = t((() => {
-	z(), Bs(), Ys(), Dc(), fl(), ml = (e) => D(Vs, E(Vs, { answer: e })), hl = (e) => D(Is, E(Is, { answer: e ? {
+})), Vl = /* @__PURE__ */ n({
+	answered: () => Hl,
+	dealt: () => Sl,
+	mayLeave: () => uo,
+	paused: () => Pl,
+	placed: () => Ul,
+	shown: () => Nl,
+	sitDown: () => ol,
+	take: () => sl,
+	verify: () => zc
+}), Hl, Ul, Wl = t((() => {
+	z(), pc(), Sc(), el(), Bl(), Hl = (e) => T(mc, w(mc, { answer: e })), Ul = (e) => T(lc, w(lc, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), _l, vl, yl = t((() => {
-	j(), Js(), _l = /*@__PURE__*/ A("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [H]), vl = /*@__PURE__*/ O(_l, 0);
-})), bl, xl, Sl, Cl = t((() => {
-	j(), bl = /*@__PURE__*/ A("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), xl = /*@__PURE__*/ O(bl, 0), Sl = /*@__PURE__*/ O(bl, 1);
-})), wl = t((() => {
-	yl(), Cl();
-})), Tl = /* @__PURE__ */ n({
-	HintsReplySchema: () => Sl,
-	HintsRequestSchema: () => xl,
-	read: () => El
-}), El, Dl = t((() => {
-	z(), wl(), El = (e) => k(vl, e);
+})), Gl, Kl, ql = t((() => {
+	k(), xc(), Gl = /*@__PURE__*/ O("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [U]), Kl = /*@__PURE__*/ E(Gl, 0);
+})), Jl, Yl, Xl, Zl = t((() => {
+	k(), Jl = /*@__PURE__*/ O("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Yl = /*@__PURE__*/ E(Jl, 0), Xl = /*@__PURE__*/ E(Jl, 1);
+})), Ql = t((() => {
+	ql(), Zl();
+})), $l = /* @__PURE__ */ n({
+	HintsReplySchema: () => Xl,
+	HintsRequestSchema: () => Yl,
+	read: () => eu
+}), eu, tu = t((() => {
+	z(), Ql(), eu = (e) => D(Kl, e);
 }));
 z(), I();
-var Ol = 1e3;
-function kl(e) {
-	return new Rl(e);
+var nu = 1e3;
+function ru(e) {
+	return new fu(e);
 }
-var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ */ new Set([
+var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), Ll = {
+]), du = {
 	offerDraw: F.OFFER_DRAW,
 	acceptDraw: F.ACCEPT_DRAW,
 	declineDraw: F.DECLINE_DRAW,
@@ -7120,12 +7384,13 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	sitOut: F.SIT_OUT,
 	sitIn: F.SIT_IN,
 	changeTable: F.MOVE_TABLE
-}, Rl = class {
+}, fu = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new ss((...e) => this.repeat(...e));
+	correspondence = new ls((...e) => this.repeat(...e));
+	sharing;
 	match;
 	session;
 	seat;
@@ -7148,9 +7413,15 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = as();
+	state = ss();
 	constructor(e) {
-		this.options = e, this.api = new rs(e.url);
+		this.options = e, this.api = new as(e.url), e.tab && !e.socket && (this.sharing = new tc(e.tab, this.api, {
+			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
+			start: () => this.start(),
+			show: (e) => this.showStandby(e),
+			tell: (e) => this.hear(e),
+			identify: () => void this.identify()
+		}));
 	}
 	get token() {
 		return this.session?.engine.token ?? this.options.token ?? "";
@@ -7168,7 +7439,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (Il.has(e) || to(e)) return;
+		if (uu.has(e) || io(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7187,7 +7458,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	async guest(e) {
 		if (this.options.socket) return this.start({ name: e }), r.OK;
 		try {
-			return this.show({ player: await this.api.guest(e) }), this.start(), r.OK;
+			return this.show({ player: await this.api.guest(e) }), this.start(), this.sharing?.announce("login"), r.OK;
 		} catch (e) {
 			let t = this.loginFailed(e);
 			return this.notice(t, "login"), t;
@@ -7206,12 +7477,12 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		try {
 			n = await this.api.enter(e, {
 				...t,
-				device: Bl()
+				device: mu()
 			});
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
 		}
-		return this.entering = !1, n.id !== this.state.player?.id && this.out(r.OK), this.show({ player: n }), this.start(), r.OK;
+		return this.entering = !1, n.id !== this.state.player?.id && this.out(r.OK), this.show({ player: n }), this.start(), this.sharing?.announce("login"), r.OK;
 	}
 	async mine(e, t) {
 		let n = await this.api.mine(e, t);
@@ -7224,10 +7495,10 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		if (this.options.socket) return this.token ? (this.start(), r.OK) : this.out(r.OK);
 		for (let e = 0; !this.closed; e++) try {
 			let e = this.options.known ?? this.api.resume();
-			return this.options.known = void 0, this.show({ player: await e }), this.start(), r.OK;
+			return this.options.known = void 0, await this.continueAs(await e, !0), r.OK;
 		} catch (t) {
 			let n = R(t);
-			if (eo(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? Y(t) : void 0);
+			if (ro(n)) return this.out(n === r.NOT_LOGGED_IN ? r.OK : n, n === r.LOGGED_OUT ? Y(t) : void 0);
 			let i = Math.min(500 * 2 ** e, 5e3) * (.5 + Math.random() / 2);
 			this.show({ connection: {
 				...this.state.connection,
@@ -7238,8 +7509,20 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		}
 		return r.UNAVAILABLE;
 	}
+	async continueAs(e, t) {
+		this.sharing && this.state.player && this.state.player.id !== e.id && this.out(r.OK), this.show({ player: e }), this.sharing ? this.closed || await this.sharing.begin(e.id, t) : this.start();
+	}
+	async identify() {
+		try {
+			let e = await this.api.resume();
+			!this.session && !this.closed && await this.continueAs(e, !1);
+		} catch (e) {
+			let t = R(e);
+			ro(t) && this.sharing?.waits && this.out(t === r.NOT_LOGGED_IN ? r.OK : t, Y(e));
+		}
+	}
 	out(e, t) {
-		return this.drop(), this.endMatch(r.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
+		return this.drop(), this.sharing?.loggedOut(), this.endMatch(r.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
 			connection: {
 				stage: "out",
 				since: Date.now(),
@@ -7258,7 +7541,8 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			bound: 0n,
 			room: void 0,
 			roundResult: void 0,
-			rematchOffer: void 0
+			rematchOffer: void 0,
+			standby: void 0
 		}), e === r.OK ? r.TOKEN_INVALID : e;
 	}
 	drop() {
@@ -7267,24 +7551,56 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	}
 	async logout() {
 		try {
-			this.options.socket ? await this.repeat("auth.logout", xa, {}, Sa) : await this.api.logout();
+			this.options.socket ? await this.repeat("auth.logout", wa, {}, Ta) : await this.api.logout();
 		} catch (e) {
-			if (!eo(R(e))) {
+			if (!ro(R(e))) {
 				let t = R(e) || r.UNAVAILABLE;
 				return this.notice(t, "login"), t;
 			}
 		}
-		return this.out(r.OK), r.OK;
+		return this.out(r.OK), this.sharing?.announce("login"), r.OK;
 	}
 	takeOver() {
-		this.session?.stage === "ended" && this.start();
+		(this.session?.stage === "ended" || this.sharing?.waits) && this.start();
+	}
+	stake({ engine: { queue: e, rooms: t } }) {
+		let n = this.table?.id === e.table && this.table.ended;
+		return e.table !== 0n && !n || e.ticket !== 0n || e.joining || t.room ? "live" : "idle";
+	}
+	standBy(e, t) {
+		let n = this.stake(e);
+		this.drop(), this.table = void 0, this.show({
+			table: void 0,
+			joining: void 0,
+			ticket: void 0,
+			sending: void 0,
+			bound: 0n,
+			room: void 0,
+			rematchOffer: void 0
+		}), t.superseded(n, !(e.lastEnd instanceof ns));
+	}
+	showStandby(e) {
+		this.state.standby || this.show({ connection: {
+			stage: "ended",
+			since: Date.now(),
+			tries: 0,
+			nextTry: 0,
+			code: r.SUPERSEDED,
+			ping: 0
+		} }), this.show({ standby: e });
+	}
+	get sessionless() {
+		return this.sharing?.waits ? r.SUPERSEDED : r.NOT_LOGGED_IN;
 	}
 	now() {
 		this.session?.now();
 	}
 	start(e) {
-		let t = this.token;
-		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({ sending: void 0 }), this.session = new Ms({
+		let { token: t, state: { standby: n } } = this;
+		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
+			sending: void 0,
+			standby: void 0
+		}), this.session = new Ls({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7292,12 +7608,12 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? ns(this.options.url, Ps(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? is(this.options.url, sc(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				this.session && this.changed();
 			},
 			told: (e) => this.told(e)
-		}), this.changed();
+		}), this.sharing?.took(this.state.player.id), n && this.match?.settled && !this.match.table && this.match.search(), this.changed();
 	}
 	changed() {
 		let e = this.session, { engine: t } = e, { queue: n } = t;
@@ -7311,14 +7627,14 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			return;
 		}
 		if (e.stage === "ended") {
-			let e = R(t.err);
-			if (eo(e)) {
-				this.out(e, Y(t.err));
+			let n = R(t.err);
+			if (ro(n)) {
+				this.out(n, Y(t.err));
 				return;
 			}
-			this.match?.settle(e || r.NOT_SENT);
+			if (this.match?.settle(n || r.NOT_SENT), n === r.SUPERSEDED && this.sharing) return this.standBy(e, this.sharing);
 		}
-		this.logins !== t.gen && (this.logins = t.gen, this.show({ maintenance: void 0 }));
+		this.logins !== t.gen && (this.logins = t.gen, this.sharing?.took(t.player.id), this.show({ maintenance: void 0 }));
 		let i = this.sending;
 		i?.request && i.request.unsure !== i.about.unsure && (i.about = {
 			...i.about,
@@ -7333,7 +7649,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: Ul(e.stage === "ended" ? t.err : e.lastEnd),
+			code: _u(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7361,9 +7677,11 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		let l = this.match?.table ?? c;
 		t.online && l !== 0n && l !== this.seat?.id && l !== this.leaving?.id && this.sit(l);
 	}
-	told({ body: e }) {
+	hear(e) {
 		for (let t of [...this.ears]) t(e);
-		e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && this.show({ roundResult: e.value }), e.case === "rematchOffered" && this.show({ rematchOffer: e.value }), this.table && (e.case === "waiting" && e.value.table === this.table.id && this.update(this.games.paused(this.table, {
+	}
+	told({ body: e }) {
+		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && this.show({ roundResult: e.value }), e.case === "rematchOffered" && this.show({ rematchOffer: e.value }), this.table && (e.case === "waiting" && e.value.table === this.table.id && this.update(this.games.paused(this.table, {
 			waiting: !e.value.over,
 			moving: !1
 		})), e.case === "moving" && e.value.table === this.table.id && this.showMoving(this.table));
@@ -7371,7 +7689,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, jl);
+		}, au);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -7381,6 +7699,12 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	}
 	matches() {
 		return this.correspondence.list();
+	}
+	finishedMatches(e = 0n) {
+		return this.correspondence.finished(e);
+	}
+	finishedMatch(e) {
+		return this.correspondence.summary(e);
 	}
 	joinMatch(e) {
 		return this.correspondence.join(e);
@@ -7407,19 +7731,20 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		return this.correspondence.dismiss(e);
 	}
 	openMatch(e, t) {
+		if (this.sharing?.waits) return this.sharing.demand().then(() => this.session ? this.openMatch(e, t) : this.sessionless);
 		if (!this.session) return Promise.resolve(r.NOT_LOGGED_IN);
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new ls(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new ds(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && zl(Ml, i)
+				i && pu(ou, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = Hl(e, t);
+				let n = gu(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -7459,7 +7784,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	}
 	sit(e) {
 		this.table = void 0, this.nonces = 0, this.match || (this.wish = void 0), !this.match && this.state.rematchOffer?.table !== e && this.show({ rematchOffer: void 0 }), this.session.do((t) => {
-			this.stopLeaving(), this.seat?.close(new V()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
+			this.stopLeaving(), this.seat?.close(new H()), this.seat = t.use(e, () => this.read(), this.match?.table === e ? this.match.id : 0n);
 		});
 	}
 	update(e) {
@@ -7472,7 +7797,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (gl(), pl));
+			this.games = await Promise.resolve().then(() => (Wl(), Vl));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -7488,10 +7813,10 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 			} catch (t) {
 				if (this.session.engine.err) return;
 				let { table: n, match: i } = this;
-				t instanceof L && t.cause instanceof Qa && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
+				t instanceof L && t.cause instanceof to && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
 					table: void 0,
 					sending: void 0
-				}), i?.table === e.id && !this.leaving ? this.matchLost(i, R(t), n) : !(t instanceof Wo) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(r.OK);
+				}), i?.table === e.id && !this.leaving ? this.matchLost(i, R(t), n) : !(t instanceof Ko) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(r.OK);
 				return;
 			}
 			if (!n) return;
@@ -7501,13 +7826,13 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 				if (this.table = {
 					...t.take(r, n, {
 						at: i,
-						late: Date.now() - i > Al
+						late: Date.now() - i > iu
 					}),
 					moving: !1
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < Fl ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < lu ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -7532,8 +7857,8 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		let { seat: t, session: n } = this;
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
-				let a = t.move(E(Na, e), (e, t) => i({
-					code: t instanceof V ? r.NOT_SENT : Hl(t),
+				let a = t.move(w(Ia, e), (e, t) => i({
+					code: t instanceof H ? r.NOT_SENT : gu(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -7553,7 +7878,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		} };
 		this.sending = n, this.show({ sending: n.about });
 		let i = this.table?.previous, a = await this.move(e);
-		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), a.code === r.OK && this.table?.restoredAt && this.update({
+		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), a.code === r.OK && this.match && this.sharing?.announce("news"), a.code === r.OK && this.table?.restoredAt && this.update({
 			...this.table,
 			restoredAt: void 0
 		}), a.code === r.OK && e.prompt && i && this.table?.previous === i && this.update({
@@ -7573,15 +7898,16 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		if (i !== r.OK) throw new L(i, a);
 	}
 	async app(e, t, { idempotencyKey: n } = {}) {
-		let { session: i } = this;
-		if (!i) throw new L(r.NOT_LOGGED_IN);
-		let a = D(va, E(va, {
+		this.sharing?.waits && await this.sharing.demand();
+		let { session: r } = this;
+		if (!r) throw new L(this.sessionless);
+		let i = T(xa, w(xa, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
-		})), o = await new Promise((t, n) => {
-			i.do((r) => r.call(`app.${e}`, 0n, a, ya, (e, r) => r && e === void 0 ? t(r.json) : n(new L(Hl(e), Y(e), { cause: e }))));
+		})), a = await new Promise((t, n) => {
+			r.do((r) => r.call(`app.${e}`, 0n, i, Sa, (e, r) => r && e === void 0 ? t(r.json) : n(new L(gu(e), Y(e), { cause: e }))));
 		});
-		return JSON.parse(o || "null");
+		return JSON.parse(a || "null");
 	}
 	answer(e) {
 		let t = this.table?.question;
@@ -7600,14 +7926,14 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (Dl(), Tl)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (tu(), $l)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
 		}
 	}
 	autoPlay(e) {
-		return this.send({ autoPlay: e ? Ya.AUTO_ON : Ya.AUTO_OFF }, { autoPlay: e });
+		return this.send({ autoPlay: e ? Qa.AUTO_ON : Qa.AUTO_OFF }, { autoPlay: e });
 	}
 	async ready() {
 		if (!this.table) return r.NOT_SEATED;
@@ -7615,13 +7941,13 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move({ action: Ll[e] });
+		let { code: n, detail: r } = await this.move({ action: du[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
 		let { seat: t, session: n, table: i } = this;
 		if (this.leaving) return this.leaving.done;
-		if (i?.match && i.released && !t && (this.correspondence.dismiss(i.match).catch(() => void 0), this.closeMatch()), !t || !n || !i) return Promise.resolve(r.OK);
+		if (i?.match && i.released && !t && (i.ended && this.correspondence.dismiss(i.match).catch(() => void 0), this.closeMatch()), !t || !n || !i) return Promise.resolve(r.OK);
 		if (!this.games.mayLeave(i)) return this.notice(r.NOT_OVER, "table"), Promise.resolve(r.NOT_OVER);
 		let a = this.depart(t, n, i, e);
 		return i.ended || a.send?.(), a.done;
@@ -7630,7 +7956,7 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), Ol), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), nu), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -7640,18 +7966,16 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(Hl(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(gu(e, r))));
 			}
 		};
-		this.leaving = o, this.show(i ? {
+		return this.leaving = o, this.show(i ? {
 			table: void 0,
 			match: void 0
 		} : {
 			table: void 0,
 			bound: 0n
-		});
-		let s = !n.ended && !!n.seats[n.seat]?.finished;
-		return i && !s && this.correspondence.dismiss(i.id, o.done).catch(() => void 0), n.released && o.send?.(), o;
+		}), i && n.ended && this.correspondence.dismiss(i.id, o.done).catch(() => void 0), n.released && o.send?.(), o;
 	}
 	verify() {
 		return this.table ? this.games.verify(this.table) : Promise.resolve([]);
@@ -7665,126 +7989,139 @@ var Al = 1500, jl = 1e3, Ml = 3e3, Nl = 2e3, Pl = 5, Fl = 3, Il = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", Oa, {}, ka) : k(ka, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", ja, {}, Ma) : D(Ma, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
 			});
 		} catch {}
-		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), Nl));
+		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), su));
 	}
 	async join(e, t) {
-		if (this.leaving) {
+		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
+		if (n) {
 			let e = this.cancels;
-			if (this.deferredJoins++, await this.leaving.done, this.deferredJoins--, e !== this.cancels) return r.NO_TICKET;
+			if (this.deferredJoins++, await n, this.deferredJoins--, e !== this.cancels) return r.NO_TICKET;
 		}
-		let { session: n } = this;
-		return n ? (this.wish = {
+		let { session: i } = this;
+		return i ? (this.wish = {
 			...e,
 			since: Date.now()
-		}, new Promise((i) => {
-			n.do((n) => n.queue.join(E(Ca, e), (e, n) => {
-				let a = Hl(e, t);
+		}, new Promise((n) => {
+			i.do((i) => i.queue.join(w(Ea, e), (e, i) => {
+				let a = gu(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
-					floor: Number(n?.floor),
-					points: Number(n?.points)
-				} : {}), i(a);
+					floor: Number(i?.floor),
+					points: Number(i?.points)
+				} : {}), n(a);
 			}));
-		})) : r.NOT_LOGGED_IN;
+		})) : this.sessionless;
 	}
 	cancel(e) {
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = Hl(t, e);
+				let r = gu(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
 	}
 	async room(e, t, n) {
-		e === "sit" && this.table?.released && this.leave(), this.leaving && await this.leaving.done;
+		e === "sit" && this.table?.released && this.leave(), this.leaving && await this.leaving.done, this.sharing?.waits && await this.sharing.demand();
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (e) => {
-				let o = Hl(e, n);
-				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK), this.notice(o, "room", o === r.RULES_INVALID ? { detail: Y(e) } : {}), a(o);
+				let o = gu(e, n);
+				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK);
+				let s = t.play?.game || i.rooms.room?.play?.game;
+				this.notice(o, "room", o === r.RULES_INVALID ? {
+					detail: Y(e),
+					game: s
+				} : {}), a(o);
 			}));
-		}) : r.NOT_LOGGED_IN;
+		}) : this.sessionless;
 	}
 	profile() {
-		return this.repeat("account.profile", Ua, {}, Wa);
+		return this.repeat("account.profile", Ka, {}, qa);
 	}
 	async hands(e, t = 0n) {
-		return (await this.repeat("account.hands", Ga, {
+		return (await this.repeat("account.hands", Ja, {
 			limit: e,
 			before: t
-		}, Ka)).hands;
+		}, Ya)).hands;
 	}
 	board(e) {
-		return this.repeat("board.show", qa, e, Ja);
+		return this.repeat("board.show", Xa, e, Za);
 	}
 	async report(e, t) {
 		let { table: n } = this;
 		if (!n) return r.NOT_SEATED;
 		try {
-			return await this.repeat("table.report", Fa, {
+			return await this.repeat("table.report", Ra, {
 				seat: e,
 				hand: n.hand,
 				text: t
-			}, Ia, n.id), r.OK;
+			}, za, n.id), r.OK;
 		} catch (e) {
 			return R(e) || r.UNAVAILABLE;
 		}
 	}
-	async ask(e, t, n, i, a = 0n) {
-		let o = Vl(t, n), s = this.state.player?.id;
-		for (let t = 1;; t++) {
-			let { session: n } = this;
-			if (!n) throw new L(r.NOT_LOGGED_IN);
+	async ask(e, t, n, r, i = 0n) {
+		let a = hu(t, n), o = this.state.player?.id;
+		for (let s = 1;; s++) {
+			if (this.readsOverHTTP(e)) return ms(this.api, e, t, n, r);
+			this.sharing?.waits && await this.sharing.demand();
+			let { session: c } = this;
+			if (!c) throw new L(this.sessionless);
 			try {
-				return await new Promise((t, r) => {
-					n.do((n) => n.call(e, a, o, i, (e, n) => n && e === void 0 ? t(n) : r(e)));
+				return await new Promise((t, n) => {
+					c.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
 				});
-			} catch (e) {
-				if (this.replaced(n, s)) continue;
-				if (!to(R(e)) || t === Pl) throw e;
+			} catch (t) {
+				if (this.replaced(c, o) || this.readsOverHTTP(e)) continue;
+				if (!io(R(t)) || s === cu) throw t;
 			}
 		}
 	}
 	listen(e) {
 		return this.ears.add(e), () => this.ears.delete(e);
 	}
-	async repeat(e, t, n, i, a = 0n) {
-		let { session: o } = this;
-		if (!o) throw new L(r.NOT_LOGGED_IN);
-		let s = this.state.player?.id;
+	async repeat(e, t, n, r, i = 0n) {
+		if (this.readsOverHTTP(e)) return ms(this.api, e, t, n, r);
+		this.sharing?.waits && await this.sharing.demand();
+		let { session: a } = this;
+		if (!a) throw new L(this.sessionless);
+		let o = this.state.player?.id;
 		try {
-			return await new Promise((r, s) => {
-				o.do((o) => o.repeat(e, a, Vl(t, n), i, (e, t) => t && e === void 0 ? r(t) : s(e)));
+			return await new Promise((o, s) => {
+				a.do((a) => a.repeat(e, i, hu(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
 			});
-		} catch (r) {
-			if (this.replaced(o, s)) return this.repeat(e, t, n, i, a);
-			throw r;
+		} catch (s) {
+			if (this.replaced(a, o) || this.readsOverHTTP(e)) return this.repeat(e, t, n, r, i);
+			throw s;
 		}
+	}
+	readsOverHTTP(e) {
+		return !!this.sharing?.waits && ps(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
 	}
 	close() {
-		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.session?.close(), this.runs.clear();
+		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
 	}
 };
-async function zl(e, t) {
+async function pu(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function Bl() {
+function mu() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function Vl(e, t) {
+function hu(e, t) {
 	try {
-		return D(e, E(e, t));
+		return T(e, w(e, t));
 	} catch (e) {
 		throw new L(r.NOT_SENT, Y(e), { cause: e });
 	}
@@ -7792,14 +8129,51 @@ function Vl(e, t) {
 function Y(e) {
 	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function Hl(e, t) {
+function gu(e, t) {
 	let n = Y(e);
 	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
 }
-function Ul(e) {
-	return e instanceof es ? e.bye.code : R(e);
+function _u(e) {
+	return e instanceof ns ? e.bye.code : R(e);
 }
-I();
+var vu = 2e3;
+function yu(e, t = () => !0) {
+	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
+	return {
+		visible: r,
+		needsSession: t,
+		listen(e, t) {
+			let a = new AbortController(), o = {
+				capture: !0,
+				signal: a.signal
+			};
+			for (let [t, n] of Object.entries({
+				click: "touched",
+				keydown: "touched",
+				popstate: "navigated",
+				pagehide: "closing"
+			})) addEventListener(t, () => e(n), o);
+			return addEventListener("focus", () => e("touched"), { signal: a.signal }), document.addEventListener("visibilitychange", () => r() && e("shown"), o), "BroadcastChannel" in globalThis && (i = new BroadcastChannel(n)), i?.addEventListener("message", ({ data: e }) => t(e)), () => {
+				a.abort(), i?.close(), i = void 0;
+			};
+		},
+		post: (e) => i?.postMessage(e),
+		bequeath(e) {
+			try {
+				sessionStorage.setItem(n, `${e} ${Date.now()}`);
+			} catch {}
+		},
+		inherits(e) {
+			try {
+				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
+				return sessionStorage.removeItem(n), t === e && Number(r) > performance.timeOrigin - vu;
+			} catch {
+				return !1;
+			}
+		}
+	};
+}
+Yi(), Wi(), I();
 async function X(e, t) {
 	let n = `${e} was rejected`, i = await t((e) => n = e);
 	if (i !== r.OK) throw new L(i, n);
@@ -7816,7 +8190,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var Wl = [
+var bu = [
 	"game",
 	"rules",
 	"data",
@@ -7833,27 +8207,27 @@ var Wl = [
 	"watchDelayS",
 	"openSeats"
 ];
-function Gl(e) {
+function xu(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !Wl.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Wl.join(", ")}`);
+	let t = Object.keys(e).find((e) => !bu.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${bu.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Kl("rules", n),
-		data: Kl("data", i)
+		rules: Su("rules", n),
+		data: Su("data", i)
 	};
 }
-function Kl(e, t) {
+function Su(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function ql(e) {
-	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: p } = e;
+function Cu(e) {
+	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
 		rules: JSON.parse(new TextDecoder().decode(n) || "{}"),
@@ -7868,10 +8242,10 @@ function ql(e) {
 		unwatched: d,
 		watchDelayS: f || void 0,
 		...ee && { correspondence: ee },
-		...p !== void 0 && { openSeats: p }
+		...te !== void 0 && { openSeats: te }
 	};
 }
-function Jl({ room: e, player: t }) {
+function wu({ room: e, player: t }) {
 	if (e?.play) return {
 		code: `${e.code}`.padStart(6, "0"),
 		isHost: e.members[0]?.player === t?.id,
@@ -7883,13 +8257,13 @@ function Jl({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: ql(e.play),
+		settings: Cu(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0
 	};
 }
 I();
-var Yl = [
+var Tu = [
 	"players",
 	"names",
 	"linkSeats",
@@ -7897,9 +8271,9 @@ var Yl = [
 	"queue",
 	"rated"
 ];
-function Xl(e) {
-	let t = Object.keys(e).find((e) => !Yl.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Yl.join(", ")}`);
+function Eu(e) {
+	let t = Object.keys(e).find((e) => !Tu.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Tu.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -7908,21 +8282,21 @@ function Xl(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? Gl(o) : l
+		play: o ? xu(o) : l
 	};
 }
-var Zl = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Ql = {
-	[Do.WAITING]: "waiting",
-	[Do.STARTED]: "started"
-}, $l = {
-	[sa.DECLINED]: "declined",
-	[sa.WITHDRAWN]: "withdrawn",
-	[sa.EXPIRED]: "expired"
+var Du = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Ou = {
+	[Ao.WAITING]: "waiting",
+	[Ao.STARTED]: "started"
+}, ku = {
+	[ua.DECLINED]: "declined",
+	[ua.WITHDRAWN]: "withdrawn",
+	[ua.EXPIRED]: "expired"
 };
-function eu({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function Au({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Ql[t] ?? "ended",
+		state: Ou[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -7930,25 +8304,25 @@ function eu({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? ql(r) : { game: "" },
+		settings: r ? Cu(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: $l[l],
+		outcome: ku[l],
 		endedBy: u || void 0
 	};
 }
-var tu = {
-	[sa.RECEIVED]: "received",
-	[sa.ACCEPTED]: "accepted",
-	...$l
+var ju = {
+	[ua.RECEIVED]: "received",
+	[ua.ACCEPTED]: "accepted",
+	...ku
 };
-function nu({ kind: e, id: t, by: n, title: r }) {
-	return tu[e] && {
-		kind: tu[e],
+function Mu({ kind: e, id: t, by: n, title: r }) {
+	return ju[e] && {
+		kind: ju[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -7957,7 +8331,7 @@ function nu({ kind: e, id: t, by: n, title: r }) {
 		title: r
 	};
 }
-Gi(), Bi(), I();
+I();
 function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
@@ -7969,44 +8343,44 @@ function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o
 		time: Number(o),
 		...s === "match" && { number: t },
 		...l !== void 0 && { seat: l },
-		...a && { emote: Hi[a]?.toLowerCase() }
+		...a && { emote: Ki[a]?.toLowerCase() }
 	};
 }
-function ru(e, t, n, r) {
-	return Z(t, e.ask(t, Ui, n, Wi, r));
+function Nu(e, t, n, r) {
+	return Z(t, e.ask(t, qi, n, Ji, r));
 }
-function iu(e) {
+function Pu(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function au(e, t, n, r) {
-	return iu(n), (await ru(e, t, {
+async function Fu(e, t, n, r) {
+	return Pu(n), (await Nu(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-Mc(), I();
-var ou = {
-	[da.RESIGNED]: "resigned",
-	[da.TIMEOUT]: "timeout",
-	[da.FINISHED]: "finished"
-}, su = {
-	[Mo.OPEN]: "open",
-	[Mo.PAUSED]: "paused",
-	[Mo.FINISHED]: "finished"
-}, cu = {
-	[oa.STARTED]: "started",
-	[oa.YOUR_TURN]: "turn",
-	[oa.FINISHED]: "finished",
-	[oa.UNQUEUED]: "unqueued"
-}, lu = (e) => Number(e) || void 0;
-function uu(e) {
-	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === Mo.PAUSED ? {
+al(), I();
+var Iu = {
+	[ma.RESIGNED]: "resigned",
+	[ma.TIMEOUT]: "timeout",
+	[ma.FINISHED]: "finished"
+}, Lu = {
+	[V.OPEN]: "open",
+	[V.PAUSED]: "paused",
+	[V.FINISHED]: "finished"
+}, Ru = {
+	[N.STARTED]: "started",
+	[N.YOUR_TURN]: "turn",
+	[N.FINISHED]: "finished",
+	[N.UNQUEUED]: "unqueued"
+}, zu = (e) => Number(e) || void 0;
+function Bu(e) {
+	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === V.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: su[e.state] ?? "unreachable",
+		state: Lu[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8028,21 +8402,21 @@ function uu(e) {
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: ou[e.out],
+		out: Iu[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: lu(e.deadlineUnixMs),
-		restoredAt: lu(e.restoredUnixMs),
-		ending: jc[e.ending],
+		deadline: zu(e.deadlineUnixMs),
+		restoredAt: zu(e.restoredUnixMs),
+		ending: il[e.ending],
 		reason: e.reason || void 0,
-		endedAt: lu(e.endedUnixMs)
+		endedAt: zu(e.endedUnixMs)
 	};
 }
-function du({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function Vu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(uu),
-		challenges: n.map(eu),
-		endedChallenges: r.map(eu),
+		matches: e.map(Bu),
+		challenges: n.map(Au),
+		endedChallenges: r.map(Au),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8054,16 +8428,16 @@ function du({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function fu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return cu[e] && {
-		kind: cu[e],
+function Hu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return Ru[e] && {
+		kind: Ru[e],
 		id: t || void 0,
-		deadline: lu(n),
+		deadline: zu(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function pu({ id: e, body: t }) {
+function Uu({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
 		message: $(t.value, "match")
@@ -8072,14 +8446,14 @@ function pu({ id: e, body: t }) {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? ou[t.value] : void 0;
+	let n = t.case === "out" ? Iu[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-Mc();
-function mu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
+al();
+function Wu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
 	let c = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
@@ -8096,12 +8470,12 @@ function mu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function hu(e) {
+function Gu(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, finalView: s } = e, c = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
 		score: r,
-		place: Ac(e, t),
+		place: rl(e, t),
 		...i && { team: i }
 	}));
 	return {
@@ -8117,15 +8491,15 @@ function hu(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-dc(), fl();
-function gu(e, t, n) {
+Rc(), Bl();
+function Ku(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? Nc(t.table, -1)
+			table: e?.table ?? ol(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8133,9 +8507,9 @@ function gu(e, t, n) {
 		at: n,
 		late: i.length > 8
 	};
-	for (let { body: e } of i) if (e.case === "view") r = al(r, e.value, a);
-	else if (e.case === "event") r = Fc(r, e.value, 0n, a);
-	else throw new K("an item of no kind");
+	for (let { body: e } of i) if (e.case === "view") r = Nl(r, e.value, a);
+	else if (e.case === "event") r = cl(r, e.value, 0n, a);
+	else throw new q("an item of no kind");
 	return {
 		hand: e.hand,
 		items: e.items + i.length,
@@ -8143,10 +8517,10 @@ function gu(e, t, n) {
 		table: r
 	};
 }
-function _u(e, t, n) {
+function qu(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = gu(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = Ku(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8158,7 +8532,7 @@ function _u(e, t, n) {
 	return i;
 }
 I();
-var vu = 1e3, yu = [
+var Ju = 1e3, Yu = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8166,7 +8540,7 @@ var vu = 1e3, yu = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], bu = /* @__PURE__ */ new WeakMap(), xu = class e {
+], Xu = /* @__PURE__ */ new WeakMap(), Zu = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8183,10 +8557,10 @@ var vu = 1e3, yu = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = bu.get(t);
+		let r = Xu.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		bu.set(t, i), i.#f();
+		Xu.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8209,10 +8583,10 @@ var vu = 1e3, yu = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await au(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Fu(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
-		this.#s || (this.#d(), this.#e.ask("table.unwatch", za, {}, Ba, this.id).catch(() => {}));
+		this.#s || (this.#d(), this.#e.ask("table.unwatch", Ha, {}, Ua, this.id).catch(() => {}));
 	}
 	#d() {
 		this.#s = !0, clearTimeout(this.#u);
@@ -8228,19 +8602,19 @@ var vu = 1e3, yu = [
 	}
 	async #p() {
 		[this.#c, this.#l] = [!0, !1];
-		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", La, {}, Ra, this.id)).finally(() => this.#c = !1);
+		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", Ba, {}, Va, this.id)).finally(() => this.#c = !1);
 		this.#s || (this.#a = t, e && this.#h(e), this.#l && this.#m());
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (yu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), vu) : (this.#d(), this.#v("error", [e])));
+			this.#s || (Yu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), Ju) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? _u(this.#i, e, Date.now()) : [gu(void 0, e, Date.now())];
+			t = this.#i ? qu(this.#i, e, Date.now()) : [Ku(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -8258,14 +8632,14 @@ var vu = 1e3, yu = [
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [hu(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [Gu(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
-lo(), I();
-var Su = class {
+po(), I();
+var Qu = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -8288,7 +8662,19 @@ var Su = class {
 		};
 	}
 	get room() {
-		return Jl(this.core.state);
+		return wu(this.core.state);
+	}
+	get queueStage() {
+		return ed(this.core.state);
+	}
+	get autoPlay() {
+		return td(this.core.state);
+	}
+	get standby() {
+		return nd(this.core.state);
+	}
+	takeOver() {
+		this.core.takeOver();
 	}
 	get resignedFrom() {
 		return this.#n;
@@ -8298,11 +8684,11 @@ var Su = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in wu) return this.#a(wu[e], t);
-		let n = e === "lost" ? Eu.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in rd) return this.#a(rd[e], t);
+		let n = e === "lost" ? ad.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = Eu[e](r);
-			i !== n && (n = i, (i !== void 0 || Tu.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = ad[e](r);
+			i !== n && (n = i, (i !== void 0 || id.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -8324,13 +8710,16 @@ var Su = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).queues.map(Cu);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).queues.map($u);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", Oa, {}, ka))).correspondence.map(Cu);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).correspondence.map($u);
 	}
 	async matches() {
-		return this.#r = !0, du(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, Vu(await Z("listing the matches", this.core.matches()));
+	}
+	async finishedMatches(e) {
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Bu);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -8340,10 +8729,10 @@ var Su = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return eu(await Z("sending the challenge", this.core.sendChallenge(Xl(e))));
+		return Au(await Z("sending the challenge", this.core.sendChallenge(Eu(e))));
 	}
 	async challengeRematch(e) {
-		return eu(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return Au(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -8361,10 +8750,10 @@ var Su = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return eu(await Z(`${e}Challenge`, this.core.challenge(e, Zl(t))));
+		return Au(await Z(`${e}Challenge`, this.core.challenge(e, Du(t))));
 	}
 	async sayInMatch(e, t) {
-		return iu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return Pu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
 		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => $(e, "match"));
@@ -8429,6 +8818,9 @@ var Su = class {
 			throw e;
 		}
 	}
+	setAutoPlay(e) {
+		return X("setAutoPlay", () => this.core.autoPlay(e));
+	}
 	async resign() {
 		this.table && !this.table.ended && (this.#n = this.table.id), this.#t = this.table?.id ?? this.#t;
 		try {
@@ -8487,7 +8879,7 @@ var Su = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, Gl(e);
+		return this.#r ||= !!e?.correspondence, xu(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -8524,20 +8916,39 @@ var Su = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = $(await au(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = $(await Fu(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await ru(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
+		return (await Nu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
+	block(e) {
+		return this.#h(e, !1);
+	}
+	unblock(e) {
+		return this.#h(e, !0);
+	}
+	async #h(e, t) {
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", Ws, {
+			player: Q("player", e),
+			undo: t
+		}, Gs));
+	}
+	async blocked() {
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", Ks, {}, qs));
+		return e.map(({ player: e, name: t }) => ({
+			player: e,
+			name: t
+		}));
+	}
 	async watch(e) {
-		return xu.open(this.core, Q("table", e));
+		return Zu.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -8561,7 +8972,7 @@ var Su = class {
 		this.core.close();
 	}
 };
-function Cu({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function $u({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -8582,23 +8993,32 @@ function Cu({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-var wu = {
-	match: (e) => e.case === "matchChanged" && fu(e.value),
-	matchNews: (e) => e.case === "matchNews" && pu(e.value),
-	challenge: (e) => e.case === "challengeChanged" && nu(e.value),
-	result: (e) => e.case === "roundResult" && mu(e.value),
+function ed({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
+}
+var td = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, nd = ({ standby: e }) => e && {
+	reason: e.reason,
+	turns: e.turns
+}, rd = {
+	match: (e) => e.case === "matchChanged" && Hu(e.value),
+	matchNews: (e) => e.case === "matchNews" && Uu(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Mu(e.value),
+	result: (e) => e.case === "roundResult" && Wu(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, Tu = [
+}, id = [
 	"prompt",
 	"turn",
 	"room",
 	"table",
-	"draw"
-], Eu = {
+	"draw",
+	"queue",
+	"autoPlay",
+	"standby"
+], ad = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -8615,50 +9035,55 @@ var wu = {
 	},
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
-	draw: ({ table: e }) => e && ao(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, hu(e)] : [],
+	draw: ({ table: e }) => e && co(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Gu(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, Jl(e)],
+	room: (e) => [e.room, wu(e)],
+	queue: (e) => [ed(e), ed(e)],
+	autoPlay: (e) => [td(e) || void 0, td(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, nd(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
-lo(), I(), i();
-async function Du(e, t = {}) {
+po(), I(), i();
+async function od(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = Ps(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", p = kl({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = sc(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
+		...e,
+		closed: (t) => {
+			ee = `: ${t.message}`, e.closed(t);
+		}
+	}), ne = t.standby && u && typeof document < "u" ? yu(e, t.needsSession) : void 0, p = ru({
 		url: e,
 		program: c,
 		token: n,
-		socket: u ? void 0 : (e) => f({
-			...e,
-			closed: (t) => {
-				ee = `: ${t.message}`, e.closed(t);
-			}
-		}),
+		socket: te,
+		tab: ne,
 		viewDeltas: t.viewDeltas
 	});
-	async function te() {
+	async function re() {
 		return n && !u ? p.resume() : i === void 0 ? o === void 0 ? u && await p.resume() === r.OK ? r.OK : p.guest(a) : p.enter("login", {
 			name: a,
 			password: o
 		}) : p.enter("oidc", { idToken: i });
 	}
-	let ne, re;
+	let ie, ae;
 	try {
 		await new Promise((t, n) => {
 			let i = l && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
-			ne = setTimeout(() => n(new L(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), te().then((e) => {
+			ie = setTimeout(() => n(new L(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), re().then((e) => {
 				if (e !== r.OK) return n(new L(e, p.state.connection.detail ?? "the login failed"));
-				re = p.subscribe(({ connection: { stage: e, code: r, detail: i } }) => {
-					e === "online" && t(), (e === "out" || e === "ended") && n(new L(r, i || "the login failed"));
+				ae = p.subscribe(({ connection: { stage: e, code: r, detail: i }, standby: a }) => {
+					if (e === "online" || a) return t();
+					(e === "out" || e === "ended") && n(new L(r, i || "the login failed"));
 				});
 			}, n);
 		});
 	} catch (e) {
 		throw p.close(), e;
 	} finally {
-		clearTimeout(ne), re?.();
+		clearTimeout(ie), ae?.();
 	}
-	return new Su(p);
+	return new Qu(p);
 }
-export { r as Code, Su as GameClient, L as Refused, Du as connect, oo as mayAbort, ao as mayAcceptDraw, so as mayLeave, io as mayOfferDraw, kl as openClient, uo as timeLeft, Ps as webSocket };
+export { r as Code, Qu as GameClient, L as Refused, od as connect, lo as mayAbort, co as mayAcceptDraw, uo as mayLeave, so as mayOfferDraw, ru as openClient, mo as timeLeft, sc as webSocket };

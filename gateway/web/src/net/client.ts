@@ -22,6 +22,7 @@ import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, Rem
 export interface ClientState {
   lost?: Refused; // why the events of a table last stopped without a result
   connection: Connection;
+  standby?: Standby; // with Options.tab: another tab or device holds the session; the connection has "ended" with SUPERSEDED
   player?: Player; // absent: nobody is logged in, show the front door
   queues: QueueInfo[]; // see watchQueues; empty = not known yet
   correspondence?: QueueInfo[]; // the queues for joinMatch; absent = not known yet
@@ -41,6 +42,12 @@ export interface ClientState {
   notices: Notice[]; // to be shown for a moment, oldest first; at most 8
 }
 
+export interface Standby {
+  reason: "playing" | "elsewhere" | "unknown"; // whether the holder has a live seat, ticket or room
+  list?: MatchListReply; // as last read over HTTP
+  turns: number; // matches of that list in which it is the player's turn
+}
+
 export interface Player {
   id: bigint;
   name: string;
@@ -55,7 +62,7 @@ export interface Connection {
     | "greeting" // socket open, Welcome awaited
     | "resuming" // logging in
     | "online"
-    | "ended"; // for good, see code
+    | "ended"; // for good, unless on standby; see code
   since: number; // when the session was online last, or when it began; Date.now()
   tries: number; // since then
   nextTry: number; // Date.now() of the next one; 0 = now
@@ -144,7 +151,7 @@ export interface Client {
   /** Reads the own account, or changes it: what it is answered, or Refused. On a page only. */
   mine<What extends keyof Mine>(what: What, request?: object): Promise<Mine[What]>;
   logout(): Promise<Code>;
-  /** After SUPERSEDED: play here, and no longer in the other window. */
+  /** After SUPERSEDED, or on standby: takes the session from the other tab or device. */
   takeOver(): void;
   /** Connects now instead of at connection.nextTry. */
   now(): void;

@@ -16,12 +16,14 @@ import {
   ProfileReplySchema, ProfileRequestSchema, ReportReplySchema, ReportRequestSchema, TableAction, type BoardReply, type HandLine, type Notice as Told, type ProfileReply, type TableView,
 } from "../proto/wire";
 import { Api, type Known, type Mine } from "./api";
-import type { ChallengeAsk, ChallengeRef, ChallengeWish, Client, ClientState, Explain, MatchTalk, MatchWish, Notice, TableAct, Wish } from "./client";
+import type { ChallengeAsk, ChallengeRef, ChallengeWish, Client, ClientState, Explain, MatchTalk, MatchWish, Notice, Standby, TableAct, Wish } from "./client";
 import { starting } from "./late";
 import type { Ears, Socket } from "./line";
 import { Matches, OpenMatch } from "./matches";
 import { diagnosed } from "./origin";
+import { isRead, read } from "./reads";
 import { Session } from "./session";
+import { Sharing, type Tab } from "./standby";
 import { webSocket } from "./websocket";
 
 /** How long a resignation at a paused match waits for the table to release the player. */
@@ -38,6 +40,7 @@ export interface Options {
   socket?: (ears: Ears) => Socket;
   token?: string;
   known?: Promise<Known>; // what Api.resume says, if a page has asked already
+  tab?: Tab; // shares the session with the player's other tabs and devices, instead of always taking it; ignored with `socket`
 }
 
 /** Makes a client. It does nothing until it is asked to resume, or for a guest. */
@@ -74,6 +77,7 @@ class Playing implements Client {
   private readonly runs = new Set<(s: ClientState) => void>();
   private readonly ears = new Set<(told: Told["body"]) => void>();
   private readonly correspondence = new Matches((...call) => this.repeat(...call));
+  private readonly sharing: Sharing | undefined;
   private match: OpenMatch | undefined;
   private session: Session | undefined;
   private seat: SeatAt | undefined;
@@ -101,6 +105,14 @@ class Playing implements Client {
 
   constructor(private readonly options: Options) {
     this.api = new Api(options.url);
+    if (!options.tab || options.socket) return;
+    this.sharing = new Sharing(options.tab, this.api, {
+      stake: () => (this.session?.stage === "online" ? this.stake(this.session) : "unknown"),
+      start: () => this.start(),
+      show: (standby) => this.showStandby(standby),
+      tell: (told) => this.hear(told),
+      identify: () => void this.identify(),
+    });
   }
 
   get token(): string {
@@ -148,6 +160,7 @@ class Playing implements Client {
     try {
       this.show({ player: await this.api.guest(name) });
       this.start();
+      this.sharing?.announce("login");
       return Code.OK;
     } catch (err) {
       const code = this.loginFailed(err);
@@ -180,6 +193,7 @@ class Playing implements Client {
     if (player.id !== this.state.player?.id) this.out(Code.OK); // the previous player's table, ticket and room must not remain
     this.show({ player });
     this.start();
+    this.sharing?.announce("login");
     return Code.OK;
   }
 
@@ -199,8 +213,7 @@ class Playing implements Client {
       try {
         const asked = this.options.known ?? this.api.resume();
         this.options.known = undefined;
-        this.show({ player: await asked });
-        this.start();
+        await this.continueAs(await asked, true);
         return Code.OK;
       } catch (err) {
         const code = codeOf(err);
@@ -214,15 +227,34 @@ class Playing implements Client {
     return Code.UNAVAILABLE;
   }
 
+  private async continueAs(player: Known, loaded: boolean): Promise<void> {
+    if (this.sharing && this.state.player && this.state.player.id !== player.id) this.out(Code.OK);
+    this.show({ player });
+    if (!this.sharing) this.start();
+    else if (!this.closed) await this.sharing.begin(player.id, loaded);
+  }
+
+  /** Makes a page without a session follow the cookie, which another tab may have changed. */
+  private async identify(): Promise<void> {
+    try {
+      const player = await this.api.resume();
+      if (!this.session && !this.closed) await this.continueAs(player, false);
+    } catch (err) {
+      const code = codeOf(err);
+      if (isNobody(code) && this.sharing?.waits) this.out(code === Code.NOT_LOGGED_IN ? Code.OK : code, detailOf(err));
+    }
+  }
+
   /** Nobody is logged in any more. */
   private out(code: Code, detail?: string): Code {
     this.drop();
+    this.sharing?.loggedOut();
     this.endMatch(Code.NOT_LOGGED_IN);
     this.table = this.wish = undefined;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, joining: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
-      roundResult: undefined, rematchOffer: undefined,
+      roundResult: undefined, rematchOffer: undefined, standby: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
   }
@@ -247,11 +279,38 @@ class Playing implements Client {
       }
     }
     this.out(Code.OK);
+    this.sharing?.announce("login");
     return Code.OK;
   }
 
   takeOver(): void {
-    if (this.session?.stage === "ended") this.start();
+    if (this.session?.stage === "ended" || this.sharing?.waits) this.start();
+  }
+
+  /** Whether the player would miss live play if the session moved to another page. */
+  private stake({ engine: { queue, rooms } }: Session): "idle" | "live" {
+    const over = this.table?.id === queue.table && this.table.ended;
+    const seated = queue.table !== 0n && !over;
+    return seated || queue.ticket !== 0n || queue.joining || rooms.room ? "live" : "idle";
+  }
+
+  /** Gives up a superseded session. An open match stays open, and loads again with the next session. */
+  private standBy(session: Session, sharing: Sharing): void {
+    const stake = this.stake(session);
+    this.drop();
+    this.table = undefined;
+    this.show({ table: undefined, joining: undefined, ticket: undefined, sending: undefined, bound: 0n, room: undefined, rematchOffer: undefined });
+    sharing.superseded(stake, !(session.lastEnd instanceof Farewell));
+  }
+
+  private showStandby(standby: Standby): void {
+    if (!this.state.standby) this.show({ connection: { stage: "ended", since: Date.now(), tries: 0, nextTry: 0, code: Code.SUPERSEDED, ping: 0 } });
+    this.show({ standby });
+  }
+
+  /** Why a call finds no session. */
+  private get sessionless(): Code {
+    return this.sharing?.waits ? Code.SUPERSEDED : Code.NOT_LOGGED_IN;
   }
 
   now(): void {
@@ -259,11 +318,11 @@ class Playing implements Client {
   }
 
   private start(login?: Credentials): void {
-    const token = this.token;
+    const { token, state: { standby } } = this;
     this.drop();
     this.logins = 0;
     this.undecodable = 0n;
-    this.show({ sending: undefined });
+    this.show({ sending: undefined, standby: undefined });
     this.session = new Session({
       viewDeltas: this.options.viewDeltas,
       program: this.options.program ?? "teahouse-web", name: login?.name, password: login?.password, idToken: login?.idToken,
@@ -274,6 +333,8 @@ class Playing implements Client {
       },
       told: (n) => this.told(n),
     });
+    this.sharing?.took(this.state.player!.id);
+    if (standby && this.match?.settled && !this.match.table) this.match.search();
     this.changed();
   }
 
@@ -294,9 +355,11 @@ class Playing implements Client {
         return;
       }
       this.match?.settle(code || Code.NOT_SENT);
+      if (code === Code.SUPERSEDED && this.sharing) return this.standBy(s, this.sharing);
     }
     if (this.logins !== engine.gen) {
       this.logins = engine.gen;
+      this.sharing?.took(engine.player.id); // the cookie may have changed
       this.show({ maintenance: undefined }); // gateways tell of it after each login, and may have told that it is over
     }
     const sent = this.sending;
@@ -336,8 +399,13 @@ class Playing implements Client {
     if (engine.online && wanted !== 0n && wanted !== this.seat?.id && wanted !== this.leaving?.id) this.sit(wanted);
   }
 
+  private hear(told: Told["body"]): void {
+    for (const ear of [...this.ears]) ear(told);
+  }
+
   private told({ body }: Told): void {
-    for (const hear of [...this.ears]) hear(body);
+    this.hear(body);
+    if (body.case === "matchChanged" || body.case === "challengeChanged") this.sharing?.announce("news");
     if (body.case === "renewed") this.api.resume().catch(() => undefined); // later is early enough, and a lost login shows itself
     if (body.case === "moderated" && body.value.action.case === "renamed") this.renamed(body.value.action.value);
     if (body.case === "maintenance") this.show({ maintenance: body.value.over ? undefined : Date.now() + body.value.inMs });
@@ -414,6 +482,7 @@ class Playing implements Client {
   }
 
   openMatch(id: bigint, explain?: Explain): Promise<Code> {
+    if (this.sharing?.waits) return this.sharing.demand().then(() => (this.session ? this.openMatch(id, explain) : this.sessionless));
     if (!this.session) return Promise.resolve(Code.NOT_LOGGED_IN);
     if (this.match?.id === id && this.state.match === id) return this.match.opened;
     const previous = this.match;
@@ -627,6 +696,7 @@ class Playing implements Client {
     if (this.sending === sending) {
       this.sending = undefined;
       this.show({ sending: undefined });
+      if (result.code === Code.OK && this.match) this.sharing?.announce("news");
       if (result.code === Code.OK && this.table?.restoredAt) this.update({ ...this.table, restoredAt: undefined });
       if (result.code === Code.OK && m.prompt && previous && this.table?.previous === previous) this.update({ ...this.table, previous: undefined });
     }
@@ -644,8 +714,9 @@ class Playing implements Client {
   }
 
   async app(name: string, argument?: unknown, { idempotencyKey }: { idempotencyKey?: string } = {}): Promise<unknown> {
+    if (this.sharing?.waits) await this.sharing.demand();
     const { session } = this;
-    if (!session) throw new Refused(Code.NOT_LOGGED_IN);
+    if (!session) throw new Refused(this.sessionless);
     const payload = toBinary(AppRequestSchema, create(AppRequestSchema, { json: JSON.stringify(argument), idempotencyKey }));
     const json = await new Promise<string>((done, refused) => {
       session.do((e) =>
@@ -788,15 +859,16 @@ class Playing implements Client {
   }
 
   async join(wish: Wish, explain?: Explain): Promise<Code> {
-    if (this.leaving) {
+    const obstacle = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done; // the player is bound to a table until it is left
+    if (obstacle) {
       const cancels = this.cancels;
       this.deferredJoins++;
-      await this.leaving.done; // the player is bound to that table until then
+      await obstacle;
       this.deferredJoins--;
       if (cancels !== this.cancels) return Code.NO_TICKET;
     }
     const { session } = this;
-    if (!session) return Code.NOT_LOGGED_IN;
+    if (!session) return this.sessionless;
     this.wish = { ...wish, since: Date.now() };
     return new Promise((done) => {
       session.do((e) =>
@@ -826,8 +898,9 @@ class Playing implements Client {
   async room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code> {
     if (what === "sit" && this.table?.released) void this.leave();
     if (this.leaving) await this.leaving.done;
+    if (this.sharing?.waits) await this.sharing.demand();
     const { session } = this;
-    if (!session) return Code.NOT_LOGGED_IN;
+    if (!session) return this.sessionless;
     return new Promise((done) => {
       session.do((e) =>
         e.rooms.ask(what, words, (err) => {
@@ -872,14 +945,16 @@ class Playing implements Client {
     const payload = encoded(request, about);
     const player = this.state.player?.id;
     for (let tries = 1; ; tries++) {
+      if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
+      if (this.sharing?.waits) await this.sharing.demand();
       const { session } = this;
-      if (!session) throw new Refused(Code.NOT_LOGGED_IN);
+      if (!session) throw new Refused(this.sessionless);
       try {
         return await new Promise<MessageShape<R>>((done, refused) => {
           session.do((e) => e.call(method, table, payload, reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
         });
       } catch (err) {
-        if (this.replaced(session, player)) continue;
+        if (this.replaced(session, player) || this.readsOverHTTP(method)) continue;
         if (!inDoubt(codeOf(err)) || tries === mostTries) throw err;
       }
     }
@@ -894,8 +969,10 @@ class Playing implements Client {
   private async repeat<Q extends DescMessage, R extends DescMessage>(
     method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n,
   ): Promise<MessageShape<R>> {
+    if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
+    if (this.sharing?.waits) await this.sharing.demand();
     const { session } = this;
-    if (!session) throw new Refused(Code.NOT_LOGGED_IN);
+    if (!session) throw new Refused(this.sessionless);
     const player = this.state.player?.id;
     try {
       return await new Promise<MessageShape<R>>((done, refused) => {
@@ -903,9 +980,13 @@ class Playing implements Client {
           e.repeat(method, table, encoded(request, about), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
       });
     } catch (err) {
-      if (this.replaced(session, player)) return this.repeat(method, request, about, reply, table);
+      if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table);
       throw err;
     }
+  }
+
+  private readsOverHTTP(method: string): boolean {
+    return !!this.sharing?.waits && isRead(method);
   }
 
   /** Whether the same player continues in a newer session, as after registering. */
@@ -917,6 +998,7 @@ class Playing implements Client {
     this.closed = true;
     clearTimeout(this.polling);
     clearTimeout(this.moving);
+    this.sharing?.close();
     this.session?.close();
     this.runs.clear();
   }

@@ -95,7 +95,7 @@ export const screens: Record<string, Partial<ClientState>> = {
   offline: { connection: away },
   restart: { connection: { ...away, code: Code.SHUTTING_DOWN } },
   full: { connection: { ...away, code: Code.SERVER_FULL } },
-  elsewhere: { connection: { ...online, stage: "ended", code: Code.SUPERSEDED } },
+  elsewhere: { connection: { ...online, stage: "ended", code: Code.SUPERSEDED }, standby: { reason: "playing", turns: 2 } },
   version: { connection: { ...online, stage: "ended", code: Code.VERSION_UNSUPPORTED } },
   ended: { connection: { ...online, stage: "ended", code: Code.BAD_FRAME } },
   notices: {

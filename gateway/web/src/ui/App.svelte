@@ -18,6 +18,7 @@ import { offers } from "./lobby/offers";
   import { read } from "./room/code";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
+  import { needsSession } from "./standby/needs";
   import { isOptional, isPractice, vacate } from "./table/leave";
   import { count, explain, gameSettings, moment, t } from "./texts";
   import { follow } from "./theme.svelte";
@@ -33,6 +34,8 @@ import { offers } from "./lobby/offers";
   const attention = new Attention();
 
   const connection = $derived($client.connection);
+  const standby = $derived($client.standby);
+  const ended = $derived(connection.stage === "ended" && !standby);
   const player = $derived($client.player);
   const playerID = $derived(player?.id);
   const bound = $derived($client.bound);
@@ -68,7 +71,7 @@ import { offers } from "./lobby/offers";
     });
   });
   $effect(() => {
-    if (page === "table" && !seated && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
+    if (page === "table" && !seated && !standby && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
   $effect(() => (bound !== 0n && !seat?.ended ? attention.wake() : undefined));
   $effect(() => ((player && page !== "table" && !inMatch) || page === "rules" ? client.watchQueues() : undefined));
@@ -109,7 +112,9 @@ import { offers } from "./lobby/offers";
     during(async () => {
       attention.allow(); // the tap lets the page make a sound later
       await vacate(client);
-      if ((await client.join(wish)) === Code.OK) settings.wish = wish;
+      const code = await client.join(wish);
+      if (code === Code.OK) settings.wish = wish;
+      if (code === Code.SUPERSEDED) toast(t("SUPERSEDED"), { holds: () => !!standby });
     });
   const cancel = () =>
     during(async () => {
@@ -139,13 +144,13 @@ import { offers } from "./lobby/offers";
   const out = $derived(connection.stage === "out");
   const since = $derived(connection.since);
   $effect(() => {
-    if (out) met = offline = false;
+    if (out || standby) met = offline = false;
     else if (online) {
       if (untrack(() => offline)) toast(t("back"), { holds: () => online, ms: 2000 });
       met = true;
       offline = false;
     }
-    if (online || out) return;
+    if (online || out || standby) return;
     const timer = setTimeout(() => (offline = met || connection.tries > 0), Math.max(0, since + 400 - Date.now()));
     return () => clearTimeout(timer);
   });
@@ -167,9 +172,13 @@ import { offers } from "./lobby/offers";
   {/if}
 {/snippet}
 
+{#snippet elsewhere(alone: boolean)}
+  {#if standby}<Later part={() => import("./standby/Standby.svelte")} props={{ standby, alone, takeOver: () => client.takeOver() }} />{/if}
+{/snippet}
+
 <svelte:boundary>
-  {#if connection.stage === "ended"}
-    <Ended code={connection.code} takeOver={() => client.takeOver()} />
+  {#if ended}
+    <Ended code={connection.code} />
   {:else if hidden && !entry.loaded}
     <Notice lobby={false} title={t("teahouse")} says={t("loading")} />
   {:else if page === "learn"}
@@ -184,6 +193,8 @@ import { offers } from "./lobby/offers";
         <Door {sit} busy={asking} queues={$client.queues} {connection} challenged={page === "challenge"} />
       {/if}
     {/if}
+  {:else if standby && page !== "lobby" && needsSession(route.at)}
+    <Frame {page} {player} {due}>{@render elsewhere(true)}</Frame>
   {:else if page === "watch"}
     {#key route.at.of}<Later part={() => import("./watch/Watch.svelte")} props={{ client, of: route.at.of }} />{/key}
   {:else if page === "daily"}
@@ -197,6 +208,7 @@ import { offers } from "./lobby/offers";
   {:else}
     {#key playerID}
     <Frame {page} {player} {due}>
+      {@render elsewhere(false)}
       {#if seated}
         <section class="card seated">
           <p><b>{t(seat?.ended ? "roundOver" : "yourTable")}</b> {!seat || seat.untimed || isOptional(seat) ? "" : t(seat.waits ? "clockRuns" : "yourTableSays")}</p>
@@ -246,8 +258,8 @@ import { offers } from "./lobby/offers";
   {/snippet}
 </svelte:boundary>
 {#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
-{#if player && connection.stage !== "ended" && page !== "learn"}
-  <Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />
+{#if player && !ended && page !== "learn"}
+  {#if !standby}<Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />{/if}
   {#if $client.roundResult || $client.rematchOffer || $client.unseated}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
   <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}

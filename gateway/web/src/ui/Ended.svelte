@@ -4,13 +4,11 @@
   import Notice from "./Notice.svelte";
   import { explain, t } from "./texts";
 
-  let { code, takeOver }: { code: Code; takeOver: () => void } = $props();
+  let { code }: { code: Code } = $props();
   const reload = () => location.reload();
 </script>
 
-{#if code === Code.SUPERSEDED}
-  <Notice lobby={false} title={t("elsewhere")} says={t("elsewhereSays")} does={t("takeOver")} act={takeOver} />
-{:else if code === Code.VERSION_UNSUPPORTED}
+{#if code === Code.VERSION_UNSUPPORTED}
   <Notice lobby={false} title={t("newVersion")} says={t("newVersionSays")} does={t("reload")} act={reload} />
 {:else}
   <Notice lobby={false} title={t("ended")} says={explain(code)} does={t("again")} act={reload} />

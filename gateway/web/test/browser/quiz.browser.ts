@@ -132,7 +132,7 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   const elsewhere = createServer(async (request, response) => {
     const script = ["teahouse.js", "page.js"].find((name) => request.url === `/${name}`);
     const text = await readFile(join(dir, "web", script ?? "index.html"), "utf8");
-    response.setHeader("Content-Type", script ? "text/javascript" : "text/html").end(text.replace("connect(location.origin)", `connect("${url}")`));
+    response.setHeader("Content-Type", script ? "text/javascript" : "text/html").end(text.replace("connect(location.origin", `connect("${url}"`));
   }).listen(0, "127.0.0.1");
   onTestFinished(() => void elsewhere.close());
   await once(elsewhere, "listening");

@@ -2,8 +2,6 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { en } from "../../src/ui/texts/en.ts";
-import { zh } from "../../src/ui/texts/zh.ts";
 import { artefacts, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
@@ -64,12 +62,13 @@ async function secondTab({ page, player }: Actor, own: number[], others: number[
     }),
   );
   await tab.goto(on.cluster.url);
+  const takeOver = "[data-does=takeOver]";
+  await tab.click(takeOver);
   await expect.poll(() => shown(tab, "body")).toEqual(others);
-  const takeOver = { name: new RegExp(`${en.takeOver}|${zh.takeOver}`) };
-  await page.getByRole("button", takeOver).waitFor();
+  await page.locator(takeOver).waitFor();
   await player.check("scenario-elsewhere");
-  await page.getByRole("button", takeOver).click();
-  await tab.getByRole("button", takeOver).waitFor();
+  await page.click(takeOver);
+  await tab.locator(takeOver).waitFor();
   await tab.close();
   await expect.poll(() => shown(page, "body")).toEqual(own);
 }

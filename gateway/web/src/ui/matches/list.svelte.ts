@@ -24,10 +24,13 @@ export class MatchList {
     let player: bigint | undefined;
     let online = false;
     let open: bigint | undefined;
+    let polled: MatchListReply | undefined;
     client.subscribe((state) => {
       const [other, wasOnline, closed] = [state.player?.id !== player, online, open !== undefined && state.match !== open];
       [player, online, open] = [state.player?.id, state.connection.stage === "online", state.match];
       if (other) this.reply = this.error = undefined;
+      if (state.standby?.list && state.standby.list !== polled) [this.reply, this.error] = [state.standby.list, undefined];
+      polled = state.standby?.list;
       // Notices are not kept for a client that is offline, and none reports the player's own moves.
       if (online && (other || !wasOnline || closed)) void this.refresh();
       // A notice can also be lost just after a login, before the cluster knows where to send it.

@@ -126,9 +126,6 @@ export const en = {
   back: "Reconnected",
 
   // ends
-  elsewhere: "Teahouse is open in another window",
-  elsewhereSays: "You can play in only one window at a time.",
-  takeOver: "Play here",
   newVersion: "A new version is available",
   newVersionSays: "Reload to update. You will keep your seat.",
   notLoaded: "Can't load this page",
@@ -160,7 +157,7 @@ export const en = {
   ALREADY_LOGGED_IN: "You are already logged in.",
   TOKEN_INVALID: "Your session is no longer valid. Please log in again.",
   TOKEN_EXPIRED: "Your session has expired. Please log in again.",
-  SUPERSEDED: "Teahouse is open in another window.",
+  SUPERSEDED: "Teahouse is open in another tab or on another device.",
   BUSY: "The server is busy. Please try again.",
   OUTCOME_UNKNOWN: "No answer arrived. Check whether it worked before you try again.",
   NOT_SENT: "Couldn't send. Please try again.",

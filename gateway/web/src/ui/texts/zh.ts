@@ -117,9 +117,6 @@ export const zh: Record<keyof typeof en, Text> = {
   restarts: "服务器重启中，正在重连…",
   back: "已重新连接",
 
-  elsewhere: "已在其他窗口打开",
-  elsewhereSays: "同一时间只能在一个窗口中游戏。",
-  takeOver: "在此窗口继续",
   newVersion: "有新版本可用",
   newVersionSays: "请刷新页面，座位会为你保留。",
   notLoaded: "页面加载失败",
@@ -150,7 +147,7 @@ export const zh: Record<keyof typeof en, Text> = {
   ALREADY_LOGGED_IN: "你已登录。",
   TOKEN_INVALID: "登录已失效，请重新登录。",
   TOKEN_EXPIRED: "登录已过期，请重新登录。",
-  SUPERSEDED: "已在其他窗口打开。",
+  SUPERSEDED: "茶馆已在其他标签页或设备上打开。",
   BUSY: "服务器繁忙，请稍后重试。",
   OUTCOME_UNKNOWN: "未收到答复，请先确认是否已生效再重试。",
   NOT_SENT: "发送失败，请重试。",

@@ -4,7 +4,7 @@ import type { Client, Connection, MatchWish, Player, Wish } from "../src/net/cli
 import { type QueueInfo } from "../src/proto/wire.js";
 import { type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges.js";
 import { type ChatMessage } from "./chat.js";
-import { type MatchList, type MatchNews, type MatchNotice } from "./matches.js";
+import { type Match, type MatchList, type MatchNews, type MatchNotice } from "./matches.js";
 import { type LateResult, type Result } from "./result.js";
 import { type Room, type RoomSettings } from "./room.js";
 import { Spectator } from "./spectator.js";
@@ -38,6 +38,15 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
     /** The time for a turn, in a correspondence queue. */
     turnMs?: number;
 };
+/** "joining": the join is unanswered, as while it waits for admission. "waiting": for other players. "matched": the table is loading. */
+export type QueueStage = "joining" | "waiting" | "matched";
+/** Another tab or device holds the player's session. */
+export interface Standby {
+    /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "unknown": that could not be found out. */
+    reason: "playing" | "elsewhere" | "unknown";
+    /** The number of correspondence matches in which it is the player's turn. */
+    turns: number;
+}
 export interface LeaderboardQuery {
     /** Default: "rating". The others add up the scores of all time or of a period. */
     board?: "rating" | "points" | "week" | "month" | "last-week" | "last-month";
@@ -99,7 +108,13 @@ export interface Events<View, Move> {
     matchNews: (news: MatchNews) => void;
     /** Like `match`, for challenges. */
     challenge: (notice: ChallengeNotice) => void;
-    /** The connection's stage has changed. "ended" and "out" are final. */
+    /** The player's way from `join` to a table has reached another stage; undefined once it is over. */
+    queue: (stage: QueueStage | undefined) => void;
+    /** Auto-play has taken over the player's seat, or has stopped. */
+    autoPlay: (on: boolean) => void;
+    /** With the option `standby`: GameClient.standby has changed. */
+    standby: (standby: Standby | undefined) => void;
+    /** The connection's stage has changed. "ended" and "out" are final, except with the option `standby`. */
     connection: (connection: Connection) => void;
 }
 /** A logged-in player. Methods wait through reconnects and failovers, and throw Refused if the cluster rejects them. */
@@ -122,6 +137,16 @@ export declare class GameClient<View = unknown, Move = unknown> {
     } | undefined;
     /** The player's room or party. */
     get room(): Room | undefined;
+    get queueStage(): QueueStage | undefined;
+    /** Whether auto-play moves for the player, as it does after timeouts or a disconnection. */
+    get autoPlay(): boolean;
+    /**
+     * Set while another tab or device holds the session; it needs the option `standby`. The client then has no table, ticket or room. It still
+     * lists matches, queues and leaderboards and reports `match` events. Other calls first try to get the session, and else throw SUPERSEDED.
+     */
+    get standby(): Standby | undefined;
+    /** Takes the session, with its live seat, from another tab or device. Call it only when the player asks. */
+    takeOver(): void;
     /** The id of the table that this client has last resigned from, or 0. */
     get resignedFrom(): bigint;
     /** Pass it to connect to continue as the same player. It is a secret, and empty with a cookie login. */
@@ -134,6 +159,8 @@ export declare class GameClient<View = unknown, Move = unknown> {
     matchQueues(): Promise<Queue[]>;
     /** Lists the player's correspondence matches, unseen results, tickets and challenges. */
     matches(): Promise<MatchList>;
+    /** Lists a page of finished matches, seen or not, from the newest. `before` is the id of the last one on the previous page. */
+    finishedMatches(before?: bigint | string): Promise<Match[]>;
     /** Enters a correspondence queue and returns the ticket. It waits there also while the player is offline. */
     joinMatch(queue: string | MatchWish): Promise<bigint>;
     /** Withdraws a ticket. NO_TICKET means that it has matched or ended. */
@@ -183,7 +210,9 @@ export declare class GameClient<View = unknown, Move = unknown> {
      * Returns false if the prompt has closed first. After an illegal move, which throws, the prompt stays open.
      */
     move(move: Move): Promise<boolean>;
-    /** Gives up the round and leaves the table, without an `end` event. */
+    /** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
+    setAutoPlay(on: boolean): Promise<void>;
+    /** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */
     resign(): Promise<void>;
     /** Offers to end the hand with equal scores, or accepts an open offer. Like the next five, it affects no clock or prompt, and throws NOT_OFFERED if it is not possible now. */
     offerDraw(): Promise<void>;
@@ -231,6 +260,14 @@ export declare class GameClient<View = unknown, Move = unknown> {
     say(text: string, place?: "table" | "room"): Promise<ChatMessage>;
     /** Returns the last messages of the player's table or room, oldest first. */
     chatHistory(place?: "table" | "room"): Promise<ChatMessage[]>;
+    /** Blocks a player's messages, requests and challenges. The player is not told. */
+    block(player: bigint | string): Promise<void>;
+    unblock(player: bigint | string): Promise<void>;
+    /** Lists the players whom this one has blocked. */
+    blocked(): Promise<{
+        player: bigint;
+        name: string;
+    }[]>;
     /** Starts spectating a table, and stops spectating any other. */
     watch(table: bigint | string): Promise<Spectator<View>>;
     leaderboard(query?: LeaderboardQuery): Promise<Leaderboard>;

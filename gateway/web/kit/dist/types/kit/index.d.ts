@@ -8,7 +8,7 @@ import { GameClient } from "./game.js";
 export { Code, GameClient, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, Refused, timeLeft, webSocket };
 export type { Challenge, ChallengeNotice, ChallengeRequest } from "./challenges.js";
 export type { ChatMessage } from "./chat.js";
-export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue } from "./game.js";
+export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game.js";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches.js";
 export type { LateResult, Result, Standing } from "./result.js";
 export type { Room, RoomMember, RoomSettings } from "./room.js";
@@ -29,6 +29,13 @@ export interface ConnectOptions {
      * is given. Set it to false on a page of another site, to which browsers do not give the cookie.
      */
     cookie?: boolean;
+    /**
+     * Stand by while another tab or device has the player's live seat, instead of taking the session, and resume when the player returns.
+     * See GameClient.standby. It has no effect outside a page or without the cookie. Default: false.
+     */
+    standby?: boolean;
+    /** With `standby`: whether the current screen needs the session. One that does not leaves it to any other page. Default: always. */
+    needsSession?: () => boolean;
     /** Milliseconds to wait for the first login. Default: 30,000. */
     timeout?: number;
     /** Name and version of your program, for the operator's logs. */

@@ -1,5 +1,5 @@
 import type { Ending } from "../src/model/state.js";
-import { type MatchListReply } from "../src/proto/matches.js";
+import { type Match as WireMatch, type MatchListReply } from "../src/proto/matches.js";
 import { type Code, type MatchChanged, type MatchNews as WireNews } from "../src/proto/wire.js";
 import { type Challenge } from "./challenges.js";
 import { type ChatMessage } from "./chat.js";
@@ -83,6 +83,7 @@ export interface MatchNews {
     out?: Match["out"];
     drawOffered?: boolean;
 }
+export declare function matchOf(m: WireMatch): Match;
 export declare function listOf({ matches, tickets, challenges, endedChallenges, resultsUnavailable }: MatchListReply): MatchList;
 /** Returns undefined for a kind of notice that this version does not know. */
 export declare function noticeOf({ kind, id, deadlineUnixMs, ticket, code }: MatchChanged): MatchNotice | undefined;

@@ -5,12 +5,13 @@ import type { Answer, TableState } from "../model/state.js";
 import type { Mine } from "./api.js";
 import type { Refused } from "../engine/outcome.js";
 import type { RoomAsk, RoomWords } from "../engine/room.js";
-import type { Challenge, ChallengeSendRequestSchema, MatchListReply } from "../proto/matches.js";
+import type { Challenge, ChallengeSendRequestSchema, Match, MatchListReply } from "../proto/matches.js";
 import type { TalkReply, TalkRequest } from "../proto/people.js";
 import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoundResult, Notice as WireNotice } from "../proto/wire.js";
 export interface ClientState {
     lost?: Refused;
     connection: Connection;
+    standby?: Standby;
     player?: Player;
     queues: QueueInfo[];
     correspondence?: QueueInfo[];
@@ -31,6 +32,11 @@ export interface ClientState {
     rematchOffer?: RematchOffered;
     contest?: boolean;
     notices: Notice[];
+}
+export interface Standby {
+    reason: "playing" | "elsewhere" | "unknown";
+    list?: MatchListReply;
+    turns: number;
 }
 export interface Player {
     id: bigint;
@@ -73,6 +79,7 @@ export interface Notice {
     floor?: number;
     points?: number;
     detail?: string;
+    game?: string;
     at: number;
 }
 export interface Wish {
@@ -123,7 +130,7 @@ export interface Client {
     /** Reads the own account, or changes it: what it is answered, or Refused. On a page only. */
     mine<What extends keyof Mine>(what: What, request?: object): Promise<Mine[What]>;
     logout(): Promise<Code>;
-    /** After SUPERSEDED: play here, and no longer in the other window. */
+    /** After SUPERSEDED, or on standby: takes the session from the other tab or device. */
     takeOver(): void;
     /** Connects now instead of at connection.nextTry. */
     now(): void;
@@ -142,6 +149,10 @@ export interface Client {
      * to ask again. It throws Refused, like all calls down to dismissMatch.
      */
     matches(): Promise<MatchListReply>;
+    /** Lists a page of finished matches, seen or not, from the newest. `before` is the id of the last one on the previous page. */
+    finishedMatches(before?: bigint): Promise<Match[]>;
+    /** Returns one of them. Release 0.5.0 does not report it. */
+    finishedMatch(id: bigint): Promise<Match | undefined>;
     /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
     joinMatch(wish: MatchWish): Promise<bigint>;
     cancelMatch(ticket: bigint): Promise<void>;
@@ -158,7 +169,7 @@ export interface Client {
     /** Removes a finished match from the list. */
     dismissMatch(id: bigint): Promise<void>;
     /**
-     * Makes a match, or its unseen result, state.table. Meanwhile the player is absent from a live table, and a new live table closes
+     * Makes a match, or its result, state.table. Meanwhile the player is absent from a live table, and a new live table closes
      * the match. No refusal is a notice. NOT_SENT = it was closed before it had loaded.
      */
     openMatch(id: bigint, explain?: Explain): Promise<Code>;

@@ -1,5 +1,5 @@
 import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { type Challenge, type MatchListReply } from "../proto/matches.js";
+import { type Challenge, type Match, type MatchListReply } from "../proto/matches.js";
 import { type TalkReply } from "../proto/pkg/wire/wirepb/chat_pb.js";
 import { Code, type TableView } from "../proto/wire.js";
 import type { ChallengeAsk, ChallengeRef, ChallengeWish, MatchTalk, MatchWish } from "./client.js";
@@ -10,6 +10,8 @@ export declare class Matches {
     private readonly dismissed;
     constructor(repeat: Repeat);
     list(): Promise<MatchListReply>;
+    finished(before: bigint): Promise<Match[]>;
+    summary(id: bigint): Promise<Match | undefined>;
     /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
     join({ queue, mode, hands }: MatchWish): Promise<bigint>;
     cancel(ticket: bigint): Promise<void>;

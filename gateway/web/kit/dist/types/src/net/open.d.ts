@@ -1,6 +1,7 @@
 import { type Known } from "./api.js";
 import type { Client } from "./client.js";
 import type { Ears, Socket } from "./line.js";
+import { type Tab } from "./standby.js";
 export interface Options {
     url: string;
     program?: string;
@@ -12,6 +13,7 @@ export interface Options {
     socket?: (ears: Ears) => Socket;
     token?: string;
     known?: Promise<Known>;
+    tab?: Tab;
 }
 /** Makes a client. It does nothing until it is asked to resume, or for a guest. */
 export declare function openClient(options: Options): Client & {

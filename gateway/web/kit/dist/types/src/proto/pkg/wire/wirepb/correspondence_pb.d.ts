@@ -229,7 +229,20 @@ export declare const MatchTicketSchema: GenMessage<MatchTicket>;
 /**
  * @generated from message teahouse.v1.MatchListRequest
  */
-export type MatchListRequest = Message<"teahouse.v1.MatchListRequest"> & {};
+export type MatchListRequest = Message<"teahouse.v1.MatchListRequest"> & {
+    /**
+     * list only finished matches, seen or not, from the newest; release 0.5.0 ignores it
+     *
+     * @generated from field: bool finished = 1;
+     */
+    finished: boolean;
+    /**
+     * with finished: Match.id of the last one on the previous page; 0 = the first page
+     *
+     * @generated from field: uint64 before = 2;
+     */
+    before: bigint;
+};
 /**
  * Describes the message teahouse.v1.MatchListRequest.
  * Use `create(MatchListRequestSchema)` to create a new message.
@@ -377,6 +390,12 @@ export type MatchResultReply = Message<"teahouse.v1.MatchResultReply"> & {
      * @generated from field: teahouse.v1.TableView view = 1;
      */
     view?: TableView | undefined;
+    /**
+     * as in match.list, without unread; absent from release 0.5.0
+     *
+     * @generated from field: teahouse.v1.Match match = 2;
+     */
+    match?: Match | undefined;
 };
 /**
  * Describes the message teahouse.v1.MatchResultReply.
@@ -436,7 +455,7 @@ export declare const MatchTalkRequestSchema: GenMessage<MatchTalkRequest>;
  */
 export declare const Matches: GenService<{
     /**
-     * List returns the player's open matches, unseen results and tickets.
+     * List returns the player's open matches, unseen results and tickets, or a page of all finished matches.
      *
      * @generated from rpc teahouse.v1.Matches.List
      */
@@ -466,7 +485,7 @@ export declare const Matches: GenService<{
         output: typeof MatchCancelReplySchema;
     };
     /**
-     * Result returns the final public view of a finished match whose result is unseen.
+     * Result returns the summary and the final public view of one of the player's finished matches, seen or not.
      *
      * @generated from rpc teahouse.v1.Matches.Result
      */
@@ -487,7 +506,7 @@ export declare const Matches: GenService<{
         output: typeof TalkReplySchema;
     };
     /**
-     * Seen removes a finished match from the player's list. Its hands stay in account.hands.
+     * Seen removes a finished match from the player's unseen results. Its result, chat and rematch stay available.
      *
      * @generated from rpc teahouse.v1.Matches.Seen
      */

@@ -1387,6 +1387,12 @@ export type HandLine = Message<"teahouse.v1.HandLine"> & {
      * @generated from field: optional sint64 rating_change = 11;
      */
     ratingChange?: bigint | undefined;
+    /**
+     * In any hand of a correspondence match: Match.id, while the match is open or its result is kept.
+     *
+     * @generated from field: uint64 match = 12;
+     */
+    match: bigint;
 };
 /**
  * Describes the message teahouse.v1.HandLine.

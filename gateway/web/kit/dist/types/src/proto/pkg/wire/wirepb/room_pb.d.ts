@@ -407,6 +407,12 @@ export type RoomStartRequest = Message<"teahouse.v1.RoomStartRequest"> & {
      * @generated from field: bool correspondence = 2;
      */
     correspondence: boolean;
+    /**
+     * With fewer members the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. It needs level 13.
+     *
+     * @generated from field: uint32 min_members = 3;
+     */
+    minMembers: number;
 };
 /**
  * Describes the message teahouse.v1.RoomStartRequest.
@@ -433,6 +439,29 @@ export type RoomRematchRequest = Message<"teahouse.v1.RoomRematchRequest"> & {
  * Use `create(RoomRematchRequestSchema)` to create a new message.
  */
 export declare const RoomRematchRequestSchema: GenMessage<RoomRematchRequest>;
+/**
+ * @generated from message teahouse.v1.RoomDeclineRequest
+ */
+export type RoomDeclineRequest = Message<"teahouse.v1.RoomDeclineRequest"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+};
+/**
+ * Describes the message teahouse.v1.RoomDeclineRequest.
+ * Use `create(RoomDeclineRequestSchema)` to create a new message.
+ */
+export declare const RoomDeclineRequestSchema: GenMessage<RoomDeclineRequest>;
+/**
+ * @generated from message teahouse.v1.RoomDeclineReply
+ */
+export type RoomDeclineReply = Message<"teahouse.v1.RoomDeclineReply"> & {};
+/**
+ * Describes the message teahouse.v1.RoomDeclineReply.
+ * Use `create(RoomDeclineReplySchema)` to create a new message.
+ */
+export declare const RoomDeclineReplySchema: GenMessage<RoomDeclineReply>;
 /**
  * @generated from message teahouse.v1.RoomSitRequest
  */

@@ -162,6 +162,12 @@ export type Notice = Message<"teahouse.v1.Notice"> & {
         value: MatchNews;
         case: "matchNews";
     } | {
+        /**
+         * @generated from field: teahouse.v1.RematchDeclined rematch_declined = 27;
+         */
+        value: RematchDeclined;
+        case: "rematchDeclined";
+    } | {
         case: undefined;
         value?: undefined;
     };
@@ -437,6 +443,32 @@ export type RematchOffered = Message<"teahouse.v1.RematchOffered"> & {
  * Use `create(RematchOfferedSchema)` to create a new message.
  */
 export declare const RematchOfferedSchema: GenMessage<RematchOffered>;
+/**
+ * RematchDeclined means that a player of the last table will not come to its rematch.
+ *
+ * @generated from message teahouse.v1.RematchDeclined
+ */
+export type RematchDeclined = Message<"teahouse.v1.RematchDeclined"> & {
+    /**
+     * @generated from field: uint64 table = 1;
+     */
+    table: bigint;
+    /**
+     * @generated from field: uint64 player = 2;
+     */
+    player: bigint;
+    /**
+     * the player has not called room.decline, but has gone on to another table
+     *
+     * @generated from field: bool left = 3;
+     */
+    left: boolean;
+};
+/**
+ * Describes the message teahouse.v1.RematchDeclined.
+ * Use `create(RematchDeclinedSchema)` to create a new message.
+ */
+export declare const RematchDeclinedSchema: GenMessage<RematchDeclined>;
 /**
  * Watched delivers the next part of the latest hand to a spectator. If from exceeds the number of items that
  * the client has for this hand, there is a gap: call table.watch again, as after Missed.

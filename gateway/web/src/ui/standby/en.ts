@@ -1,0 +1,10 @@
+export const en = {
+  playing: "You are playing in another tab or on another device.",
+  playingSays: "Playing here moves your seat to this page.",
+  elsewhere: "Teahouse is open in another tab or on another device.",
+  elsewhereSays: "You still see your turns here.",
+  unknown: "Can't tell whether you are playing somewhere else.",
+  unknownSays: "If you are, playing here moves your seat to this page.",
+  turns: { one: "Your turn in {n} game", other: "Your turn in {n} games" },
+  takeOver: "Play here",
+};

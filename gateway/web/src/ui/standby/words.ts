@@ -1,0 +1,5 @@
+import { texts } from "../texts";
+import { en } from "./en";
+import { zh } from "./zh";
+
+export const t = texts(en, zh);

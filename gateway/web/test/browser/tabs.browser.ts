@@ -1,0 +1,215 @@
+// One player in several tabs and on two devices, with the built-in client and with the page of a new project.
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, expect, test } from "vitest";
+import { open, shoot, type Look } from "./browser.ts";
+import { stage } from "./cluster.ts";
+import { place } from "./correspondence.ts";
+import { Player } from "./player.ts";
+
+const web = join(import.meta.dirname, "../..");
+const starter = join(web, "../../deploy/local/internal/starter/templates/common/web");
+const scripts: Record<string, string> = { "/page.js": join(starter, "page.js"), "/teahouse.js": join(web, "kit/dist/teahouse.js") };
+const project = createServer(({ url }, response) => {
+  const script = scripts[url!];
+  const text = readFileSync(script ?? join(starter, "index.html"), "utf8");
+  response.setHeader("Content-Type", script ? "text/javascript" : "text/html").end(text.replace("connect(location.origin", `connect("${on.cluster.url}"`));
+}).listen(0, "127.0.0.1");
+await once(project, "listening");
+afterAll(() => void project.close());
+const projectURL = `http://127.0.0.1:${(project.address() as AddressInfo).port}`;
+
+const quiz = `node ${join(web, "kit/run.js")} ${join(import.meta.dirname, "endless.ts")}`;
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--origin", projectURL, "--game", quiz);
+const laptop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
+const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
+const [standby, takeOver, atTable] = ["[data-standby]", "[data-does=takeOver]", "[data-call=suggest]"];
+
+afterEach(async () => {
+  for (const context of on.browser.contexts()) await context.close();
+});
+
+const shows = (page: Page, selector: string): Promise<void> => page.locator(selector).first().waitFor();
+
+/** Counts the sessions that a page starts from now on. */
+function sockets(page: Page): () => number {
+  let count = 0;
+  page.on("websocket", () => count++);
+  return () => count;
+}
+
+async function newTab(beside: Page, path: string, errors: string[]): Promise<{ tab: Page; started: () => number }> {
+  const tab = await beside.context().newPage();
+  tab.on("pageerror", (e) => errors.push(e.message));
+  const started = sockets(tab);
+  await tab.goto(new URL(path, on.cluster.url).href);
+  return { tab, started };
+}
+
+/** A headless browser shows all its pages at once. */
+function setVisible(page: Page, visible: boolean): Promise<unknown> {
+  return page.evaluate((state) => {
+    Object.defineProperty(document, "visibilityState", { value: state, configurable: true });
+    return document.dispatchEvent(new Event("visibilitychange"));
+  }, visible ? "visible" : "hidden");
+}
+
+/** Waits until the cluster reports the presence of a page's player. */
+async function presence(page: Page, want: string): Promise<void> {
+  const json = async (path: string) => (await on.cluster.request(page, `/api/v1/${path}`)).json();
+  const { player } = await json("me");
+  await expect.poll(async () => (await json(`players?player=${player}`)).friend.presence).toBe(want);
+}
+
+test("a second tab leaves the seat alone, asks for it, and gives it back", async () => {
+  const p = await Player.enter(on, laptop);
+  await p.tap("form .main");
+  await p.tap(".hero .main");
+  await shows(p.page, atTable);
+  const restarted = sockets(p.page);
+
+  const { tab, started } = await newTab(p.page, "/#/rules", p.errors);
+  await shows(tab, "[data-standby=playing]");
+  await p.check("tabs-rules", tab);
+  for (const [page, part] of [["boards", ".boards .card p"], ["profile", ".leave"], ["matches", "[data-none]"]]) {
+    await tab.click(`nav a[href='#/${page}']`);
+    await shows(tab, part!);
+  }
+  await tab.click("nav a.page[href='#/']");
+  await tab.click(".hero .main");
+  await tab.getByText("Teahouse is open in another tab").waitFor();
+  await p.check("tabs-lobby", tab);
+  expect([started(), restarted()]).toEqual([0, 0]);
+
+  await p.page.reload();
+  await shows(p.page, atTable);
+  const [copy] = await Promise.all([p.page.waitForEvent("popup"), p.page.evaluate(() => void window.open(location.href))]); // with its sessionStorage
+  await shows(copy, "[data-standby=playing]");
+  await copy.close();
+
+  await tab.click(takeOver);
+  await Promise.all([shows(tab, atTable), shows(p.page, standby)]);
+  await p.check("tabs-superseded");
+  await p.page.setViewportSize({ width: 360, height: 740 });
+  await p.check("tabs-superseded-narrow");
+  await setVisible(tab, false);
+  await setVisible(p.page, true);
+  await Promise.all([shows(p.page, atTable), shows(tab, standby)]);
+
+  await p.page.close();
+  await shows(tab, atTable);
+
+  const { tab: last } = await newTab(tab, "/#/rules", p.errors);
+  await shows(last, standby);
+  const { tab: profile } = await newTab(tab, "/#/profile", p.errors);
+  await profile.click(".leave");
+  await profile.click("dialog .danger");
+  await Promise.all([shows(tab, ".door"), last.locator("nav .me").waitFor({ state: "detached" })]);
+  expect(p.wrong).toEqual({});
+});
+
+test("a superseded laptop learns of its turn and resumes, but takes no ticket from the phone", async () => {
+  const ann = await Player.enter(on, { ...laptop, language: "zh" });
+  const account = { name: "Ann", password: "a long password" };
+  await on.cluster.request(ann.page, "/api/v1/auth/register", { data: account, failOnStatusCode: true });
+  await ann.page.reload();
+  const bob = await Player.enter(on, laptop);
+  await bob.tap("form .main");
+  for (const p of [ann, bob]) {
+    await p.tap("nav a[href='#/matches']");
+    await p.tap("[data-queue=correspondence][data-mode=gomoku] button");
+  }
+  await ann.page.locator("[data-group=yourTurn] a, [data-group=theirTurn] a").first().click();
+  await bob.page.locator("[data-group=yourTurn] a, [data-group=theirTurn] a").first().click();
+  const { matches } = await (await on.cluster.request(ann.page, "/api/v1/me/matches")).json();
+  const stones = matches[0].yourTurn ? 1 : 0;
+  if (stones > 0) await place(ann, 112, 1);
+
+  const mobile = await Player.enter(on, phone, (page) => on.cluster.request(page, "/api/v1/auth/login", { data: account, failOnStatusCode: true }));
+  await Promise.all([shows(mobile.page, ".hero .main"), shows(ann.page, standby)]);
+  const resumed = sockets(ann.page);
+  await place(bob, 113, stones + 1);
+  await expect.poll(() => ann.page.title()).toMatch(/^\(1\) /);
+  await ann.check("tabs-turn");
+
+  await mobile.tap(".cards .card:has-text('quiz')");
+  await mobile.tap(".hero .main");
+  await presence(mobile.page, "WAITING");
+  await setVisible(ann.page, true);
+  await shows(ann.page, "[data-standby=playing]");
+  expect(resumed()).toBe(0);
+
+  await mobile.page.goto("about:blank");
+  await presence(mobile.page, "AWAY");
+  await setVisible(ann.page, true);
+  await shows(ann.page, ".board [aria-disabled=false]");
+  await ann.page.goto(`${on.cluster.url}/#/`);
+  await presence(ann.page, "WAITING");
+  await mobile.page.waitForTimeout(2000); // a sooner return would count as a reload
+  await mobile.page.goto(`${on.cluster.url}/#/matches`);
+  await Promise.all([shows(mobile.page, "[data-standby=playing]"), shows(mobile.page, "[data-group=yourTurn] a")]);
+  await mobile.check("tabs-matches");
+  expect([resumed(), ann.wrong, mobile.wrong]).toEqual([1, {}, {}]);
+  await on.cluster.request(ann.page, "/api/v1/auth/logout", { data: {} }); // which ends the ticket
+});
+
+test("the page of a new project shares its session, cancels a join and stops auto-play", async () => {
+  const errors: string[] = [];
+  async function device(look: Look): Promise<Page> {
+    const { page } = await open(on.browser, look);
+    page.on("pageerror", (e) => errors.push(e.message));
+    return page;
+  }
+  const status = (page: Page, text: string) => page.locator("#status", { hasText: text }).waitFor();
+
+  const ann = await device(laptop);
+  let admit: (() => void) | undefined;
+  await ann.routeWebSocket(/./, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage((message) => {
+      if (admit || !message.includes("queue.join")) server.send(message);
+      else admit = () => server.send(message);
+    });
+  });
+  await ann.goto(projectURL);
+  await status(ann, "Waiting to join");
+  await shoot(ann, "starter-joining");
+  await ann.click("#cancel");
+  admit!();
+  await shows(ann, "#again");
+  expect([await ann.innerText("#status"), (await on.cluster.whereabouts(ann)).ticket]).toEqual(["", false]);
+  await ann.click("#again");
+  await status(ann, "Waiting for players");
+
+  const { tab, started } = await newTab(ann, projectURL, errors);
+  await shows(tab, "#here");
+  const bob = await device(laptop);
+  await bob.goto(projectURL);
+  await shows(ann, "#moves button");
+  expect(started()).toBe(0);
+  await ann.close();
+  await status(tab, "Guess the number");
+
+  await presence(tab, "PLAYING");
+  const mobile = await device({ ...phone, language: "en" });
+  await mobile.context().addCookies(await tab.context().cookies());
+  await mobile.goto(projectURL);
+  await shows(mobile, "#here");
+  await shoot(mobile, "starter-standby");
+  expect([started(), await tab.isVisible("#here")]).toEqual([1, false]);
+  await mobile.tap("#here");
+  await Promise.all([shows(tab, "#here"), shows(mobile, "#stop")]);
+  await shoot(mobile, "starter-auto-play");
+  await mobile.tap("#stop");
+  await mobile.locator("#stop").waitFor({ state: "hidden" });
+
+  await on.cluster.tell("admin", "maintenance", "on");
+  const late = await device(laptop);
+  await late.goto(projectURL);
+  await status(late, "The server is under maintenance.");
+  expect(errors).toEqual([expect.stringContaining("MAINTENANCE")]); // for the author
+});
