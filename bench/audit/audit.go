@@ -32,6 +32,8 @@ type Hand struct {
 	Archive []byte    // a HandArchive; nil = none could be read
 
 	Players []game.PlayerID // by seat; only CheckStays needs them
+	// Downloaded says that Archive is a player's copy, which does not identify the bystanders at an open table.
+	Downloaded bool
 }
 
 // Result is the verdict on one or more tables.
@@ -45,6 +47,7 @@ type Result struct {
 	RoundsVoided   int             // each also counts as an unfinished hand
 	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
 	WithheldTables int             // not replayed, because their downloaded archives lack the setup data
+	Anonymous      int             // events whose bystanders were compared without their identities; see Hand.Downloaded
 }
 
 // maxNotes bounds the notes of a Result. The counts go on.
@@ -58,6 +61,7 @@ func (r *Result) Add(o Result) {
 	r.RoundsVoided += o.RoundsVoided
 	r.NewerTables += o.NewerTables
 	r.WithheldTables += o.WithheldTables
+	r.Anonymous += o.Anonymous
 	r.Scripted = r.Scripted || o.Scripted
 	r.Unreachable = append(r.Unreachable, o.Unreachable...)
 	r.Notes = append(r.Notes, o.Notes[:min(len(o.Notes), maxNotes-len(r.Notes))]...)

@@ -256,7 +256,12 @@ func (r *replayed) event(s *place, told table.StreamEvent, m *wirepb.TableEvent)
 		}
 		return
 	}
-	if !sameEvent(got, compactEvent(told.Payload)) {
+	received, expected := got, compactEvent(told.Payload)
+	if r.c.table.Hands[r.hand].Downloaded && len(m.GetSeating().GetBystanders()) > 0 {
+		received, expected = withoutIdentities(received), withoutIdentities(expected)
+		r.c.Anonymous++
+	}
+	if !sameEvent(received, expected) {
 		r.c.EventsWrong++
 		r.c.note("table %v hand %d player %d: event %d differs from the replay", r.c.table.ID, r.hand, s.Player, told.Number)
 	}

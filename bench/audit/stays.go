@@ -218,3 +218,16 @@ func (c *checker) checkOwnMessages(s *stay) {
 		}
 	}
 }
+
+// withoutIdentities returns an event in which only the chair is left of each bystander's SeatInfo, as in a downloaded record.
+func withoutIdentities(event []byte) []byte {
+	m := new(wirepb.TableEvent)
+	if proto.Unmarshal(event, m) != nil {
+		return event
+	}
+	for _, b := range m.GetSeating().GetBystanders() {
+		b.Info = &wirepb.SeatInfo{Chair: b.GetInfo().GetChair()}
+	}
+	anonymous, _ := proto.Marshal(m) // it has just been decoded
+	return anonymous
+}

@@ -172,3 +172,32 @@ func TestFaultsAtAnOpenTableAreFound(t *testing.T) {
 		t.Errorf("a move is in no archive: %+v", r)
 	}
 }
+
+func TestDownloadedRecordsOfAnOpenTable(t *testing.T) {
+	download := func(at Table, marked bool) Table {
+		for number, hand := range at.Hands {
+			record, err := table.Withhold(hand.Archive)
+			if err != nil {
+				t.Fatal(err)
+			}
+			hand.Archive, hand.Downloaded = record, marked
+			at.Hands[number] = hand
+		}
+		return at
+	}
+	var sum Result
+	if sum.Add(checkStays(t, download(simulateStays(t, nil), true))); !sum.Clean() || sum.Anonymous == 0 || sum.HandsFinished != 3 {
+		t.Errorf("%+v", sum)
+	}
+	if r := checkStays(t, download(simulateStays(t, nil), false)); r.EventsWrong == 0 {
+		t.Errorf("the database's record has lost its bystanders: %+v", r)
+	}
+	moved := simulateStays(t, func(_ uint64, e *wirepb.TableEvent) {
+		for _, b := range e.GetSeating().GetBystanders() {
+			b.Info.Chair++
+		}
+	})
+	if r := checkStays(t, download(moved, true)); r.EventsWrong == 0 {
+		t.Errorf("a bystander has the wrong chair: %+v", r)
+	}
+}

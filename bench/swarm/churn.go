@@ -174,33 +174,39 @@ func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uin
 		}
 	}
 	for number, hand := range hands {
-		archive, err := l.openRecord(ctx, game.HandKey{Cluster: l.cluster, Table: table, Hand: number}, hand.Players)
+		key := game.HandKey{Cluster: l.cluster, Table: table, Hand: number}
+		var err error
+		hand.Archive, err = l.storedRecord(ctx, key, hand.Players)
+		if errors.Is(err, errPacked) {
+			hand.Downloaded = true
+			hand.Archive, err = l.downloadRecord(ctx, key, hand.Players)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("archive of table %v hand %d: %w", table, number, err)
 		}
-		hand.Archive = archive
 		hands[number] = hand
 	}
 	return hands, nil
 }
 
-// errTableRuns means that a record can be read only after its open table has closed.
-var errTableRuns = errors.New("the record is in the archive store, and its table is still open; raise the nodes' --archive-after")
-
-// openRecord returns the record of a settled hand at an open table: from the shelf, the database, or the archive store through the
-// connection of one of the hand's players. It returns nil if the cluster has no such record.
-func (l *ledger) openRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
+// storedRecord returns the record of a settled hand from the shelf or the database, or nil if the cluster has none.
+func (l *ledger) storedRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
 	if record, _ := l.shelf.get(key); record != nil {
 		return record, nil
 	}
 	record, _, err := l.store.SeatArchive(ctx, key, slices.Max(players))
-	switch {
-	case absent(err):
+	if absent(err) {
 		return nil, nil
-	case !errors.Is(err, errPacked):
-		return record, err
 	}
-	var failure error
+	return record, err
+}
+
+// errTableRuns means that a record can be read only after its open table has closed.
+var errTableRuns = errors.New("the record is in the archive store, and its table is still open; raise the nodes' --archive-after")
+
+// downloadRecord reads a record from the archive store, through the connection of any of the hand's players.
+func (l *ledger) downloadRecord(ctx context.Context, key game.HandKey, players []game.PlayerID) ([]byte, error) {
+	failure := errNotOurs
 	for _, player := range players {
 		record, err := l.download(ctx, player, key.Table, key.Hand)
 		switch {
@@ -208,7 +214,7 @@ func (l *ledger) openRecord(ctx context.Context, key game.HandKey, players []gam
 			return record, nil
 		case game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_OVER:
 			return nil, errTableRuns
-		case failure == nil, errors.Is(failure, errNotOurs):
+		case !errors.Is(err, errNotOurs):
 			failure = err
 		}
 	}

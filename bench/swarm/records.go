@@ -71,6 +71,9 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 	if r.WithheldTables > 0 {
 		not = append(not, fmt.Sprintf("events and views of %d tables with private setup data (needs the database)", r.WithheldTables))
 	}
+	if r.Anonymous > 0 {
+		not = append(not, fmt.Sprintf("the identities of bystanders in %d events, whose records had to be downloaded (needs a longer --archive-after)", r.Anonymous))
+	}
 	return append(not, s.ownNotAudited(r.Scripted)...)
 }
 

@@ -80,6 +80,9 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 		expect(3, errNotOurs)
 		refusal = nil // the table has closed
 		expect(3, nil)
+		if hands, _ := l.takeHands(ctx, 1, []uint32{3}); !hands[3].Downloaded {
+			t.Error("a download passes as the database's record")
+		}
 	})
 }
 
