@@ -125,12 +125,15 @@ export class Queue {
     return this.lane.some((r) => r.joins);
   }
 
+  /** Stops a call that may be waiting for admission. It ends with NO_TICKET, unless it has been admitted. */
+  withdraw(join: Request): void {
+    if (join.withdraw()) this.e.call("queue.withdraw", 0n, new Uint8Array(), WithdrawReplySchema, () => {});
+  }
+
   /** Gives a ticket back; 0 = stops an unanswered join, or gives back the ticket that is held then. AT_TABLE means that it had already matched: see table. */
   cancel(ticket: bigint, done: (err: unknown) => void): Request {
     const joins = ticket === 0n ? this.lane.filter((r) => r.joins).reverse() : []; // the last first, or the end of one would send the next
-    for (const join of joins) {
-      if (join.withdraw()) this.e.call("queue.withdraw", 0n, new Uint8Array(), WithdrawReplySchema, () => {});
-    }
+    for (const join of joins) this.withdraw(join);
     let chosen: bigint | undefined;
     const build = (number: bigint) => toBinary(CancelRequestSchema, create(CancelRequestSchema, { number, ticket: (chosen ??= ticket || this.ticket) }));
     return this.command("queue.cancel", build, CancelReplySchema, (doubt, err, reply) => {

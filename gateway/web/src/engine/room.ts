@@ -63,6 +63,7 @@ export class Rooms {
     const dissolves = what === "start" && !!this.room?.play?.correspondence;
     const { queue } = this.e;
     const { announced } = queue;
+    this.e.out.changed = true; // see Queue.joining
     return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
       if (what === "sit" && err === undefined && queue.announced === announced) queue.table = 0n; // that of the earlier stay; Matched follows
       if (reply?.room) this.take(reply.room);
@@ -70,6 +71,7 @@ export class Rooms {
       const same = what !== "enter" || reply?.room?.code === request.code;
       if (doubt && same && (before as readonly Code[]).includes(codeOf(err))) err = undefined;
       if (doubt && dissolves && codeOf(err) === Code.NO_ROOM) err = new Refused(Code.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started");
+      this.e.out.changed = true;
       this.e.later(() => done(err));
     });
   }

@@ -31,6 +31,7 @@ export interface ClientState {
   ticket?: Ticket; // held in a queue
   unqueued?: Unqueued; // the ticket is gone without a table; until the next join
   unseated?: { table: bigint; reason: string }; // the login has found the chair at an open table gone, as in TableState; until the next join
+  tableMoves?: number; // how often a queue has taken the player from one open table to seat it at another
   room?: Room; // in which the player is
   table?: TableState; // where the player sits
   maintenance?: number; // Date.now() from which on no new tables are made; absent = none is planned
@@ -177,8 +178,8 @@ export interface Client {
   finishedMatches(before?: bigint): Promise<Match[]>;
   /** Returns one of them. Release 0.5.0 does not report it. */
   finishedMatch(id: bigint): Promise<Match | undefined>;
-  /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
-  joinMatch(wish: MatchWish): Promise<bigint>;
+  /** Enters a correspondence queue and returns the ticket, which outlives the connection. After the signal, an unanswered join throws NO_TICKET. */
+  joinMatch(wish: MatchWish, signal?: AbortSignal): Promise<bigint>;
   cancelMatch(ticket: bigint): Promise<void>;
   /** Challenges players to a correspondence match, or creates a link. Retries yield one challenge. */
   sendChallenge(wish: ChallengeWish): Promise<Challenge>;

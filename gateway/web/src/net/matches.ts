@@ -12,7 +12,9 @@ import { Code, type TableView } from "../proto/wire";
 import type { ChallengeAsk, ChallengeRef, ChallengeWish, MatchTalk, MatchWish } from "./client";
 
 /** Sends an idempotent call until its answer is definite, and throws a rejection. */
-type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
+type Repeat = <Q extends DescMessage, R extends DescMessage>(
+  method: string, request: Q, about: MessageInitShape<Q>, reply: R, signal?: AbortSignal,
+) => Promise<MessageShape<R>>;
 
 /** An idempotency key, which is never 0. */
 const newKey = (): bigint => crypto.getRandomValues(new BigUint64Array(1))[0]! | 1n;
@@ -39,8 +41,11 @@ export class Matches {
   }
 
   /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
-  async join({ queue, mode, hands }: MatchWish): Promise<bigint> {
-    return (await this.repeat("match.join", MatchJoinRequestSchema, { key: newKey(), queue, mode, hands }, MatchJoinReplySchema)).ticket;
+  async join({ queue, mode, hands }: MatchWish, signal?: AbortSignal): Promise<bigint> {
+    const { ticket } = await this.repeat("match.join", MatchJoinRequestSchema, { key: newKey(), queue, mode, hands }, MatchJoinReplySchema, signal);
+    if (!signal?.aborted) return ticket;
+    await this.cancel(ticket);
+    throw new Refused(Code.NO_TICKET, "match.join: canceled");
   }
 
   async cancel(ticket: bigint): Promise<void> {

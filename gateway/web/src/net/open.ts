@@ -76,7 +76,7 @@ class Playing implements Client {
   private readonly api: Api;
   private readonly runs = new Set<(s: ClientState) => void>();
   private readonly ears = new Set<(told: Told["body"]) => void>();
-  private readonly correspondence = new Matches((...call) => this.repeat(...call));
+  private readonly correspondence = new Matches((method, request, about, reply, signal) => this.repeat(method, request, about, reply, 0n, signal));
   private readonly sharing: Sharing | undefined;
   private match: OpenMatch | undefined;
   private session: Session | undefined;
@@ -254,7 +254,7 @@ class Playing implements Client {
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, joining: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
-      roundResult: undefined, rematchOffer: undefined, standby: undefined,
+      roundResult: undefined, rematchOffer: undefined, tableMoves: undefined, standby: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
   }
@@ -299,7 +299,7 @@ class Playing implements Client {
     const stake = this.stake(session);
     this.drop();
     this.table = undefined;
-    this.show({ table: undefined, joining: undefined, ticket: undefined, sending: undefined, bound: 0n, room: undefined, rematchOffer: undefined });
+    this.show({ table: undefined, joining: undefined, ticket: undefined, sending: undefined, bound: 0n, room: undefined, rematchOffer: undefined, tableMoves: undefined });
     sharing.superseded(stake, !(session.lastEnd instanceof Farewell));
   }
 
@@ -449,8 +449,8 @@ class Playing implements Client {
     return this.correspondence.summary(id);
   }
 
-  joinMatch(wish: MatchWish): Promise<bigint> {
-    return this.correspondence.join(wish);
+  joinMatch(wish: MatchWish, signal?: AbortSignal): Promise<bigint> {
+    return this.correspondence.join(wish, signal);
   }
 
   dismissChallenge(id: bigint): Promise<void> {
@@ -650,6 +650,7 @@ class Playing implements Client {
   /** Gives up an open table that has returned the player to the queue. */
   private followMove(table: bigint): void {
     this.session!.do((e) => e.queue.moved(table, 0n)); // for a party, which gets the ticket of its room; the engine has taken any other
+    this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
     this.detach();
   }
 
@@ -897,7 +898,7 @@ class Playing implements Client {
 
   async room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code> {
     if (what === "sit" && this.table?.released) void this.leave();
-    if (this.leaving) await this.leaving.done;
+    if (this.leaving && what !== "leave") await this.leaving.done; // a join that follows the departure must find the room left
     if (this.sharing?.waits) await this.sharing.demand();
     const { session } = this;
     if (!session) return this.sessionless;
@@ -908,7 +909,7 @@ class Playing implements Client {
           // Whoever follows the link of his own room is there.
           if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
           const game = (words as RoomWords<"change">).play?.game || e.rooms.room?.play?.game;
-          this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
+          if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
           done(code);
         }));
     });
@@ -967,7 +968,7 @@ class Playing implements Client {
 
   /** Asks until the answer is definite. */
   private async repeat<Q extends DescMessage, R extends DescMessage>(
-    method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n,
+    method: string, request: Q, about: MessageInitShape<Q>, reply: R, table = 0n, signal?: AbortSignal,
   ): Promise<MessageShape<R>> {
     if (this.readsOverHTTP(method)) return read(this.api, method, request, about, reply);
     if (this.sharing?.waits) await this.sharing.demand();
@@ -976,11 +977,12 @@ class Playing implements Client {
     const player = this.state.player?.id;
     try {
       return await new Promise<MessageShape<R>>((done, refused) => {
-        session.do((e) =>
+        const call = session.do((e) =>
           e.repeat(method, table, encoded(request, about), reply, (err, r) => (r && err === undefined ? done(r) : refused(err))));
+        signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
       });
     } catch (err) {
-      if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table);
+      if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table, signal);
       throw err;
     }
   }

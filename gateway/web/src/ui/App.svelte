@@ -41,6 +41,7 @@ import { offers } from "./lobby/offers";
   const bound = $derived($client.bound);
   const seat = $derived($client.table?.match ? undefined : $client.table); // at the live table
   const seated = $derived(bound !== 0n || seat !== undefined); // a released player may still be reading the result
+  const queueing = $derived(!!$client.ticket || !!$client.joining);
   const notices = $derived($client.notices);
   const unqueued = $derived($client.unqueued);
   // The page of a feature that is off leads to the lobby.
@@ -116,10 +117,9 @@ import { offers } from "./lobby/offers";
       if (code === Code.OK) settings.wish = wish;
       if (code === Code.SUPERSEDED) toast(t("SUPERSEDED"), { holds: () => !!standby });
     });
-  const cancel = () =>
-    during(async () => {
-      if ((await client.cancel()) === Code.AT_TABLE) toast(t("foundJustThen"));
-    });
+  async function cancel(): Promise<void> {
+    if ((await client.cancel()) === Code.AT_TABLE) toast(t("foundJustThen"));
+  }
 
   // The table is there before anybody sits down: by then its gateway may be gone.
   const table = () => import("./table/Table.svelte");
@@ -240,14 +240,14 @@ import { offers } from "./lobby/offers";
       {:else if page === "rules" || page === "settings"}
         {@render common()}
       {:else}
-        <Lobby queues={$client.queues} {games} busy={asking || !!$client.ticket || (bound !== 0n && !isOptional(seat))} {play}>
+        <Lobby queues={$client.queues} {games} busy={asking || queueing || (bound !== 0n && !isOptional(seat))} {play}>
           {#snippet side()}<Later part={() => import("./lobby/Side.svelte")} props={{ client }} />{/snippet}
           {#snippet below()}<Later quiet part={() => import("./people/News.svelte")} props={{ client }} />{/snippet}
         </Lobby>
       {/if}
     </Frame>
     {/key}
-    {#if $client.ticket}<Later quiet part={bar} props={{ ticket: $client.ticket, canceling: asking, cancel }} />{/if}
+    {#if queueing}<Later quiet part={bar} props={{ ticket: $client.ticket, cancel }} />{/if}
   {/if}
   {#if offline && connection.stage !== "ended" && !((page === "table" || inMatch) && $client.table) && page !== "learn"}
     <Offline {connection} now={() => client.now()} />
@@ -260,7 +260,7 @@ import { offers } from "./lobby/offers";
 {#if entry.form || entry.codes.length > 0}<Later part={() => import("./account/Enter.svelte")} props={{ client }} />{/if}
 {#if player && !ended && page !== "learn"}
   {#if !standby}<Later quiet part={() => import("./people/Chat.svelte")} props={{ client, player }} />{/if}
-  {#if $client.roundResult || $client.rematchOffer || $client.unseated}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
+  {#if !standby}<Later quiet part={() => import("./seats/Notices.svelte")} props={{ client }} />{/if}
   <Later quiet part={() => import("./matches/Alerts.svelte")} props={{ client, route, attention, count: (all: number, own: number) => ([due, turns] = [all, own]) }} />
 {/if}
 {#if keys}<Later part={() => import("./Keys.svelte")} props={{ close: () => (keys = false) }} />{/if}

@@ -60,7 +60,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
     await ann.sees("declined the challenge: Gomoku", () => bob.tap("[data-group=received] [data-does=decline]"));
     await ann.page.reload();
     expect(await text(ann, "[data-group=ended] li p")).toContain("declined the challenge: Gomoku");
-    await ann.tap("[data-group=ended] button");
+    await ann.tap("[data-group=ended] .button");
     for (const p of [ann, bob]) await p.page.locator("[data-none]").waitFor();
     expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
     for (const p of [ann, bob]) await p.page.context().close();

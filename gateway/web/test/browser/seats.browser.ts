@@ -97,18 +97,16 @@ test("a player that is out leaves, keeps the place and is told the result", asyn
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });
 
-test("two gomoku players agree to a draw, and abort their rematch", async () => {
+test("two gomoku players agree to a draw", async () => {
   const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
   for (const p of [ann, bob]) {
     await p.page.locator(".cards .card").filter({ hasText: /Gomoku|五子棋/ }).click();
     await p.tap(".hero .choices > :last-child label:has([value='1'])"); // one hand
   }
   await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
-  const firstMover = async () => ((await ann.page.locator(".board [aria-disabled=false]").count()) > 0 ? ann : bob);
   await ann.tap("[data-call=offerDraw]");
   await bob.page.locator("[data-call=acceptDraw]").waitFor();
   await bob.check("draw-offered");
-  const first = await firstMover();
   await bob.tap("[data-call=declineDraw]");
   await shown(ann, ".ask", "Bob declined the draw");
   await bob.tap("[data-call=offerDraw]");
@@ -116,15 +114,5 @@ test("two gomoku players agree to a draw, and abort their rematch", async () => 
   await ann.tap("[data-call=acceptDraw]");
   await shown(ann, "[data-ending=draw]", "Draw by agreement");
   expect(await ann.page.locator("dialog .place").allInnerTexts()).toEqual(["1.", "1."]);
-
-  await bob.tap("[data-does=rematch]");
-  await shown(ann, "[data-rematch]", "Bob wants a rematch");
-  await ann.tap("[data-does=rematch]");
-  await ann.tap("footer .main");
-  await bob.tap("footer .main");
-  await expect.poll(async () => (await (first === ann ? bob : ann).page.locator(".board [aria-disabled=false]").count()) > 0).toBe(true);
-  await bob.check("abort-offered");
-  await bob.tap("[data-call=abort]");
-  await shown(ann, "dialog", "Round aborted");
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });

@@ -5,16 +5,17 @@
   import Avatar from "../Avatar.svelte";
   import { gameName } from "../matches/describe";
   import { t as matches } from "../matches/words";
+  import Names from "../people/Names.svelte";
   import { openEndedHands } from "../room/games";
   import { address } from "../route.svelte";
   import { catalogues } from "../rules/catalogues";
   import { said, sheet, type Value } from "../rules/sheet";
   import { speaks } from "../settings.svelte";
-  import { count, explain, moment, playerName, t as common } from "../texts";
+  import { explain, moment, playerName, t as common } from "../texts";
   import * as calls from "../texts/calls";
   import { exact } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { awaits, linkOf } from "./describe";
+  import { awaits, linkOf, opponentsOf } from "./describe";
   import { t } from "./words";
 
   interface Props {
@@ -29,12 +30,8 @@
   const player = $derived($client.player?.id);
   const own = $derived(seats[0]?.player === player);
   const seated = $derived(seats.some((seat) => seat.player === player));
-  const others = $derived(seats.filter((seat) => seat.player !== player && seat.player !== 0n));
+  const others = $derived(opponentsOf(challenge, player));
   const game = $derived(gameName(play?.game ?? "", play?.title ?? ""));
-  const title = $derived.by(() => {
-    const names = others.map(({ name, rating }) => (rating > 0n ? `${playerName(name)} (${count(rating)})` : playerName(name))).join(common("listed"));
-    return names ? matches("against", { game, names }) : game;
-  });
   const terms = $derived([
     challenge.rematch !== 0n && t("rematch"),
     common(challenge.rated ? "rated" : "unrated"),
@@ -82,7 +79,7 @@
   <div class="about">
     <Avatar name={others[0] ? playerName(others[0].name) : "?"} id={others[0]?.player ?? 0n} size={40} />
     <p>
-      <b><bdi>{title}</bdi></b>
+      <b>{#if others.length > 0}<Names {client} people={others} sentence={(names) => matches("against", { game, names })} />{:else}<bdi>{game}</bdi>{/if}</b>
       <span class="quiet">{terms.filter(Boolean).join(" · ")}</span>
       {#if rules.length > 0}<span class="quiet">{rules.join(" · ")}</span>{/if}
       <span class="quiet">{challenge.state === Challenge_State.WAITING ? status.filter(Boolean).join(" · ") : t("started")}</span>

@@ -31,7 +31,7 @@ export const en = {
   accepted: "{name} accepted the challenge: {game}",
   declined: "{name} declined the challenge: {game}",
   withdrawn: "{name} withdrew the challenge: {game}",
-  declinedUnnamed: "A challenge was declined: {game}",
-  withdrawnUnnamed: "A challenge was withdrawn: {game}",
-  expired: "A challenge has expired: {game}",
+  removed: "A moderator or the server withdrew a challenge: {challenge}",
+  notStarted: "A challenge could not start: {challenge}",
+  expired: "A challenge has expired: {challenge}",
 };

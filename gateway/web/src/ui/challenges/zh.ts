@@ -31,7 +31,7 @@ export const zh = {
   accepted: "{name} 接受了挑战：{game}",
   declined: "{name} 拒绝了挑战：{game}",
   withdrawn: "{name} 撤回了挑战：{game}",
-  declinedUnnamed: "挑战被拒绝：{game}",
-  withdrawnUnnamed: "挑战已撤回：{game}",
-  expired: "挑战已过期：{game}",
+  removed: "挑战已被管理员或系统撤回：{challenge}",
+  notStarted: "挑战未能开始：{challenge}",
+  expired: "挑战已过期：{challenge}",
 };

@@ -8,7 +8,7 @@
   import Choice from "./Choice.svelte";
   import Fan from "./Fan.svelte";
   import { nameOf, offered, stakeName } from "./names.svelte";
-import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Queue } from "./offers";
+import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offer, type Queue } from "./offers";
   import Picture from "./Picture.svelte";
 
   let {
@@ -39,6 +39,7 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
   const pick = (o: Offer, more: Partial<Wish> = {}) => (picked = { ...kept(o), queue: o.queue.name, mode: o.mode.name, ...more });
   const numbers = (list: number[]) => list.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }));
 
+  const title = (o: Offer) => (hasTwin(all, o) ? `${nameOf(o.mode.name)} · ${nameOf(o.queue.name)}` : nameOf(o.mode.name));
   function people(o: Offer): string {
     if (o.mode.playing > 0) return t("playing", { n: o.mode.playing });
     return o.mode.waiting > 0 ? t("waitingPeople", { n: o.mode.waiting }) : "";
@@ -63,7 +64,7 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
     {#if offer && wish}
       <section class="hero" aria-labelledby="game">
         <div class="words">
-          <h1 id="game">{nameOf(offer.mode.name)}</h1>
+          <h1 id="game">{title(offer)}</h1>
           <p class="says"><b class="rated" data-rated={isRated(offer)}>{rated(offer)}</b> {says(offer)}</p>
           <div class="choices">
             {#if alike.length > 1}
@@ -111,9 +112,11 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
           <li>
             <button class="card" onclick={() => pick(o)}>
               <Picture of={picture(o)} />
-              <b>{nameOf(apart(o.queue) ? o.queue.name : o.mode.name)}</b>
+              <b>{apart(o.queue) ? nameOf(o.queue.name) : title(o)}</b>
               <span class="quiet">{says(o)}</span>
-              <span class="when">{[rated(o), when(o, wished(o, kept(o))), people(o)].filter(Boolean).join(" · ")}</span>
+              <span class="when">
+                {#each [rated(o), when(o, wished(o, kept(o))), people(o)].filter(Boolean) as fact, i (i)}{i > 0 ? " · " : ""}<span>{fact}</span>{/each}
+              </span>
             </button>
           </li>
         {/each}
@@ -171,7 +174,6 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
   }
   h1 {
     font-size: clamp(32px, 3.4vw, 44px);
-    overflow-wrap: anywhere;
   }
   /* A game's own text can be long; the rules page has all of it. */
   .says,
@@ -253,6 +255,13 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
     margin-top: var(--s3);
     font: 700 var(--fs-l) / 1.3 var(--serif);
   }
+  /* Chinese would otherwise break between any two characters. */
+  h1,
+  .card b,
+  .when {
+    word-break: keep-all;
+    overflow-wrap: anywhere;
+  }
   .card .quiet {
     font-size: var(--fs-s);
   }
@@ -261,6 +270,9 @@ import { apart, chosen, helpOf, offers, others, wait, wished, type Offer, type Q
     color: var(--accent);
     font-size: var(--fs-s);
     font-weight: 700;
+  }
+  .when span {
+    display: inline-block;
   }
 
   @media (max-width: 1199px) {

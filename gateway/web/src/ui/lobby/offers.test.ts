@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { roomGames } from "../room/games";
-import { chosen, offers, others, titleOf, wait, wished, type Queue } from "./offers";
+import { chosen, hasTwin, offers, others, titleOf, wait, wished, type Queue } from "./offers";
 
 const mode = (name: string, game = "mahjong") => ({ name, game, seats: 4, waiting: 0, playing: 0, forming: [], floor: 0 });
 const queue = (name: string, more: Partial<Queue> = {}): Queue => ({
@@ -29,6 +29,11 @@ test("a newcomer begins with bots, others where they were", () => {
   expect(names([chosen(all, { ...wish, mode: "gone" })!])).toEqual(["standard/xuezhan"]);
   expect(names([chosen(offers([queue("a")], ["mahjong"]), null)!])).toEqual(["a/xuezhan"]);
   expect(chosen([], null)).toBeUndefined();
+});
+
+test("a mode needs its queue's name only if another ordinary queue has it too", () => {
+  const twins = offers([...queues, queue("blitz", { modes: [mode("xueliu")] })], ["mahjong"]);
+  expect(names(twins.filter((o) => hasTwin(twins, o)))).toEqual(["standard/xueliu", "blitz/xueliu"]);
 });
 
 test("each other mode has a card, and each place apart has one", () => {

@@ -4,7 +4,7 @@
   import type { Client } from "../../net/client";
   import { ChallengeChanged_Kind as Change, Code, MatchChanged_Kind as Kind, type ChallengeChanged, type MatchChanged, type MatchNews, type Room } from "../../proto/wire";
   import type { Attention } from "../attention.svelte";
-  import { awaits, endOf } from "../challenges/describe";
+  import { awaits, endOf, opponentsOf } from "../challenges/describe";
   import { t as challenges } from "../challenges/words";
   import { address, type Route } from "../route.svelte";
   import { settings } from "../settings.svelte";
@@ -62,13 +62,15 @@
   }
 
   async function challenged({ kind, id, by, title }: ChallengeChanged): Promise<void> {
-    const playOf = () => list.reply?.challenges.find((c) => c.id === id)?.play;
-    const before = playOf();
+    const find = () => list.reply?.challenges.find((c) => c.id === id);
+    const before = find();
     await list.refresh();
     if (kind === Change.KIND_UNSPECIFIED || !(kind in Change)) return;
-    const [name, game] = [by?.name ? playerName(by.name) : "", gameName((playOf() ?? before)?.game ?? "", title) || common("game")];
+    const challenge = find() ?? before;
+    const game = gameName(challenge?.play?.game ?? "", title) || common("game");
+    const name = (by ? [by] : opponentsOf(challenge, client.state.player?.id)).map((p) => playerName(p.name)).join(common("listed"));
     const goesOn = kind === Change.RECEIVED || kind === Change.ACCEPTED;
-    const text = goesOn ? challenges(kind === Change.RECEIVED ? "received" : "accepted", { name, game }) : endOf(kind, name, game);
+    const text = goesOn ? challenges(kind === Change.RECEIVED ? "received" : "accepted", { name, game }) : endOf(kind, !!by, name, game);
     if (kind === Change.RECEIVED && document.hidden) attention.call(text, `● ${text}`, settings);
     const unanswered = (): boolean => !!list.reply?.challenges.some((c) => c.id === id && awaits(c, client.state.player?.id));
     show(text, "", `challenge ${id}`, kind === Change.RECEIVED ? unanswered : undefined);

@@ -3,17 +3,19 @@
   import { create } from "@bufbuild/protobuf";
   import { onMount } from "svelte";
   import { codeOf } from "../../engine/outcome";
-  import type { Client } from "../../net/client";
+  import type { Client, MatchWish } from "../../net/client";
   import { MatchListReplySchema, type Challenge } from "../../proto/matches";
   import { Code } from "../../proto/wire";
-  import { awaits, endOf } from "../challenges/describe";
+  import { awaits } from "../challenges/describe";
   import Offer from "../challenges/Offer.svelte";
+  import Outcome from "../challenges/Outcome.svelte";
   import { nameOf } from "../lobby/names.svelte";
+  import QueueBar from "../queue/QueueBar.svelte";
   import { address } from "../route.svelte";
-  import { explain, moment, playerName, t as common } from "../texts";
+  import { explain, moment, t as common } from "../texts";
   import { roughly } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { gameName, isFinished, isYourTurn } from "./describe";
+  import { isFinished, isYourTurn } from "./describe";
   import Guest from "./Guest.svelte";
   import { listOf } from "./list.svelte";
   import Row from "./Row.svelte";
@@ -61,6 +63,12 @@
     busy = false;
   }
 
+  let joining: AbortController | undefined = $state.raw();
+  async function join(wish: MatchWish): Promise<void> {
+    joining = new AbortController();
+    await client.joinMatch(wish, joining.signal).finally(() => (joining = undefined));
+  }
+
   function dismiss(id: bigint): void {
     client.dismissMatch(id).catch((err) => toast(explain(err)));
     void list.refresh();
@@ -102,11 +110,10 @@
     <section class="card" data-group="ended">
       <h2>{t("ended")}</h2>
       <ul>
-        {#each endedChallenges as { id, outcome, endedBy, seats, play } (id)}
-          {@const by = seats.find((seat) => seat.player === endedBy)?.name}
+        {#each endedChallenges as challenge (challenge.id)}
           <li class="ticket">
-            <p>{endOf(outcome, by ? playerName(by) : "", gameName(play?.game ?? "", play?.title ?? "") || common("game"))}</p>
-            <button class="button small" onclick={() => does(() => client.dismissChallenge(id))}>{t("dismiss")}</button>
+            <Outcome {client} {challenge} />
+            <button class="button small" onclick={() => does(() => client.dismissChallenge(challenge.id))}>{t("dismiss")}</button>
           </li>
         {/each}
       </ul>
@@ -143,7 +150,7 @@
     <h2>{t("newGame")}</h2>
     {#if offers.length > 0}
       <ul>
-        {#each offers as { queue, mode } (`${queue.name} ${mode.name}`)}<Start {queue} {mode} {tickets} join={(wish) => does(() => client.joinMatch(wish))} />{/each}
+        {#each offers as { queue, mode } (`${queue.name} ${mode.name}`)}<Start {queue} {mode} {tickets} join={(wish) => does(() => join(wish))} />{/each}
       </ul>
     {/if}
     <p class="quiet">{t("withFriends")}</p>
@@ -153,6 +160,7 @@
     </div>
   </section>
 </div>
+{#if joining}<QueueBar ticket={undefined} cancel={async () => joining?.abort()} />{/if}
 
 <style>
   .matches {

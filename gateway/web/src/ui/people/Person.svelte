@@ -12,7 +12,8 @@
   import { peopleOf } from "./people.svelte";
   import { t } from "./words";
 
-  let { client, player, of }: { client: Client; player: Player; of: string } = $props();
+  /** brief is for a dialog over a game: it has no heading, and no link that leaves a live table. */
+  let { client, player, of, brief = false }: { client: Client; player: Player; of: string; brief?: boolean } = $props();
   const people = $derived(peopleOf(client));
   const id = $derived(/^[0-9]{1,20}$/.test(of) ? BigInt(of) : 0n);
 
@@ -43,28 +44,31 @@
   <p class="quiet">{failed}</p>
 {:else if person}
   <div class="person">
-    <header>
-      <Avatar name={playerName(person.name)} id={person.player} size={64} />
-      <div>
-        <h1><bdi>{playerName(person.name)}</bdi></h1>
-        {#if stands === Friend_State.FRIENDS}<p class="quiet">{t(`presence${person.friend!.presence}`)}</p>{/if}
-      </div>
-    </header>
+    {#if !brief}
+      <header>
+        <Avatar name={playerName(person.name)} id={person.player} size={64} />
+        <div>
+          <h1><bdi>{playerName(person.name)}</bdi></h1>
+          {#if stands === Friend_State.FRIENDS}<p class="quiet">{t(`presence${person.friend!.presence}`)}</p>{/if}
+        </div>
+      </header>
+    {/if}
 
     {#if person.player !== player.id}
       <div class="buttons">
         {#if person.blocked}
           <button class="button" onclick={() => does(people.block(id, true))}>{t("unblock")}</button>
         {:else}
-          {#if entry.has("chat")}<button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>{/if}
-          <a class="button" data-does="challenge" href={address("challenge", String(id))}>{common("challenge")}</a>
+          {#if entry.has("chat") && !brief}<button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>{/if}
+          {#if !brief}<a class="button" data-does="challenge" href={address("challenge", String(id))}>{common("challenge")}</a>{/if}
           {#if entry.has("friends") && (stands === Friend_State.NONE || stands === Friend_State.ASKS)}
             <button class="button" onclick={() => does(people.befriend({ player: id }))}>{t(stands === Friend_State.ASKS ? "accept" : "befriend")}</button>
           {:else if entry.has("friends")}
             <button class="button" onclick={() => does(people.drop(id))}>{t(stands === Friend_State.ASKED ? "takeBack" : "unfriend")}</button>
           {/if}
-          <button class="button" onclick={() => (blocking = true)}>{t("block")}</button>
+          <button class="button" data-does="block" onclick={() => (blocking = true)}>{t("block")}</button>
         {/if}
+        {#if brief && $client.bound === 0n}<a class="button" href={address("person", String(id))}>{t("fullProfile")}</a>{/if}
       </div>
     {/if}
 
@@ -87,12 +91,14 @@
       {/if}
     </section>
 
-    <section class="card">
-      <h2>{t("recent")}</h2>
-      {#if person.recent.length > 0}
-        <Hands hands={person.recent.map((h, i) => ({ ...h, id: BigInt(i), hand: 0 }))} />
-      {:else}<p class="quiet">{t("noRecent")}</p>{/if}
-    </section>
+    {#if !brief}
+      <section class="card">
+        <h2>{t("recent")}</h2>
+        {#if person.recent.length > 0}
+          <Hands hands={person.recent.map((h, i) => ({ ...h, id: BigInt(i), hand: 0 }))} />
+        {:else}<p class="quiet">{t("noRecent")}</p>{/if}
+      </section>
+    {/if}
   </div>
 {/if}
 
@@ -102,6 +108,7 @@
     <div class="buttons">
       <button
         class="button"
+        data-does="blockNow"
         onclick={() => {
           blocking = false;
           void does(people.block(id));
@@ -138,7 +145,7 @@
   }
   dl {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(72px, 1fr));
     gap: var(--s3);
     margin: 0;
   }

@@ -51,10 +51,11 @@ export const en = {
   earlier: "Blocked player: show message",
 
   person: "Player",
+  fullProfile: "Full profile",
   watch: "Watch",
   message: "Message",
   block: "Block",
-  blockSays: "You won't receive messages, friend requests or invitations from each other. {name} won't be notified.",
+  blockSays: "You won't receive messages, friend requests, invitations, challenges or rematch offers from each other. {name} won't be notified.",
   unblock: "Unblock",
   blocked: "Blocked players",
   report: "Report",

@@ -411,6 +411,7 @@ export class People {
     if (!done) return false;
     if (!undo) this.friends = this.friends.filter((f) => f.player !== player);
     await this.loadBlocked();
+    void listOf(this.#client).refresh(); // a block ends the challenges between the two
     return true;
   }
 

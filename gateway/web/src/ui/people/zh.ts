@@ -53,10 +53,11 @@ export const zh: Record<keyof typeof en, string> = {
   earlier: "已屏蔽的玩家：显示消息",
 
   person: "玩家",
+  fullProfile: "完整资料",
   watch: "观战",
   message: "私聊",
   block: "屏蔽",
-  blockSays: "你们将不再收到对方的消息、好友申请和邀请。{name} 不会收到通知。",
+  blockSays: "你们将不再收到对方的消息、好友申请、邀请、挑战和再战请求。{name} 不会收到通知。",
   unblock: "取消屏蔽",
   blocked: "已屏蔽的玩家",
   report: "举报",

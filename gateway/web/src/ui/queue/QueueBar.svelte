@@ -1,4 +1,4 @@
-<!-- The place in the queue; the lobby stays usable above it. -->
+<!-- The place in the queue, or without a ticket the wait for admission to it. The lobby stays usable above it. -->
 <script lang="ts">
   import Icon from "../Icon.svelte";
   import { nameOf, stakeText } from "../lobby/names.svelte";
@@ -7,22 +7,32 @@
   import type { Ticket } from "../../net/client";
   import { t } from "./words";
 
-  let { ticket, canceling, cancel }: { ticket: Ticket; canceling: boolean; cancel: () => void } = $props();
+  let { ticket, cancel }: { ticket: Ticket | undefined; cancel: () => Promise<void> } = $props();
 
-  let now = $state(Date.now());
+  const opened = Date.now();
+  const usualJoinMs = 400; // a join that is answered within this time shows no wait
+  let canceling = $state(false);
+  async function stop(): Promise<void> {
+    canceling = true;
+    await cancel();
+    canceling = false;
+  }
+
+  let now = $state(opened);
   $effect(() => {
     const timer = setInterval(() => (now = Date.now()), 500);
     return () => clearInterval(timer);
   });
 
   // Progress counts from when it came.
-  const progress = $derived(ticket.progress);
+  const progress = $derived(ticket?.progress);
   const told = $derived(progress ? Date.now() : 0);
   const botsIn = $derived(progress && progress.botsInMs > 0 ? progress.botsInMs - Math.max(0, now - told) : null);
+  const title = $derived(t(ticket ? "looking" : "joining"));
   const details = $derived(
     [
-      ticket.mode && nameOf(ticket.mode),
-      stakeText(ticket.stake),
+      ticket?.mode && nameOf(ticket.mode),
+      ticket ? stakeText(ticket.stake) : t("crowded"),
       progress &&
         progress.waitMs > 0 &&
         progress.waitMs !== progress.botsInMs &&
@@ -32,19 +42,21 @@
   );
 </script>
 
-<section class="queue" aria-label={t("looking")}>
-  <span class="tea"><Icon name="tea" size={28} /></span>
-  <div>
-    <b>{t("looking")} · <span role="timer" aria-live="off">{clock(now - ticket.since)}</span></b>
-    <small>{details.join(" · ")}</small>
-  </div>
-  {#if progress}
-    <span class="seats" role="img" aria-label={t("seats", { n: progress.people, seats: progress.seats })}>
-      {#each { length: progress.seats }, i (i)}<i class:taken={i < progress.people}></i>{/each}
-    </span>
-  {/if}
-  <button class="button" disabled={canceling} onclick={cancel}>{common("cancel")}</button>
-</section>
+{#if ticket || now - opened > usualJoinMs}
+  <section class="queue" aria-label={title}>
+    <span class="tea"><Icon name="tea" size={28} /></span>
+    <div>
+      <b>{title} · <span role="timer" aria-live="off">{clock(now - (ticket?.since ?? opened))}</span></b>
+      <small>{details.join(" · ")}</small>
+    </div>
+    {#if progress}
+      <span class="seats" role="img" aria-label={t("seats", { n: progress.people, seats: progress.seats })}>
+        {#each { length: progress.seats }, i (i)}<i class:taken={i < progress.people}></i>{/each}
+      </span>
+    {/if}
+    <button class="button" disabled={canceling} onclick={stop}>{common("cancel")}</button>
+  </section>
+{/if}
 
 <style>
   .queue {

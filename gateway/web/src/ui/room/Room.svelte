@@ -13,6 +13,10 @@
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
   import { nameOf, stakeText } from "../lobby/names.svelte";
+  import Name from "../people/Name.svelte";
+  import { liveRematch } from "../rematch/page.svelte";
+  import Panel from "../rematch/Panel.svelte";
+  import { t as again } from "../rematch/words";
   import { catalogues } from "../rules/catalogues";
   import Help from "../rules/Help.svelte";
   import Row from "../rules/Row.svelte";
@@ -33,6 +37,7 @@
   let { client, player }: { client: Client; player: Player } = $props();
 
   const room = $derived($client.room);
+  const rematch = $derived(liveRematch(client));
   const play = $derived(room?.play);
   const host = $derived(room?.members[0]?.player === player.id);
   const own = $derived(room?.members.find((m) => m.player === player.id));
@@ -48,7 +53,7 @@
   const facts = (p: RoomPlay) => [
     p.hands !== openEndedHands && t("rounds", { n: p.hands }),
     p.openSeats && t("openSeats"),
-    ...(p.queue ? [stakeText(p.stake), t("public")] : [t(p.bots ? "withBots" : "withoutBots")]),
+    ...(p.queue ? [stakeText(p.stake), t("public")] : [common("unrated"), t(p.bots ? "withBots" : "withoutBots")]),
     p.untimed && t("isUntimed"),
     p.correspondence && t("isCorrespondence"),
     p.turnMs === 0 && !p.correspondence ? t("bankOnly") : p.turnMs && t("perMove", { time: exact(p.turnMs) }),
@@ -110,11 +115,17 @@
     if (room?.ticket) return t("searching");
     if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
     if (gap) return t("seatGap");
+    if (empty > 0 && !play?.queue) return t("botsFill", { n: empty });
     return t(host || (room?.members.length ?? 0) < 2 ? "allReady" : "hostStarts");
   });
 </script>
 
-{#if !room || !play}
+{#if $rematch.stage === "waiting" || $rematch.stage === "starting"}
+  <section class="card none">
+    <h1>{again("title")}</h1>
+    <Panel {client} />
+  </section>
+{:else if !room || !play}
   <section class="card none">
     <h1>{t("noRoom")}</h1>
     <p>{t("noRoomSays")}</p>
@@ -132,13 +143,14 @@
       {:catch}{/await}
       <p class="quiet">{t("inviteSays")}</p>
     </header>
+    {#if $rematch.stage === "offered"}<div class="card offer"><Panel {client} /></div>{/if}
     <section class="card">
       <h2>{t("people")}</h2>
       <ul>
         {#each room.members as m, i (m.player)}
           <li class:dim={m.away}>
             <Avatar name={playerName(m.name)} id={m.player} size={44} />
-            <p><b><bdi>{playerName(m.name)}</bdi></b><small class:good={m.ready || i === 0}>{is(m, i)}</small></p>
+            <p><b><Name {client} player={m.player} name={m.name} /></b><small class:good={m.ready || i === 0}>{is(m, i)}</small></p>
             {#if host && i > 0}
               <button
                 class="button small"
@@ -232,6 +244,9 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s3) var(--s4);
+  }
+  .offer {
+    grid-column: 1 / -1;
   }
   header h1 {
     letter-spacing: 0.04em;

@@ -1,19 +1,27 @@
-<!-- Announces the result of a round that the player has left, a chair lost while away, and a request for a rematch. -->
+<!-- Announces what happened while the player was elsewhere or offline, and shows a rematch. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
-  import { playerName } from "../texts";
+  import { AutoPlayChanged_Reason } from "../../proto/wire";
+  import Bar from "../rematch/Bar.svelte";
   import { retract, toast } from "../toasts.svelte";
   import { announcement } from "./outcome";
-  import { rematch } from "./rematch";
   import { unseated } from "./status";
   import { t } from "./words";
 
   let { client }: { client: Client } = $props();
 
   const result = $derived($client.roundResult);
-  const offer = $derived($client.rematchOffer);
-  const lostChair = $derived(unseated[$client.unseated?.reason ?? ""]);
+  const lostChair = $derived($client.unseated && (unseated[$client.unseated.reason] ?? "youLostSeat"));
+  const moves = $derived($client.tableMoves);
+
+  /** When the player's return has last ended auto-play. A page that is reloaded receives earlier returns again, but as late events. */
+  const returned = $derived.by(() => {
+    const { log = [], seat } = $client.table ?? {};
+    const own = log.findLast(({ what }) => what.kind === "auto-play" && what.seat === seat);
+    if (own?.what.kind !== "auto-play" || own.late) return undefined;
+    return !own.what.on && own.what.why === AutoPlayChanged_Reason.AWAY ? own.at : undefined;
+  });
 
   $effect(() => {
     if (!result) return;
@@ -28,9 +36,13 @@
     return () => retract("chair");
   });
   $effect(() => {
-    if (!offer) return;
-    const { table, by } = offer;
-    untrack(() => toast(t("rematchOffered", { name: playerName(by?.name) }), { does: t("acceptRematch"), act: () => void rematch(client, table), about: "rematch", ms: 30_000 }));
-    return () => retract("rematch");
+    if (moves) untrack(() => toast(t("youMove"), { ms: 10_000 }));
+  });
+  $effect(() => {
+    if (!returned) return;
+    untrack(() => toast(t("youReturned"), { about: "returned", ms: 10_000 }));
+    return () => retract("returned");
   });
 </script>
+
+<Bar {client} />

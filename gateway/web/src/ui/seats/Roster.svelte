@@ -3,6 +3,7 @@
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
   import Avatar from "../Avatar.svelte";
+  import Name from "../people/Name.svelte";
   import { spoken } from "../room/code";
   import { count, playerName } from "../texts";
   import { toast } from "../toasts.svelte";
@@ -30,7 +31,7 @@
   {#each all as member (member.player)}
     <li>
       <Avatar name={playerName(member.name)} id={member.player} size={32} />
-      <p><b><bdi>{playerName(member.name)}</bdi></b> <small class="quiet">{t(member.part)}</small></p>
+      <p><b><Name {client} player={member.player} name={member.name} /></b> <small class="quiet">{t(member.part)}</small></p>
       <b>{count(member.total, !table.scoring)}</b>
     </li>
   {/each}

@@ -25,6 +25,9 @@ export const en = {
   youWereAbsent: "You lost your seat after five minutes without a hand",
   youTimedOut: "You lost your seat because your time ran out",
   youWereRemoved: "You were removed from the table",
+  youLostSeat: "You lost your seat at an open table while you were away",
+  youMove: "You are moving to another table, where other players are waiting",
+  youReturned: "While you were away, auto-play made any moves that were due. You control your seat again",
   moveOffered: "Other players are waiting",
   changeTable: "Change table",
   changeTableSays: "You can play at another table now. Your score at this table does not move with you.",
@@ -55,6 +58,4 @@ export const en = {
   gameFailed: "The game ran into a problem and had to be stopped.",
   result: "{game} has ended",
   resultVoided: "{game} was canceled",
-  rematchOffered: "{name} wants a rematch",
-  acceptRematch: "Accept rematch",
 };

@@ -25,6 +25,9 @@ export const zh = {
   youWereAbsent: "你已五分钟未参与对局，座位已让出",
   youTimedOut: "你已超时，座位已让出",
   youWereRemoved: "你已被移出本桌",
+  youLostSeat: "你离开期间，开放桌的座位已让出",
+  youMove: "正在为你换到有玩家等待的另一桌",
+  youReturned: "你离开期间，轮到你时由托管代打。现在已交还给你",
   moveOffered: "别处有玩家在等待",
   changeTable: "换桌",
   changeTableSays: "现在可以换到另一桌开局。本桌的得分不会带过去。",
@@ -55,6 +58,4 @@ export const zh = {
   gameFailed: "游戏出错，已被中止。",
   result: "{game} 已结束",
   resultVoided: "{game} 已取消",
-  rematchOffered: "{name} 想再来一场",
-  acceptRematch: "接受再战",
 };

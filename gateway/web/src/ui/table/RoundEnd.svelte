@@ -10,13 +10,16 @@
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
   import Unread from "../matches/Unread.svelte";
+  import Name from "../people/Name.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
+  import { liveRematch } from "../rematch/page.svelte";
+  import Panel from "../rematch/Panel.svelte";
+  import { t as rematchText } from "../rematch/words";
   import { address } from "../route.svelte";
   import { voidReason } from "../seats/outcome";
-  import { rematch } from "../seats/rematch";
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
-  import { count, playerName } from "../texts";
+  import { count } from "../texts";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
   import { roundResult } from "./result";
@@ -30,7 +33,8 @@
   const team = ({ seat }: Sitter) => table.seats[seat]?.team ?? 0;
   const ranking = $derived([...people].sort((a, b) => placeOf(table, a.seat) - placeOf(table, b.seat) || team(a) - team(b) || a.seat - b.seat));
   const result = $derived(table.voided ? voidReason(table) : roundResult(table).join(" · "));
-  const room = $derived($client.room);
+  const rematch = $derived(liveRematch(client));
+  const room = $derived($client.room?.code === $rematch.room ? undefined : $client.room); // the player leaves a rematch's room with the table
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
   const played = ({ seats }: HandResult) => !seats || seats.some((s) => s.player === $client.player?.id); // a watched hand has no replay
@@ -42,22 +46,14 @@
     busy = true;
     try {
       const wish = settings.wish;
+      if (!table.match) rematch.decline();
       await client.leave();
       if (again && wish) await client.join(wish);
     } finally {
       busy = false;
     }
   }
-  const repeatable = $derived(!table.chairs && (table.aborted || !table.voided));
-  const offered = $derived($client.rematchOffer?.table === table.id ? $client.rematchOffer : undefined);
-  async function askRematch() {
-    busy = true;
-    try {
-      await rematch(client, table.id);
-    } finally {
-      busy = false;
-    }
-  }
+  const repeatable = $derived(!table.match && !table.chairs && (table.aborted || !table.voided));
 
   const exit = exitOf();
   const challenge = $derived(table.match && rematchOf(client, table.match));
@@ -81,7 +77,7 @@
       <li class:own={sitter.seat === table.seat}>
         <b class="place">{t("rank", { n: placeOf(table, sitter.seat) })}</b>
         <Avatar name={sitter.name} id={sitter.player} size={44} />
-        <b class="name">{sitter.name}</b>
+        <b class="name"><Name {client} player={table.seats[sitter.seat]?.player ?? 0n} name={sitter.name} /></b>
         {#if team(sitter) > 0}<span class="team">{generic("team", { n: team(sitter) })}</span>{/if}
         <span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, !table.scoring)}</span>
       </li>
@@ -116,8 +112,8 @@
       {/each}
     </p>
   {/if}
-  {#if offered}<p role="status" data-rematch>{seats("rematchOffered", { name: playerName(offered.by?.name) })}</p>{/if}
   {#snippet foot()}
+    {#if repeatable}<Panel {client} />{/if}
     {#if table.match}
       <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>
       {#if strangers && entry.has("chat")}<button class="button" data-does="talk" onclick={talk}>{t("talk")}<Unread n={exit.unread ?? 0} /></button>{/if}
@@ -127,12 +123,9 @@
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
     {:else}
       <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
-      {#if strangers && !room && repeatable}
-        <button class="button" data-does="rematch" disabled={busy} onclick={askRematch}>{offered ? seats("acceptRematch") : t("rematch")}</button>
-      {/if}
       {#if settings.wish && !room}
         <button class="button accent last" disabled={busy || !table.released} onclick={() => leave(true)}>
-          {t(table.released ? "playAgain" : "releasing")}
+          {table.released && strangers ? rematchText("newGame") : t(table.released ? "playAgain" : "releasing")}
         </button>
       {/if}
     {/if}

@@ -61,17 +61,19 @@
 
 <div class:strip={strip || bar}>
   {#if table && strip}<Strip {client} {table} />{:else}{@render bar?.()}{/if}
-  <div class="game">
-    {#if table?.chairs && table.seats.length === 0}
-      <Gathering {client} {table} {mute} {talk} />
-    {:else if table?.game === "mahjong"}
-      {#key lineup}<Mahjong {client} state={told} {mute} {talk} spectator={table.seat < 0 ? { seat: 0, status, side } : undefined} />{/key}
-    {:else if table?.game === "gomoku"}
-      <Board {client} state={told} {mute} {talk} />
-    {:else if table?.json}
-      <Generic {client} state={told} {mute} {talk} />
-    {/if}
-  </div>
+  {#key table?.match ?? table?.id}
+    <div class="game">
+      {#if table?.chairs && table.seats.length === 0}
+        <Gathering {client} {table} {mute} {talk} />
+      {:else if table?.game === "mahjong"}
+        {#key lineup}<Mahjong {client} state={told} {mute} {talk} spectator={table.seat < 0 ? { seat: 0, status, side } : undefined} />{/key}
+      {:else if table?.game === "gomoku"}
+        <Board {client} state={told} {mute} {talk} />
+      {:else if table?.json}
+        <Generic {client} state={told} {mute} {talk} />
+      {/if}
+    </div>
+  {/key}
 </div>
 {#if table && who}<Who {client} {table} {who} close={() => (asked = undefined)} />{/if}
 

@@ -5,6 +5,7 @@
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import Dialog from "../Dialog.svelte";
+  import Person from "../people/Person.svelte";
   import { address } from "../route.svelte";
   import { count, explain, t as common } from "../texts";
   import { isPractice } from "./leave";
@@ -15,6 +16,7 @@
   let { client, table, who, close }: { client: Client; table: TableState; who: Sitter; close: () => void } = $props();
 
   const { player, strength, rating, team } = $derived(table.seats[who.seat]!);
+  const opponent = $derived(who.seat !== table.seat && player !== 0n && !isLone(client));
   const most = 500; // characters
   let text = $state("");
   let sending = $state(false);
@@ -62,9 +64,10 @@
       </dd>
     </div>
   </dl>
+  {#if opponent && $client.player}<div class="profile"><Person {client} player={$client.player} of={String(player)} brief /></div>{/if}
   {#if answer === Code.OK}
     <p role="status">{t("reported")}</p>
-  {:else if who.seat !== table.seat && player !== 0n && !isLone(client)}
+  {:else if opponent}
     <form onsubmit={report}>
       <label for="report">{t("reportSays")}</label>
       <textarea id="report" rows="3" maxlength={most} bind:value={text}></textarea>
@@ -75,7 +78,8 @@
 </Dialog>
 
 <style>
-  dl {
+  dl,
+  .profile {
     margin: 0 0 var(--s4);
   }
   dl div:not([hidden]) {

@@ -224,7 +224,6 @@ export const en = {
   paused: "Paused",
   toLobby: "Back to lobby",
   toRoom: "Back to room",
-  rematch: "Rematch",
   nextHand: "Next hand",
   nextHandIn: "Next hand · {n}",
   readyDone: "Waiting for other players",

@@ -219,7 +219,6 @@ export const zh: Record<keyof typeof en, Text> = {
   paused: "已暂停",
   toLobby: "返回大厅",
   toRoom: "返回房间",
-  rematch: "原桌再来一场",
   nextHand: "下一局",
   nextHandIn: "下一局 · {n}",
   readyDone: "等待其他玩家",

@@ -10,7 +10,7 @@
   import { onExit } from "../table/exit";
   import { Lone } from "../table/lone";
   import Mahjong from "../table/Mahjong.svelte";
-  import { onAsk } from "../table/seat";
+  import { asker, onAsk } from "../table/seat";
   import { t as atTable } from "../table/words";
   import Cheers from "./Cheers.svelte";
   import type { Watching } from "./watching.svelte";
@@ -22,9 +22,10 @@
   const lone = new Lone({ told: () => told }); // keys and taps must not reach the spectator's own table
   onExit({ local: false, quits: false, leave() {} });
 
-  // Tapping a plate moves the spectator behind that player.
+  // Tapping a plate moves the spectator behind that player, and tapping it there opens the profile.
+  const showProfile = asker();
   let chosen: number | undefined = $state();
-  onAsk((tapped) => (chosen = tapped));
+  onAsk((tapped) => (tapped === seat ? showProfile(tapped) : (chosen = tapped)));
   const seat = $derived(chosen ?? table.seats.find((s) => s.player !== 0n)?.seat ?? 0);
 
   let chatting = $state(false);

@@ -2,13 +2,14 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Moment } from "../../model/replay";
-  import type { LogLine } from "../../model/state";
+  import type { LogLine, Seat } from "../../model/state";
   import type { Client } from "../../net/client";
   import { Code } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
   import Scene from "../generic/Scene.svelte";
   import { handName, playedAt } from "../table/title";
   import Notice from "../Notice.svelte";
+  import ProfileDialog from "../people/ProfileDialog.svelte";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
   import { told } from "../replay/told";
@@ -30,7 +31,8 @@
   );
   const table = $derived(watching.seen?.table);
   const people = $derived(table ? sitters(table) : []);
-  onAsk(() => {});
+  let asked: Seat | undefined = $state.raw();
+  onAsk((seat) => (asked = table?.seats[seat]));
 
   const begun: LogLine = { id: 0, at: 0, hand: 0, late: false, what: { kind: "unknown" }, items: [] };
   function at(line: LogLine): Moment {
@@ -94,6 +96,7 @@
     {#if settings.chat && entry.has("chat") && !watching.seen?.over}<Cheers {client} table={table.id} lines={watching.said} />{/if}
   </div>
 {/if}
+{#if asked?.player}<ProfileDialog {client} player={asked.player} name={asked.name} close={() => (asked = undefined)} />{/if}
 
 <style>
   .watch {

@@ -1,0 +1,15 @@
+export const en = {
+  title: "Rematch",
+  ask: "Rematch (unrated)",
+  newGame: "New game",
+  accept: "Accept rematch",
+  decline: "Decline",
+  openRoom: "Play without them",
+  offered: { one: "{names} wants an unrated rematch.", other: "{names} want an unrated rematch." },
+  waiting: "Unrated rematch: waiting for {names}…",
+  starting: "The unrated rematch is starting…",
+  declined: "{names} declined the rematch.",
+  withdrawn: "{names} canceled the rematch.",
+  left: { one: "No rematch: {names} has left.", other: "No rematch: {names} have left." },
+  unanswered: "No rematch: {names} did not answer.",
+};

@@ -1,0 +1,15 @@
+export const zh = {
+  title: "原桌再战",
+  ask: "原桌再战（不计等级分）",
+  newGame: "重新匹配",
+  accept: "接受再战",
+  decline: "拒绝",
+  openRoom: "不等了，进入房间",
+  offered: "{names} 邀请你再战，不计等级分。",
+  waiting: "再战不计等级分，正在等待 {names}…",
+  starting: "再战即将开始，不计等级分…",
+  declined: "{names} 拒绝了再战。",
+  withdrawn: "{names} 取消了再战。",
+  left: "{names} 已离开，无法再战。",
+  unanswered: "{names} 没有回应，再战已取消。",
+};

@@ -1,0 +1,221 @@
+// Live rematches, names that open a profile, and a join that waits for admission, on a real cluster.
+import { writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import type { Look } from "./browser.ts";
+import { stage, swift } from "./cluster.ts";
+import { Player } from "./player.ts";
+
+const desktop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
+const phone: Look = { size: "360x640", theme: "day", language: "zh", still: true };
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", ...swift);
+
+// A second queue for gomoku.
+beforeAll(async () => {
+  const file = join(dirname(on.cluster.state), "queues.json");
+  const { queues } = JSON.parse(await on.cluster.tell("admin", "queues")) as { queues: { name: string; modes: { name: string }[] }[] };
+  const standard = queues.find(({ name }) => name === "standard")!;
+  const blitz = { ...standard, name: "blitz", modes: standard.modes.filter(({ name }) => name === "gomoku") };
+  await writeFile(file, JSON.stringify({ queues: [...queues, blitz] }));
+  await on.cluster.tell("admin", "queues", "set", file);
+});
+
+const shown = (p: Player, selector: string, text: string | RegExp) => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
+const rematch = (p: Player, stage: string) => p.page.locator(`[data-rematch=${stage}]`).waitFor();
+
+/** Logs in as a guest, and chooses one hand of gomoku in the second queue. */
+async function guest(name: string, look: Look, prepare?: (page: Page) => Promise<unknown>): Promise<Player> {
+  const p = await Player.enter(on, look, prepare);
+  await p.page.locator(".door input").fill(name);
+  await p.tap("form .main");
+  await p.page.locator(".cards .card").filter({ hasText: /(Gomoku|五子棋) · blitz/ }).click();
+  await p.tap(".hero .choices > :last-child label:has([value='1'])");
+  return p;
+}
+
+/** Waits until two players have a new board with no bot, and returns the one that moves first. */
+async function seated(a: Player, b: Player): Promise<Player> {
+  for (const p of [a, b]) await p.page.locator("[data-call=offerDraw]").waitFor();
+  expect(await a.page.locator("[data-plate]").allInnerTexts()).not.toContainEqual(expect.stringMatching(/Bot|机器人/));
+  return (await a.page.locator(".board [aria-disabled=false]").count()) > 0 ? a : b;
+}
+
+async function draw(a: Player, b: Player): Promise<void> {
+  await a.tap("[data-call=offerDraw]");
+  await b.tap("[data-call=acceptDraw]");
+  for (const p of [a, b]) await rematch(p, "possible");
+}
+
+async function finish(players: Player[]): Promise<void> {
+  for (const p of players) {
+    expect(p.wrong).toEqual({});
+    await p.page.context().close();
+  }
+}
+
+test("one click each starts a rematch: after a reload, at once from both sides, and after an abort", async () => {
+  const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
+  for (const p of [ann, bob]) await p.check("lobby-two-queues");
+  await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
+  const first = await seated(ann, bob);
+  await draw(ann, bob);
+  await shown(ann, "[data-does=rematch]", "unrated");
+  await shown(bob, "[data-does=rematch]", "不计等级分");
+  await bob.check("rematch-possible");
+
+  await ann.tap("[data-does=rematch]");
+  await shown(ann, "[data-rematch=waiting]", "Unrated rematch: waiting for Bob");
+  await shown(bob, "[data-rematch=offered]", /Ann.*不计等级分/);
+  for (const p of [ann, bob]) await p.check("rematch-asked");
+  await ann.page.reload();
+  await rematch(ann, "waiting");
+  await ann.check("rematch-reloaded");
+  await bob.tap("[data-does=rematch]");
+  const second = await seated(ann, bob);
+  expect(second).not.toBe(first);
+
+  await second.tap("[data-call=abort]");
+  for (const p of [ann, bob]) await rematch(p, "possible");
+  await Promise.all([ann, bob].map((p) => p.page.locator("[data-does=rematch]").dispatchEvent("click")));
+  expect(await seated(ann, bob), "an abort gains no first move").toBe(second);
+
+  await draw(ann, bob);
+  await bob.tap("[data-does=rematch]");
+  await rematch(ann, "offered");
+  await bob.tap("[data-does=cancelRematch]");
+  await shown(ann, "[data-rematch]", "Bob canceled the rematch");
+  await bob.tap("[data-does=rematch]");
+  await ann.tap("[data-does=declineRematch]");
+  await shown(bob, "[data-rematch]", "Ann 拒绝了再战");
+  await bob.check("rematch-declined");
+
+  // Neither is left in the rematch's room, where a join would be refused.
+  await Promise.all([ann, bob].map((p) => p.tap("dialog footer .last")));
+  await seated(ann, bob);
+  await draw(ann, bob);
+  await bob.tap("dialog footer > .button");
+  await bob.page.locator(".hero").waitFor();
+  await ann.tap("[data-does=rematch]");
+  await rematch(bob, "offered");
+  await bob.check("rematch-in-lobby");
+  await bob.tap("[data-does=rematch]");
+  await seated(ann, bob);
+  await finish([ann, bob]);
+});
+
+test("a private room with two bots plays again with one click each", async () => {
+  const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
+  await ann.page.evaluate(() => (location.hash = "#/room"));
+  await ann.tap(".none > button");
+  await ann.tap("[data-does=edit]");
+  await ann.tap("form fieldset:has(legend:text-is('Hands')) label:has([value='1'])");
+  await ann.tap("form .accent");
+  await shown(ann, "footer [role=status]", "bots take the 3 open seats");
+  await bob.page.goto(`${on.cluster.url}/room/${/\d{6}/.exec(await ann.page.locator("h1").innerText())![0]}`);
+  await bob.tap("footer .main");
+  await bob.check("room-names");
+  await ann.tap("footer .main");
+  for (const p of [ann, bob]) await p.hurry();
+  for (const p of [ann, bob]) await p.page.locator("[data-rematch=possible]").waitFor({ timeout: 200_000 });
+  await bob.tap("[data-does=rematch]");
+  await shown(ann, "[data-rematch=offered]", "Bob wants an unrated rematch");
+  await ann.check("rematch-room");
+  await ann.tap("[data-does=rematch]");
+  await ann.page.locator("dialog .place").first().waitFor({ state: "detached" });
+  await shown(ann, "[data-plate]", "Bob");
+  await shown(bob, "[data-plate]", "Ann");
+  await finish([ann, bob]);
+});
+
+test("a name at a seat opens the profile, and a block keeps rematch offers away", async () => {
+  const [cy, dee] = [await guest("Cy", phone), await guest("Dee", desktop, (page) => page.clock.install())];
+  await Promise.all([cy, dee].map((p) => p.tap(".hero .main")));
+  await seated(cy, dee);
+  await dee.tap("[data-plate]:has-text('Cy') .about");
+  await dee.tap("dialog button:text-is('Add friend')");
+  await shown(dee, "dialog button", "Cancel request");
+  await dee.check("seat-profile");
+  await dee.tap("dialog header button");
+  await cy.tap("[data-plate]:has-text('Dee') .about");
+  await cy.page.locator("[data-does=block]").waitFor();
+  await cy.check("seat-profile");
+  await cy.tap("dialog header button");
+
+  await draw(cy, dee);
+  await cy.tap("dialog [data-person]");
+  await cy.tap("[data-does=block]");
+  await cy.tap("[data-does=blockNow]");
+  await cy.page.locator("[data-rematch]").waitFor({ state: "detached" });
+  await cy.check("result-blocked");
+  await dee.tap("[data-does=rematch]");
+  await rematch(dee, "waiting");
+  await dee.page.clock.setSystemTime(Date.now() + 61_000);
+  await dee.page.clock.fastForward(61_000);
+  await shown(dee, "[data-rematch]", "Cy did not answer");
+  expect(await cy.page.locator("[data-rematch]").count()).toBe(0);
+  expect(cy.page.url()).toContain("#/table");
+  await finish([cy, dee]);
+});
+
+test("a name on a challenge or a match opens the profile, and a withdrawn challenge names the opponent", async () => {
+  const [fay, gus] = [await guest("Fay", desktop), await guest("Gus", phone)];
+  const { player } = (await (await on.cluster.request(gus.page, "/api/v1/me")).json()) as { player: string };
+  await gus.tap("nav a[href='#/matches']");
+  async function challenge(): Promise<void> {
+    await fay.page.goto(`${on.cluster.url}/#/challenge/${player}`);
+    await fay.tap("label:has([value=gomoku])");
+    await fay.tap("form .accent");
+    await gus.page.locator("[data-group=received]").waitFor();
+  }
+  await challenge();
+  await on.cluster.tell("admin", "challenges", "withdraw", (await gus.page.locator("[data-challenge]").getAttribute("data-challenge"))!);
+  await shown(fay, "[data-group=ended]", "A moderator or the server withdrew a challenge: Gomoku with Gus");
+  await challenge();
+  await gus.tap("[data-does=accept]");
+  await fay.page.locator("[data-match] [data-person]").waitFor();
+  await challenge();
+  for (const p of [fay, gus]) await p.check("names-listed");
+  await gus.tap("[data-challenge] [data-person]");
+  await gus.page.locator("[data-does=block]").waitFor();
+  await gus.check("challenge-profile");
+  await gus.tap("[data-does=block]");
+  await gus.tap("[data-does=blockNow]");
+  await gus.page.locator("[data-challenge]").waitFor({ state: "detached" });
+  await finish([fay, gus]);
+});
+
+test("a join that is not admitted shows the wait, and Cancel leaves no ticket", async () => {
+  // The test holds a join back, as a crowded gateway does, and admits it just before its withdrawal arrives.
+  let withdrawals = 0;
+  const eve = await guest("Eve", phone, (page) =>
+    page.routeWebSocket(/\/ws/, (socket) => {
+      const server = socket.connectToServer();
+      const held: (string | Buffer)[] = [];
+      socket.onMessage((frame) => {
+        if (frame.includes("queue.join") || frame.includes("match.join")) return void held.push(frame);
+        if (frame.includes("queue.withdraw")) {
+          withdrawals++;
+          for (const join of held.splice(0)) server.send(join);
+        }
+        server.send(frame);
+      });
+    }));
+  async function cancels(join: string): Promise<void> {
+    await eve.tap(join);
+    await shown(eve, ".queue", "正在等待加入");
+    await eve.check(`admission-wait-${withdrawals}`);
+    await eve.tap(".queue button");
+    await eve.page.locator(".queue").waitFor({ state: "detached" });
+  }
+  await cancels(".hero .main");
+  await eve.page.locator(".hero .main:enabled").waitFor();
+  expect((await on.cluster.whereabouts(eve.page)).ticket).toBe(false);
+
+  await eve.tap("nav a[href='#/matches']");
+  await cancels("[data-queue] > button");
+  await eve.page.reload();
+  await eve.page.locator("[data-none]").waitFor();
+  expect(withdrawals).toBe(2);
+  await finish([eve]);
+});
