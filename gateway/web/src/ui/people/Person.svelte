@@ -62,7 +62,7 @@
           {#if entry.has("chat") && !brief}<button class="button accent" onclick={() => people.open(id, person!.name)}>{t("message")}</button>{/if}
           {#if !brief}<a class="button" data-does="challenge" href={address("challenge", String(id))}>{common("challenge")}</a>{/if}
           {#if entry.has("friends") && (stands === Friend_State.NONE || stands === Friend_State.ASKS)}
-            <button class="button" onclick={() => does(people.befriend({ player: id }))}>{t(stands === Friend_State.ASKS ? "accept" : "befriend")}</button>
+            <button class="button" onclick={() => does(people.befriend({ player: id }))}>{t(stands === Friend_State.ASKS ? "acceptFriend" : "befriend")}</button>
           {:else if entry.has("friends")}
             <button class="button" onclick={() => does(people.drop(id))}>{t(stands === Friend_State.ASKED ? "takeBack" : "unfriend")}</button>
           {/if}
@@ -144,10 +144,13 @@
     margin-top: var(--s4);
   }
   dl {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(72px, 1fr));
-    gap: var(--s3);
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s3) var(--s4);
     margin: 0;
+  }
+  dl div {
+    flex: 1 0 auto;
   }
   dt {
     color: var(--text-2);

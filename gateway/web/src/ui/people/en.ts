@@ -11,6 +11,7 @@ export const en = {
   asked: "Request sent, if that player exists.",
   asks: "sent you a friend request",
   accept: "Accept",
+  acceptFriend: "Accept friend request",
   refuse: "Decline",
   befriend: "Add friend",
   unfriend: "Remove friend",

@@ -13,6 +13,7 @@ export const zh: Record<keyof typeof en, string> = {
   asked: "如果该玩家存在，将收到你的好友申请。",
   asks: "请求加你为好友",
   accept: "接受",
+  acceptFriend: "接受好友申请",
   refuse: "拒绝",
   befriend: "加好友",
   unfriend: "删除好友",
