@@ -89,6 +89,16 @@ test.each(["closes", "crashes"])("a page resumes when the other tab %s", async (
   expect(second.starts).toBe(1);
 });
 
+test.each([[true, 1], [false, 2]])("the player returns to a table while the tab with its seat is in view (%s)", async (visible, starts) => {
+  const browser = new Browser();
+  const [first, second] = [await browser.open({ stake: "live" }), await browser.open({ stake: "live", visible })];
+  second.sharing.took(7n);
+  first.sharing.superseded("live", false);
+  first.event("shown");
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(first.starts).toBe(starts);
+});
+
 test("a reload keeps the session, unless the page was offline", async () => {
   const browser = new Browser();
   const first = await browser.open({ stake: "unknown" });

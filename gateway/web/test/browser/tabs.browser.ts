@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, expect, test } from "vitest";
+import { Code, connect } from "../../kit/node.ts";
 import { open, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { place } from "./correspondence.ts";
@@ -157,6 +158,18 @@ test("a superseded laptop learns of its turn and resumes, but takes no ticket fr
   await on.cluster.request(ann.page, "/api/v1/auth/logout", { data: {} }); // which ends the ticket
 });
 
+test("in Node.js the option changes nothing, and the package blocks a player", async () => {
+  const [first, other] = [await connect(on.cluster.url, { standby: true }), await connect(on.cluster.url, { name: "Pest" })];
+  const second = await connect(on.cluster.url, { standby: true, token: first.token });
+  await expect.poll(() => first.core.state.connection).toMatchObject({ stage: "ended", code: Code.SUPERSEDED });
+  expect([first.standby, second.standby]).toEqual([undefined, undefined]);
+  await second.block(other.player!.id);
+  expect(await second.blocked()).toEqual([{ player: other.player!.id, name: "Pest" }]);
+  await second.unblock(other.player!.id);
+  expect(await second.blocked()).toEqual([]);
+  for (const client of [first, second, other]) client.close();
+});
+
 test("the page of a new project shares its session, cancels a join and stops auto-play", async () => {
   const errors: string[] = [];
   async function device(look: Look): Promise<Page> {
@@ -207,7 +220,7 @@ test("the page of a new project shares its session, cancels a join and stops aut
   await mobile.tap("#stop");
   await mobile.locator("#stop").waitFor({ state: "hidden" });
 
-  await on.cluster.tell("admin", "maintenance", "on");
+  await on.cluster.tell("admin", "maintenance", "on", "--in", "0s");
   const late = await device(laptop);
   await late.goto(projectURL);
   await status(late, "The server is under maintenance.");
