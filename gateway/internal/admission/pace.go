@@ -139,16 +139,16 @@ func (p *pace) judgeMoves(now time.Duration) load {
 	}
 	shards := slices.Sorted(maps.Values(p.slowest))
 	latency := shards[(len(shards)-1)*2/3]
-	p.learn(latency)
+	p.learn(now, latency)
 	target := time.Duration(tolerance * float64(p.usual))
 	return loadOf(latency, min(max(target, minMoveTarget), maxMoveTarget))
 }
 
 // learn updates the usual latency, unless a crowd is passing a limit that could be much lower. It follows a fall in about a second
 // and a rise in about six, so that a slow disk becomes usual and a growing overload does not.
-func (p *pace) learn(latency time.Duration) {
+func (p *pace) learn(now, latency time.Duration) {
 	for _, l := range p.limits {
-		if l.lastFull >= p.began && l.size > 2*l.least {
+		if now-l.lastFull < idle && l.size > 2*l.least {
 			return
 		}
 	}
