@@ -7265,10 +7265,14 @@ var Queue = class {
 	get joining() {
 		return this.lane.some((r) => r.joins);
 	}
+	/** Stops a call that may be waiting for admission. It ends with NO_TICKET, unless it has been admitted. */
+	withdraw(join) {
+		if (join.withdraw()) this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), WithdrawReplySchema, () => {});
+	}
 	/** Gives a ticket back; 0 = stops an unanswered join, or gives back the ticket that is held then. AT_TABLE means that it had already matched: see table. */
 	cancel(ticket, done) {
 		const joins = ticket === 0n ? this.lane.filter((r) => r.joins).reverse() : [];
-		for (const join of joins) if (join.withdraw()) this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), WithdrawReplySchema, () => {});
+		for (const join of joins) this.withdraw(join);
 		let chosen;
 		const build = (number) => toBinary(CancelRequestSchema, create(CancelRequestSchema, {
 			number,
@@ -7517,12 +7521,14 @@ var Rooms = class {
 		const dissolves = what === "start" && !!this.room?.play?.correspondence;
 		const { queue } = this.e;
 		const { announced } = queue;
+		this.e.out.changed = true;
 		return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
 			if (what === "sit" && err === void 0 && queue.announced === announced) queue.table = 0n;
 			if (reply?.room) this.take(reply.room);
 			const same = what !== "enter" || reply?.room?.code === request.code;
 			if (doubt && same && before.includes(codeOf(err))) err = void 0;
 			if (doubt && dissolves && codeOf(err) === Code.NO_ROOM) err = new Refused(Code.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started");
+			this.e.out.changed = true;
 			this.e.later(() => done(err));
 		});
 	}
@@ -8455,13 +8461,16 @@ var Matches = class {
 		return (await this.repeat("match.result", MatchResultRequestSchema, { id }, MatchResultReplySchema)).match;
 	}
 	/** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
-	async join({ queue, mode, hands }) {
-		return (await this.repeat("match.join", MatchJoinRequestSchema, {
+	async join({ queue, mode, hands }, signal) {
+		const { ticket } = await this.repeat("match.join", MatchJoinRequestSchema, {
 			key: newKey(),
 			queue,
 			mode,
 			hands
-		}, MatchJoinReplySchema)).ticket;
+		}, MatchJoinReplySchema, signal);
+		if (!signal?.aborted) return ticket;
+		await this.cancel(ticket);
+		throw new Refused(Code.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(ticket) {
 		await this.repeat("match.cancel", MatchCancelRequestSchema, { ticket }, MatchCancelReplySchema);
@@ -10987,7 +10996,7 @@ var Playing = class {
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new Matches((...call) => this.repeat(...call));
+	correspondence = new Matches((method, request, about, reply, signal) => this.repeat(method, request, about, reply, 0n, signal));
 	sharing;
 	match;
 	session;
@@ -11185,6 +11194,7 @@ var Playing = class {
 			room: void 0,
 			roundResult: void 0,
 			rematchOffer: void 0,
+			tableMoves: void 0,
 			standby: void 0
 		});
 		return code === Code.OK ? Code.TOKEN_INVALID : code;
@@ -11231,7 +11241,8 @@ var Playing = class {
 			sending: void 0,
 			bound: 0n,
 			room: void 0,
-			rematchOffer: void 0
+			rematchOffer: void 0,
+			tableMoves: void 0
 		});
 		sharing.superseded(stake, !(session.lastEnd instanceof Farewell));
 	}
@@ -11406,8 +11417,8 @@ var Playing = class {
 	finishedMatch(id) {
 		return this.correspondence.summary(id);
 	}
-	joinMatch(wish) {
-		return this.correspondence.join(wish);
+	joinMatch(wish, signal) {
+		return this.correspondence.join(wish, signal);
 	}
 	dismissChallenge(id) {
 		return this.correspondence.dismissChallenge(id);
@@ -11601,6 +11612,7 @@ var Playing = class {
 	/** Gives up an open table that has returned the player to the queue. */
 	followMove(table) {
 		this.session.do((e) => e.queue.moved(table, 0n));
+		this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 });
 		this.detach();
 	}
 	/** Adds the seat's own nonce to the next deal, so that the table alone cannot have chosen it. */
@@ -11855,7 +11867,7 @@ var Playing = class {
 	}
 	async room(what, words, explain) {
 		if (what === "sit" && this.table?.released) this.leave();
-		if (this.leaving) await this.leaving.done;
+		if (this.leaving && what !== "leave") await this.leaving.done;
 		if (this.sharing?.waits) await this.sharing.demand();
 		const { session } = this;
 		if (!session) return this.sessionless;
@@ -11864,7 +11876,7 @@ var Playing = class {
 				let code = outcome(err, explain);
 				if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
 				const game = words.play?.game || e.rooms.room?.play?.game;
-				this.notice(code, "room", code === Code.RULES_INVALID ? {
+				if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? {
 					detail: detailOf(err),
 					game
 				} : {});
@@ -11921,7 +11933,7 @@ var Playing = class {
 		return () => this.ears.delete(run);
 	}
 	/** Asks until the answer is definite. */
-	async repeat(method, request, about, reply, table = 0n) {
+	async repeat(method, request, about, reply, table = 0n, signal) {
 		if (this.readsOverHTTP(method)) return read$2(this.api, method, request, about, reply);
 		if (this.sharing?.waits) await this.sharing.demand();
 		const { session } = this;
@@ -11929,10 +11941,11 @@ var Playing = class {
 		const player = this.state.player?.id;
 		try {
 			return await new Promise((done, refused) => {
-				session.do((e) => e.repeat(method, table, encoded(request, about), reply, (err, r) => r && err === void 0 ? done(r) : refused(err)));
+				const call = session.do((e) => e.repeat(method, table, encoded(request, about), reply, (err, r) => r && err === void 0 ? done(r) : refused(err)));
+				signal?.addEventListener("abort", () => session.do((e) => e.queue.withdraw(call)));
 			});
 		} catch (err) {
-			if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table);
+			if (this.replaced(session, player) || this.readsOverHTTP(method)) return this.repeat(method, request, about, reply, table, signal);
 			throw err;
 		}
 	}

@@ -4749,9 +4749,12 @@ var xo = class {
 	get joining() {
 		return this.lane.some((e) => e.joins);
 	}
+	withdraw(e) {
+		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), Aa, () => {});
+	}
 	cancel(e, t) {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
-		for (let e of n) e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), Aa, () => {});
+		for (let e of n) this.withdraw(e);
 		let i;
 		return this.command("queue.cancel", (t) => T(Oa, w(Oa, {
 			number: t,
@@ -4915,10 +4918,10 @@ var Do = {
 	}
 	ask(e, t, n) {
 		let [i, a] = Do[e], o = w(i, t), s = (e) => (o.number = e, T(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
-		return l.command(`room.${e}`, s, Xi, (t, i, s) => {
+		return this.e.out.changed = !0, l.command(`room.${e}`, s, Xi, (t, i, s) => {
 			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room);
 			let d = e !== "enter" || s?.room?.code === o.code;
-			t && d && a.includes(R(i)) && (i = void 0), t && c && R(i) === r.NO_ROOM && (i = new L(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.later(() => n(i));
+			t && d && a.includes(R(i)) && (i = void 0), t && c && R(i) === r.NO_ROOM && (i = new L(r.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(i));
 		});
 	}
 };
@@ -5521,13 +5524,15 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	async summary(e) {
 		return (await this.repeat("match.result", Vo, { id: e }, Ho)).match;
 	}
-	async join({ queue: e, mode: t, hands: n }) {
-		return (await this.repeat("match.join", Lo, {
+	async join({ queue: e, mode: t, hands: n }, i) {
+		let { ticket: a } = await this.repeat("match.join", Lo, {
 			key: cs(),
 			queue: e,
 			mode: t,
 			hands: n
-		}, Ro)).ticket;
+		}, Ro, i);
+		if (!i?.aborted) return a;
+		throw await this.cancel(a), new L(r.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(e) {
 		await this.repeat("match.cancel", zo, { ticket: e }, Bo);
@@ -7389,7 +7394,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new ls((...e) => this.repeat(...e));
+	correspondence = new ls((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
 	match;
 	session;
@@ -7542,6 +7547,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 			room: void 0,
 			roundResult: void 0,
 			rematchOffer: void 0,
+			tableMoves: void 0,
 			standby: void 0
 		}), e === r.OK ? r.TOKEN_INVALID : e;
 	}
@@ -7576,7 +7582,8 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 			sending: void 0,
 			bound: 0n,
 			room: void 0,
-			rematchOffer: void 0
+			rematchOffer: void 0,
+			tableMoves: void 0
 		}), t.superseded(n, !(e.lastEnd instanceof ns));
 	}
 	showStandby(e) {
@@ -7706,8 +7713,8 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	finishedMatch(e) {
 		return this.correspondence.summary(e);
 	}
-	joinMatch(e) {
-		return this.correspondence.join(e);
+	joinMatch(e, t) {
+		return this.correspondence.join(e, t);
 	}
 	dismissChallenge(e) {
 		return this.correspondence.dismissChallenge(e);
@@ -7839,7 +7846,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		}
 	}
 	followMove(e) {
-		this.session.do((t) => t.queue.moved(e, 0n)), this.detach();
+		this.session.do((t) => t.queue.moved(e, 0n)), this.show({ tableMoves: (this.state.tableMoves ?? 0) + 1 }), this.detach();
 	}
 	mix() {
 		let e = this.table, t = e.committed?.hand ?? 0;
@@ -8027,14 +8034,14 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		});
 	}
 	async room(e, t, n) {
-		e === "sit" && this.table?.released && this.leave(), this.leaving && await this.leaving.done, this.sharing?.waits && await this.sharing.demand();
+		e === "sit" && this.table?.released && this.leave(), this.leaving && e !== "leave" && await this.leaving.done, this.sharing?.waits && await this.sharing.demand();
 		let { session: i } = this;
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (e) => {
 				let o = gu(e, n);
 				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK);
 				let s = t.play?.game || i.rooms.room?.play?.game;
-				this.notice(o, "room", o === r.RULES_INVALID ? {
+				o !== r.NO_TICKET && this.notice(o, "room", o === r.RULES_INVALID ? {
 					detail: Y(e),
 					game: s
 				} : {}), a(o);
@@ -8086,19 +8093,20 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	listen(e) {
 		return this.ears.add(e), () => this.ears.delete(e);
 	}
-	async repeat(e, t, n, r, i = 0n) {
+	async repeat(e, t, n, r, i = 0n, a) {
 		if (this.readsOverHTTP(e)) return ms(this.api, e, t, n, r);
 		this.sharing?.waits && await this.sharing.demand();
-		let { session: a } = this;
-		if (!a) throw new L(this.sessionless);
-		let o = this.state.player?.id;
+		let { session: o } = this;
+		if (!o) throw new L(this.sessionless);
+		let s = this.state.player?.id;
 		try {
-			return await new Promise((o, s) => {
-				a.do((a) => a.repeat(e, i, hu(t, n), r, (e, t) => t && e === void 0 ? o(t) : s(e)));
+			return await new Promise((s, c) => {
+				let l = o.do((a) => a.repeat(e, i, hu(t, n), r, (e, t) => t && e === void 0 ? s(t) : c(e)));
+				a?.addEventListener("abort", () => o.do((e) => e.queue.withdraw(l)));
 			});
-		} catch (s) {
-			if (this.replaced(a, o) || this.readsOverHTTP(e)) return this.repeat(e, t, n, r, i);
-			throw s;
+		} catch (c) {
+			if (this.replaced(o, s) || this.readsOverHTTP(e)) return this.repeat(e, t, n, r, i, a);
+			throw c;
 		}
 	}
 	readsOverHTTP(e) {

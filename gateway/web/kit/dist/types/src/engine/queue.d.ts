@@ -36,6 +36,8 @@ export declare class Queue {
     join(request: JoinRequest, done: (err: unknown, reply: JoinReply | undefined) => void): Request;
     /** Whether a join or a room's start is unanswered, as while it waits for admission. */
     get joining(): boolean;
+    /** Stops a call that may be waiting for admission. It ends with NO_TICKET, unless it has been admitted. */
+    withdraw(join: Request): void;
     /** Gives a ticket back; 0 = stops an unanswered join, or gives back the ticket that is held then. AT_TABLE means that it had already matched: see table. */
     cancel(ticket: bigint, done: (err: unknown) => void): Request;
     /**

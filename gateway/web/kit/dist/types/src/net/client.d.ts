@@ -23,6 +23,7 @@ export interface ClientState {
         table: bigint;
         reason: string;
     };
+    tableMoves?: number;
     room?: Room;
     table?: TableState;
     maintenance?: number;
@@ -153,8 +154,8 @@ export interface Client {
     finishedMatches(before?: bigint): Promise<Match[]>;
     /** Returns one of them. Release 0.5.0 does not report it. */
     finishedMatch(id: bigint): Promise<Match | undefined>;
-    /** Enters a correspondence queue and returns the ticket, which outlives the connection. */
-    joinMatch(wish: MatchWish): Promise<bigint>;
+    /** Enters a correspondence queue and returns the ticket, which outlives the connection. After the signal, an unanswered join throws NO_TICKET. */
+    joinMatch(wish: MatchWish, signal?: AbortSignal): Promise<bigint>;
     cancelMatch(ticket: bigint): Promise<void>;
     /** Challenges players to a correspondence match, or creates a link. Retries yield one challenge. */
     sendChallenge(wish: ChallengeWish): Promise<Challenge>;

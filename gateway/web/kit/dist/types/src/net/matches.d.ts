@@ -4,7 +4,7 @@ import { type TalkReply } from "../proto/pkg/wire/wirepb/chat_pb.js";
 import { Code, type TableView } from "../proto/wire.js";
 import type { ChallengeAsk, ChallengeRef, ChallengeWish, MatchTalk, MatchWish } from "./client.js";
 /** Sends an idempotent call until its answer is definite, and throws a rejection. */
-type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R) => Promise<MessageShape<R>>;
+type Repeat = <Q extends DescMessage, R extends DescMessage>(method: string, request: Q, about: MessageInitShape<Q>, reply: R, signal?: AbortSignal) => Promise<MessageShape<R>>;
 export declare class Matches {
     private readonly repeat;
     private readonly dismissed;
@@ -13,7 +13,7 @@ export declare class Matches {
     finished(before: bigint): Promise<Match[]>;
     summary(id: bigint): Promise<Match | undefined>;
     /** Every retry has the same key, so a lost reply cannot lead to a second ticket. */
-    join({ queue, mode, hands }: MatchWish): Promise<bigint>;
+    join({ queue, mode, hands }: MatchWish, signal?: AbortSignal): Promise<bigint>;
     cancel(ticket: bigint): Promise<void>;
     sendChallenge(wish: ChallengeWish): Promise<Challenge>;
     challengeRematch(id: bigint): Promise<Challenge>;
