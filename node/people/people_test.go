@@ -269,7 +269,7 @@ func TestPerson(t *testing.T) {
 		t.Errorf("a newcomer: %v, %v", code, p)
 	}
 	r.here[7] = wirepb.Friend_PLAYING
-	for caller, want := range map[game.PlayerID]wirepb.Friend_Presence{7: wirepb.Friend_PLAYING, 8: wirepb.Friend_AWAY} {
+	for caller, want := range map[uint64]wirepb.Friend_Presence{7: wirepb.Friend_PLAYING, 8: wirepb.Friend_AWAY} {
 		p.Reset()
 		if code := r.call(caller, "player.profile", &wirepb.PersonRequest{Player: 7}, p); code != wirepb.Code_OK || p.Friend.GetPresence() != want {
 			t.Errorf("player %d reads the presence of player 7: %v, %v, want %v", caller, code, p.Friend, want)
