@@ -376,6 +376,12 @@ const ended: Partial<TableState> = {
 
 const turnOnly = (hand: string): PromptInit => ({ kind: Prompt_Kind.TURN, discard: all(hand) });
 
+/** The same table while auto-play moves for the player. */
+function onAuto(state: ClientState): ClientState {
+  const table = state.table!;
+  return { ...state, table: { ...table, seats: table.seats.map((s) => ({ ...s, autoPlay: s.seat === table.seat })) } };
+}
+
 export const states: Record<string, () => ClientState> = {
   waiting: () => table(null, { ...fresh, committed: { hand: 1, commitment: new Uint8Array(32), dealBy: Date.now() + 3000 } }),
   swap: () => table(begun(View_Phase.SWAP), { ...fresh, question: question({ kind: Prompt_Kind.SWAP }, 22_000, 0) }),
@@ -502,6 +508,8 @@ export const states: Record<string, () => ClientState> = {
   solo: () => generic(1),
   sixteen: () => generic(16),
   cards: () => cards(),
+  "cards-auto": () => onAuto(cards()),
+  "gomoku-auto": () => onAuto(states.gomoku!()),
   flagged: () =>
     cards({ ended: true, released: true, between: true, turn: undefined, question: undefined, ending: "timeout", places: [2, 1, 2, 1], finalView: { tricks: [3, 2] } }),
   day,

@@ -120,6 +120,8 @@ function misplaced(): string[] {
     }
   };
   apart(".question .ask[role=group]", "[data-plate]");
+  apart("[data-paused], [data-restored], [data-out]", "[data-plate], [data-seat], .ask, .board");
+  if (innerWidth < 600) apart("section:has([data-move])", "[data-view]");
   if (!location.pathname.endsWith("states.html")) return found; // elsewhere chance says how much lies on the table
   apart(".portrait :is(.ask[role=group], [data-plate], [data-meld], .waits)", "[data-discard]");
   for (const waits of document.querySelectorAll(".waits")) {

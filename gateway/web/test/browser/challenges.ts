@@ -111,6 +111,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
     await visit(bob, async () => {
       await bob.tap("[data-group=yourTurn] a");
       await bob.tap(".ask button:has-text('认输')");
+      expect(await text(bob, ".ask b")).toBe("只认输这一局吗？");
       await bob.tap(".ask .accent:has-text('认输')");
       await bob.tap("[data-does=leave]");
       await listed(bob, "[data-match]:has-text('第 2/4 局')");
@@ -127,7 +128,10 @@ export function challenges(on: ReturnType<typeof stage>): void {
       await ann.tap("[data-does=continue]");
       await chat(ann, "header", { writes: "I must go" });
       await ann.tap("[data-does=resign]");
+      expect(await text(ann, "dialog h2")).toBe("Resign the whole match?");
+      await ann.check("match-resign");
       await ann.tap("[data-call=resign]");
+      await ann.tap("dialog:has(.place) footer .accent");
       await ann.page.locator(".matches").waitFor();
     });
 
@@ -150,7 +154,7 @@ export function challenges(on: ReturnType<typeof stage>): void {
       await listed(ann, "[data-deadline]");
       expect(await ann.page.locator("[data-group=yourTurn]").count()).toBe(ann === white ? 1 : 0); // the first move has passed on
       await ann.tap("nav a[href='#/profile']");
-      expect(await text(ann, "tr:has([data-opponents])")).toMatch(/Gomoku.* with \S+/s);
+      expect(await text(ann, "tr:has([data-opponents])")).toMatch(/Gomoku · Correspondence.* with \S+/s);
     });
     expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
   });

@@ -85,6 +85,96 @@ export function correspondence(on: ReturnType<typeof stage>): void {
     expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
   });
 
+  test("a finished match keeps its page", async () => {
+    const players = [await newcomer({ ...desktop, size: "1366x768" }), await newcomer({ ...phone, size: "360x640" })] as const;
+    const [ann, bob] = players;
+    const rating = (p: Player) => expect.poll(() => p.page.locator("dialog [data-rating]").innerText());
+
+    /** Opens a rated match for both players, and returns them with Black first. */
+    async function start(): Promise<[Player, Player]> {
+      for (const p of players) await p.tap("[data-queue=correspondence][data-mode=gomoku] button");
+      const black = await Promise.any(players.map((p) => p.page.locator("[data-group=yourTurn]").waitFor().then(() => p)));
+      for (const p of players) {
+        await p.page.reload();
+        await p.tap("a:has([data-deadline])");
+      }
+      return black === ann ? [ann, bob] : [bob, ann];
+    }
+
+    const [black, white] = await start();
+    const page = ann.page.url();
+    await place(black, 112, 1);
+    await place(white, 113, 2);
+    if (black === ann) await place(ann, 114, 3);
+
+    // The first tap on a phone asks for the second, and the board stays under the finger.
+    await bob.page.locator("[data-point='0'][aria-disabled=false]").waitFor();
+    const board = await bob.page.locator(".board").boundingBox();
+    await expect.poll(() => bob.tap("[data-point='0']").then(() => bob.page.locator("[data-call=confirm]").count())).toBe(1);
+    expect(await bob.page.locator(".board").boundingBox()).toEqual(board);
+    await bob.check("match-confirm");
+
+    // Ann resigns off turn.
+    await ann.tap("[data-does=resign]");
+    await ann.tap("[data-call=resign]");
+    await rating(ann).toMatch(/^Rating −\d+$/);
+    await rating(bob).toMatch(/^等级分 \+\d+$/);
+    await bob.tap("dialog [data-does=talk]");
+    await bob.page.locator("aside form input").fill("well played");
+    await bob.page.keyboard.press("Enter");
+    await ann.page.locator("dialog [data-unread]").waitFor();
+    await bob.page.keyboard.press("Escape");
+    await bob.tap(".ask .accent");
+
+    for (const p of players) {
+      const change = await p.page.locator("dialog [data-rating]").innerText();
+      await p.tap(".replays a");
+      await p.page.locator(".replay svg[role=img]").waitFor();
+      await p.page.goBack();
+      await rating(p).toBe(change);
+      await p.tap("dialog footer .accent");
+      await p.page.locator("[data-none]").waitFor();
+      await p.page.locator("[data-past] [data-rating]").waitFor();
+      await p.page.goto(`${on.cluster.url}/#/profile`);
+      await p.tap("[data-does=match]");
+      await p.page.reload();
+      await rating(p).toBe(change);
+      await p.check("match-reopened");
+    }
+
+    // Both have seen the result, and Ann opens it on another device.
+    const cookies = await ann.page.context().cookies();
+    await ann.page.goto("about:blank");
+    const tablet = await Player.enter(on, { ...desktop, size: "360x640" }, (other) => other.context().addCookies(cookies));
+    await tablet.page.goto(page);
+    await rating(tablet).toMatch(/^Rating −\d+$/);
+    expect(await stones(tablet)).toBe(black === ann ? 3 : 2);
+    await tablet.page.locator("dialog [data-does=rematch]:enabled").waitFor();
+    await tablet.tap("dialog [data-does=talk]");
+    await tablet.page.locator("[role=log]", { hasText: "well played" }).waitFor();
+    await tablet.page.context().close();
+
+    const stranger = await newcomer(desktop);
+    await stranger.sees("it is not one of yours", () => stranger.page.goto(page));
+    await stranger.page.context().close();
+
+    // An aborted match has no hand, and is in the history nevertheless.
+    for (const p of players) await p.page.goto(`${on.cluster.url}/#/matches`);
+    await (await start())[0].tap("[data-call=abort]");
+    for (const p of players) {
+      await p.tap("dialog footer .accent");
+      await p.page.locator("[data-past] li").nth(1).waitFor();
+      await p.page.goto(`${on.cluster.url}/#/profile`);
+      await p.page.locator("[data-past]").scrollIntoViewIfNeeded();
+      await p.check("match-history");
+      await p.tap("[data-past] a");
+      await p.tap("dialog [data-does=rematch]");
+    }
+    await bob.page.locator("[data-deadline]").waitFor();
+    expect([ann.wrong, bob.wrong, tablet.wrong]).toEqual([{}, {}, {}]);
+    for (const p of players) await p.page.context().close();
+  });
+
   test("a room starts a match of a JSON game, and a notice announces the turn", async () => {
     const [ann, bob] = [await newcomer(desktop), await newcomer(desktop)];
     await ann.tap("main a[href='#/room']");
@@ -120,8 +210,7 @@ export function correspondence(on: ReturnType<typeof stage>): void {
 
     await bob.tap("[data-call=quit]");
     await bob.tap("[data-call=resign]");
-    await ann.page.locator("[data-ending=resignation]").waitFor();
-    await bob.page.locator("[data-none]").waitFor();
+    for (const p of [ann, bob]) await p.page.locator("[data-ending=resignation]").waitFor();
     expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
   });
 }

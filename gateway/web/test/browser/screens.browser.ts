@@ -49,7 +49,7 @@ type Screen = [name: string, state: string, hash?: string, does?: (page: Page) =
 
 const every: Screen[] = [
   ...Object.keys({ ...screens, ...states }).map((name): Screen => [name, name, name.startsWith("match-") ? "#/matches/9" : ""]),
-  ["my-games", "matches", "#/matches", (page) => page.locator("[data-match]").first().waitFor()],
+  ["my-games", "matches", "#/matches", (page) => page.locator("[data-group=pausedGames] [data-match='4']").waitFor()],
   ["challenge", "matches", "#/challenge", (page) => page.locator("label:has([value=mahjong])").click()],
   ["challenge-rated", "matches", "#/challenge", (page) => page.locator("label:has([value=true])").first().click()],
   ...["boards", "rules", "profile", "settings"].map((name): Screen => [name, "lobby", `#/${name}`]),
@@ -122,6 +122,32 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
     await shoot(page, `${name}-${named(by)}`);
     expect([...(await faults(page)), ...errors.splice(0)]).toEqual([]);
   });
+});
+
+test.for(["1366x768", "1920x1080", "360x640"])("the gomoku grid has all its lines at %s", async (size, { expect }) => {
+  const { page } = await open(browser, { size, theme: "night", language: "en" });
+  await page.goto(`${base}?state=gomoku`);
+  const board = (await page.locator(".board").screenshot()).toString("base64");
+  const lines = await page.evaluate(async (png) => {
+    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
+    const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d")!;
+    canvas.drawImage(image, 0, 0);
+    const cell = image.width / 15.6;
+    const [margin, between, length] = [0.5 * cell, 14.3 * cell, 14.6 * cell]; // no stone lies between the last two lines
+    const crossed = ({ data }: ImageData) => data.filter((red, i) => i % 4 === 0 && red < 150 && data[i - 4]! >= 150).length;
+    return [crossed(canvas.getImageData(margin, between, length, 1)), crossed(canvas.getImageData(between, margin, 1, length))];
+  }, board);
+  expect(lines).toEqual([15, 15]);
+  await page.context().close();
+});
+
+test.for(["gomoku-auto", "cards-auto"])("%s offers to stop auto-play", async (state, { expect }) => {
+  const { page } = await open(browser, { size: "360x640", theme: "night", language: "en" });
+  await page.goto(`${base}?state=${state}`);
+  await page.getByText("Auto-play is on").waitFor();
+  await page.getByRole("button", { name: "Stop auto-play" }).tap();
+  expect(await page.evaluate("window.client.asked")).toContainEqual(["autoPlay", false]);
+  await page.context().close();
 });
 
 // The tutorial from its first text to its last one, by keys alone on the larger screen.

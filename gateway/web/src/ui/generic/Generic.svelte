@@ -8,10 +8,12 @@
   import { t as seats } from "../seats/words";
   import Clock from "../table/Clock.svelte";
   import { confirms } from "../table/confirm";
+  import { exitOf } from "../table/exit";
   import Header from "../table/Header.svelte";
   import LineDown from "../table/LineDown.svelte";
   import RoundEnd from "../table/RoundEnd.svelte";
   import { sitters } from "../table/seat";
+  import { shape } from "../table/shape.svelte";
   import { deadlines, ticks } from "../table/ticks.svelte";
   import { t as common } from "../table/words";
   import { explain, t as site } from "../texts";
@@ -25,10 +27,12 @@
   let { client, state: current, mute, talk }: { client: Client; state: ClientState; mute: () => void; talk: () => void } = $props();
 
   const maxButtons = 400;
+  const exit = exitOf();
 
   const table = $derived(current.table!);
   const people = $derived(sitters(table));
   const own = $derived(table.seats[table.seat]);
+  const plays = $derived(!table.ended && !table.released && !own?.resigned && !own?.finished);
   const question = $derived(table.question);
   const moves = $derived(question?.moves ?? []);
   // A prompt's own clock would mislead if the phase ends first.
@@ -95,12 +99,18 @@
       {#if down && clock.now - current.connection.since > 400}
         <LineDown {table} connection={current.connection} now={clock.now} go={() => client.now()} />
       {/if}
-      <section class="card" aria-label={t("moves")}>
+      <section class="card" class:wide={shape() === "wide"} aria-label={t("moves")}>
         <div class="row status">
           <h2 aria-live="polite">{status}</h2>
           {#if table.turn?.phaseEnds}<Phase ends={table.turn.phaseEnds} />{/if}
           {#if question && timed}<span class="time"><Clock {question} now={clock.now} /></span>{/if}
         </div>
+        {#if own?.autoPlay && plays}
+          <div class="row">
+            <p role="status"><b>{common("autoOn")}</b></p>
+            <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{common("back")}</button>
+          </div>
+        {/if}
         {#if drawStatus(table)}<p role="status">{drawStatus(table)}</p>{/if}
         {#if question && chosen?.prompt === question.number}
           {@const { move } = chosen}
@@ -135,12 +145,11 @@
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
             <button class="button small accent" data-call="resign" onclick={() => void client.resign().then(() => (resigning = false))}>{common("resign")}</button>
           {:else if own && !own.finished && !table.released}
-            {#if own.autoPlay}<button class="button accent" onclick={() => void client.autoPlay(false)}>{common("back")}</button>{/if}
             {#if table.between && table.hand > 0 && table.hand < table.hands && !table.tooFew}
               <button class="button accent" data-call="next" disabled={own.ready} onclick={() => void client.ready()}>{common("nextHand")}</button>
             {/if}
             <Offers {client} {table} small />
-            {#if !table.chairs}<button class="button small" data-call="quit" onclick={() => (resigning = true)}>{common("resign")}</button>{/if}
+            {#if !table.chairs}<button class="button small" data-call="quit" onclick={exit.resign ?? (() => (resigning = true))}>{common("resign")}</button>{/if}
           {/if}
           <button class="button small" data-does="rules" onclick={() => (reading = true)}>{site("rules")}</button>
         </div>
@@ -162,16 +171,18 @@
     overflow-y: auto;
     background: radial-gradient(ellipse at 50% 45%, var(--felt-1), var(--felt-2) 55%, var(--felt-3));
   }
-  /* The moves stay in reach below a long view. */
   section {
-    position: sticky;
-    z-index: 2;
-    bottom: 0;
+    display: grid;
+    gap: var(--s3);
     max-height: 50dvh;
     padding-bottom: var(--s4);
     overflow-y: auto;
-    display: grid;
-    gap: var(--s3);
+  }
+  /* The moves stay in reach below a long view. On a phone they would cover most of it. */
+  .wide {
+    position: sticky;
+    z-index: 2;
+    bottom: 0;
   }
   .row {
     display: flex;

@@ -23,7 +23,7 @@
 </script>
 
 <div class="scene">
-  <div class="teams">
+  <div class="teams" class:last={!!children && shape() !== "wide"}>
     {#each teams as team (team)}
       {@const name = team > 0 ? t("team", { n: team }) : t("players")}
       <div data-team={team || undefined}>
@@ -60,6 +60,10 @@
     flex-wrap: wrap;
     gap: var(--s3);
     color: var(--felt-text);
+  }
+  /* On a phone, the view and the moves get the first screen. */
+  .last {
+    order: 1;
   }
   .teams > div {
     flex: 1 1 300px;

@@ -11,7 +11,7 @@
   import { t as atTable } from "../table/words";
   import { explain, moment, t as common } from "../texts";
   import { toast } from "../toasts.svelte";
-  import { isYourTurn, outOf } from "./describe";
+  import { isFinished, isYourTurn, outOf } from "./describe";
   import { listOf } from "./list.svelte";
   import Previous from "./Previous.svelte";
   import { t } from "./words";
@@ -48,16 +48,32 @@
     if (at.page === "matches" && at.of === of) replace("matches", "");
   }
 
+  async function open(): Promise<void> {
+    const code = await client.openMatch(id);
+    opened = code === Code.OK;
+    if (opened || code === Code.NOT_SENT || code === Code.SUPERSEDED) return;
+    if (code === Code.TABLE_GONE) toast(t("lostInRestore"));
+    else if (code !== Code.AT_TABLE) toast(code === Code.NOT_FOUND || id === 0n ? t("gone") : explain(code));
+    void toList();
+  }
+
+  /** Resigning closes the match. The page then shows its result, or the list if the match continues. */
+  async function resign(): Promise<void> {
+    resigning = false;
+    opened = false;
+    await client.resign();
+    await list.refresh();
+    if (!mounted) return;
+    if (listed && isFinished(listed)) await open();
+    else opened = true;
+  }
+
+  let mounted = true;
   onMount(() => {
     const own = id;
-    void client.openMatch(own).then((code) => {
-      opened = code === Code.OK;
-      if (opened || code === Code.NOT_SENT || code === Code.SUPERSEDED) return;
-      if (code === Code.TABLE_GONE) toast(t("lostInRestore"));
-      else if (code !== Code.AT_TABLE) toast(code === Code.NOT_FOUND || own === 0n ? t("gone") : explain(code));
-      void toList();
-    });
+    void open();
     return () => {
+      mounted = false;
       const { match, table } = client.state;
       if (match !== own) return;
       if (table?.match === own && (table.ended || table.released)) void client.leave();
@@ -68,34 +84,38 @@
 </script>
 
 {#snippet bar()}
-  <section class="bar" aria-label={t("next")}>
-    <p role="status">{others.length > 0 ? t("moreTurns", { n: others.length }) : t("handEnded", { hand: previous?.hand ?? 0 })}</p>
-    {#if previous}<button class="button small" data-does="previous" onclick={() => (recalls = true)}>{common("hand", { n: previous.hand })}</button>{/if}
-    {#if others[0]}<a class="button small accent" data-does="nextMatch" href={address("matches", String(others[0].id))}>{t("next")}</a>{/if}
-  </section>
+  {#if table}
+    <aside aria-label={common("matches")}>
+      <div role="status">
+        {#if table.paused && !over}<p class="bar" data-paused>{t("paused")}</p>{/if}
+        {#if table.released && !table.ended && explains}<p class="bar" data-out>{listed?.out ? `${outOf(listed.out)} · ${t("othersContinue")}` : t("resigned")}</p>{/if}
+        {#if table.restoredAt && table.restoredAt !== noted && !over}
+          <p class="bar" data-restored>
+            <span>{t("restored", { time: moment(table.restoredAt) })}</span>
+            <button class="icon" aria-label={common("close")} onclick={() => (noted = table.restoredAt!)}><Icon name="close" /></button>
+          </p>
+        {/if}
+      </div>
+    </aside>
+  {/if}
+  {#if previous || others.length > 0}
+    <section class="bar" aria-label={t("next")}>
+      <span role="status">{others.length > 0 ? t("moreTurns", { n: others.length }) : t("handEnded", { hand: previous?.hand ?? 0 })}</span>
+      {#if previous}<button class="button small" data-does="previous" onclick={() => (recalls = true)}>{common("hand", { n: previous.hand })}</button>{/if}
+      {#if others[0]}<a class="button small accent" data-does="nextMatch" href={address("matches", String(others[0].id))}>{t("next")}</a>{/if}
+    </section>
+  {/if}
 {/snippet}
 
 {#if table}
-  <Table {client} bar={previous || others.length > 0 ? bar : undefined} unread={listed?.unread} resign={over || table.json ? undefined : () => (resigning = true)} />
-  <aside class:lower={previous || others.length > 0} aria-label={common("matches")}>
-    <div role="status">
-      {#if table.paused && !over}<p data-paused>{t("paused")}</p>{/if}
-      {#if table.released && !table.ended && explains}<p data-out>{listed?.out ? `${outOf(listed.out)} · ${t("othersContinue")}` : t("resigned")}</p>{/if}
-      {#if table.restoredAt && table.restoredAt !== noted && !over}
-        <p data-restored>
-          {t("restored", { time: moment(table.restoredAt) })}
-          <button class="icon" aria-label={common("close")} onclick={() => (noted = table.restoredAt!)}><Icon name="close" /></button>
-        </p>
-      {/if}
-    </div>
-  </aside>
+  <Table {client} {bar} unread={listed?.unread} resign={over ? undefined : () => (resigning = true)} />
   {#if previous && recalls}<Previous {table} {previous} close={() => (recalls = false)} />{/if}
   {#if resigning && !over}
-    <Dialog title={atTable("resignSure")} close={() => (resigning = false)}>
+    <Dialog title={atTable(table.hands > 1 ? "resignMatchSure" : "resignSure")} close={() => (resigning = false)}>
       <p>{t("resignSays")}</p>
       <div class="buttons">
         <button class="button" onclick={() => (resigning = false)}>{atTable("keepPlaying")}</button>
-        <button class="button accent" data-call="resign" onclick={() => void client.resign()}>{atTable("resign")}</button>
+        <button class="button accent" data-call="resign" onclick={resign}>{atTable("resign")}</button>
       </div>
     </Dialog>
   {/if}
@@ -108,38 +128,19 @@
     display: flex;
     align-items: center;
     gap: var(--s2);
-    height: var(--strip);
-    padding: 0 max(8px, env(safe-area-inset-right)) 0 max(12px, env(safe-area-inset-left));
+    min-height: var(--strip);
+    padding: 2px max(8px, env(safe-area-inset-right)) 2px max(12px, env(safe-area-inset-left));
     border-bottom: 1px solid var(--line);
     background: var(--bg-2);
-  }
-  .bar p {
-    flex: 1;
     font-size: var(--fs-s);
     line-height: 1.15;
   }
-  aside {
-    position: fixed;
-    z-index: 10;
-    top: 52px;
-    left: 50%;
-    translate: -50%;
-    width: max-content;
-    max-width: min(560px, 100vw - 2 * var(--s3));
+  .bar span {
+    flex: 1;
   }
-  .lower {
-    top: 100px;
-  }
-  aside p {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
-    margin-bottom: var(--s2);
-    padding: var(--s2) var(--s4);
-    border: 1px solid var(--accent);
-    border-radius: var(--r2);
+  p.bar {
+    border-color: var(--accent);
     background: var(--surface-2);
-    box-shadow: var(--shadow);
   }
   .icon {
     flex: none;

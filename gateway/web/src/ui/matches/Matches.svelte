@@ -15,7 +15,8 @@
   import { explain, moment, t as common } from "../texts";
   import { roughly } from "../texts/times";
   import { toast } from "../toasts.svelte";
-  import { isFinished, isYourTurn } from "./describe";
+  import { isFinished, isPaused, isYourTurn } from "./describe";
+  import Finished from "./Finished.svelte";
   import Guest from "./Guest.svelte";
   import { listOf } from "./list.svelte";
   import Row from "./Row.svelte";
@@ -26,10 +27,12 @@
 
   const list = $derived(listOf(client));
   const { matches, tickets, challenges, endedChallenges, resultsUnavailable, restoredUnixMs } = $derived(list.reply ?? create(MatchListReplySchema));
+  const results = $derived(matches.filter(isFinished));
   const groups = $derived([
     { name: "yourTurn", members: matches.filter(isYourTurn) },
-    { name: "finished", members: matches.filter(isFinished) },
-    { name: "theirTurn", members: matches.filter((m) => !isYourTurn(m) && !isFinished(m)) },
+    { name: "finished", members: results },
+    { name: "theirTurn", members: matches.filter((m) => !isYourTurn(m) && !isFinished(m) && !isPaused(m)) },
+    { name: "pausedGames", members: matches.filter(isPaused) },
   ] as const);
   const received = $derived(challenges.filter((c) => awaits(c, $client.player?.id)));
   const sent = $derived(challenges.filter((c) => !received.includes(c)));
@@ -159,6 +162,9 @@
       <a class="button" href={address("room")}>{common("private")}</a>
     </div>
   </section>
+  {#if list.reply && !resultsUnavailable}
+    {#key results.length}<Finished {client} except={results} />{/key}
+  {/if}
 </div>
 {#if joining}<QueueBar ticket={undefined} cancel={async () => joining?.abort()} />{/if}
 

@@ -15,7 +15,7 @@
   import Unread from "./Unread.svelte";
   import { t } from "./words";
 
-  let { client, match, now, dismiss }: { client: Client; match: Match; now: number; dismiss: () => void } = $props();
+  let { client, match, now, dismiss }: { client: Client; match: Match; now: number; dismiss?: () => void } = $props();
 
   const opponent = $derived(match.seats.find((_, seat) => seat !== match.seat));
   const people = $derived(match.seats.filter(({ player }, seat) => seat !== match.seat && player !== 0n).map(({ player, name }) => ({ player, name })));
@@ -37,7 +37,7 @@
     busy = true;
     const asked = await askRematch(client, match.id);
     busy = false;
-    if (asked && match.unread === 0) dismiss();
+    if (asked && match.unread === 0) dismiss?.();
   }
 </script>
 
@@ -66,7 +66,7 @@
   {#if isFinished(match)}
     <div>
       {#if rematches}<button class="button small" data-does="rematch" disabled={busy} onclick={again}>{challenges(rematch ? "acceptRematch" : "rematch")}</button>{/if}
-      <button class="button small" aria-label={t("dismissOf", { match: titleOf(match) })} onclick={dismiss}>{t("dismiss")}</button>
+      {#if dismiss}<button class="button small" aria-label={t("dismissOf", { match: titleOf(match) })} onclick={dismiss}>{t("dismiss")}</button>{/if}
     </div>
   {/if}
 </li>

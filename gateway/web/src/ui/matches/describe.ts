@@ -8,6 +8,8 @@ import { t } from "./words";
 
 export const isFinished = (m: Match): boolean => m.state === Match_State.FINISHED;
 
+export const isPaused = (m: Match): boolean => m.state === Match_State.PAUSED && !m.out;
+
 export const isYourTurn = (m: Match): boolean => m.state === Match_State.OPEN && m.yourTurn;
 
 /** The other players, or only those at the given seats. */

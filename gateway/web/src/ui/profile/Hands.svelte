@@ -8,6 +8,7 @@
     id: bigint;
     hand: number; // 0 = not told
     table?: bigint; // absent: somebody else's, of which there is no replay
+    match?: bigint; // its correspondence match, while that has a page
     score: bigint;
     finishedUnixMs: bigint;
     queue: string;
@@ -18,10 +19,11 @@
   }
   let { hands }: { hands: readonly Line[] } = $props();
 
-  /** The game, and the queue if players know it by another name. */
-  function played({ game, queue }: Line): string {
-    if (!game) return nameOf(queue);
-    return [queue, nameOf(game)].includes(nameOf(queue)) ? nameOf(game) : `${nameOf(game)} · ${nameOf(queue)}`;
+  /** The game, and the queue if players know it by another name. Rooms, challenges and backends share the queue "private". */
+  function played({ game, queue, match }: Line): string {
+    const where = queue === "private" ? t(match ? "correspondence" : "privateGame") : nameOf(queue);
+    if (!game) return where;
+    return [queue, nameOf(game)].includes(where) ? nameOf(game) : `${nameOf(game)} · ${where}`;
   }
 </script>
 
@@ -41,6 +43,7 @@
               {#each line.opponents as { player, name }, i (i)}{i > 0 ? common("listed") : ""}<a href={address("person", String(player))}><bdi>{name || common("person")}</bdi></a>{/each}
             </span>
           {/if}
+          {#if line.match}<a data-does="match" href={address("matches", String(line.match))}>{t("toMatch")}</a>{/if}
           {#if line.table}<a href={address("replay", `${line.table}.${line.hand}`)}>{common("replay")}</a>{/if}
         </td>
         <td class={line.score < 0n ? "bad" : line.score > 0n ? "good" : ""}>{line.queue === "uploaded" ? "" : count(line.score, true)}

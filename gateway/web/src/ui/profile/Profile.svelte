@@ -63,6 +63,8 @@
     <Later part={() => import("../replay/Upload.svelte")} props={{ uploaded }} />
   </section>
 
+  <Later quiet part={() => import("../matches/Finished.svelte")} props={{ client }} />
+
   {#if !player.guest && entry.has("clips")}<a class="button clips" href={address("clip")}>{common("clip")}</a>{/if}
 
   <Account {client} {player} />

@@ -13,6 +13,9 @@ export const en = {
   lastHands: "Recent hands",
   noHands: "No hands played yet.",
   against: "with",
+  correspondence: "Correspondence",
+  privateGame: "Private game",
+  toMatch: "Open game",
   placed: "Place {place}",
   ratingChange: "Rating {change}",
 };

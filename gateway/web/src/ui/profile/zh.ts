@@ -13,6 +13,9 @@ export const zh = {
   lastHands: "最近对局",
   noHands: "暂无对局记录。",
   against: "对手：",
+  correspondence: "通信对局",
+  privateGame: "私人对局",
+  toMatch: "查看对局",
   placed: "第 {place} 名",
   ratingChange: "等级分 {change}",
 };

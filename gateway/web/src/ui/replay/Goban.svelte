@@ -3,6 +3,7 @@
   import type { View } from "../../proto/gomoku";
   import Plate from "../table/Plate.svelte";
   import type { Sitter } from "../table/seat";
+  import { shape } from "../table/shape.svelte";
   import { t } from "../table/words";
 
   let { view, people }: { view: View; people: readonly Sitter[] } = $props();
@@ -13,7 +14,7 @@
 
 <div class="game">
   <div class="people">
-    {#each people as sitter (sitter.seat)}<Plate {sitter} turn={view.turn === sitter.seat} />{/each}
+    {#each people as sitter (sitter.seat)}<Plate {sitter} small={shape() !== "wide"} turn={view.turn === sitter.seat} />{/each}
   </div>
   <svg viewBox="-1 -1 {size + 1} {size + 1}" role="img" aria-label={t("board")}>
     <rect x="-0.8" y="-0.8" width={size + 0.6} height={size + 0.6} rx="0.3" />

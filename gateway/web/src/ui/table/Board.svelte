@@ -7,6 +7,7 @@
   import { t as common } from "../texts";
   import Ask from "./Ask.svelte";
   import { confirms } from "./confirm";
+  import { exitOf } from "./exit";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
@@ -52,6 +53,8 @@
   let focus = $state(-1);
   const at = $derived(focus >= 0 ? focus : Math.floor((size * size) / 2));
   let board: HTMLElement;
+  let panel: HTMLElement;
+  let panelHeight = $state(0); // before the first tap; the board below it must not move until the second
   let opened = 0;
   const prompt = $derived(table.question?.number); // other news of the table keeps the chosen point
   $effect(() => {
@@ -61,6 +64,8 @@
   function place(point: number) {
     if (!question || stones.has(point) || Date.now() - opened < 250) return;
     if ((coarse.matches || confirms(table)) && chosen !== point) {
+      resigning = false;
+      panelHeight = panel.offsetHeight;
       chosen = point;
       return;
     }
@@ -76,6 +81,12 @@
   }
 
   let resigning = $state(false);
+  const exit = exitOf();
+  /** In a match of one hand, giving up the hand is giving up the match. */
+  function resign(): void {
+    if (exit.resign && table.hands === 1) exit.resign();
+    else resigning = true;
+  }
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
   const result = $derived(boardResult(table));
@@ -96,12 +107,16 @@
           {#if time}<span class="time"><SeatTime clock={time} /></span>{/if}
         </div>
       {/each}
-      <div class="question">
+      <div class="question" bind:this={panel} style:min-height={chosen === undefined ? undefined : `${panelHeight}px`}>
         {#if offline}
           <LineDown {table} connection={told.connection} now={clock.now} go={() => client.now()} />
         {:else if table.ended}
           <Ask title={result || t("roundOver")} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
+          </Ask>
+        {:else if table.seats[own]?.autoPlay}
+          <Ask title={t("autoOn")} says={result || t("autoOnSays")} now={clock.now}>
+            <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{t("back")}</button>
           </Ask>
         {:else if table.between && view}
           <Ask title={result || t("sitting")} now={clock.now} calm>
@@ -114,7 +129,7 @@
         {:else if !view}
           <Ask title={t("sitting")} now={clock.now} calm />
         {:else if resigning && question}
-          <Ask title={t("resignSure")} {question} now={clock.now}>
+          <Ask title={t(table.hands === 1 ? "resignSure" : "resignHandSure")} {question} now={clock.now}>
             <button class="button" onclick={() => (resigning = false)}>{t("keepPlaying")}</button>
             <button
               class="button accent"
@@ -126,14 +141,14 @@
               {t("resign")}
             </button>
           </Ask>
-        {:else if question && chosen !== undefined && confirms(table)}
-          <Ask title={t("confirmStone")} says={colour(own)} {question} now={clock.now}>
+        {:else if question && chosen !== undefined}
+          <Ask title={t("confirmStone")} says={t("confirmStoneSays")} {question} now={clock.now}>
             <button class="button" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
             <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
           </Ask>
         {:else if question}
           <Ask title={t("yourStone")} says={drawStatus(table) || colour(own)} {question} now={clock.now}>
-            {#if !table.drawOffer}<button class="button" onclick={() => (resigning = true)}>{t("resign")}</button>{/if}
+            {#if !table.drawOffer}<button class="button" onclick={resign}>{t("resign")}</button>{/if}
             <Offers {client} {table} />
           </Ask>
         {:else}
@@ -142,6 +157,9 @@
       </div>
     </div>
     <div class="board" bind:this={board} role="group" aria-label={t("board")} style:--size={size}>
+      <svg viewBox="-0.5 -0.5 {size} {size}" aria-hidden="true">
+        {#each { length: size } as _, i (i)}<path d="M0 {i}H{size - 1}M{i} 0V{size - 1}" />{/each}
+      </svg>
       {#each { length: size * size } as _, point (point)}
         {@const stone = stones.get(point) ?? 0}
         <button
@@ -228,14 +246,17 @@
     background: linear-gradient(150deg, #dcb679, #c99a58);
     box-shadow: 0 12px 36px rgb(0 0 0 / 0.4);
   }
-  /* The lines end in the outermost points. */
-  .board::before {
+  svg {
     position: absolute;
-    inset: calc(var(--cell) * 0.8 - 0.5px);
-    background:
-      repeating-linear-gradient(#5b4220 0 1px, transparent 1px var(--cell)),
-      repeating-linear-gradient(90deg, #5b4220 0 1px, transparent 1px var(--cell));
-    content: "";
+    inset: calc(var(--cell) * 0.3);
+    width: calc(var(--cell) * var(--size));
+    height: calc(var(--cell) * var(--size));
+  }
+  path {
+    fill: none;
+    stroke: #5b4220;
+    shape-rendering: crispEdges;
+    vector-effect: non-scaling-stroke;
   }
   .board button {
     position: relative;
@@ -266,9 +287,14 @@
     outline: 3px solid var(--amber);
     outline-offset: 0;
   }
-  .board .chosen i,
-  .board button[aria-disabled="false"]:hover i {
+  .board .chosen i {
     background: rgb(29 42 51 / 0.45);
+  }
+  /* After a tap, a touch screen keeps hovering, which would look like a move. */
+  @media (hover: hover) {
+    .board button[aria-disabled="false"]:hover i {
+      background: rgb(29 42 51 / 0.45);
+    }
   }
   .portrait main {
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
@@ -279,6 +305,9 @@
   .portrait .side {
     grid-template-columns: 1fr 1fr;
     width: 100%;
+  }
+  .portrait .time {
+    right: 0; /* beside the label of a seat that is away or on auto-play */
   }
   .portrait .question {
     grid-column: 1 / 3;

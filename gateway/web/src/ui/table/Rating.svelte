@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
   import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
+  import type { Match } from "../../proto/matches";
   import { ListReplySchema, ListRequestSchema } from "../../proto/wire";
   import { isFinished } from "../matches/describe";
   import { listOf } from "../matches/list.svelte";
@@ -27,9 +28,17 @@
   }
   const coming = untrack(() => (table.match ? undefined : result()));
 
+  // A result that the player has seen is not in the list.
+  const listed = $derived(listOf(client).find(table.match));
+  const unlisted = $derived(table.released && !listed ? table.match : undefined);
+  let stored = $state.raw<Match>();
+  $effect(() => {
+    if (unlisted) client.finishedMatch(unlisted).then((match) => (stored = match), () => undefined); // the line then stays empty
+  });
+
   /** A match may have ended several games ago, so only its own change is shown. */
   const ofMatch = $derived.by(() => {
-    const match = listOf(client).find(table.match);
+    const match = listed ?? stored;
     if (match?.ratingChange !== undefined) return matches("ratingChange", { change: count(match.ratingChange, true) });
     if (table.unrated || table.aborted || match?.rated === false) return t("unrated");
     return match && !isFinished(match) ? t("ratingPending") : "";

@@ -52,6 +52,7 @@
   const table = $derived(told.table);
   const finished = $derived(!!table?.seats[table.seat]?.finished && !table.ended);
   const strip = $derived(!!table?.chairs || finished);
+  let above = $state(0); // the height that strips take from the game
   const who = $derived(table && asked !== undefined ? sitters(table)[asked] : undefined);
   const lineup = $derived(table?.seats.map((s) => s.player).join()); // an open table renumbers its seats
 </script>
@@ -59,10 +60,13 @@
 {#snippet status()}<Ask title={table ? seatStatus(table, told.player?.id ?? 0n) : ""} now={0} calm />{/snippet}
 {#snippet side()}{/snippet}
 
-<div class:strip={strip || bar}>
-  {#if table && strip}<Strip {client} {table} />{:else}{@render bar?.()}{/if}
+<div>
+  <div class="strips" bind:offsetHeight={above}>
+    {#if table && strip}<Strip {client} {table} />{/if}
+    {@render bar?.()}
+  </div>
   {#key table?.match ?? table?.id}
-    <div class="game">
+    <div class="game" style:--strip="{above}px">
       {#if table?.chairs && table.seats.length === 0}
         <Gathering {client} {table} {mute} {talk} />
       {:else if table?.game === "mahjong"}
@@ -78,10 +82,10 @@
 {#if table && who}<Who {client} {table} {who} close={() => (asked = undefined)} />{/if}
 
 <style>
-  .strip {
+  .strips {
     --strip: 48px;
   }
-  .strip .game {
+  .game {
     position: relative; /* in a low window the header floats */
   }
 </style>
