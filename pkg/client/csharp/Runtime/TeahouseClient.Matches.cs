@@ -22,6 +22,15 @@ namespace Teahouse
         /// <summary>Lists the player's correspondence matches, unseen results, tickets and challenges.</summary>
         public Task<MatchList> ListMatchesAsync(CancellationToken cancellationToken = default) => Call("match.list", Wire.Empty, reply => new MatchList(reply), cancellationToken);
 
+        /// <summary>Lists a page of finished matches, seen or not, from the newest. For the next page, pass the id of the last one.</summary>
+        public Task<IReadOnlyList<MatchInfo>> ListFinishedMatchesAsync(ulong before = 0, CancellationToken cancellationToken = default) =>
+            Call<IReadOnlyList<MatchInfo>>("match.list", JsonValue.Map(("finished", true), ("before", Wire.Id(before))), reply =>
+            {
+                // Release 0.5.0 answers with the whole usual list.
+                var finished = new MatchList(reply).Matches.Where(match => match.State == MatchState.Finished).ToList();
+                return finished.Skip(1 + finished.FindIndex(match => match.Id == before)).ToList();
+            }, cancellationToken);
+
         /// <summary>Joins a correspondence queue and returns the ticket, which outlives the session.</summary>
         public Task<ulong> JoinMatchAsync(QueueRequest queue, CancellationToken cancellationToken = default)
         {
@@ -78,7 +87,7 @@ namespace Teahouse
             foreach (var feed in feeds.FindAll(feed => feed.Seat.Id != followed)) protocol.Seats.Detach(feed.Seat);
         });
 
-        /// <summary>Returns the final state of a finished match whose result is unseen.</summary>
+        /// <summary>Returns the final state of a finished match, seen or not.</summary>
         public Task<Table> GetMatchResultAsync(ulong match, CancellationToken cancellationToken = default) =>
             Call("match.result", JsonValue.Map(("id", Wire.Id(match))), reply => new Table(match, driver.Clock.Now).FromSnapshot(reply["view"], 0), cancellationToken);
 

@@ -142,6 +142,7 @@ namespace Teahouse.Tests
             await Fails<RefusedException>(Code.TableGone, ann.OpenMatchAsync(quiz));
             await ann.MarkMatchSeenAsync(quiz);
             Equal(gomoku, (await ann.ListMatchesAsync()).Matches.Single().Id);
+            Equal((quiz, 0), ((await ann.ListFinishedMatchesAsync()).Single().Id, (await ann.ListFinishedMatchesAsync(quiz)).Count));
         }
 
         public static async Task DrawRematchAndAbort()

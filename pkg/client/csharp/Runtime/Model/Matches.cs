@@ -15,7 +15,7 @@ namespace Teahouse
         Paused,
         /// <summary>Its table is starting or has no leader. Only the id is known.</summary>
         Unreachable,
-        /// <summary>It has a result that the player has not marked as seen.</summary>
+        /// <summary>It has a result.</summary>
         Finished,
     }
 
