@@ -130,6 +130,7 @@ export function correspondence(on: ReturnType<typeof stage>): void {
       const change = await p.page.locator("dialog [data-rating]").innerText();
       await p.tap(".replays a");
       await p.page.locator(".replay svg[role=img]").waitFor();
+      await shoot(p.page, `match-replay-${p.name}`);
       await p.page.goBack();
       await rating(p).toBe(change);
       await p.tap("dialog footer .accent");
