@@ -60,7 +60,7 @@
 {#snippet status()}<Ask title={table ? seatStatus(table, told.player?.id ?? 0n) : ""} now={0} calm />{/snippet}
 {#snippet side()}{/snippet}
 
-<div>
+<div class:strip={above > 0}>
   <div class="strips" bind:offsetHeight={above}>
     {#if table && strip}<Strip {client} {table} />{/if}
     {@render bar?.()}
