@@ -59,10 +59,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [simulate, properties, match, term, scale, crowd, sleeping, lobby, lossy, browser, flakes, volume, race, fuzz, release]
+        # A number shortens a check to fit the time limit.
+        check: [simulate, properties, match, term, scale, crowd, figures 2, sleeping, lobby, lossy, browser 2, flakes 6, volume, race 2, fuzz 2, release]
     runs-on: ubuntu-latest
     timeout-minutes: 240
     container: *container
     env:
-      COMMAND: .ci/long all ${{ matrix.check }}
+      COMMAND: .ci/long ${{ matrix.check }}
     steps: *steps
