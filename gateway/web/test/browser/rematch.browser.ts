@@ -9,15 +9,18 @@ import { Player } from "./player.ts";
 
 const desktop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
 const phone: Look = { size: "360x640", theme: "day", language: "zh", still: true };
-const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", ...swift);
+const ring = `node ${join(import.meta.dirname, "../../kit/run.js")} ${join(import.meta.dirname, "ring.ts")}`;
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--game", ring, ...swift);
 
-// A second queue for gomoku.
+// A second queue for gomoku, and two for ring.
 beforeAll(async () => {
   const file = join(dirname(on.cluster.state), "queues.json");
   const { queues } = JSON.parse(await on.cluster.tell("admin", "queues")) as { queues: { name: string; modes: { name: string }[] }[] };
   const standard = queues.find(({ name }) => name === "standard")!;
   const blitz = { ...standard, name: "blitz", modes: standard.modes.filter(({ name }) => name === "gomoku") };
-  await writeFile(file, JSON.stringify({ queues: [...queues, blitz] }));
+  const three = { name: "three", hands: [1], modes: [{ name: "three", game: "ring", min_seats: 3 }] };
+  const open = { name: "open", open_seats: true, modes: [{ name: "open", game: "ring", max_seats: 2 }] };
+  await writeFile(file, JSON.stringify({ queues: [...queues, blitz, three, open] }));
   await on.cluster.tell("admin", "queues", "set", file);
 });
 
@@ -104,7 +107,7 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   await finish([ann, bob]);
 });
 
-test("a private room with two bots plays again with one click each", async () => {
+test("a player returns from auto-play in a private room with two bots, which plays again with one click each", async () => {
   const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
   await ann.page.evaluate(() => (location.hash = "#/room"));
   await ann.tap(".none > button");
@@ -116,6 +119,11 @@ test("a private room with two bots plays again with one click each", async () =>
   await bob.tap("footer .main");
   await bob.check("room-names");
   await ann.tap("footer .main");
+  await shown(bob, "[data-plate]", "Ann");
+  await bob.page.goto("about:blank");
+  await shown(ann, "[data-plate]", "offline · auto");
+  await bob.page.goto(on.cluster.url);
+  await shown(bob, ".toast", "由托管代打");
   for (const p of [ann, bob]) await p.hurry();
   for (const p of [ann, bob]) await p.page.locator("[data-rematch=possible]").waitFor({ timeout: 200_000 });
   await bob.tap("[data-does=rematch]");
@@ -126,6 +134,28 @@ test("a private room with two bots plays again with one click each", async () =>
   await shown(ann, "[data-plate]", "Bob");
   await shown(bob, "[data-plate]", "Ann");
   await finish([ann, bob]);
+});
+
+test("a rematch of three waits for all, and ends when one declines", async () => {
+  const [ann, bob, cy] = [await guest("Ann", desktop), await guest("Bob", phone), await guest("Cy", { ...phone, language: "en" })];
+  const three = [ann, bob, cy];
+  for (const p of three) await p.tap(".cards .card:has-text('· three')");
+  await Promise.all(three.map((p) => p.tap(".hero .main")));
+  const round = () => Promise.all(three.map((p) => p.tap("[data-move]:has-text('pass')")));
+  await round();
+  for (const p of [ann, bob]) await p.tap("[data-does=rematch]");
+  await shown(ann, "[data-rematch=waiting]", "waiting for Cy…");
+  await shown(cy, "[data-rematch=offered]", "want an unrated rematch");
+  await cy.check("rematch-three");
+  await cy.tap("[data-does=rematch]");
+  await round();
+  for (const p of [ann, bob]) await p.tap("[data-does=rematch]");
+  await shown(cy, "[data-rematch=offered]", "want an unrated rematch");
+  await cy.tap("dialog footer > .button");
+  await shown(ann, "[data-rematch]", "Cy declined the rematch");
+  await ann.page.locator("[data-does=openRoom]").waitFor();
+  for (const p of [ann, bob]) await p.tap("dialog footer > .button");
+  await finish(three);
 });
 
 test("a name at a seat opens the profile, and a block keeps rematch offers away", async () => {

@@ -85,6 +85,25 @@ test("the host starts once all four have come and are ready, and only with all f
   expect([p.shows(), p.calls()]).toEqual(["starting", []]);
 });
 
+test("the start waits for a member that is offline", async () => {
+  const p = await asking();
+  const members = [{ player: ann, ready: true }, { player: bob, name: "Bob", ready: true, away: true }];
+  await p.set({ room: create(RoomSchema, { code: 5, revision: 9n, members, play: { game: "gomoku", hands: 1 } }) });
+  expect([p.shows(), p.calls()]).toEqual(["waiting Bob", []]);
+});
+
+test("a request ends when the player is removed from the room, or cancels before the reply", async () => {
+  const removed = await asking();
+  await removed.set({ room: undefined });
+  expect([removed.shows(), removed.calls()]).toEqual(["none", ["room.decline"]]);
+
+  const hasty = page();
+  const asked = hasty.rematch.ask();
+  hasty.rematch.decline();
+  await asked;
+  expect(hasty.calls(), "the first notice may overtake the offer").toEqual(["rematch", "room.decline", "room.decline"]);
+});
+
 test("bots are not waited for, and a guest of the room does not start", async () => {
   const p = page([ann, bot, bob, bot]);
   p.offer(bob);
