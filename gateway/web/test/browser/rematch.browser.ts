@@ -136,12 +136,17 @@ test("a player returns from auto-play in a private room with two bots, which pla
   await finish([ann, bob]);
 });
 
-test("a rematch of three waits for all, and ends when one declines", async () => {
-  const [ann, bob, cy] = [await guest("Ann", desktop), await guest("Bob", phone), await guest("Cy", { ...phone, language: "en" })];
+test("a rematch of three waits for all, and a lone player is told of a move to another table", async () => {
+  const all = [await guest("Ann", desktop), await guest("Bob", phone), await guest("Cy", { ...phone, language: "en" }), await guest("Dee", { ...desktop, language: "zh" })];
+  const [ann, bob, cy, dee] = all as [Player, Player, Player, Player];
   const three = [ann, bob, cy];
-  for (const p of three) await p.tap(".cards .card:has-text('· three')");
-  await Promise.all(three.map((p) => p.tap(".hero .main")));
+  async function queue(mode: string, players: Player[]): Promise<void> {
+    for (const p of players) await p.tap(`.cards .card:has-text('· ${mode}')`);
+    await Promise.all(players.map((p) => p.tap(".hero .main")));
+    for (const p of players) await p.page.locator("[data-view]").waitFor();
+  }
   const round = () => Promise.all(three.map((p) => p.tap("[data-move]:has-text('pass')")));
+  await queue("three", three);
   await round();
   for (const p of [ann, bob]) await p.tap("[data-does=rematch]");
   await shown(ann, "[data-rematch=waiting]", "waiting for Cy…");
@@ -155,7 +160,30 @@ test("a rematch of three waits for all, and ends when one declines", async () =>
   await shown(ann, "[data-rematch]", "Cy declined the rematch");
   await ann.page.locator("[data-does=openRoom]").waitFor();
   for (const p of [ann, bob]) await p.tap("dialog footer > .button");
-  await finish(three);
+
+  await queue("open", [ann, bob]);
+  await queue("open", [cy, dee]);
+  for (const p of [bob, cy]) {
+    await p.tap("[data-call=leave]");
+    await p.tap("[data-call=leaveNow]");
+  }
+  const told = async () => {
+    for (const p of [ann, dee]) {
+      // The hand must end first, and a player with a score is asked before the move.
+      for (const button of ["[data-move]", "[data-call=changeTable]", "[data-call=changeTableNow]"]) {
+        await p.page.locator(button).evaluateAll((found) => (found[0] as HTMLElement | undefined)?.click());
+      }
+      if (await p.page.locator(".toast", { hasText: /moving to another table|正在为你换/ }).isVisible()) return true;
+    }
+    return false;
+  };
+  await expect.poll(told).toBe(true);
+  await shown(ann, "[data-plate]", "Dee");
+  await dee.tap("[data-does=roster]");
+  await dee.tap("[data-roster] [data-person]");
+  await dee.page.locator("[data-does=block]").waitFor();
+  await dee.check("roster-profile");
+  await finish(all);
 });
 
 test("a name at a seat opens the profile, and a block keeps rematch offers away", async () => {

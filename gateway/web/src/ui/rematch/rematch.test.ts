@@ -16,7 +16,8 @@ afterEach(() => void vi.useRealTimers());
 function page(seats = [ann, bob], storage = { text: "" }, start: Partial<ClientState> = {}) {
   const table = { id: 7n, seat: 0, game: "gomoku", rules: { size: 15 }, hands: 1, seats: seats.map((player, seat) => ({ player, seat, name: nameOf(player) })) };
   let state = { connection: { stage: "online" }, player: { id: ann }, bound: 7n, table: table as unknown as TableState, ...start } as ClientState;
-  let [changed, told] = [() => {}, (_: Told) => {}];
+  let changed = () => {};
+  let told: (notice: Told) => void = () => {};
   let revision = 0n;
   const calls: string[] = [];
   const codes: Record<string, Code> = {};
