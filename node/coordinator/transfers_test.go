@@ -70,3 +70,91 @@ func TestTransferSteps(t *testing.T) {
 		}
 	})
 }
+
+// A batch that fails is cancelled, and its shards rest before the next one.
+func TestTransferAfterAFailure(t *testing.T) {
+	const twoParts = "Offer Freeze Read0 Load Read1 Load Finish Finish"
+	for fault, want := range map[string]string{
+		"none":             "0s: " + twoParts,
+		"nothing sleeps":   "0s: Offer 1s: " + twoParts,
+		"the source fails": "0s: Offer Freeze Finish Finish 1s: " + twoParts,
+		"the bytes change": "0s: Offer Freeze Read0 Load Read1 Finish Finish 1s: " + twoParts,
+	} {
+		var mu sync.Mutex
+		var steps []string
+		var began time.Time
+		var from uint64
+		var targets []game.TableID
+		first := func() bool { return time.Since(began) < sourceRest }
+		transfer := func(_ context.Context, _ game.GroupID, m *linkpb.Transfer, done func(*linkpb.TransferReply, error)) {
+			mu.Lock()
+			defer mu.Unlock()
+			step := strings.TrimPrefix(fmt.Sprintf("%T", m.Step), "*linkpb.Transfer_")
+			reply, err := &linkpb.TransferReply{Tables: []uint64{from}}, error(nil)
+			switch step {
+			case "Offer":
+				step = fmt.Sprint(time.Since(began).Truncate(time.Second), ": Offer")
+				if first() && fault == "nothing sleeps" {
+					reply.Tables = nil
+				}
+			case "Freeze":
+				if first() && fault == "the source fails" {
+					err = errTest
+				}
+			case "Read":
+				step, reply.Cargo = fmt.Sprint(step, m.GetRead()), &linkpb.Cargo{Data: []byte{0}, Last: m.GetRead() == 1}
+				if first() && fault == "the bytes change" {
+					reply.Cargo.Sum = m.GetRead()
+				}
+			case "Load":
+				reply.Tables = []uint64{uint64(targets[len(targets)-1]), 1} // one more than the source has sent
+			}
+			steps = append(steps, step)
+			done(reply, err)
+		}
+		studioBubble(t, func(_ *studio, c *Config) {
+			create := c.Create
+			c.Transfer = transfer
+			c.Create = func(ctx context.Context, item *linkpb.CreateTable, done func(*linkpb.CreateTableReply, error)) {
+				mu.Lock()
+				defer mu.Unlock()
+				if item.Reserves != nil {
+					targets = append(targets, game.TableID(item.Table))
+				}
+				create(ctx, item, done)
+			}
+		}, func(t *testing.T, s *studio) {
+			id := s.open(&linkpb.OpenTable{Key: "k", Correspondence: true}, accepted, s.guest(t).Player, 0)
+			from, began = uint64(id), time.Now()
+			s.retire(id.Shard())
+			pass(time.Minute)
+			if got := strings.Join(steps, " "); got != want {
+				t.Errorf("%s: the steps are\n%s, want\n%s", fault, got, want)
+			}
+			last := targets[len(targets)-1]
+			if table, _ := s.c.MatchTable(id); table != last || len(targets) > 1 && last.Shard() == targets[0].Shard() {
+				t.Errorf("%s: the match is at %v after the reservations %v", fault, table, targets)
+			}
+		})
+	}
+}
+
+func (s *studio) retire(shard game.GroupID) {
+	s.c.Arrange(placement.Step{Retire: uint32(shard)}, s.c.View().Members.GetNumber(), func(*linkpb.Response) {})
+}
+
+// An operator's command must not wait forever for a match that never sleeps.
+func TestMatchThatCannotMoveStopsCounting(t *testing.T) {
+	studioBubble(t, func(_ *studio, c *Config) {
+		c.Transfer = func(_ context.Context, _ game.GroupID, _ *linkpb.Transfer, done func(*linkpb.TransferReply, error)) {
+			done(new(linkpb.TransferReply), nil)
+		}
+	}, func(t *testing.T, s *studio) {
+		s.retire(s.open(&linkpb.OpenTable{Key: "k", Correspondence: true}, accepted, s.guest(t).Player, 0).Shard())
+		for _, want := range []int{1, 0} {
+			if pass(exhaustedAfter - time.Second); s.c.TransfersLeft() != want {
+				t.Errorf("%d matches are left, want %d", s.c.TransfersLeft(), want)
+			}
+		}
+	})
+}
