@@ -168,7 +168,7 @@ func (w *world) ask(_ context.Context, req *linkpb.Request) (*linkpb.Response, e
 		if req.Player == 0 {
 			return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "no player"}, nil
 		}
-		delete(w.sessions, req.Family.Number)
+		delete(w.sessions, req.Family.GetNumber())
 	case link.MethodRename:
 		m := new(linkpb.Rename)
 		return &linkpb.Response{}, proto.Unmarshal(req.Payload, m)
