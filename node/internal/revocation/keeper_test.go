@@ -23,3 +23,21 @@ func TestOneSaveTakesEveryBatch(t *testing.T) {
 		n.expect("logged out", "auth.resume", player, guest(10*player), out)
 	}
 }
+
+func TestFlushAnswersOnceTheRevocationsAreSaved(t *testing.T) {
+	n := newNode(t, 12)
+	n.revoke(&linkpb.Revocation{Player: 1, Family: 10})
+	answers := make(chan error, 2)
+	n.keeper.Flush(func(err error) { answers <- err })
+	n.must(n.keeper.flush(t.Context()))
+	if len(answers) != 1 || n.keeper.Saved() != 1 {
+		t.Errorf("%d answers after %d revocations were saved", len(answers), n.keeper.Saved())
+	}
+	for _, req := range []*linkpb.Request{{Method: "auth.guest"}, {Method: "auth.resume", Player: 1}} {
+		passed := false
+		n.gate.Guard(func(string, *linkpb.Request, func(*linkpb.Response)) { passed = true })("", req, nil)
+		if !passed {
+			t.Errorf("%v has no token, and is not passed on", req)
+		}
+	}
+}

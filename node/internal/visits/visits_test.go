@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -114,6 +115,56 @@ func TestGuestsFromBeforeTheUpgradeAreSavedOnce(t *testing.T) {
 	for range 2 {
 		if err := forgetful(db).listEverybody(t.Context()); err != nil || db.writes != batch+1 {
 			t.Errorf("%d writes, %v", db.writes, err)
+		}
+	}
+}
+
+func TestRenewalIsAVisitThatSurvivesAShutdown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		db := &memory{names: map[game.PlayerID]string{}, mark: 1, err: errors.New("down")}
+		b := forgetful(db)
+		for player, name := range map[uint64]string{1: "Mei", 2: ""} {
+			b.Guard(func(_ string, _ *linkpb.Request, reply func(*linkpb.Response)) {
+				payload, _ := proto.Marshal(&linkpb.RenewReply{Name: name})
+				reply(&linkpb.Response{Payload: payload})
+			})("", &linkpb.Request{Method: link.MethodRenew, Player: player, Family: &linkpb.Family{}}, func(r *linkpb.Response) {
+				if r.Code != wirepb.Code_OK {
+					t.Errorf("a renewal without the database: %v", r)
+				}
+			})
+		}
+		db.err = nil
+		stopped, stop := context.WithCancel(t.Context())
+		stop()
+		if err := b.Run(stopped); err != nil || !maps.Equal(db.names, map[game.PlayerID]string{1: "Mei"}) {
+			t.Errorf("the database has %v: %v", db.names, err)
+		}
+	})
+}
+
+func TestRememberedPlayerNeedsNoDatabase(t *testing.T) {
+	b := forgetful(&memory{err: errors.New("down")})
+	b.cfg.Remembered = func(game.PlayerID) (string, bool) { return "Mei", true }
+	if got := resume(b, &linkpb.Family{}); got != "" {
+		t.Errorf("the login gets %q", got)
+	}
+	b.cfg.Remembered = nil
+	for _, req := range []*linkpb.Request{{Method: "queue.join", Player: 1}, {Method: "auth.resume", Player: 1}, {Method: "auth.resume", Family: &linkpb.Family{}}} {
+		passed := false
+		b.Guard(func(string, *linkpb.Request, func(*linkpb.Response)) { passed = true })("", req, nil)
+		if !passed {
+			t.Errorf("%v is not passed on", req)
+		}
+	}
+}
+
+func TestOnlyALeaderAtLevel12ListsAllGuests(t *testing.T) {
+	for level, leads := range map[uint32]bool{11: true, 12: false} {
+		db := &memory{names: map[game.PlayerID]string{}}
+		b := forgetful(db)
+		b.cfg.Leads, b.cfg.Level = func() bool { return leads }, func() uint32 { return level }
+		if err := b.listEverybody(t.Context()); err != nil || db.writes != 0 {
+			t.Errorf("level %d: %d writes, %v", level, db.writes, err)
 		}
 	}
 }
