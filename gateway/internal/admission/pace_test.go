@@ -205,3 +205,15 @@ func TestWhereALimitSettles(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowCallsDoNotRaiseALimitAtOnce(t *testing.T) {
+	p := newPace()
+	for p.hasRoom(0, join) {
+		p.admitted(join)
+	}
+	p.answered(600*ms, join, 600*ms, true)
+	p.adjust(700 * ms)
+	if l := p.limits[join]; l.size > 2*l.start {
+		t.Errorf("the limit is %v", l.size)
+	}
+}
