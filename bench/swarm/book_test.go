@@ -126,7 +126,8 @@ func TestBookKeepsTheError(t *testing.T) {
 	for _, tables := range []int{1, 1000} {
 		synctest.Test(t, func(t *testing.T) {
 			broken, began := errors.New("broken"), time.Now()
-			b := newBook(&nothing{err: broken}, 1<<20)
+			db := &nothing{err: broken}
+			b := newBook(db, 1<<20)
 			for id := range game.TableID(tables) {
 				b.left(id, played(1), 1)
 			}
@@ -134,6 +135,9 @@ func TestBookKeepsTheError(t *testing.T) {
 			b.start(t.Context(), 2).Wait()
 			if !errors.Is(b.err, broken) || b.skipped != tables || time.Since(began) > time.Minute {
 				t.Errorf("%d of %d tables skipped after %v: %v", b.skipped, tables, time.Since(began), b.err)
+			}
+			if tables == 1 && len(db.asked) != maxAttempts {
+				t.Errorf("%d attempts, want %d", len(db.asked), maxAttempts)
 			}
 		})
 	}
