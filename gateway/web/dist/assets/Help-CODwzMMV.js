@@ -1,1 +1,0 @@
-import{Gt as e,Ut as t,Vt as n,bn as r,rn as i,un as a,xn as o}from"./index-D9m0Lis_.js";var s=e(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(e,c){o(c,!0);var l=s(),u=a(l,!0);i(e=>{n(u,e),l.dir=l.dir},[()=>c.text.trim()]),t(e,l),r()}export{c as t};
