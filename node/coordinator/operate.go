@@ -2,6 +2,7 @@ package coordinator
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -64,7 +65,7 @@ func (c call) place() error {
 	m, reply := &linkpb.Place{}, c.reply
 	if err := decode(c.req, m); err != nil || len(m.GetPlayers()) == 0 || len(m.GetPlayers()) > game.MaxSeats || m.GetQueue() == "" ||
 		len(m.GetQueue()) > state.MaxQueueName || len(m.GetMode()) > state.MaxQueueName {
-		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "a queue and 1 to 8 players are required"})
+		reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: fmt.Sprintf("a queue and 1 to %d players are required", game.MaxSeats)})
 		return nil
 	}
 	random, err := c.random()
