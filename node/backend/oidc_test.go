@@ -1,13 +1,18 @@
 package backend
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"strings"
 	"testing"
 
 	"github.com/spf13/pflag"
 
+	"teahouse/node/internal/idp"
+	"teahouse/node/internal/webhook"
 	"teahouse/pkg/game"
 )
 
@@ -79,5 +84,59 @@ func TestSubjectsOfSeveralIssuers(t *testing.T) {
 		if got := s.userOf(urls.Replace(text)); got != (game.ExternalLogin{Issuer: urls.Replace(want[0]), Subject: want[1]}) {
 			t.Errorf("%s is %+v, want %v", text, got, want)
 		}
+	}
+}
+
+// logins is a database of external users.
+type logins struct {
+	Store
+	idp.Guests
+	accounts, guests map[game.ExternalLogin]game.PlayerID
+}
+
+func found(player game.PlayerID) (game.Account, error) {
+	if player == 0 {
+		return game.Account{}, game.ErrNotFound
+	}
+	return game.Account{Player: player}, nil
+}
+
+func (l logins) External(_ context.Context, user game.ExternalLogin) (game.Account, error) {
+	return found(l.accounts[user])
+}
+
+func (l logins) ExternalGuest(_ context.Context, user game.ExternalLogin) (game.Account, error) {
+	return found(l.guests[user])
+}
+
+func (l logins) Subjects(_ context.Context, issuer string, _ []game.PlayerID) (map[game.PlayerID]string, error) {
+	subjects := make(map[game.PlayerID]string)
+	for user, player := range l.accounts {
+		if user.Issuer == issuer {
+			subjects[player] = user.Subject
+		}
+	}
+	return subjects, nil
+}
+
+func TestUsersAndTheirPlayers(t *testing.T) {
+	a, b := urls.Replace("$A"), urls.Replace("$B")
+	s := newService(t, configOf(t, "issuer=$A issuer=$B audience=x"), nil)
+	s.node.Store = logins{
+		accounts: map[game.ExternalLogin]game.PlayerID{
+			{Issuer: a, Subject: "ann"}: 1, {Issuer: b, Subject: "anna"}: 1, idp.Alias(a, "oid"): 1,
+			{Issuer: b, Subject: "bo"}: 2, idp.Alias(a, "ann"): 2,
+		},
+		guests: map[game.ExternalLogin]game.PlayerID{{Issuer: a, Subject: "cy"}: 3, {Issuer: a, Subject: "ann"}: 4},
+	}
+	for text, want := range map[string]game.PlayerID{"ann": 1, "oid": 1, "$B#bo": 2, "cy": 3, "bo": 0, "$B#oid": 0} {
+		got, err := s.playerOfUser(t.Context(), s.userOf(urls.Replace(text)))
+		if got != want || errors.Is(err, game.ErrNotFound) != (want == 0) {
+			t.Errorf("%s is player %d, %v; want %d", text, got, err, want)
+		}
+	}
+	want := map[game.PlayerID]webhook.User{1: {Issuer: a, Subject: "ann", ObjectID: "oid"}, 2: {Issuer: b, Subject: "bo"}}
+	if got, err := s.subjects(t.Context(), []game.PlayerID{1, 2, 3}); err != nil || !maps.Equal(got, want) {
+		t.Errorf("the players are %v, %v; want %v", got, err, want)
 	}
 }

@@ -3,6 +3,7 @@ package shard
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"sync/atomic"
 	"testing"
@@ -209,5 +210,19 @@ func TestFailedChecksAreRepeated(t *testing.T) {
 		time.Sleep(recheckEvery + 2*tendEvery)
 		d.wantPaused(0)
 		d.race(1, 2, 3)
+	})
+}
+
+// A call that fails because its caller has stopped says nothing about the script.
+func TestInterruptedCheckIsNoVerdict(t *testing.T) {
+	scriptDeployments(t, "interrupted", 1, func(t *testing.T, d *deploying) {
+		w := &racer{field: "pile", delay: 4 * time.Second}
+		w.failing.Store(true)
+		d.onto("", d.script(w), 0, 2)
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		if err := d.shards[2].ensureChecked(ctx, tableID(1)); !errors.Is(err, script.ErrUnavailable) || errors.Is(err, errMisfit) {
+			t.Errorf("the check ends with %v", err)
+		}
 	})
 }

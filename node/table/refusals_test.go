@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"slices"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -127,5 +128,18 @@ func TestStoredOpenTableMustFitItsChairs(t *testing.T) {
 		if _, err := table.FromMessage(m, func(string) (game.Game, bool) { return l.g, true }); err == nil {
 			t.Errorf("%s: no error", name)
 		}
+	}
+}
+
+// risky is a game in which a bad hand costs 8.
+type risky struct{ game.Game }
+
+func (risky) Risk([]byte) uint32 { return 8 }
+
+func TestResigningCostsWhatTheGameRisks(t *testing.T) {
+	p := newParty(t, risky{relay(nil, 2)}, 2, 0, 1, &tablepb.Clock{})
+	p.resign(1)
+	if got := p.finish().Totals; !slices.Equal(got, []int64{8, -8}) {
+		t.Errorf("the totals are %v", got)
 	}
 }

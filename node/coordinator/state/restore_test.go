@@ -201,3 +201,10 @@ func TestLiftIsAnnouncedWithoutABan(t *testing.T) {
 		t.Errorf("gateways get %v", got)
 	}
 }
+
+func TestNoTransferThatOnlySwapsTwoLoads(t *testing.T) {
+	w, _ := matchesOn(t, 6, 2, 1)
+	if got := w.NextTransfer(w.now, func(id game.GroupID) bool { return id != 2 && id != 3 }); got != nil {
+		t.Errorf("between shards with 2 matches and 1, the next transfer is %v", got)
+	}
+}
