@@ -78,13 +78,16 @@ describe("with external login only, and optional features off", () => {
       await page.locator("[name=password]").fill("any");
       await page.getByRole("button", { name: "Sign-in" }).click();
     };
+    // The player reads that the login failed, and the console has the reason.
+    const fails = async (reason: string, action: () => Promise<unknown>) => {
+      await Promise.all([page.waitForEvent("console", (message) => message.text().includes(reason)), action()]);
+      expect(await page.locator(".toast span").innerText()).toBe("Login failed. Please try again.");
+    };
     await button.click();
-    await page.getByRole("link", { name: "Cancel" }).click();
-    await page.getByText("access_denied").waitFor();
+    await fails("access_denied", () => page.getByRole("link", { name: "Cancel" }).click());
     await button.click();
     await page.locator("[name=login]").waitFor();
-    await page.goto(new URL("/?code=foreign&state=foreign", on.cluster.url).href);
-    await page.getByText("another login attempt (state)").waitFor();
+    await fails("another login attempt (state)", () => page.goto(new URL("/?code=foreign&state=foreign", on.cluster.url).href));
 
     await signIn();
     await page.getByRole("button", { name: "Continue" }).click();
