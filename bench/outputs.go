@@ -17,7 +17,6 @@ type result struct {
 	raw     any // as JSON; nil = it is in a file already
 	page    page.Page
 	figures map[string]float64
-	warning string // why the figures may mislead
 }
 
 // outputs are the files that a result goes to, and what it has to hold.
@@ -62,7 +61,8 @@ func (o *outputs) write(r result) error {
 	} else if o.csv != "" {
 		err = errors.Join(err, errors.New("cannot write --csv: this result has no time series"))
 	}
-	return errors.Join(err, page.WriteFile(o.html, r.page), report.CheckThresholds(o.thresholds, r.figures))
+	unmet := report.CheckThresholds(o.thresholds, r.figures)
+	return errors.Join(err, page.WriteFile(o.html, r.page.WithFailure(unmet)), unmet)
 }
 
 // jsonFlag is where what was measured goes as it is.

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -21,6 +20,9 @@ Several results of bench swarm on one cluster are merged into one, with quantile
 gives their overlap and the peak of connected players. It warns below 90 % overlap, and refuses runs that do not overlap or are given twice.`,
 		Example: "  bench swarm --json run.json\n  bench report run.json --html run.html --threshold 'p99<50ms'\n  bench report east.json west.json --json all.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := report.CheckOutputs(args, out.json, out.html, out.csv); err != nil {
+				return err
+			}
 			r, print, err := readResults(args)
 			if err != nil {
 				return err
@@ -42,6 +44,7 @@ func compareCommand() *cobra.Command {
 		Use: "compare FILE FILE...", Short: "Compare saved results of bench swarm, failover or chaos", Args: cobra.MinimumNArgs(2),
 		Long: `Reads results saved with --json and compares each with the first. Differences below 10 % are not marked, because they are
 mostly noise; larger ones can be noise too. To compare two revisions, use bench ab.
+A run that failed its audit is named, and meets no threshold unless it is the first.
 
 Figures for --threshold, which applies to the ratio to the first file:
 ` + report.FigureNames(),
@@ -57,10 +60,8 @@ Figures for --threshold, which applies to the ratio to the first file:
 				if err != nil {
 					return err
 				}
-				if r.warning != "" {
-					fmt.Fprintf(cmd.OutOrStdout(), "warning: %s: %s\n", file, r.warning)
-				}
-				all = append(all, report.Measured{Name: strings.TrimSuffix(filepath.Base(file), ".json"), Figures: r.figures})
+				name := strings.TrimSuffix(filepath.Base(file), ".json")
+				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings})
 			}
 			return report.Compare(cmd.OutOrStdout(), all, thresholds)
 		},

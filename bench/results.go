@@ -84,8 +84,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 }
 
 func swarmResult(s report.Summary) result {
-	_, warning := s.Together()
-	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), warning: warning}
+	return result{raw: s, page: page.Swarm(s), figures: s.Measured()}
 }
 
 // queueResult has the figures of a swarm that a queue has too. A command counts as a move, a table as a hand.

@@ -13,6 +13,7 @@ import (
 	"html/template"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"teahouse/bench/report"
@@ -23,13 +24,32 @@ type Page struct {
 	Title   string
 	Held    bool   // every promise did
 	Verdict string // in a few words
-	Run     *report.Run
-	Tiles   []Tile
+	// Warnings say why the figures may mislead.
+	Warnings []string
+	Run      *report.Run
+	Tiles    []Tile
 	// Timeline is drawn as charts with one axis; nil or without points = there are none.
 	Timeline *report.Timeline
 	// Asked is what players ask for in it; "" = moves.
 	Asked  string
 	Tables []Table
+}
+
+// Failure returns the verdict of a run that failed its checks, or "".
+func (p Page) Failure() string {
+	if p.Held {
+		return ""
+	}
+	return p.Verdict
+}
+
+// WithFailure returns the page of a run that has also failed for err, unless that is nil.
+func (p Page) WithFailure(err error) Page {
+	if err != nil {
+		p.Verdict = strings.ReplaceAll(strings.TrimSpace(p.Failure()+"\n"+err.Error()), "\n", "; ")
+		p.Held = false
+	}
+	return p
 }
 
 // Tile is a figure that matters.
@@ -102,7 +122,7 @@ type data struct {
 }
 
 func dataOf(t *report.Timeline) *data {
-	d := &data{Columns: make(map[string][]float64), Marks: t.Marks}
+	d := &data{Columns: make(map[string][]float64), Marks: append([]report.Mark{}, t.Marks...)} // the script needs a list, not null
 	names, columns := t.Columns()
 	for i, name := range names {
 		d.Columns[name] = columns[i]

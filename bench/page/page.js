@@ -6,8 +6,8 @@
     { title: asked, unit: "per second", series: [["answered", "moves_per_s", "--one"]], fill: true },
     { title: `${asked}: latency`, unit: "ms", log: true, series: [["p99", "p99_ms", "--strong"], ["p90", "p90_ms", "--mid"], ["p50", "p50_ms", "--soft"]] },
     { title: "Longest outage of a player", unit: "ms", series: [["unable to act or receive", "outage_ms", "--bad"], ["lag of the load generator", "swarm_lag_ms", "--three"]], fill: true },
-    { title: "CPU cores in use", unit: "", series: [["nodes", "nodes_cores", "--one"], ["gateways", "gateway_cores", "--two"], ["players", "swarm_cores", "--three"]] },
-    { title: "Memory", unit: "MB", series: [["nodes", "nodes_mb", "--one"], ["gateways", "gateway_mb", "--two"], ["players", "swarm_mb", "--three"]] },
+    { title: "CPU cores in use", unit: "", series: [["nodes", "nodes_cores", "--one"], ["gateways", "gateway_cores", "--two"], ["load generator", "swarm_cores", "--three"]] },
+    { title: "Memory", unit: "MB", series: [["nodes", "nodes_mb", "--one"], ["gateways", "gateway_mb", "--two"], ["load generator", "swarm_mb", "--three"]] },
   ];
   const colours = { fault: "--bad", back: "--good", term: "--info" };
   const css = (name) => {

@@ -3,6 +3,7 @@ package page
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -113,6 +114,30 @@ func TestBrowser(t *testing.T) {
 	// Moves, latency, outages, processors and memory.
 	if got := bytes.Count(page, []byte("<canvas")); got != 5 {
 		t.Errorf("%d charts\n%s", got, errors.String())
+	}
+}
+
+func TestVerdict(t *testing.T) {
+	passed := report.Summary{HandsFinished: 1}
+	unmet := fmt.Errorf("threshold %s not met", "hands=2")
+	for want, p := range map[string]Page{
+		`held">All checks passed<`:                        Swarm(passed).WithFailure(nil),
+		`broken">threshold hands=2 not met<`:              Swarm(passed).WithFailure(unmet),
+		`broken">No hand was finished; threshold hands=2`: Swarm(report.Summary{}).WithFailure(unmet),
+		`warned">Passed with warnings<`:                   Swarm(report.Summary{HandsFinished: 1, GeneratorShort: true}),
+		`held">Passed, but some checks were not made<`:    Swarm(report.Summary{HandsFinished: 1, NotAudited: []string{"events"}}),
+	} {
+		if !strings.Contains(written(t, p), `"verdict `+want) {
+			t.Errorf("the page lacks %s; its verdict is %q", want, p.Verdict)
+		}
+	}
+}
+
+func TestRunWithoutMarks(t *testing.T) {
+	s := played()
+	s.Timeline.Marks = nil
+	if !strings.Contains(written(t, Swarm(s)), `"marks":[]`) {
+		t.Error("the script gets no list of marks")
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 func Swarm(s report.Summary) Page {
 	p := Page{
 		Title: fmt.Sprintf("%d players, %.0f seconds", s.Players, s.DurationS), Run: s.Run, Timeline: s.Timeline,
-		Held: s.Audit.Clean() && s.HandsFinished > 0 && s.Error == "", Verdict: "All checks passed",
+		Held: s.Audit.Clean() && s.HandsFinished > 0 && s.Error == "", Verdict: "All checks passed", Warnings: s.Warnings(),
 	}
 	switch {
 	case !s.Audit.Clean():
@@ -22,19 +22,14 @@ func Swarm(s report.Summary) Page {
 		p.Verdict = "Incomplete: " + s.Error
 	case s.HandsFinished == 0:
 		p.Verdict = "No hand was finished"
-	}
-	if s.GeneratorShort {
-		p.Verdict += "; the load generator was short of CPU, which inflates the times"
-	}
-	together, warning := s.Together()
-	if warning != "" {
-		p.Verdict += "; " + warning
+	case len(s.NotAudited) > 0:
+		p.Verdict = "Passed, but some checks were not made"
 	}
 	m := s.MoveLatencyMS
 	p.Tiles = []Tile{
 		{"Moves per second", report.Number(s.MovesPerS), fmt.Sprintf("%.0f in steady play, %d in all", s.MovesPerS*s.DurationS, s.MovesAcked)},
-		{"Move latency p50", report.Number(m.P50) + " ms", "from send to reply"},
-		{"Move latency p99", report.Number(m.P99) + " ms", "maximum " + report.Number(m.Max) + " ms"},
+		{"Move latency p50", report.Number(m.P50) + " ms", "in steady play, from send to reply"},
+		{"Move latency p99", report.Number(m.P99) + " ms", "in steady play; maximum " + report.Number(m.Max) + " ms"},
 		{"Longest outage", report.Number(s.LongestOutageMS) + " ms", outageNote(s.Outages)},
 		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
 		{"Hands finished", fmt.Sprint(s.HandsFinished), fmt.Sprintf("%d unfinished", s.HandsUnfinished)},
@@ -50,7 +45,7 @@ func Swarm(s report.Summary) Page {
 			{"Wind-down", ph.WindDown.String(), report.Number(ph.WindDown.Outages.LongestMS) + " ms"},
 		}})
 	}
-	if together != "" {
+	if together, _ := s.Together(); together != "" {
 		p.Tables = append(p.Tables, Table{Title: "Merged swarms", Rows: [][]string{{"Overlap", together}}})
 	}
 	p.Tables = append(p.Tables, latencies(s), audited(s), costs(s))
@@ -61,7 +56,7 @@ func outageNote(o report.Outages) string {
 	if o.LongestMS == 0 {
 		return "no player had an outage"
 	}
-	return o.Cause
+	return "in any phase; " + o.Cause
 }
 
 func latencies(s report.Summary) Table {
@@ -73,7 +68,7 @@ func latencies(s report.Summary) Table {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	add("Move latency", s.MoveLatencyMS)
+	add("Move latency in steady play", s.MoveLatencyMS)
 	if s.Open != nil {
 		add(fmt.Sprintf("Move latency from the scheduled time (%g/s)", s.Open.Rate), s.Open.LatencyMS)
 	}
@@ -84,14 +79,14 @@ func latencies(s report.Summary) Table {
 		}
 		add("Login latency", s.Phases.RampUp.LoginMS)
 		if m := s.Phases.Steady.LagMS; m != (report.Millis{}) {
-			add("Lag of the load generator", m)
+			add("Lag of the load generator in steady play", m)
 		}
 	}
-	add("Match wait", s.MatchWaitMS)
+	add("Match wait, all phases", s.MatchWaitMS)
 	if s.HandWaitMS != (report.Millis{}) {
-		add("Hand wait", s.HandWaitMS)
+		add("Hand wait, all phases", s.HandWaitMS)
 	}
-	add("Longest outage per player", s.Outages.ByPlayerMS)
+	add("Longest outage per player, all phases", s.Outages.ByPlayerMS)
 	return t
 }
 
@@ -125,11 +120,11 @@ func costs(s report.Summary) Table {
 	t := Table{Title: "Costs and rejections"}
 	add := func(name, value string) { t.Rows = append(t.Rows, []string{name, value}) }
 	c := s.CPUPerMove
-	add("CPU time per move: nodes", report.Spent(c.Nodes))
+	add("CPU time per move in steady play: nodes", report.Spent(c.Nodes))
 	add("gateways", report.Spent(c.Gateway))
-	add("players", report.Spent(c.Swarm))
+	add("load generator", report.Spent(c.Swarm))
 	if s.Elections != nil {
-		add("Leader elections", fmt.Sprint(*s.Elections))
+		add("Leader elections in steady play", fmt.Sprint(*s.Elections))
 	}
 	add("Notices that a table had no leader", fmt.Sprint(s.Notices.Waiting))
 	add("Notices that a table was moving to another node", fmt.Sprint(s.Notices.Moving))

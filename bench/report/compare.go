@@ -9,15 +9,17 @@ import (
 
 // Measured is one measurement of several that are compared.
 type Measured struct {
-	Name    string
-	Figures map[string]float64
+	Name     string
+	Figures  map[string]float64
+	Failure  string   // why the run failed its own checks; "" = it passed
+	Warnings []string // why its figures may mislead
 }
 
 // notable is from where on a difference has a word of its own: less is mostly noise.
 const notable = 0.1
 
 // Compare prints a table in which each measurement stands beside the first one, and returns an error that names each ratio to that which is
-// beyond a threshold.
+// beyond a threshold. A run that failed its own checks meets no threshold, unless it is the first.
 func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	first := all[0]
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
@@ -44,7 +46,18 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 		fmt.Fprintln(w)
 	}
 	broken := w.Flush()
+	for _, m := range all {
+		for _, warning := range m.Warnings {
+			fmt.Fprintf(out, "warning: %s: %s\n", m.Name, warning)
+		}
+		if m.Failure != "" {
+			fmt.Fprintf(out, "failed run: %s: %s\n", m.Name, m.Failure)
+		}
+	}
 	for _, m := range all[1:] {
+		if m.Failure != "" && len(thresholds) > 0 {
+			broken = errors.Join(broken, fmt.Errorf("%s: a failed run meets no threshold: %s", m.Name, m.Failure))
+		}
 		ratios := make(map[string]float64)
 		for name, b := range m.Figures {
 			if a, known := first.Figures[name]; known {

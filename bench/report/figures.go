@@ -10,7 +10,7 @@ import (
 // Figure is a number that thresholds and comparisons know by its name.
 type Figure struct {
 	Name   string
-	Unit   string // ms, µs, MB or "", which is a count or a rate
+	Unit   string // ms, µs, MB, % or "", which is a count or a rate
 	About  string
 	Higher bool // is better
 	of     func(Summary) (v float64, known bool)
@@ -46,7 +46,7 @@ var Figures = []Figure{
 	})},
 	{"recovery", "ms", "time after an overload to regain 90 % of the earlier move rate (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
 	{"peak_players", "", "most players connected at one time", true, known(func(s Summary) float64 { return float64(s.peakPlayers()) })},
-	{"overlap", "", "percent of steady play in which all swarms played (merged results only)", true, Summary.overlapPercent},
+	{"overlap", "%", "share of steady play in which all swarms played; bench report only", true, Summary.overlapPercent},
 	{"players_out", "", "players with an outage of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},

@@ -11,7 +11,7 @@ import (
 
 // Merge combines the results of swarms that played on one cluster, by the names of their files. Counts are added, and quantiles
 // are computed from the merged histograms. A phase lasts while any swarm is in it, by the clocks of their machines.
-// It refuses a run that is given twice, also within a merged result, and runs that share no steady play.
+// It refuses a run that is given twice, also within a merged result, runs that share no steady play, and runs on different clusters.
 func Merge(results map[string]Summary) (Summary, error) {
 	if len(results) == 0 {
 		return Summary{}, errors.New("no results to merge")
@@ -24,8 +24,13 @@ func Merge(results map[string]Summary) (Summary, error) {
 			return Summary{}, fmt.Errorf("cannot merge %s: %w", name, err)
 		}
 		for i, earlier := range parts {
-			if err := s.checkTogether(earlier, names[i]); err != nil {
-				return Summary{}, fmt.Errorf("cannot merge %s: %w", name, err)
+			refused, other := name, names[i]
+			a, b := s, earlier
+			if len(b.swarms()) > len(a.swarms()) { // a glob has probably caught an earlier merge
+				refused, other, a, b = other, refused, b, a
+			}
+			if err := a.checkTogether(b, other); err != nil {
+				return Summary{}, fmt.Errorf("cannot merge %s: %w", refused, err)
 			}
 		}
 		parts = append(parts, s)
@@ -34,6 +39,9 @@ func Merge(results map[string]Summary) (Summary, error) {
 	var failures []string
 	for i, s := range parts {
 		all.add(s)
+		if s.MixedLoops || (s.Open == nil) != (parts[0].Open == nil) {
+			all.MixedLoops = true
+		}
 		if s.Error != "" {
 			failures = append(failures, names[i]+": "+s.Error)
 		}
@@ -43,7 +51,13 @@ func Merge(results map[string]Summary) (Summary, error) {
 	all.mergeRates(parts)
 	all.mergeHistograms(parts)
 	all.setOverlap(parts)
-	_, all.Warning = all.Together()
+	if all.partlyOverlaps() { // the cluster's CPU time cannot be matched with the moves that caused it
+		all.CPUPerMove.Gateway, all.CPUPerMove.Nodes = 0, 0
+	}
+	if all.Elections != nil { // one swarm's view of the cluster is enough
+		all.NotAudited = slices.DeleteFunc(all.NotAudited, func(what string) bool { return what == NoStatus })
+	}
+	all.Warning = strings.Join(all.Warnings(), "; ")
 	return all, nil
 }
 
@@ -113,6 +127,7 @@ func (s *Summary) mergeHistograms(parts []Summary) {
 
 // add takes the counts and maxima of another result.
 func (s *Summary) add(o Summary) {
+	s.Cluster = cmp.Or(s.Cluster, o.Cluster)
 	s.Players += o.Players
 	s.HandsUnfinished += o.HandsUnfinished
 	s.RoundsVoided += o.RoundsVoided
@@ -132,6 +147,7 @@ func (s *Summary) add(o Summary) {
 	s.Outages.add(o.Outages)
 	s.Phases.RampUp.Logins += o.Phases.RampUp.Logins
 	s.Phases.RampUp.RateLimited += o.Phases.RampUp.RateLimited
+	s.Phases.RampUp.BehindS = max(s.Phases.RampUp.BehindS, o.Phases.RampUp.BehindS)
 	s.Phases.RampUp.Play.add(o.Phases.RampUp.Play)
 	s.Phases.Steady.add(o.Phases.Steady)
 	s.Phases.WindDown.add(o.Phases.WindDown)

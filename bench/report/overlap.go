@@ -3,6 +3,7 @@ package report
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -56,8 +57,11 @@ func (p part) mayRepeat(o part) bool {
 
 func (p part) end() time.Time { return p.Began.Add(time.Duration(p.DurationS * float64(time.Second))) }
 
-// checkTogether fails unless two results hold different runs that all shared some steady play. name is that of o.
+// checkTogether fails unless two results hold different runs on one cluster that all shared some steady play. name is that of o.
 func (s Summary) checkTogether(o Summary, name string) error {
+	if s.Cluster != "" && o.Cluster != "" && s.Cluster != o.Cluster {
+		return fmt.Errorf("it ran on another cluster than %s", name)
+	}
 	for _, a := range s.swarms() {
 		for _, b := range o.swarms() {
 			gap := max(a.Began.Sub(b.end()), b.Began.Sub(a.end()))
@@ -127,6 +131,11 @@ func (s Summary) overlapPercent() (float64, bool) {
 	return min(100, 100*s.Overlap.DurationS/s.DurationS), true
 }
 
+func (s Summary) partlyOverlaps() bool {
+	percent, merged := s.overlapPercent()
+	return merged && percent < 100*fullOverlap
+}
+
 func (s Summary) holdsUnlisted() bool {
 	if s.Overlap == nil {
 		return s.unlisted()
@@ -145,10 +154,11 @@ func (s Summary) Together() (text, warning string) {
 	if !merged {
 		return "", ""
 	}
+	percent = math.Floor(percent) // so that 89.6 is not shown as the limit of 90
 	o := s.Overlap
 	text = fmt.Sprintf("%d swarms for %s s (%.0f %% of steady play), at %s moves/s; %s", len(o.Swarms), Number(o.DurationS), percent, Number(o.MovesPerS), peak)
-	if percent < 100*fullOverlap {
-		warning = fmt.Sprintf("the swarms overlap for only %.0f %% of steady play, so its rate and latencies are not those of %d players; "+
+	if s.partlyOverlaps() {
+		warning = fmt.Sprintf("the swarms overlap for only %.0f %% of steady play, so its rate and latencies are not those of %d players, and the cluster's CPU per move is unknown; "+
 			"start the swarms together, and check the machines' clocks", percent, s.Players)
 	}
 	return text, warning

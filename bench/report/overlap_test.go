@@ -59,6 +59,7 @@ func TestOverlapIsReported(t *testing.T) {
 		{mustMerge(t, a, c), "2 swarms for 9.50 s (90 % of steady play), at 200 moves/s; peak of 16 connected players", "", 90},
 		{mustMerge(t, mustMerge(t, c, a), b), "3 swarms for 9.50 s (90 % of steady play), at 300 moves/s; peak of 24 connected players", "", 90},
 		{mustMerge(t, late, a), "2 swarms for 4.00 s (25 % of steady play), at 200 moves/s; peak of 16 connected players", "only 25 %", 25},
+		{mustMerge(t, a, startedAt(t, 0.54)), "2 swarms for 9.46 s (89 % of steady play), at 200 moves/s; peak of 16 connected players", "only 89 %", 89},
 		{byOldRelease(mustMerge(t, a, c)), "unknown; peak of 16 connected players", "0.5.0", 0},
 		{mustMerge(t, byOldRelease(mustMerge(t, a, c)), b), "unknown; peak of 24 connected players", "0.5.0", 0},
 	} {
@@ -94,6 +95,8 @@ func TestMergeRefusesWhatIsNotOneLoad(t *testing.T) {
 	a, b, c := startedAt(t, 0), startedAt(t, 1), startedAt(t, 2)
 	ab, bc, damaged := mustMerge(t, a, b), mustMerge(t, b, c), mustMerge(t, a, b)
 	damaged.Overlap.Swarms = nil
+	here, elsewhere := b, c
+	here.Cluster, elsewhere.Cluster = "1", "2"
 	for name, w := range map[string]struct {
 		results []Summary
 		want    string
@@ -102,12 +105,14 @@ func TestMergeRefusesWhatIsNotOneLoad(t *testing.T) {
 		"a clock that is behind":   {[]Summary{a, startedAt(t, -180)}, "2m50s apart"},
 		"a chain":                  {[]Summary{a, startedAt(t, 6), startedAt(t, 12)}, "c: its steady play does not overlap that of a"},
 		"a chain through a merge":  {[]Summary{ab, startedAt(t, 10.5)}, "does not overlap"},
-		"a merge and its part":     {[]Summary{b, ab}, "it holds the same run as a"},
+		"a merge and its part":     {[]Summary{b, ab}, "b: it holds the same run as a"},
+		"a merge before its part":  {[]Summary{ab, b}, "a: it holds the same run as b"},
+		"another cluster":          {[]Summary{mustMerge(t, a, here), elsewhere}, "another cluster"},
 		"merges that share a part": {[]Summary{ab, bc}, "it holds the same run as a"},
-		"a nested part":            {[]Summary{mustMerge(t, a, bc), c}, "it holds the same run as a"},
+		"a nested part":            {[]Summary{mustMerge(t, a, bc), c}, "a: it holds the same run as b"},
 		"an old merge and a part":  {[]Summary{byOldRelease(ab), b}, "may hold the same run as a"},
 		"a part and an old merge":  {[]Summary{b, byOldRelease(ab)}, "may hold the same run as a"},
-		"an old and a new merge":   {[]Summary{byOldRelease(ab), bc}, "may hold the same run as a"},
+		"an old and a new merge":   {[]Summary{byOldRelease(ab), bc}, "may hold the same run as"},
 		"no list of swarms":        {[]Summary{damaged, c}, "incomplete"},
 	} {
 		if _, err := merged(t, w.results...); err == nil || !strings.Contains(err.Error(), w.want) {

@@ -30,16 +30,14 @@ func (s Summary) Print(out io.Writer) error {
 		return w.Flush()
 	}
 	loop := "closed loop"
-	if s.Open != nil {
+	if s.MixedLoops {
+		loop = "open and closed loops"
+	} else if s.Open != nil {
 		loop = "open loop"
 	}
 	fmt.Fprintf(w, "\nsteady play\t%v (%s)\nmove latency\t%v\n", p.Steady, loop, s.MoveLatencyMS)
 	if s.Open != nil {
 		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
-	}
-	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
-	if s.HandWaitMS != (Millis{}) {
-		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)
 	}
 	fmt.Fprintf(w, "longest outage\t%v\n", p.Steady.Outages)
 	printLag(w, p.Steady)
@@ -53,14 +51,17 @@ func (s Summary) Print(out io.Writer) error {
 		printLag(w, p.WindDown)
 	}
 	fmt.Fprintf(w, "\nplayers\t%d for %.1f s\n", s.Players, p.RampUp.DurationS+p.Steady.DurationS+p.WindDown.DurationS)
-	together, warning := s.Together()
-	if together != "" {
+	if together, _ := s.Together(); together != "" {
 		fmt.Fprintf(w, "overlap\t%s\n", together)
 	}
-	if warning != "" {
-		fmt.Fprintf(w, "warning\t%s\n", warning)
+	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
+	if s.HandWaitMS != (Millis{}) {
+		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)
 	}
 	fmt.Fprintf(w, "hands\t%d finished, %d unfinished\n", s.HandsFinished, s.HandsUnfinished)
+	if open := s.HandsUnfinished - s.RoundsVoided; open > 0 {
+		fmt.Fprintf(w, "unfinished\t%d hands were still open when the wind-down ended; --grace sets its limit\n", open)
+	}
 	if s.RoundsVoided > 0 {
 		fmt.Fprintf(w, "voided\t%d rounds, each counted as an unfinished hand\n", s.RoundsVoided)
 	}
@@ -93,8 +94,8 @@ func (s Summary) Print(out io.Writer) error {
 	for _, what := range s.NotAudited {
 		fmt.Fprintf(w, "not audited\t%s\n", what)
 	}
-	if s.GeneratorShort {
-		fmt.Fprintln(w, "warning\tthe load generator was short of CPU, so these latencies and outages do not measure the cluster; give it more cores or machines")
+	for _, warning := range s.Warnings() {
+		fmt.Fprintf(w, "warning\t%s\n", warning)
 	}
 	if s.Error == "" || !s.Audit.Clean() {
 		fmt.Fprintf(w, "audit\t%v\n", s.Audit)
@@ -160,6 +161,22 @@ func WriteJSON(file string, v any) error {
 		return err
 	}
 	return os.WriteFile(file, append(text, '\n'), 0o644)
+}
+
+// CheckOutputs fails if writing one of the output files would overwrite an input.
+func CheckOutputs(inputs []string, outputs ...string) error {
+	for _, output := range outputs {
+		written, err := os.Stat(output)
+		if err != nil {
+			continue
+		}
+		for _, input := range inputs {
+			if read, err := os.Stat(input); err == nil && os.SameFile(read, written) {
+				return fmt.Errorf("%s is both an input and an output; leave it out, or choose another output file", input)
+			}
+		}
+	}
+	return nil
 }
 
 // Spent writes a figure of CPU with its unit. No move is free, so 0 means that nobody told.

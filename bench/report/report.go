@@ -66,9 +66,13 @@ type Summary struct {
 	GeneratorShort bool `json:"generator_short_of_cpu,omitempty"`
 	// Histograms has the samples behind each set of quantiles, by its JSON path, for Merge; nil up to release 0.4.0.
 	Histograms map[string]map[int64]int64 `json:"histograms,omitempty"`
-	// Overlap is set in a merged result, and Warning if that is not the result of one load; see Together.
-	Overlap *overlap `json:"overlap,omitempty"`
-	Warning string   `json:"warning,omitempty"`
+	// Cluster identifies the cluster; "" = the swarm had no access to its database.
+	Cluster string `json:"cluster,omitempty"`
+	// Overlap is set in a merged result, and MixedLoops if only some of its swarms had an open loop.
+	Overlap    *overlap `json:"overlap,omitempty"`
+	MixedLoops bool     `json:"mixed_loops,omitempty"`
+	// Warning repeats Warnings for readers of the JSON.
+	Warning string `json:"warning,omitempty"`
 	// Error is why the run or its audit is incomplete. Audit then covers only the tables that were checked.
 	Error string `json:"error,omitempty"`
 	// Run says what was run, and Timeline how it went; nil = nobody noted it.
@@ -123,7 +127,7 @@ func (o Outages) String() string {
 		text += fmt.Sprintf("; %d players for 1 s or more", o.Felt)
 	}
 	if o.Open > 0 {
-		text += fmt.Sprintf("; %d STILL OUT", o.Open)
+		text += fmt.Sprintf("; %d STILL OUT at the end", o.Open)
 	}
 	return text
 }

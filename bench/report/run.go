@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -27,7 +28,10 @@ func Begin() *Run {
 	}
 }
 
-// shown is a command line without the database's password: reports are passed around.
+// shellWord matches an argument that needs no quotes.
+var shellWord = regexp.MustCompile(`^[\w@%+=:,./…-]+$`)
+
+// shown returns the arguments quoted for a shell, and without the database's password, because reports are passed around.
 func shown(args []string) []string {
 	args = slices.Clone(args)
 	for i, arg := range args {
@@ -35,6 +39,8 @@ func shown(args []string) []string {
 			args[i+1] = "…"
 		} else if strings.HasPrefix(arg, "--db=") {
 			args[i] = "--db=…"
+		} else if !shellWord.MatchString(arg) {
+			args[i] = "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
 		}
 	}
 	return args

@@ -16,13 +16,14 @@ type Threshold struct {
 	bound  float64 // in the figure's unit
 }
 
-var threshold = regexp.MustCompile(`^\s*([a-z0-9_]+)\s*(<=|>=|<|>|=)\s*([0-9.]+)\s*(|ms|s|µs|us|MB|GB)\s*$`)
+var threshold = regexp.MustCompile(`^\s*([a-z0-9_]+)\s*(<=|>=|<|>|=)\s*([0-9.]+)\s*(|ms|s|µs|us|MB|GB|%)\s*$`)
 
 // inUnits is what a unit is in that of a figure.
 var inUnits = map[string]map[string]float64{
 	"ms": {"": 1, "ms": 1, "s": 1000, "µs": 0.001, "us": 0.001},
 	"µs": {"": 1, "µs": 1, "us": 1, "ms": 1000, "s": 1e6},
 	"MB": {"": 1, "MB": 1, "GB": 1000},
+	"%":  {"": 1, "%": 1},
 	"":   {"": 1},
 }
 
@@ -46,6 +47,8 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 		}
 		factor, ok := inUnits[unit][parts[4]]
 		switch {
+		case ratios && t.figure.Name == "overlap":
+			return nil, fmt.Errorf("threshold %q: here it would apply to a ratio; check the overlap with bench report", text)
 		case !ok && ratios:
 			return nil, fmt.Errorf("threshold %q: a ratio has no unit; write 1.1 for 10 %% more", text)
 		case !ok:

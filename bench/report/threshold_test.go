@@ -57,7 +57,7 @@ func TestCompare(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	err = Compare(&out, []Measured{{"before", a}, {"after", b}, {"same", maps.Clone(a)}}, thresholds)
+	err = Compare(&out, []Measured{{Name: "before", Figures: a}, {Name: "after", Figures: b}, {Name: "same", Figures: maps.Clone(a)}}, thresholds)
 	if err == nil || err.Error() != "after: threshold p50<1.4 not met: measured 1.50\nafter: threshold disconnects<=1 not met: measured +Inf" {
 		t.Errorf("%v", err)
 	}

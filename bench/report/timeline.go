@@ -131,7 +131,7 @@ func (r *Recorder) SetZero(at time.Time) {
 	}
 }
 
-// PlayedOut adds to the last point an outage that came after it, so that the timeline's longest outage is the summary's.
+// PlayedOut adds to the last point an outage between that point and the end of steady play.
 func (r *Recorder) PlayedOut(outage time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -184,7 +184,7 @@ func (r *Recorder) Mark(at time.Time, kind, text string) {
 }
 
 func (r *Recorder) since(at time.Time) float64 {
-	return (at.Sub(r.began) - r.zero).Round(time.Millisecond).Seconds()
+	return round((at.Sub(r.began) - r.zero).Seconds())
 }
 
 // Timeline is what was recorded so far.
@@ -232,7 +232,7 @@ func (r *Recorder) Newest(from int) (Point, []Mark) {
 
 func (r *Recorder) point(s Step) Point {
 	p := Point{
-		At: r.since(s.End), Length: s.Length.Round(time.Millisecond).Seconds(), OutageMS: float64(s.Outage.Microseconds()) / 1000, Out: s.Out, Players: s.Players, Tables: s.Tables,
+		At: r.since(s.End), Length: round(s.Length.Seconds()), OutageMS: float64(s.Outage.Microseconds()) / 1000, Out: s.Out, Players: s.Players, Tables: s.Tables,
 		Disconnects: s.Disconnects, Terms: s.Terms, SwarmLagMS: float64(s.Lag.Microseconds()) / 1000,
 		GatewayCPU: round(s.Cores.Gateway), NodesCPU: round(s.Cores.Nodes), SwarmCPU: round(s.Cores.Swarm),
 		GatewayMB: round(s.Memory.Gateway), NodesMB: round(s.Memory.Nodes), SwarmMB: round(s.Memory.Swarm),

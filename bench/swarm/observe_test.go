@@ -65,7 +65,7 @@ func TestSamplersSeeOpenOutages(t *testing.T) {
 	}
 }
 
-// The chart's maximum is the headline: it leaves out the logins, and includes the play-out after the last sample.
+// The chart covers steady play up to its end, and neither the logins nor the wind-down.
 func TestOutageChartAgreesWithSummary(t *testing.T) {
 	s := &Swarm{cfg: Config{Timeline: new(report.Recorder)}}
 	s.players = []*player{newPlayer(s, 0)}
@@ -77,9 +77,11 @@ func TestOutageChartAgreesWithSummary(t *testing.T) {
 	longest, _ := s.recent(at(12))
 	s.cfg.Timeline.Add(report.Step{End: at(12), Length: 2 * time.Second, Outage: longest})
 	late(12, 15)
-	s.unsampled(at(16))
+	s.endTimeline(at(16))
+	late(16, 21)
+	windDown := s.windDownOutages(at(22)).LongestMS
 	point, _ := s.cfg.Timeline.Newest(0)
-	if headline := s.keptOutages("", at(16), (*outage.Keeper).Ever).LongestMS; headline != 3000 || point.OutageMS != headline {
-		t.Errorf("headline %v ms, chart %v ms, want 3000", headline, point.OutageMS)
+	if headline := s.keptOutages("", at(22), (*outage.Keeper).Ever).LongestMS; headline != 5000 || windDown != 5000 || point.OutageMS != 3000 {
+		t.Errorf("headline %v ms, wind-down %v ms, chart %v ms; want 5000, 5000, 3000", headline, windDown, point.OutageMS)
 	}
 }

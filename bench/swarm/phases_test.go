@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"teahouse/bench/report"
 	"teahouse/pkg/client/engine"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -122,6 +123,34 @@ func TestSlowRampUp(t *testing.T) {
 				t.Errorf("%v logins a second: %v, %v", rate, r, err)
 			}
 		})
+	}
+}
+
+// With logins of 100 ms, a swarm reaches 320 a second.
+func TestMissedArrivalRateWarns(t *testing.T) {
+	for rate, missed := range map[float64]bool{0: false, 300: false, 1000: true} {
+		synctest.Test(t, func(t *testing.T) {
+			r, err := unconnected(t, Config{Players: 320, ArrivalRate: rate}).rampUp(t.Context(), func(*player, context.Context) error {
+				time.Sleep(100 * time.Millisecond)
+				return nil
+			})
+			warnings := report.Summary{Phases: &report.Phases{RampUp: r}}.Warnings()
+			if err != nil || (len(warnings) == 1) != missed {
+				t.Errorf("%v a second: %q, %v", rate, warnings, err)
+			}
+		})
+	}
+}
+
+func TestOpenTablesCountHandsWithoutADatabase(t *testing.T) {
+	for open, want := range map[bool]int{true: 8, false: 0} {
+		s := unconnected(t, Config{Players: 4})
+		s.mode, s.book = &wirepb.ModeInfo{OpenSeats: open}, newBook(asked{s}, 1)
+		s.meter.hands.Store(8)
+		var sum report.Summary
+		if s.judge(&sum); sum.HandsFinished != want {
+			t.Errorf("open seats %v: %d hands, want %d", open, sum.HandsFinished, want)
+		}
 	}
 }
 

@@ -75,7 +75,7 @@ func (s *Swarm) endArrivals(now time.Time, seconds float64) report.Phase {
 		MoveLatencyMS: s.meter.keep("phases.ramp_up.play.move_latency_ms", took),
 		Outages:       s.keptOutages("phases.ramp_up.play.", now, (*outage.Keeper).Ever),
 	}
-	s.newLap((*outage.Keeper).Lap)
+	s.Lap()
 	s.cfg.Timeline.SetZero(now)
 	s.cpu.end()
 	s.cpu.begin()
@@ -96,17 +96,23 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 	var (
 		began  = time.Now()
 		free   = make(chan struct{}, maxLogins)
+		behind time.Duration
 		logins sync.WaitGroup
 		done   atomic.Int64
 		mu     sync.Mutex
 		took   report.Latency // guarded by mu
 	)
 	for i, p := range s.players {
+		var due time.Time
 		if rate := cmp.Or(s.cfg.ArrivalRate, s.cfg.SpawnRate); rate > 0 {
-			sleep(ctx, time.Until(began.Add(time.Duration(float64(i+1)/rate*float64(time.Second)))))
+			due = began.Add(time.Duration(float64(i+1) / rate * float64(time.Second)))
+			sleep(ctx, time.Until(due))
 		}
 		if free <- struct{}{}; ctx.Err() != nil {
 			break
+		}
+		if !due.IsZero() {
+			behind = max(behind, time.Since(due))
 		}
 		logins.Go(func() {
 			defer func() { <-free }()
@@ -127,7 +133,7 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 		})
 	}
 	logins.Wait()
-	r := report.RampUp{DurationS: time.Since(began).Seconds(), Logins: int(done.Load()), RateLimited: int(s.meter.limited.Load())}
+	r := report.RampUp{DurationS: time.Since(began).Seconds(), Logins: int(done.Load()), RateLimited: int(s.meter.limited.Load()), BehindS: behind.Seconds()}
 	r.LoginMS = s.meter.keep("phases.ramp_up.login_latency_ms", &took)
 	if ctx.Err() != nil {
 		return r, fmt.Errorf("%d of %d players logged in; %w", r.Logins, len(s.players), context.Cause(ctx))

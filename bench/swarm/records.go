@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/bench/audit"
+	"teahouse/bench/report"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -63,7 +64,7 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 		not = append(not, "moves, events and views at open tables (needs --db DSN)")
 	}
 	if !s.target.Visible() {
-		not = append(not, "elections, CPU of nodes and gateways (need --status URL,…)")
+		not = append(not, report.NoStatus)
 	}
 	if r.NewerTables > 0 {
 		not = append(not, fmt.Sprintf("events and views of %d tables of a later release or version of the game (needs the bench of that release, or --binary FILE with that version)", r.NewerTables))

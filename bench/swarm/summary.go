@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"strings"
 	"time"
 
 	"teahouse/bench/outage"
@@ -26,6 +27,7 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	sum.Diverted = int(s.meter.diverted.Load())
 	sum.Disconnects -= sum.Diverted
 	sum.CPUPerMove = s.cpu.perMove(s.meter.inPlay())
+	sum.Warning = strings.Join(sum.Warnings(), "; ")
 	return sum
 }
 
@@ -37,6 +39,11 @@ func (s *Swarm) judge(sum *report.Summary) {
 	sum.Audit, sum.NotAudited = r.Audit, s.notAudited(r)
 	sum.HandsFinished, sum.HandsUnfinished, sum.RoundsVoided = r.HandsFinished, r.HandsUnfinished, r.RoundsVoided
 	sum.HandsShared = r.HandsShared
+	if l, hasDatabase := s.book.ledger.(*ledger); hasDatabase {
+		sum.Cluster = l.cluster
+	} else if s.churns() { // no hand was audited, so count those that the players saw end
+		sum.HandsFinished = int(s.meter.hands.Load())
+	}
 	sum.Unreachable, sum.PromptsUnreachable = r.Unreachable, s.book.unreachable
 	for _, note := range r.Notes {
 		s.cfg.Logger.Warn("audit", "found", note)
@@ -50,12 +57,15 @@ func (s *Swarm) keptOutages(path string, now time.Time, longestOf reading) repor
 	return r
 }
 
-// unsampled returns the outages since the timeline's last point or the last call, and adds the longest to that point. The
-// last call is for the wind-down.
-func (s *Swarm) unsampled(now time.Time) report.Outages {
-	outages := s.keptOutages("phases.wind_down.", now, (*outage.Keeper).Recent)
+// endTimeline adds the longest outage since the timeline's last point to that point, at the end of steady play.
+func (s *Swarm) endTimeline(now time.Time) {
+	outages, _ := s.outages(now, (*outage.Keeper).Recent)
 	s.cfg.Timeline.PlayedOut(fromMillis(outages.LongestMS))
-	return outages
+}
+
+// windDownOutages returns the outages since endTimeline.
+func (s *Swarm) windDownOutages(now time.Time) report.Outages {
+	return s.keptOutages("phases.wind_down.", now, (*outage.Keeper).Recent)
 }
 
 func fromMillis(ms float64) time.Duration { return time.Duration(ms * float64(time.Millisecond)) }

@@ -186,6 +186,7 @@ func (s *Swarm) Run(ctx context.Context) (sum report.Summary, err error) {
 	for _, p := range s.players {
 		p.cutOff()
 	}
+	s.cfg.Logger.Info("auditing the remaining tables")
 	s.book.finish()
 	auditing.Wait()
 	s.judge(&sum)
@@ -240,7 +241,7 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	}
 	phases.Steady.DurationS, phases.Steady.Outages = ended.Sub(began).Seconds(), s.keptOutages("phases.steady.", ended, inSteadyPlay)
 	phases.Steady.LagMS = s.lag.endPhase()
-	s.unsampled(ended)
+	s.endTimeline(ended)
 	var winding sync.WaitGroup
 	winding.Go(func() {
 		defer crew.abort()
@@ -256,7 +257,7 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	crew.abort()
 	winding.Wait()
 	phases.WindDown.LagMS = s.lag.endPhase()
-	phases.WindDown.DurationS, phases.WindDown.Outages = time.Since(ended).Seconds(), s.unsampled(time.Now())
+	phases.WindDown.DurationS, phases.WindDown.Outages = time.Since(ended).Seconds(), s.windDownOutages(time.Now())
 }
 
 // beginSteady starts the clock. It returns that time, and how to read the outages of steady play at its end.

@@ -1,0 +1,30 @@
+package report
+
+import "fmt"
+
+// NoStatus is the entry of Summary.NotAudited for a swarm that could not read the status endpoints.
+const NoStatus = "elections, CPU of nodes and gateways (need --status URL,…)"
+
+// lateLogin is the delay, in seconds, from which a ramp-up has missed its rate.
+const lateLogin = 0.25
+
+// Warnings lists the reasons why the figures may not be those of the requested load.
+func (s Summary) Warnings() (all []string) {
+	if _, warning := s.Together(); warning != "" {
+		all = append(all, warning)
+	}
+	if s.MixedLoops {
+		all = append(all, "only some swarms ran with --rate: the scheduled latency covers only their moves, and the other figures cover all")
+	}
+	if s.Phases != nil && s.Phases.RampUp.BehindS >= lateLogin {
+		all = append(all, fmt.Sprintf("the ramp-up missed the requested rate: logins started up to %s s late, which the login latency omits; "+
+			"a swarm limits its logins in flight, so run more swarms for a higher rate", Number(s.Phases.RampUp.BehindS)))
+	}
+	if s.Open != nil && s.Open.Missing > 0 {
+		all = append(all, fmt.Sprintf("the swarm missed --rate by %d moves; add players", s.Open.Missing))
+	}
+	if s.GeneratorShort {
+		all = append(all, "the load generator was short of CPU, so these latencies and outages do not measure the cluster; give it more cores or machines")
+	}
+	return all
+}
