@@ -266,3 +266,19 @@ func TestStrandedTablesAreRegrouped(t *testing.T) {
 		s.calls.want(t, "offer true; offer true; offer true") // one for each table, and a retry
 	})
 }
+
+func TestArrivalDoesNotRepeatItsTablesDataInTheLog(t *testing.T) {
+	studioBubble(t, nil, func(t *testing.T, s *studio) {
+		const data = `"the story of the table"`
+		table := s.open(&linkpb.OpenTable{Key: "table", Data: []byte(data)}, accepted)
+		synctest.Wait()
+		before := len(s.log.entries)
+		s.open(&linkpb.OpenTable{Key: "chair", Table: uint64(table)}, accepted, s.guest(t).Player)
+		synctest.Wait()
+		for _, e := range s.log.entries[before:] {
+			if strings.Contains(string(e.Data), data) {
+				t.Errorf("the log has %q", e.Data)
+			}
+		}
+	})
+}
