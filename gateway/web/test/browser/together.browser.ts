@@ -35,7 +35,8 @@ test("a replay in step", async () => {
   await guest.check("watch");
   await guest.page.evaluate(() => (location.hash = "#/"));
 
-  await host.until("dialog .place");
+  await host.hurry(); // replay.browser.ts plays a hand with real taps
+  await host.page.locator("dialog .place").first().waitFor({ timeout: 600_000 });
   const replay = await host.page.locator(".replays a").first().getAttribute("href");
   await host.tap("dialog .button:has-text('obby')");
   await host.tap(".side form + .button"); // opens a room
