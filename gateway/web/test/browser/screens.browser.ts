@@ -97,6 +97,7 @@ async function archive(page: Page) {
   await page.route("**/api/v1/archive/events?*", (route) =>
     route.fulfill({ contentType: "application/protobuf", body: Buffer.from(toBinary(EventsReplySchema, replay)) }),
   );
+  await page.route("**/api/v1/archive/analyse?*", (route) => route.fulfill({ status: 502 })); // else Vite's proxy asks a cluster on the default port
   await page.route("**/api/v1/archive/share", (route) => route.fulfill({ json: { link: "3K7Q2MZD5XHWJ4TNB6VRYAPLCE", hidden: false } }));
 }
 
