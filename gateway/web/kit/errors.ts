@@ -5,11 +5,13 @@ import type { Explain } from "../src/net/client";
 import { detailOf } from "../src/net/open";
 import { Code } from "../src/proto/wire";
 
-/** Makes a call that returns a code, and throws Refused with the server's reason unless the code is OK. */
-export async function checked(what: string, call: (explain: Explain) => Promise<Code>): Promise<void> {
-  let reason = `${what} was rejected`;
+const commonReasons: Partial<Record<Code, string>> = { [Code.NOT_SEATED]: "the player is not at a table" };
+
+/** Makes a call that returns a code, and throws Refused with the server's reason unless the code is OK. `reasons` stand in where the server gives none. */
+export async function checked(what: string, call: (explain: Explain) => Promise<Code>, reasons: Partial<Record<Code, string>> = {}): Promise<void> {
+  let reason: string | undefined;
   const code = await call((detail) => (reason = detail));
-  if (code !== Code.OK) throw new Refused(code, reason);
+  if (code !== Code.OK) throw new Refused(code, reason ?? [`${what} was rejected`, reasons[code] ?? commonReasons[code]].filter(Boolean).join(": "));
 }
 
 /** Awaits a call that throws, and reduces the detail of its error to the server's reason. Without one, the detail names the call. */

@@ -399,7 +399,7 @@ export class GameClient<View = unknown, Move = unknown> {
 
   /** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
   setAutoPlay(on: boolean): Promise<void> {
-    return checked("setAutoPlay", () => this.core.autoPlay(on));
+    return checked("setAutoPlay", () => this.core.autoPlay(on), { [Code.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
   }
 
   /** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */

@@ -161,7 +161,10 @@ export function correspondence(on: ReturnType<typeof stage>): void {
 
     // An aborted match has no hand, and is in the history nevertheless.
     for (const p of players) await p.page.goto(`${on.cluster.url}/#/matches`);
-    await (await start())[0].tap("[data-call=abort]");
+    const [first] = await start();
+    await first.tap("[data-does=abort]");
+    await first.check("abort");
+    await first.tap("[data-call=abort]");
     for (const p of players) {
       await p.tap("dialog footer .accent");
       await p.page.locator("[data-past] li").nth(1).waitFor();

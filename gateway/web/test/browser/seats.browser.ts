@@ -113,6 +113,6 @@ test("two gomoku players agree to a draw", async () => {
   await shown(ann, ".ask", "Bob offers a draw");
   await ann.tap("[data-call=acceptDraw]");
   await shown(ann, "[data-ending=draw]", "Draw by agreement");
-  expect(await ann.page.locator("dialog .place").allInnerTexts()).toEqual(["1.", "1."]);
+  expect(await ann.page.locator("dialog .place").allInnerTexts()).toEqual(["=", "="]);
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });

@@ -28,6 +28,7 @@ export const en = {
   acceptRematch: "Accept rematch",
   rematchSent: "Rematch sent. It starts when everyone has accepted.",
   received: "{name} challenges you: {game}",
+  rematchReceived: "{name} asks for a rematch: {game}",
   accepted: "{name} accepted the challenge: {game}",
   declined: "{name} declined the challenge: {game}",
   withdrawn: "{name} withdrew the challenge: {game}",

@@ -28,6 +28,7 @@ export const zh = {
   acceptRematch: "接受再战",
   rematchSent: "已发出再战邀请，所有人接受后开始。",
   received: "{name} 向你发起挑战：{game}",
+  rematchReceived: "{name} 邀请你再来一场：{game}",
   accepted: "{name} 接受了挑战：{game}",
   declined: "{name} 拒绝了挑战：{game}",
   withdrawn: "{name} 撤回了挑战：{game}",

@@ -32,7 +32,7 @@
           {#each people.filter((p) => teamOf(p.seat) === team) as sitter (sitter.seat)}
             {@const clock = clockOf(sitter.seat)}
             <li data-seat={sitter.seat}>
-              <!-- From 0, as the game's views and moves count seats. -->
+              <!-- An id and not an ordinal: the game's views and moves count seats from 0. -->
               <p>{t("seat", { n: sitter.seat })}{#if clock}<SeatTime {clock} />{/if}</p>
               <Plate sitter={table.seats[sitter.seat]?.resigned ? { ...sitter, state: t("resigned") } : sitter} small={shape() !== "wide"} turn={table.turn?.seats.includes(sitter.seat) && !answered(sitter.seat)} />
             </li>

@@ -1,7 +1,7 @@
 export const en = {
   players: "Players",
   team: "Team {n}",
-  seat: "Seat {n}",
+  seat: "#{n}",
   view: "Game state",
   moves: "Your moves",
   yourTurn: "Your turn",

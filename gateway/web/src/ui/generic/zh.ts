@@ -1,7 +1,7 @@
 export const zh = {
   players: "玩家",
   team: "{n} 队",
-  seat: "{n} 号位",
+  seat: "#{n}",
   view: "游戏状态",
   moves: "可选操作",
   yourTurn: "轮到你了",

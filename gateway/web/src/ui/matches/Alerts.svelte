@@ -70,7 +70,8 @@
     const game = gameName(challenge?.play?.game ?? "", title) || common("game");
     const name = (by ? [by] : opponentsOf(challenge, client.state.player?.id)).map((p) => playerName(p.name)).join(common("listed"));
     const goesOn = kind === Change.RECEIVED || kind === Change.ACCEPTED;
-    const text = goesOn ? challenges(kind === Change.RECEIVED ? "received" : "accepted", { name, game }) : endOf(kind, !!by, name, game);
+    const received = challenge?.rematch ? "rematchReceived" : "received";
+    const text = goesOn ? challenges(kind === Change.RECEIVED ? received : "accepted", { name, game }) : endOf(kind, !!by, name, game);
     if (kind === Change.RECEIVED && document.hidden) attention.call(text, `● ${text}`, settings);
     const unanswered = (): boolean => !!list.reply?.challenges.some((c) => c.id === id && awaits(c, client.state.player?.id));
     show(text, "", `challenge ${id}`, kind === Change.RECEIVED ? unanswered : undefined);

@@ -10,6 +10,7 @@
   import Offer from "../challenges/Offer.svelte";
   import Outcome from "../challenges/Outcome.svelte";
   import { nameOf } from "../lobby/names.svelte";
+  import { peopleOf } from "../people/people.svelte";
   import QueueBar from "../queue/QueueBar.svelte";
   import { address } from "../route.svelte";
   import { explain, moment, t as common } from "../texts";
@@ -48,6 +49,7 @@
   }
   onMount(() => {
     refresh();
+    void peopleOf(client).loadBlocked(); // a row offers no rematch with a blocked player
     const timer = setInterval(refresh, every);
     return () => clearInterval(timer);
   });

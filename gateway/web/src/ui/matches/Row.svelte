@@ -6,7 +6,8 @@
   import { askRematch, rematchOf } from "../challenges/rematch";
   import { t as challenges } from "../challenges/words";
   import Icon from "../Icon.svelte";
-  import Names from "../people/Names.svelte";
+  import { peopleOf } from "../people/people.svelte";
+  import { mayRematch } from "../people/reach";
   import { address } from "../route.svelte";
   import { voidReason } from "../seats/outcome";
   import { count, moment, playerName, t as common } from "../texts";
@@ -18,7 +19,6 @@
   let { client, match, now, dismiss }: { client: Client; match: Match; now: number; dismiss?: () => void } = $props();
 
   const opponent = $derived(match.seats.find((_, seat) => seat !== match.seat));
-  const people = $derived(match.seats.filter(({ player }, seat) => seat !== match.seat && player !== 0n).map(({ player, name }) => ({ player, name })));
   const deadline = $derived(match.state === Match_State.OPEN && !match.out ? Number(match.deadlineUnixMs) : 0);
   const status = $derived.by(() => {
     if (isFinished(match)) return [resultOf(match), voidReason(match), moment(Number(match.endedUnixMs))];
@@ -31,7 +31,7 @@
   const facts = $derived([scoreOf(match), ratingsOf(match), match.game && !isFinished(match) && common(match.rated ? "rated" : "unrated")].filter(Boolean).join(" · "));
 
   const rematch = $derived(rematchOf(client, match.id));
-  const rematches = $derived(rematch !== "accepted" && match.seats.some((s, seat) => seat !== match.seat && s.player !== 0n));
+  const rematches = $derived(rematch !== "accepted" && mayRematch(match.seats, match.seat, peopleOf(client).blocked));
   let busy = $state(false);
   async function again(): Promise<void> {
     busy = true;
@@ -62,7 +62,6 @@
     </span>
     {#if match.unread > 0}<span class="unread"><Icon name="chat" /><Unread n={match.unread} /></span>{/if}
   </a>
-  {#if people.length > 0}<p><Names {client} {people} /></p>{/if}
   {#if isFinished(match)}
     <div>
       {#if rematches}<button class="button small" data-does="rematch" disabled={busy} onclick={again}>{challenges(rematch ? "acceptRematch" : "rematch")}</button>{/if}
@@ -98,12 +97,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 var(--s2);
-  }
-  p {
-    min-width: 0;
-    margin-left: auto;
-    padding: var(--s1) var(--s2);
-    font-size: var(--fs-s);
   }
   div,
   .unread {

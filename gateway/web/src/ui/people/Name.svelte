@@ -1,8 +1,9 @@
-<!-- A player's name, which opens the profile over the current screen. A bot's name and the player's own are plain text. -->
+<!-- A player's name, which opens the profile over the current screen. The names of bots, of deleted players and the player's own are plain text. -->
 <script lang="ts">
   import type { Client } from "../../net/client";
   import { playerName } from "../texts";
   import ProfileDialog from "./ProfileDialog.svelte";
+  import { isReachable } from "./reach";
 
   let { client, player, name }: { client: Client; player: bigint; name: string } = $props();
 
@@ -10,7 +11,7 @@
   const shown = $derived(playerName(name));
 </script>
 
-{#if player === 0n || player === $client.player?.id}<bdi>{shown}</bdi>{:else}<button aria-haspopup="dialog" data-person={player} onclick={() => (open = true)}
+{#if !isReachable({ player, name }) || player === $client.player?.id}<bdi>{shown}</bdi>{:else}<button aria-haspopup="dialog" data-person={player} onclick={() => (open = true)}
     ><bdi>{shown}</bdi></button
   >{/if}{#if open}<ProfileDialog {client} {player} {name} close={() => (open = false)} />{/if}
 

@@ -7,9 +7,11 @@
   import Dialog from "../Dialog.svelte";
   import { nameOf } from "../lobby/names.svelte";
   import Hands from "../profile/Hands.svelte";
+  import { t as profile } from "../profile/words";
   import { address } from "../route.svelte";
   import { count, explain, playerName, t as common } from "../texts";
   import { peopleOf } from "./people.svelte";
+  import { isReachable } from "./reach";
   import { t } from "./words";
 
   /** brief is for a dialog over a game: it has no heading, and no link that leaves a live table. */
@@ -54,7 +56,7 @@
       </header>
     {/if}
 
-    {#if person.player !== player.id}
+    {#if person.player !== player.id && (isReachable(person) || person.blocked)}
       <div class="buttons">
         {#if person.blocked}
           <button class="button" onclick={() => does(people.block(id, true))}>{t("unblock")}</button>
@@ -79,6 +81,7 @@
         <div><dt>{common("handsPlayed")}</dt><dd>{count(person.hands)}</dd></div>
         <div><dt>{common("score")}</dt><dd class={signed(person.score)}>{count(person.score, true)}</dd></div>
       </dl>
+      <p class="quiet">{profile("counted")}</p>
       {#if person.modes.length > 0}
         <table>
           <thead class="hidden"><tr><th>{t("byGame")}</th><th>{common("rating")}</th><th>{common("score")}</th></tr></thead>
@@ -106,8 +109,9 @@
   <Dialog title={t("block")} close={() => (blocking = false)}>
     <p>{t("blockSays", { name: playerName(person.name) })}</p>
     <div class="buttons">
+      <button class="button" onclick={() => (blocking = false)}>{common("cancel")}</button>
       <button
-        class="button"
+        class="button danger"
         data-does="blockNow"
         onclick={() => {
           blocking = false;

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { nameOf } from "../lobby/names.svelte";
+  import { isReachable } from "../people/reach";
   import { address } from "../route.svelte";
-  import { count, moment, t as common } from "../texts";
+  import { count, moment, playerName, t as common } from "../texts";
   import { t } from "./words";
 
   interface Line {
@@ -40,7 +41,7 @@
           {#if line.opponents?.length}
             <span data-opponents>
               {t("against")}
-              {#each line.opponents as { player, name }, i (i)}{i > 0 ? common("listed") : ""}<a href={address("person", String(player))}><bdi>{name || common("person")}</bdi></a>{/each}
+              {#each line.opponents as { player, name }, i (i)}{i > 0 ? common("listed") : ""}{#if isReachable({ player, name })}<a href={address("person", String(player))}><bdi>{playerName(name)}</bdi></a>{:else}{playerName(name)}{/if}{/each}
             </span>
           {/if}
           {#if line.match}<a data-does="match" href={address("matches", String(line.match))}>{t("toMatch")}</a>{/if}

@@ -38,6 +38,7 @@
     <dd class={profile.score < 0n ? "bad" : profile.score > 0n ? "good" : ""}>{count(profile.score, true)}</dd>
   </div>
 </dl>
+<p class="quiet">{t("counted")}</p>
 
 <style>
   dl {

@@ -10,6 +10,7 @@ export const en = {
   stay: "Cancel",
   when: "Date",
   standing: "Your stats",
+  counted: "Practice, private and other unrated games do not count here.",
   lastHands: "Recent hands",
   noHands: "No hands played yet.",
   against: "with",

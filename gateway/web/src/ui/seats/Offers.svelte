@@ -3,12 +3,16 @@
   import { mayAbort, mayAcceptDraw, mayOfferDraw } from "../../model/offers";
   import type { TableState } from "../../model/state";
   import type { Client, TableAct } from "../../net/client";
+  import Dialog from "../Dialog.svelte";
+  import { t as atTable } from "../table/words";
   import { t } from "./words";
 
   let { client, table, small = false }: { client: Client; table: TableState; small?: boolean } = $props();
 
   let busy = $state(false);
+  let aborting = $state(false);
   async function act(what: TableAct): Promise<void> {
+    aborting = false;
     busy = true;
     await client.act(what);
     busy = false;
@@ -26,5 +30,14 @@
   {@render button("declineDraw", t("withdrawDraw"))}
 {:else}
   {#if mayOfferDraw(table)}{@render button("offerDraw", t("offerDraw"), t("offerDrawSays"))}{/if}
-  {#if mayAbort(table)}{@render button("abort", t("abort"), t("abortSays"))}{/if}
+  {#if mayAbort(table)}<button class="button" class:small data-does="abort" disabled={busy} onclick={() => (aborting = true)}>{t("abort")}</button>{/if}
+{/if}
+{#if aborting && mayAbort(table)}
+  <Dialog title={t("abortSure")} close={() => (aborting = false)}>
+    <p>{t("abortSays")}</p>
+    <div class="buttons">
+      <button class="button" onclick={() => (aborting = false)}>{atTable("keepPlaying")}</button>
+      <button class="button accent" data-call="abort" onclick={() => act("abort")}>{t("abort")}</button>
+    </div>
+  </Dialog>
 {/if}

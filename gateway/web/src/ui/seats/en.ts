@@ -44,7 +44,8 @@ export const en = {
   drawDeclined: "{name} declined the draw",
   drawn: "Draw by agreement",
   abort: "Abort",
-  abortSays: "End the round before your first move, without a rating change",
+  abortSure: "Abort this game?",
+  abortSays: "It ends for everyone, without a result or a rating change.",
   aborted: "Round aborted: no rating changes",
 
   won: "You won",

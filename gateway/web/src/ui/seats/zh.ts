@@ -44,7 +44,8 @@ export const zh = {
   drawDeclined: "{name} 拒绝了和局",
   drawn: "协议和局",
   abort: "中止",
-  abortSays: "在走第一步之前结束本场，不影响等级分",
+  abortSure: "确定中止对局吗？",
+  abortSays: "对局将立即结束，不计胜负，也不影响等级分。",
   aborted: "本场已中止，不影响等级分",
 
   won: "你赢了",

@@ -4,6 +4,7 @@
   import type { Client, ClientState } from "../../net/client";
   import Offers from "../seats/Offers.svelte";
   import { drawStatus } from "../seats/status";
+  import { t as seats } from "../seats/words";
   import { t as common } from "../texts";
   import Ask from "./Ask.svelte";
   import { confirms } from "./confirm";
@@ -111,7 +112,7 @@
         {#if offline}
           <LineDown {table} connection={told.connection} now={clock.now} go={() => client.now()} />
         {:else if table.ended}
-          <Ask title={result || t("roundOver")} now={clock.now} calm>
+          <Ask title={table.aborted ? seats("aborted") : result || t("roundOver")} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
           </Ask>
         {:else if table.seats[own]?.autoPlay}

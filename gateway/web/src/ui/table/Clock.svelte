@@ -9,17 +9,18 @@
   // A chess clock's prompts have a nominal limit of 1 ms.
   const at = $derived(Math.max(now, question.askedAt + 1));
   const inLimit = $derived(question.deadline > at);
-  const left = $derived(Math.max(0, Math.ceil(((inLimit ? question.deadline : question.reserveUntil) - at) / 1000)));
+  const leftMs = $derived(Math.max(0, (inLimit ? question.deadline : question.reserveUntil) - at));
+  const left = $derived(Math.ceil(leftMs / 1000));
   const reserve = $derived(Math.round((question.reserveUntil - question.deadline) / 1000));
   const shown = (seconds: number) => (seconds < 100 ? seconds : countdown(seconds * 1000));
-  const long = $derived(left * 1000 >= longTime);
+  const long = $derived(leftMs >= longTime);
   // Every second would drown all else that is spoken.
   const spoken = $derived([10, 5, 3].includes(left) ? t("timeLeft", { n: left }) : "");
 </script>
 
 {#if question.deadline > 0}
-  <span class="clock" role="timer" aria-live="off" aria-label={long ? roughly(left * 1000) : t("timeLeft", { n: left })}>
-    <b class:long class:late={left <= 5}>{shown(left)}</b>{#if inLimit && reserve > 0}<small title={t("reserve", { n: reserve })}>
+  <span class="clock" role="timer" aria-live="off" aria-label={long ? roughly(leftMs) : t("timeLeft", { n: left })}>
+    <b class:long class:late={left <= 5}>{long ? countdown(leftMs) : shown(left)}</b>{#if inLimit && reserve > 0}<small title={t("reserve", { n: reserve })}>
         +{shown(reserve)}
       </small>{/if}
   </span>

@@ -1,5 +1,6 @@
 <!-- The end of a round: who stands where, and whether the deals were what the table had committed to. -->
 <script lang="ts">
+  import { onMount } from "svelte";
   import { placeOf } from "../../model/standings";
   import type { HandResult, TableState } from "../../model/state";
   import type { Client } from "../../net/client";
@@ -12,6 +13,7 @@
   import Unread from "../matches/Unread.svelte";
   import Name from "../people/Name.svelte";
   import { atTable, peopleOf } from "../people/people.svelte";
+  import { isReachable, mayRematch } from "../people/reach";
   import { liveRematch } from "../rematch/page.svelte";
   import Panel from "../rematch/Panel.svelte";
   import { t as rematchText } from "../rematch/words";
@@ -32,10 +34,15 @@
 
   const team = ({ seat }: Sitter) => table.seats[seat]?.team ?? 0;
   const ranking = $derived([...people].sort((a, b) => placeOf(table, a.seat) - placeOf(table, b.seat) || team(a) - team(b) || a.seat - b.seat));
+  const tied = $derived(people.length > 1 && new Set(people.map(({ seat }) => placeOf(table, seat))).size === 1);
+  function rank({ seat }: Sitter): string {
+    if (table.voided) return "–";
+    return tied ? "=" : t("rank", { n: placeOf(table, seat) });
+  }
   const result = $derived(table.voided ? voidReason(table) : roundResult(table).join(" · "));
   const rematch = $derived(liveRematch(client));
   const room = $derived($client.room?.code === $rematch.room ? undefined : $client.room); // the player leaves a rematch's room with the table
-  const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && s.player !== 0n));
+  const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && isReachable(s)));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
   const played = ({ seats }: HandResult) => !seats || seats.some((s) => s.player === $client.player?.id); // a watched hand has no replay
   // A match is mostly played in the player's absence, so this page has not seen its hands end.
@@ -57,6 +64,7 @@
 
   const exit = exitOf();
   const challenge = $derived(table.match && rematchOf(client, table.match));
+  onMount(() => void (table.match && peopleOf(client).loadBlocked()));
   async function playMatchAgain(match: bigint): Promise<void> {
     busy = true;
     const asked = await challengeAgain(client, match);
@@ -74,12 +82,13 @@
   {#if result}<p class="reason" data-ending={table.drawn ? "draw" : table.ending}><bdi>{result}</bdi></p>{/if}
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
+      {@const seat = table.seats[sitter.seat]!}
       <li class:own={sitter.seat === table.seat}>
-        <b class="place">{t("rank", { n: placeOf(table, sitter.seat) })}</b>
+        <b class="place">{rank(sitter)}</b>
         <Avatar name={sitter.name} id={sitter.player} size={44} />
-        <b class="name"><Name {client} player={table.seats[sitter.seat]?.player ?? 0n} name={sitter.name} /></b>
+        <b class="name">{#if sitter.own}{sitter.name}{:else}<Name {client} player={seat.player} name={seat.name} />{/if}</b>
         {#if team(sitter) > 0}<span class="team">{generic("team", { n: team(sitter) })}</span>{/if}
-        <span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, !table.scoring)}</span>
+        {#if !table.aborted}<span class="score" class:good={sitter.score > 0} class:bad={sitter.score < 0}>{count(sitter.score, !table.scoring)}</span>{/if}
       </li>
     {/each}
   </ol>
@@ -117,7 +126,7 @@
     {#if table.match}
       <button class="button" data-does="board" onclick={close}>{t("toBoard")}</button>
       {#if strangers && entry.has("chat")}<button class="button" data-does="talk" onclick={talk}>{t("talk")}<Unread n={exit.unread ?? 0} /></button>{/if}
-      {#if strangers && challenge !== "accepted"}
+      {#if mayRematch(table.seats, table.seat, peopleOf(client).blocked) && challenge !== "accepted"}
         <button class="button" data-does="rematch" disabled={busy || !table.released} onclick={() => playMatchAgain(table.match!)}>{challenges(challenge ? "acceptRematch" : "rematch")}</button>
       {/if}
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>

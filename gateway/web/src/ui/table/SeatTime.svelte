@@ -8,7 +8,7 @@
   let { clock }: { clock: SeatClock } = $props();
 
   const time = ticks(() => clock.running, () => [clock.at + clock.limitMs, clock.at + clock.limitMs + clock.reserveMs]);
-  const { limitMs, reserveMs } = $derived(timeLeft(clock, time.now));
+  const { limitMs, reserveMs } = $derived(timeLeft(clock, Math.max(time.now, clock.at + 1))); // as in Clock, which shows the same turn
   const both = $derived(limitMs > 1 && reserveMs > 0); // a chess clock's prompts have a nominal limit of 1 ms
 </script>
 

@@ -16,7 +16,7 @@ export function ticks(runs: () => boolean, ends: () => number[] = () => []): { r
     const tick = (): void => {
       const at = (now = Date.now());
       const coming = moments.filter((end) => end > at);
-      timer = setTimeout(tick, coming.length > 0 && Math.min(...coming) - at > longTime + slow ? slow : fast);
+      timer = setTimeout(tick, coming.length > 0 && Math.min(...coming) - at > longTime + slow ? slow - (at % slow) : fast); // all clocks tick together
     };
     tick();
     return () => clearTimeout(timer);

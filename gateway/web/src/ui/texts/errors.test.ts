@@ -1,6 +1,7 @@
 import { parse } from "svelte/compiler";
 import { describe, expect, test } from "vitest";
 import reference from "../../../../../pkg/wire/protocol/codes.md?raw"; // generated from the descriptors, their options included
+import limits from "../../../../../node/coordinator/state/internal/challenges/limits.go?raw";
 import { Refused } from "../../engine/outcome";
 import { Code } from "../../proto/wire";
 import { why } from "../clip/store";
@@ -68,6 +69,14 @@ test.each<[unknown, Call, RegExp]>([
   expect(explain(failure, call)).toMatch(want);
 });
 
+test("a limit of challenges is shown with the server's number, and without a player's id", () => {
+  settings.language = "en";
+  const details = [...limits.matchAll(/full\("(.*%d (?:rated )?challenges.*?)"/g)].map(([, format]) => format!.replace(/%d(?= (rated )?challenges)/, "5").replaceAll("%d", "3600"));
+  const shown = details.map((detail) => explain(new Refused(Code.CHALLENGES_FULL, `challenge.send: ${detail}`), calls.ratedChallenge));
+  expect(shown).toEqual([/has 5 unanswered/, /had 5 challenges/, /is 5 in 7 days/].map((text) => expect.stringMatching(text)));
+  expect(shown.join()).not.toContain("3600");
+});
+
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- a node of Svelte's or TypeScript's syntax tree
 type Node = Record<string, any>;
 
@@ -106,10 +115,13 @@ function bypasses(component: string): string[] {
 
 const script = (source: string): string => `<script lang="ts" module>${source}</script>`;
 
+const sources = import.meta.glob<string>(["../**/*.{svelte,ts}", "!../**/*.test.ts", "!../**/{en,zh}.ts", "!./**"], { eager: true, query: "?raw", import: "default" });
+const scan = (find: (component: string) => string[]): string[] =>
+  Object.entries(sources).flatMap(([file, source]) => find(file.endsWith(".ts") ? script(source) : source).map((code) => `${file}: ${code}`));
+
 test("nothing shows a failure except through explain", () => {
-  const sources = import.meta.glob<string>(["../**/*.{svelte,ts}", "!../**/*.test.ts", "!../**/{en,zh}.ts", "!./**"], { eager: true, query: "?raw", import: "default" });
   expect(Object.keys(sources).length).toBeGreaterThan(100);
-  const found = Object.entries(sources).flatMap(([file, source]) => bypasses(file.endsWith(".ts") ? script(source) : source).map((code) => `${file}: ${code}`));
+  const found = scan(bypasses);
   const harmless = [
     "../account/provider.ts: client.state.connection.detail", // goes into a Refused
     "../clip/step.ts: err", // reads the name of a media error
@@ -133,4 +145,64 @@ test.each([
   "<Door why={connection.detail} />",
 ])("a planted bypass is found: %s", (component) => {
   expect(bypasses(component)).not.toEqual([]);
+});
+
+/** Finds a `name` that reaches the page's text, a label, an avatar or a sentence without playerName. A Sitter's name has been through it. */
+function rawNames(component: string): string[] {
+  const parents = new Map(walk(parse(component, { modern: true }) as Node));
+  const text = (node: Node): string => component.slice(node.start, node.end);
+  const isVariable = (node: Node): boolean => node.type === "VariableDeclarator" && node.id.name === "name";
+  const hasVariable = [...parents.keys()].some(isVariable); // then its value is checked, and not its uses
+  function isRaw(node: Node, parent: Node): boolean {
+    if (node.type === "MemberExpression") return node.property.name === "name" && !/^(sitter|who|people\[.*\])!?$/.test(text(node.object));
+    const isLabel = parent.property === node || (parent.key === node && !parent.shorthand);
+    return node.type === "Identifier" && node.name === "name" && !isLabel && !hasVariable;
+  }
+  function isShown(node: Node): boolean {
+    const parent = parents.get(node);
+    const compares = parent?.type === "BinaryExpression" && parent.operator !== "+";
+    if (!parent || parent.test === node || compares) return false;
+    if (parent.type === "CallExpression" && /^(playerName|nameOf|address)$/.test(text(parent.callee))) return false;
+    if (parent.type === "CallExpression" && /^(t|common|matches|challenges|seats|said|toast)$/.test(text(parent.callee))) return parent.arguments[0] !== node || text(parent.callee) === "toast";
+    if (parent.type === "Attribute") return /^(title|aria-label|label|says)$/.test(parent.name) || parents.get(parent)!.name === "Avatar";
+    if (parent.type === "ExpressionTag" && parents.get(parent)!.type === "Fragment") return true;
+    if (isVariable(parent)) return parent.init === node;
+    return !/Block$|Statement$/.test(parent.type) && isShown(parent);
+  }
+  return [...parents].filter(([node, parent]) => isRaw(node, parent) && isShown(node)).map(([node]) => text(node));
+}
+
+test("no player's name is shown except through playerName", () => {
+  const harmless = [
+    // Not a player's name.
+    "../Keys.svelte: name",
+    "../account/Account.svelte: device.name",
+    "../table/River.svelte: name",
+    // A name that its owner types or logs in with.
+    "../account/Bots.svelte: bot.name",
+    "../account/Bots.svelte: made.name",
+    "../account/Enter.svelte: settings.name",
+    "../account/provider.ts: client.state.player?.name",
+    // Translated elsewhere: by the caller, in the same expression, or as a Sitter's.
+    "../Avatar.svelte: name",
+    "../rematch/words.ts: name",
+    "../generic/Generic.svelte: p.name",
+    "../matches/Previous.svelte: name",
+    "../replay/Again.svelte: name",
+    "../replay/Points.svelte: name",
+    "../replay/told.ts: other.name",
+    "../watch/Watch.svelte: p.name",
+  ];
+  expect([...new Set(scan(rawNames))].filter((use) => !harmless.includes(use))).toEqual([]);
+});
+
+test.each([
+  "{#each opponents as { name }}<bdi>{name || other}</bdi>{/each}",
+  "<b>{line.name}</b>",
+  "<Avatar name={friend.name} />",
+  "<Dialog title={seat.name} />",
+  script('t("against", { names: seats.map((s) => s.name).join() })'),
+  script('const name = by.name; t("left", { name })'),
+])("a planted raw name is found: %s", (component) => {
+  expect(rawNames(component)).not.toEqual([]);
 });

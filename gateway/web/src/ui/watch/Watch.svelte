@@ -10,6 +10,7 @@
   import { handName, playedAt } from "../table/title";
   import Notice from "../Notice.svelte";
   import ProfileDialog from "../people/ProfileDialog.svelte";
+  import { isReachable } from "../people/reach";
   import Felt from "../replay/Felt.svelte";
   import Goban from "../replay/Goban.svelte";
   import { told } from "../replay/told";
@@ -96,7 +97,7 @@
     {#if settings.chat && entry.has("chat") && !watching.seen?.over}<Cheers {client} table={table.id} lines={watching.said} />{/if}
   </div>
 {/if}
-{#if asked?.player}<ProfileDialog {client} player={asked.player} name={asked.name} close={() => (asked = undefined)} />{/if}
+{#if asked && isReachable(asked)}<ProfileDialog {client} player={asked.player} name={asked.name} close={() => (asked = undefined)} />{/if}
 
 <style>
   .watch {

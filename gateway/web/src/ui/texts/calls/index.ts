@@ -7,23 +7,38 @@ import { zh } from "./zh";
 const t = texts(en, zh);
 const text = (key: keyof typeof en) => (): string => t(key);
 
+// Only the detail says which limit of challenges applies, and its number.
+const limits = [
+  [/(\d+) challenges from you or your address already wait/, "invitationsWait"],
+  [/(\d+) challenges from you or your address without a match/, "invitationsUnplayed"],
+  [/limit of (\d+) rated challenges in 7 days/, "ratedPerWeek"],
+] as const;
+
+const limit = (otherwise: keyof typeof en) => (detail: string): string => {
+  for (const [pattern, key] of limits) {
+    const n = pattern.exec(detail)?.[1];
+    if (n) return t(key, { n: Number(n) });
+  }
+  return t(otherwise);
+};
+
 export const challenge: Call = {
   [Code.NOT_FOUND]: text("challengeNotFound"),
   [Code.BAD_REQUEST]: text("challengeOpponents"),
   [Code.RULES_INVALID]: text("challengeSettings"),
-  [Code.CHALLENGES_FULL]: text("challengesWait"),
+  [Code.CHALLENGES_FULL]: limit("challengesWait"),
   [Code.MATCHES_FULL]: text("matchesFull"),
   [Code.NO_ACCOUNT]: text("ratedAccounts"),
 };
 
-export const ratedChallenge: Call = { ...challenge, [Code.CHALLENGES_FULL]: text("ratedLimit") };
+export const ratedChallenge: Call = { ...challenge, [Code.CHALLENGES_FULL]: limit("ratedLimit") };
 
 /** An unrated challenge in a JSON game, whose author checks the settings. */
 export const customChallenge: Call = { ...challenge, ...gameSettings };
 
 export const challengeAnswer: Call = {
   [Code.RULES_INVALID]: text("acceptSettings"),
-  [Code.CHALLENGES_FULL]: text("acceptLimit"),
+  [Code.CHALLENGES_FULL]: limit("acceptLimit"),
   [Code.MATCHES_FULL]: text("matchesFull"),
   [Code.NO_ACCOUNT]: text("ratedAccounts"),
 };

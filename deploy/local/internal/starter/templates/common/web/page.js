@@ -104,6 +104,7 @@ client.on("end", ({ standings, voided }) => {
 });
 
 async function play() {
+  localStorage.removeItem("canceled");
   byId("results").replaceChildren();
   try {
     await client.join("quiz"); // a queue in queues.json
@@ -114,7 +115,11 @@ async function play() {
 }
 
 byId("again").onclick = play;
-byId("cancel").onclick = () => client.cancel();
+byId("cancel").onclick = () => {
+  localStorage.setItem("canceled", "yes"); // a reload or a second tab then waits for Play
+  return client.cancel();
+};
 byId("stop").onclick = () => client.setAutoPlay(false);
 byId("here").onclick = () => client.takeOver();
-if (!client.standby) await play();
+if (localStorage.getItem("canceled")) showButtons();
+else if (!client.standby) await play();
