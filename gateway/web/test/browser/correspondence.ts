@@ -165,6 +165,8 @@ export function correspondence(on: ReturnType<typeof stage>): void {
     await first.tap("[data-does=abort]");
     await first.check("abort");
     await first.tap("[data-call=abort]");
+    await first.page.locator("dialog .place").first().waitFor();
+    await first.check("aborted");
     for (const p of players) {
       await p.tap("dialog footer .accent");
       await p.page.locator("[data-past] li").nth(1).waitFor();

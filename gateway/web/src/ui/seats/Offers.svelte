@@ -41,3 +41,12 @@
     </div>
   </Dialog>
 {/if}
+
+<style>
+  .buttons {
+    display: flex;
+    justify-content: end;
+    gap: var(--s3);
+    margin-top: var(--s4);
+  }
+</style>
