@@ -12050,11 +12050,12 @@ function browserTab(gateway, needsSession = () => true) {
 init_chat_pb();
 init_people_pb();
 init_wire();
-/** Makes a call that returns a code, and throws Refused with the server's reason unless the code is OK. */
-async function checked(what, call) {
-	let reason = `${what} was rejected`;
+var commonReasons = { [Code.NOT_SEATED]: "the player is not at a table" };
+/** Makes a call that returns a code, and throws Refused with the server's reason unless the code is OK. `reasons` stand in where the server gives none. */
+async function checked(what, call, reasons = {}) {
+	let reason;
 	const code = await call((detail) => reason = detail);
-	if (code !== Code.OK) throw new Refused(code, reason);
+	if (code !== Code.OK) throw new Refused(code, reason ?? [`${what} was rejected`, reasons[code] ?? commonReasons[code]].filter(Boolean).join(": "));
 }
 /** Awaits a call that throws, and reduces the detail of its error to the server's reason. Without one, the detail names the call. */
 async function explained(what, call) {
@@ -12831,7 +12832,7 @@ var GameClient = class {
 	}
 	/** Stops auto-play, or starts it. A table without auto-play throws NOT_OFFERED. */
 	setAutoPlay(on) {
-		return checked("setAutoPlay", () => this.core.autoPlay(on));
+		return checked("setAutoPlay", () => this.core.autoPlay(on), { [Code.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
 	}
 	/** Gives up the round and leaves the table, without an `end` event. The result of a correspondence match follows in matches(). */
 	async resign() {

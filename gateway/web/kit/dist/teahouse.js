@@ -8182,9 +8182,10 @@ function yu(e, t = () => !0) {
 	};
 }
 Yi(), Wi(), I();
-async function X(e, t) {
-	let n = `${e} was rejected`, i = await t((e) => n = e);
-	if (i !== r.OK) throw new L(i, n);
+var bu = { [r.NOT_SEATED]: "the player is not at a table" };
+async function X(e, t, n = {}) {
+	let i, a = await t((e) => i = e);
+	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? bu[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
@@ -8198,7 +8199,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var bu = [
+var xu = [
 	"game",
 	"rules",
 	"data",
@@ -8215,26 +8216,26 @@ var bu = [
 	"watchDelayS",
 	"openSeats"
 ];
-function xu(e) {
+function Su(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !bu.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${bu.join(", ")}`);
+	let t = Object.keys(e).find((e) => !xu.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${xu.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Su("rules", n),
-		data: Su("data", i)
+		rules: Cu("rules", n),
+		data: Cu("data", i)
 	};
 }
-function Su(e, t) {
+function Cu(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function Cu(e) {
+function wu(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8253,7 +8254,7 @@ function Cu(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function wu({ room: e, player: t }) {
+function Tu({ room: e, player: t }) {
 	if (e?.play) return {
 		code: `${e.code}`.padStart(6, "0"),
 		isHost: e.members[0]?.player === t?.id,
@@ -8265,13 +8266,13 @@ function wu({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: Cu(e.play),
+		settings: wu(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0
 	};
 }
 I();
-var Tu = [
+var Eu = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8279,9 +8280,9 @@ var Tu = [
 	"queue",
 	"rated"
 ];
-function Eu(e) {
-	let t = Object.keys(e).find((e) => !Tu.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Tu.join(", ")}`);
+function Du(e) {
+	let t = Object.keys(e).find((e) => !Eu.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Eu.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -8290,21 +8291,21 @@ function Eu(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? xu(o) : l
+		play: o ? Su(o) : l
 	};
 }
-var Du = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, Ou = {
+var Ou = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, ku = {
 	[Ao.WAITING]: "waiting",
 	[Ao.STARTED]: "started"
-}, ku = {
+}, Au = {
 	[ua.DECLINED]: "declined",
 	[ua.WITHDRAWN]: "withdrawn",
 	[ua.EXPIRED]: "expired"
 };
-function Au({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function ju({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: Ou[t] ?? "ended",
+		state: ku[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8312,25 +8313,25 @@ function Au({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? Cu(r) : { game: "" },
+		settings: r ? wu(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: ku[l],
+		outcome: Au[l],
 		endedBy: u || void 0
 	};
 }
-var ju = {
+var Mu = {
 	[ua.RECEIVED]: "received",
 	[ua.ACCEPTED]: "accepted",
-	...ku
+	...Au
 };
-function Mu({ kind: e, id: t, by: n, title: r }) {
-	return ju[e] && {
-		kind: ju[e],
+function Nu({ kind: e, id: t, by: n, title: r }) {
+	return Mu[e] && {
+		kind: Mu[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8354,41 +8355,41 @@ function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o
 		...a && { emote: Ki[a]?.toLowerCase() }
 	};
 }
-function Nu(e, t, n, r) {
+function Pu(e, t, n, r) {
 	return Z(t, e.ask(t, qi, n, Ji, r));
 }
-function Pu(e) {
+function Fu(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function Fu(e, t, n, r) {
-	return Pu(n), (await Nu(e, t, {
+async function Iu(e, t, n, r) {
+	return Fu(n), (await Pu(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
 al(), I();
-var Iu = {
+var Lu = {
 	[ma.RESIGNED]: "resigned",
 	[ma.TIMEOUT]: "timeout",
 	[ma.FINISHED]: "finished"
-}, Lu = {
+}, Ru = {
 	[V.OPEN]: "open",
 	[V.PAUSED]: "paused",
 	[V.FINISHED]: "finished"
-}, Ru = {
+}, zu = {
 	[N.STARTED]: "started",
 	[N.YOUR_TURN]: "turn",
 	[N.FINISHED]: "finished",
 	[N.UNQUEUED]: "unqueued"
-}, zu = (e) => Number(e) || void 0;
-function Bu(e) {
+}, Bu = (e) => Number(e) || void 0;
+function Vu(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === V.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: Lu[e.state] ?? "unreachable",
+		state: Ru[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8410,21 +8411,21 @@ function Bu(e) {
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: Iu[e.out],
+		out: Lu[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: zu(e.deadlineUnixMs),
-		restoredAt: zu(e.restoredUnixMs),
+		deadline: Bu(e.deadlineUnixMs),
+		restoredAt: Bu(e.restoredUnixMs),
 		ending: il[e.ending],
 		reason: e.reason || void 0,
-		endedAt: zu(e.endedUnixMs)
+		endedAt: Bu(e.endedUnixMs)
 	};
 }
-function Vu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function Hu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(Bu),
-		challenges: n.map(Au),
-		endedChallenges: r.map(Au),
+		matches: e.map(Vu),
+		challenges: n.map(ju),
+		endedChallenges: r.map(ju),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8436,16 +8437,16 @@ function Vu({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function Hu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return Ru[e] && {
-		kind: Ru[e],
+function Uu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return zu[e] && {
+		kind: zu[e],
 		id: t || void 0,
-		deadline: zu(n),
+		deadline: Bu(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function Uu({ id: e, body: t }) {
+function Wu({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
 		message: $(t.value, "match")
@@ -8454,14 +8455,14 @@ function Uu({ id: e, body: t }) {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? Iu[t.value] : void 0;
+	let n = t.case === "out" ? Lu[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
 al();
-function Wu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
+function Gu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
 	let c = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
@@ -8478,7 +8479,7 @@ function Wu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function Gu(e) {
+function Ku(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, finalView: s } = e, c = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
@@ -8500,7 +8501,7 @@ function Gu(e) {
 	};
 }
 Rc(), Bl();
-function Ku(e, t, n) {
+function qu(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
@@ -8525,10 +8526,10 @@ function Ku(e, t, n) {
 		table: r
 	};
 }
-function qu(e, t, n) {
+function Ju(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = Ku(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = qu(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8540,7 +8541,7 @@ function qu(e, t, n) {
 	return i;
 }
 I();
-var Ju = 1e3, Yu = [
+var Yu = 1e3, Xu = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8548,7 +8549,7 @@ var Ju = 1e3, Yu = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], Xu = /* @__PURE__ */ new WeakMap(), Zu = class e {
+], Zu = /* @__PURE__ */ new WeakMap(), Qu = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8565,10 +8566,10 @@ var Ju = 1e3, Yu = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = Xu.get(t);
+		let r = Zu.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		Xu.set(t, i), i.#f();
+		Zu.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8591,7 +8592,7 @@ var Ju = 1e3, Yu = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await Fu(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Iu(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", Ha, {}, Ua, this.id).catch(() => {}));
@@ -8615,14 +8616,14 @@ var Ju = 1e3, Yu = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (Yu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), Ju) : (this.#d(), this.#v("error", [e])));
+			this.#s || (Xu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), Yu) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? qu(this.#i, e, Date.now()) : [Ku(void 0, e, Date.now())];
+			t = this.#i ? Ju(this.#i, e, Date.now()) : [qu(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -8640,14 +8641,14 @@ var Ju = 1e3, Yu = [
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [Gu(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [Ku(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 po(), I();
-var Qu = class {
+var $u = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -8670,16 +8671,16 @@ var Qu = class {
 		};
 	}
 	get room() {
-		return wu(this.core.state);
+		return Tu(this.core.state);
 	}
 	get queueStage() {
-		return ed(this.core.state);
-	}
-	get autoPlay() {
 		return td(this.core.state);
 	}
-	get standby() {
+	get autoPlay() {
 		return nd(this.core.state);
+	}
+	get standby() {
+		return rd(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -8692,11 +8693,11 @@ var Qu = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in rd) return this.#a(rd[e], t);
-		let n = e === "lost" ? ad.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in id) return this.#a(id[e], t);
+		let n = e === "lost" ? od.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = ad[e](r);
-			i !== n && (n = i, (i !== void 0 || id.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = od[e](r);
+			i !== n && (n = i, (i !== void 0 || ad.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -8718,16 +8719,16 @@ var Qu = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).queues.map($u);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).queues.map(ed);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).correspondence.map($u);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).correspondence.map(ed);
 	}
 	async matches() {
-		return this.#r = !0, Vu(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, Hu(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Bu);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Vu);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -8737,10 +8738,10 @@ var Qu = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return Au(await Z("sending the challenge", this.core.sendChallenge(Eu(e))));
+		return ju(await Z("sending the challenge", this.core.sendChallenge(Du(e))));
 	}
 	async challengeRematch(e) {
-		return Au(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return ju(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -8758,10 +8759,10 @@ var Qu = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return Au(await Z(`${e}Challenge`, this.core.challenge(e, Du(t))));
+		return ju(await Z(`${e}Challenge`, this.core.challenge(e, Ou(t))));
 	}
 	async sayInMatch(e, t) {
-		return Pu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return Fu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
 		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => $(e, "match"));
@@ -8827,7 +8828,7 @@ var Qu = class {
 		}
 	}
 	setAutoPlay(e) {
-		return X("setAutoPlay", () => this.core.autoPlay(e));
+		return X("setAutoPlay", () => this.core.autoPlay(e), { [r.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
 	}
 	async resign() {
 		this.table && !this.table.ended && (this.#n = this.table.id), this.#t = this.table?.id ?? this.#t;
@@ -8887,7 +8888,7 @@ var Qu = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, xu(e);
+		return this.#r ||= !!e?.correspondence, Su(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -8924,13 +8925,13 @@ var Qu = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = $(await Fu(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = $(await Iu(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Nu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
+		return (await Pu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
@@ -8956,7 +8957,7 @@ var Qu = class {
 		}));
 	}
 	async watch(e) {
-		return Zu.open(this.core, Q("table", e));
+		return Qu.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -8980,7 +8981,7 @@ var Qu = class {
 		this.core.close();
 	}
 };
-function $u({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function ed({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9001,23 +9002,23 @@ function $u({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function ed({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function td({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-var td = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, nd = ({ standby: e }) => e && {
+var nd = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, rd = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, rd = {
-	match: (e) => e.case === "matchChanged" && Hu(e.value),
-	matchNews: (e) => e.case === "matchNews" && Uu(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Mu(e.value),
-	result: (e) => e.case === "roundResult" && Wu(e.value),
+}, id = {
+	match: (e) => e.case === "matchChanged" && Uu(e.value),
+	matchNews: (e) => e.case === "matchNews" && Wu(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Nu(e.value),
+	result: (e) => e.case === "roundResult" && Gu(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, id = [
+}, ad = [
 	"prompt",
 	"turn",
 	"room",
@@ -9026,7 +9027,7 @@ var td = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.
 	"queue",
 	"autoPlay",
 	"standby"
-], ad = {
+], od = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9044,16 +9045,16 @@ var td = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && co(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Gu(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Ku(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, wu(e)],
-	queue: (e) => [ed(e), ed(e)],
-	autoPlay: (e) => [td(e) || void 0, td(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, nd(e)] : [],
+	room: (e) => [e.room, Tu(e)],
+	queue: (e) => [td(e), td(e)],
+	autoPlay: (e) => [nd(e) || void 0, nd(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, rd(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 po(), I(), i();
-async function od(e, t = {}) {
+async function sd(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
 	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = sc(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
@@ -9092,6 +9093,6 @@ async function od(e, t = {}) {
 	} finally {
 		clearTimeout(ie), ae?.();
 	}
-	return new Qu(p);
+	return new $u(p);
 }
-export { r as Code, Qu as GameClient, L as Refused, od as connect, lo as mayAbort, co as mayAcceptDraw, uo as mayLeave, so as mayOfferDraw, ru as openClient, mo as timeLeft, sc as webSocket };
+export { r as Code, $u as GameClient, L as Refused, sd as connect, lo as mayAbort, co as mayAcceptDraw, uo as mayLeave, so as mayOfferDraw, ru as openClient, mo as timeLeft, sc as webSocket };
