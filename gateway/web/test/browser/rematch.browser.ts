@@ -27,11 +27,17 @@ beforeAll(async () => {
 const shown = (p: Player, selector: string, text: string | RegExp) => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
 const rematch = (p: Player, stage: string) => p.page.locator(`[data-rematch=${stage}]`).waitFor();
 
-/** Logs in as a guest, and chooses one hand of gomoku in the second queue. */
 async function guest(name: string, look: Look, prepare?: (page: Page) => Promise<unknown>): Promise<Player> {
   const p = await Player.enter(on, look, prepare);
   await p.page.locator(".door input").fill(name);
   await p.tap("form .main");
+  await p.page.locator(".cards").waitFor();
+  return p;
+}
+
+/** Logs in as a guest, and chooses one hand of gomoku in the second queue. */
+async function blitzPlayer(...login: Parameters<typeof guest>): Promise<Player> {
+  const p = await guest(...login);
   await p.page.locator(".cards .card").filter({ hasText: /(Gomoku|五子棋) · blitz/ }).click();
   await p.tap(".hero .choices > :last-child label:has([value='1'])");
   return p;
@@ -58,7 +64,7 @@ async function finish(players: Player[]): Promise<void> {
 }
 
 test("one click each starts a rematch: after a reload, at once from both sides, and after an abort", async () => {
-  const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
+  const [ann, bob] = await Promise.all([blitzPlayer("Ann", desktop), blitzPlayer("Bob", phone)]);
   for (const p of [ann, bob]) await p.check("lobby-two-queues");
   await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
   const first = await seated(ann, bob);
@@ -108,7 +114,7 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
 });
 
 test("a player returns from auto-play in a private room with two bots, which plays again with one click each", async () => {
-  const [ann, bob] = [await guest("Ann", desktop), await guest("Bob", phone)];
+  const [ann, bob] = await Promise.all([guest("Ann", desktop), guest("Bob", phone)]);
   await ann.page.evaluate(() => (location.hash = "#/room"));
   await ann.tap(".none > button");
   await ann.tap("[data-does=edit]");
@@ -137,8 +143,8 @@ test("a player returns from auto-play in a private room with two bots, which pla
 });
 
 test("a rematch of three waits for all, and a lone player is told of a move to another table", async () => {
-  const all = [await guest("Ann", desktop), await guest("Bob", phone), await guest("Cy", { ...phone, language: "en" }), await guest("Dee", { ...desktop, language: "zh" })];
-  const [ann, bob, cy, dee] = all as [Player, Player, Player, Player];
+  const all = await Promise.all([guest("Ann", desktop), guest("Bob", phone), guest("Cy", { ...phone, language: "en" }), guest("Dee", { ...desktop, language: "zh" })]);
+  const [ann, bob, cy, dee] = all;
   const three = [ann, bob, cy];
   async function queue(mode: string, players: Player[]): Promise<void> {
     for (const p of players) await p.tap(`.cards .card:has-text('· ${mode}')`);
@@ -187,7 +193,7 @@ test("a rematch of three waits for all, and a lone player is told of a move to a
 });
 
 test("a name at a seat opens the profile, and a block keeps rematch offers away", async () => {
-  const [cy, dee] = [await guest("Cy", phone), await guest("Dee", desktop, (page) => page.clock.install())];
+  const [cy, dee] = await Promise.all([blitzPlayer("Cy", phone), blitzPlayer("Dee", desktop, (page) => page.clock.install())]);
   await Promise.all([cy, dee].map((p) => p.tap(".hero .main")));
   await seated(cy, dee);
   await dee.tap("[data-plate]:has-text('Cy') .about");
@@ -217,7 +223,7 @@ test("a name at a seat opens the profile, and a block keeps rematch offers away"
 });
 
 test("a name on a challenge or a match opens the profile, and a withdrawn challenge names the opponent", async () => {
-  const [fay, gus] = [await guest("Fay", desktop), await guest("Gus", phone)];
+  const [fay, gus] = await Promise.all([guest("Fay", desktop), guest("Gus", phone)]);
   const { player } = (await (await on.cluster.request(gus.page, "/api/v1/me")).json()) as { player: string };
   await gus.tap("nav a[href='#/matches']");
   async function challenge(): Promise<void> {
@@ -246,7 +252,7 @@ test("a name on a challenge or a match opens the profile, and a withdrawn challe
 test("a join that is not admitted shows the wait, and Cancel leaves no ticket", async () => {
   // The test holds a join back, as a crowded gateway does, and admits it just before its withdrawal arrives.
   let withdrawals = 0;
-  const eve = await guest("Eve", phone, (page) =>
+  const eve = await blitzPlayer("Eve", phone, (page) =>
     page.routeWebSocket(/\/ws/, (socket) => {
       const server = socket.connectToServer();
       const held: (string | Buffer)[] = [];
