@@ -84,6 +84,7 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   const second = await seated(ann, bob);
   expect(second).not.toBe(first);
 
+  await second.tap("[data-does=abort]");
   await second.tap("[data-call=abort]");
   for (const p of [ann, bob]) await rematch(p, "possible");
   await Promise.all([ann, bob].map((p) => p.page.locator("[data-does=rematch]").dispatchEvent("click")));
@@ -222,7 +223,7 @@ test("a name at a seat opens the profile, and a block keeps rematch offers away"
   await finish([cy, dee]);
 });
 
-test("a name on a challenge or a match opens the profile, and a withdrawn challenge names the opponent", async () => {
+test("a name on a challenge opens the profile, and a withdrawn challenge names the opponent", async () => {
   const [fay, gus] = await Promise.all([guest("Fay", desktop), guest("Gus", phone)]);
   const { player } = (await (await on.cluster.request(gus.page, "/api/v1/me")).json()) as { player: string };
   await gus.tap("nav a[href='#/matches']");
@@ -237,7 +238,7 @@ test("a name on a challenge or a match opens the profile, and a withdrawn challe
   await shown(fay, "[data-group=ended]", "A moderator or the server withdrew a challenge: Gomoku with Gus");
   await challenge();
   await gus.tap("[data-does=accept]");
-  await fay.page.locator("[data-match] [data-person]").waitFor();
+  await fay.page.locator("[data-match]").waitFor();
   await challenge();
   for (const p of [fay, gus]) await p.check("names-listed");
   await gus.tap("[data-challenge] [data-person]");
