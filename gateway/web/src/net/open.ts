@@ -59,7 +59,7 @@ const mostNonsense = 3; // views of a table in a row that cannot be understood, 
 /** Refusals that are nobody's fault, or that the screen shows in another way. */
 const silent = new Set([Code.OK, Code.PROMPT_GONE, Code.SUPERSEDED, Code.LOGGED_OUT]);
 
-const actions: Record<TableAct, TableAction> = {
+const actions: Record<Exclude<TableAct, "resign">, TableAction> = {
   offerDraw: TableAction.OFFER_DRAW, acceptDraw: TableAction.ACCEPT_DRAW, declineDraw: TableAction.DECLINE_DRAW, abort: TableAction.ABORT,
   sitOut: TableAction.SIT_OUT, sitIn: TableAction.SIT_IN, changeTable: TableAction.MOVE_TABLE,
 };
@@ -762,7 +762,7 @@ class Playing implements Client {
   }
 
   async act(what: TableAct, explain?: Explain): Promise<Code> {
-    const { code, detail } = await this.move({ action: actions[what] });
+    const { code, detail } = await this.move(what === "resign" ? { resign: true } : { action: actions[what] });
     if (detail) explain?.(detail);
     this.notice(code, "move");
     return code;
@@ -908,6 +908,7 @@ class Playing implements Client {
           let code = outcome(err, explain);
           // Whoever follows the link of his own room is there.
           if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
+          if (code === Code.NO_ROOM && what === "leave") code = Code.OK; // a rematch and Play now can both leave
           const game = (words as RoomWords<"change">).play?.game || e.rooms.room?.play?.game;
           if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
           done(code);

@@ -19,7 +19,7 @@ import { offers } from "./lobby/offers";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
   import { needsSession } from "./standby/needs";
-  import { isOptional, isPractice, vacate } from "./table/leave";
+  import { isOptional, isPractice, vacate, vacateWithRoom } from "./table/leave";
   import { count, explain, gameSettings, moment, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
@@ -112,7 +112,7 @@ import { offers } from "./lobby/offers";
   const play = (wish: Wish) =>
     during(async () => {
       attention.allow(); // the tap lets the page make a sound later
-      await vacate(client);
+      await vacateWithRoom(client);
       const code = await client.join(wish);
       if (code === Code.OK) settings.wish = wish;
       if (code === Code.SUPERSEDED) toast(t("SUPERSEDED"), { holds: () => !!standby });

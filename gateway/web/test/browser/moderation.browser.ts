@@ -167,7 +167,7 @@ test("a moderator opens the evidence against a guest, and a ban takes the guest'
   await dan.check("moderation-running", page);
 
   const resign = (p: Player) => p.page.getByRole("button", { name: /^(Resign|认输)$/ });
-  const onTurn = await Promise.any([dan, eve].map((p) => resign(p).waitFor().then(() => p)));
+  const onTurn = await Promise.any([dan, eve].map((p) => p.page.locator(".board [aria-disabled=false]").first().waitFor().then(() => p)));
   await resign(onTurn).click();
   await resign(onTurn).click();
   const patient = { interval: 300 }; // within the rate limit

@@ -37,6 +37,11 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
   // The number of hands chosen for one game does not carry over to another.
   const kept = (o: Offer) => (o.mode.game === offer?.mode.game ? picked : { ...picked, hands: undefined });
   const pick = (o: Offer, more: Partial<Wish> = {}) => (picked = { ...kept(o), queue: o.queue.name, mode: o.mode.name, ...more });
+  let hero: HTMLElement | undefined = $state();
+  function feature(o: Offer): void {
+    pick(o);
+    hero?.scrollIntoView({ block: "nearest" });
+  }
   const numbers = (list: number[]) => list.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }));
 
   const title = (o: Offer) => (hasTwin(all, o) ? `${nameOf(o.mode.name)} · ${nameOf(o.queue.name)}` : nameOf(o.mode.name));
@@ -62,7 +67,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
 <div class="lobby">
   <div class="games">
     {#if offer && wish}
-      <section class="hero" aria-labelledby="game">
+      <section class="hero" bind:this={hero} aria-labelledby="game">
         <div class="words">
           <h1 id="game">{title(offer)}</h1>
           <p class="says"><b class="rated" data-rated={isRated(offer)}>{rated(offer)}</b> {says(offer)}</p>
@@ -110,7 +115,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
       <ul class="cards" aria-label={t("alsoHere")}>
         {#each others(all, offer) as o (o)}
           <li>
-            <button class="card" onclick={() => pick(o)}>
+            <button class="card" onclick={() => feature(o)}>
               <Picture of={picture(o)} />
               <b>{apart(o.queue) ? nameOf(o.queue.name) : title(o)}</b>
               <span class="quiet">{says(o)}</span>
@@ -162,6 +167,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     background: radial-gradient(ellipse at 70% 25%, var(--felt-1), var(--felt-2) 60%, var(--felt-3));
     color: var(--felt-text);
     overflow: hidden;
+    scroll-margin-top: 72px; /* below the page's header */
   }
   .hero.empty {
     place-items: center;

@@ -25,7 +25,10 @@
   {#if room}
     <h2>{t("yourRoom", { code: spoken(room.code) })}</h2>
     <p>{common("here", { n: room.members.length })}</p>
-    <a class="button accent" href={address("room")}>{common("toRoom")}</a>
+    <div class="row">
+      <a class="button accent" href={address("room")}>{common("toRoom")}</a>
+      <button class="button" data-does="leaveRoom" onclick={() => void client.room("leave", {})}>{t("leaveRoom")}</button>
+    </div>
   {:else}
     <h2>{t("privateRoom")}</h2>
     <Enter {client} />
@@ -81,6 +84,11 @@
   .card {
     display: grid;
     gap: var(--s3);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
   }
   .button {
     justify-self: start;

@@ -11,7 +11,7 @@
   let { client, floats = false }: { client: Client; floats?: boolean } = $props();
 
   const rematch = $derived(liveRematch(client));
-  const { stage, opponents } = $derived($rematch);
+  const { stage, mayAsk, opponents } = $derived($rematch);
   const blocks = $derived(peopleOf(client).blocked.some(({ player }) => opponents.some(({ id }) => id === String(player))));
   const asked = $derived(stage === "waiting" || stage === "starting");
   const othersRemain = $derived(hasFailed($rematch) && opponents.length > 1 && ($client.room?.members.length ?? 0) > 1);
@@ -29,14 +29,15 @@
 {#if stage !== "none" && !blocks}
   <section class:floats class:queued={!!$client.ticket} aria-label={t("title")} data-rematch={stage}>
     <p role="status">{statusOf($rematch)}</p>
-    {#if stage === "possible"}
+    {#if mayAsk}
       <button class="button" data-does="rematch" onclick={() => rematch.ask()}>{t("ask")}</button>
     {:else if stage === "offered"}
       <button class="button accent" data-does="rematch" onclick={() => rematch.ask()}>{t("accept")}</button>
       <button class="button" data-does="declineRematch" onclick={() => rematch.decline()}>{t("decline")}</button>
     {:else if asked}
       <button class="button cancel" data-does="cancelRematch" onclick={() => rematch.decline()}>{common("cancel")}</button>
-    {:else if othersRemain}
+    {/if}
+    {#if othersRemain}
       <button class="button" data-does="openRoom" onclick={() => rematch.openRoom()}>{t("openRoom")}</button>
     {/if}
   </section>

@@ -51,6 +51,7 @@ function page(seats = [ann, bob], storage = { text: "" }, start: Partial<ClientS
   return {
     rematch, storage, codes, set,
     calls: () => calls.splice(0),
+    mayAsk: () => view.mayAsk,
     shows: () => [view.stage, ...view.names].join(" "),
     room: (members: bigint[], ready: bigint[] = [], play: object = {}, ticket = 0n) =>
       set({
@@ -144,6 +145,25 @@ test("an offer is withdrawn, declined or expires", async () => {
   p.offer(bob);
   p.decline(bob);
   expect([p.shows(), p.calls()]).toEqual(["withdrawn Bob", []]);
+});
+
+test("a canceled or declined rematch can be asked for again if the request would reach the opponent", async () => {
+  const p = page();
+  p.offer(bob);
+  expect(p.mayAsk()).toBe(false);
+  p.decline(bob);
+  expect([p.shows(), p.mayAsk()]).toEqual(["withdrawn Bob", true]);
+  await p.rematch.ask();
+  await p.room([ann]);
+  p.decline(bob);
+  expect([p.shows(), p.mayAsk()], "the server notifies only once").toEqual(["declined Bob", false]);
+  await p.room([ann, bob]);
+  expect(p.mayAsk()).toBe(true);
+
+  const deserted = page();
+  deserted.offer(bob);
+  deserted.decline(bob, true);
+  expect(deserted.mayAsk()).toBe(false);
 });
 
 test("a request survives a reload", async () => {

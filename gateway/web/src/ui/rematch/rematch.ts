@@ -38,6 +38,7 @@ interface Saved {
 export interface RematchView {
   stage: "none" | "possible" | "offered" | "waiting" | "starting" | "declined" | "withdrawn" | "left" | "unanswered";
   names: string[]; // of the players that have offered, are awaited, or have ended it
+  mayAsk: boolean; // a request would reach every opponent
   opponents: Opponent[];
   room: number; // as in Saved
 }
@@ -80,7 +81,7 @@ export class Rematch {
   readonly #client: Client;
   readonly #page: Surroundings;
   readonly #readers = new Set<(view: RematchView) => void>();
-  #view: RematchView = { stage: "none", names: [], opponents: [], room: 0 };
+  #view: RematchView = { stage: "none", names: [], mayAsk: false, opponents: [], room: 0 };
   #saved: Saved = { player: "", room: 0 };
   #stored = ""; // #saved as it was last read or written
   #ending: Pick<RematchView, "stage" | "names"> | undefined; // why an opponent has ended the last request or offer
@@ -326,9 +327,16 @@ export class Rematch {
     }
     const offerers = this.#offerers();
     if (offerers.length > 0) return { stage: "offered", names: offerers.map(({ name }) => name) };
+    return this.#ending ?? { stage: this.#mayAsk() ? "possible" : "none", names: [] };
+  }
+
+  #mayAsk(): boolean {
+    const { round } = this.#saved;
+    const { room } = this.#client.state;
+    if (!round || this.#pending(round) || this.#ending?.stage === "left") return false;
     const hasCompany = round.opponents.length > 0 || !!room;
     const reachesAll = !round.called || absent(round, room).length === 0;
-    return this.#ending ?? { stage: hasCompany && reachesAll ? "possible" : "none", names: [] };
+    return hasCompany && reachesAll;
   }
 
   #publish(): void {
@@ -341,7 +349,7 @@ export class Rematch {
     const deadlines = [round?.request?.until ?? 0, ...Object.values(round?.offers ?? {})].filter((at) => at > Date.now());
     if (deadlines.length > 0) this.#timer = setTimeout(() => this.#update(), Math.min(...deadlines) - Date.now());
 
-    const view = { ...this.#stage(this.#client.state), opponents: round?.opponents ?? [], room };
+    const view = { ...this.#stage(this.#client.state), mayAsk: this.#mayAsk(), opponents: round?.opponents ?? [], room };
     if (same(view, this.#view)) return;
     this.#view = view;
     for (const read of this.#readers) read(view);

@@ -14,6 +14,7 @@
   const at = $derived(steps.indexOf(connection.stage as (typeof steps)[number]));
   const wait = $derived(Math.max(0, Math.ceil((connection.nextTry - now) / 1000)));
   const planned = $derived(connection.code === Code.SHUTTING_DOWN);
+  const clockRuns = $derived(!table.untimed && !!(table.waits || table.match));
   const says = $derived(
     planned ? "" : wait > 0 ? t("tryNext", { n: connection.tries + 1, wait }) : t("trying", { n: connection.tries + 1 }),
   );
@@ -31,7 +32,7 @@
       {/each}
     </ol>
     {#if wait > 0}<button class="button accent" onclick={go}>{t("now")}</button>{/if}
-    <p>{t(table.untimed ? "awayUntimed" : table.waits || table.match ? "awayWaits" : "awaySays")}</p>
+    <p class:urgent={clockRuns}>{t(clockRuns ? "awayWaits" : table.untimed ? "awayUntimed" : "awaySays")}</p>
   {/if}
 </Ask>
 
@@ -72,8 +73,8 @@
     color: #c6bba6;
     font-size: 12px;
   }
-  :global(.portrait) p,
-  :global(.landscape) p {
+  :global(.portrait) p:not(.urgent),
+  :global(.landscape) p:not(.urgent) {
     display: none;
   }
   :global(.brief) li:not(.now) {

@@ -156,7 +156,8 @@
   }
   .small .state {
     bottom: -13px;
-    left: 28px;
+    left: 4px;
+    max-width: 100%;
   }
   .small > :global(.badge) {
     font-size: 12px;
@@ -187,9 +188,7 @@
       font-size: 10px;
     }
     .small .state {
-      left: 4px;
       height: 14px;
-      max-width: 100%;
       line-height: 14px;
     }
   }

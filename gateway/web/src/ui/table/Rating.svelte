@@ -14,6 +14,7 @@
 
   let { client, table }: { client: Client; table: TableState } = $props();
 
+  let changed = $state(false);
   async function result(): Promise<string> {
     if (table.untimed || table.unrated || table.chairs || table.aborted) return t("unrated");
     const [rated, [last], { queues, correspondence }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
@@ -23,6 +24,7 @@
     const mode = String((!table.json && table.rules.mode) || table.game);
     const rating = Number(rated.find((r) => r.mode === mode)?.rating ?? 0);
     if (rating === 0) return t("unrated"); // such as a round against bots only
+    changed = true;
     if (last.ratingChange !== undefined) return t("ratingChange", { rating, change: count(last.ratingChange, true) });
     return before > 0 ? t("ratingChange", { rating, change: count(rating - before, true) }) : t("ratingNow", { rating });
   }
@@ -46,11 +48,17 @@
 </script>
 
 <p data-rating>{#if coming}{#await coming}{t("ratingPending")}{:then text}{text}{:catch}{/await}{:else}{ofMatch}{/if}</p>
+{#if changed}<p class="note">{t("ratingSays")}</p>{/if}
 
 <style>
   p {
     margin-bottom: 10px;
     font-size: var(--fs-l);
     font-weight: 700;
+  }
+  .note {
+    color: var(--text-2);
+    font-size: var(--fs-s);
+    font-weight: 400;
   }
 </style>

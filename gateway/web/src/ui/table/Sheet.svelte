@@ -7,12 +7,13 @@
   interface Props {
     title: string;
     says?: string;
+    narrow?: boolean;
     close: () => void;
     children: Snippet;
     beside?: Snippet;
     foot: Snippet;
   }
-  let { title, says = "", close, children, beside, foot }: Props = $props();
+  let { title, says = "", narrow = false, close, children, beside, foot }: Props = $props();
 
   $effect(() => closesOnBack(() => close()));
 
@@ -25,6 +26,7 @@
 
 <dialog
   {@attach open}
+  class:narrow
   aria-label={title}
   oncancel={(e) => {
     e.preventDefault();
@@ -58,6 +60,9 @@
     background: var(--bg-2);
     box-shadow: var(--shadow);
     color: var(--text);
+  }
+  dialog.narrow {
+    width: min(720px, 100vw - 24px);
   }
   dialog::backdrop {
     background: rgb(6 14 11 / 0.62);

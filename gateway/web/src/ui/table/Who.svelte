@@ -46,7 +46,7 @@
       <div><dt>{t("tier")}</dt><dd>{t(`tier${rank(rating) as 1}`)}</dd></div>
     {/if}
     <div><dt>{t("points")}</dt><dd class="score">{count(who.score, true)}</dd></div>
-    <div hidden={isLone(client)}>
+    <div hidden={isLone(client) || (table.seat >= 0 && !who.own)}>
       <dt>{t("tableNumber")}</dt>
       <dd>
         <code>{table.id}</code>
