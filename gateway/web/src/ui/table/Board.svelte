@@ -65,7 +65,7 @@
   function place(point: number) {
     if (!question || stones.has(point) || Date.now() - opened < 250) return;
     if ((coarse.matches || confirms(table)) && chosen !== point) {
-      resigning = false;
+      resigning = undefined;
       panelHeight = panel.offsetHeight;
       chosen = point;
       return;
@@ -81,17 +81,30 @@
     (board.querySelector(`[data-point="${focus}"]`) as HTMLElement | null)?.focus();
   }
 
-  let resigning = $state(false);
+  let resigning: "hand" | "round" | undefined = $state();
   const exit = exitOf();
-  /** In a match of one hand, giving up the hand is giving up the match. */
+  const mayResign = $derived(!!question || (own >= 0 && !table.chairs));
+  /** Giving up a hand is a move, so off turn only the round can be given up. With one hand, they are the same. */
   function resign(): void {
-    if (exit.resign && table.hands === 1) exit.resign();
-    else resigning = true;
+    if (exit.resign && (table.hands === 1 || !question)) exit.resign();
+    else resigning = question ? "hand" : "round";
   }
+  function giveUp(): void {
+    void (resigning === "hand" ? client.place() : client.act("resign"));
+    resigning = undefined;
+  }
+  $effect(() => {
+    if (table.between || (resigning === "hand" && !table.question)) resigning = undefined;
+  });
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
   const result = $derived(boardResult(table));
-  const thinks = $derived(people[view?.turn ?? -1]?.name ?? "");
+  const turnText = $derived.by(() => {
+    const turn = view?.turn ?? -1;
+    if (question || turn === own) return t("yourStone");
+    const away = table.seats[turn]?.here === false && !table.match;
+    return t(away ? "theirStoneAway" : "theirStone", { name: people[turn]?.name ?? "" });
+  });
 </script>
 
 <svelte:window onpointerdown={() => sounds.wake()} onkeydown={() => sounds.wake()} />
@@ -129,35 +142,25 @@
           <Ask title={t(table.paused ? "paused" : "noLeader")} now={clock.now} calm />
         {:else if !view}
           <Ask title={t("sitting")} now={clock.now} calm />
-        {:else if resigning && question}
-          <Ask title={t(table.hands === 1 ? "resignSure" : "resignHandSure")} {question} now={clock.now}>
-            <button class="button" onclick={() => (resigning = false)}>{t("keepPlaying")}</button>
-            <button
-              class="button accent"
-              onclick={() => {
-                resigning = false;
-                void client.place();
-              }}
-            >
-              {t("resign")}
-            </button>
+        {:else if resigning}
+          <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {question} now={clock.now}>
+            <button class="button" onclick={() => (resigning = undefined)}>{t("keepPlaying")}</button>
+            <button class="button accent" data-call="resign" onclick={giveUp}>{t("resign")}</button>
           </Ask>
         {:else if question && chosen !== undefined}
           <Ask title={t("confirmStone")} says={t("confirmStoneSays")} {question} now={clock.now}>
             <button class="button" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
             <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
           </Ask>
-        {:else if question}
-          <Ask title={t("yourStone")} says={drawStatus(table) || colour(own)} {question} now={clock.now}>
-            {#if !table.drawOffer}<button class="button" onclick={resign}>{t("resign")}</button>{/if}
+        {:else}
+          <Ask title={turnText} says={drawStatus(table) || (question ? colour(own) : "")} {question} now={clock.now} calm={!question && !table.drawOffer}>
+            {#if mayResign}<button class="button" data-call="quit" onclick={resign}>{t("resign")}</button>{/if}
             <Offers {client} {table} />
           </Ask>
-        {:else}
-          <Ask title={view.turn === own ? t("yourStone") : t("theirStone", { name: thinks })} says={drawStatus(table)} now={clock.now} calm={!table.drawOffer}><Offers {client} {table} /></Ask>
         {/if}
       </div>
     </div>
-    <div class="board" bind:this={board} role="group" aria-label={t("board")} style:--size={size}>
+    <div class="board" class:as-white={!!view && view.black !== own} bind:this={board} role="group" aria-label={t("board")} style:--size={size}>
       <svg viewBox="-0.5 -0.5 {size} {size}" aria-hidden="true">
         {#each { length: size } as _, i (i)}<path d="M0 {i}H{size - 1}M{i} 0V{size - 1}" />{/each}
       </svg>
@@ -239,6 +242,7 @@
   }
   .board {
     position: relative;
+    --preview: rgb(29 42 51 / 0.45);
     --cell: calc(min(100cqh - 28px, 100cqw - 310px) / (var(--size) + 0.6));
     display: grid;
     grid-template-columns: repeat(var(--size), var(--cell));
@@ -246,6 +250,9 @@
     border-radius: 8px;
     background: linear-gradient(150deg, #dcb679, #c99a58);
     box-shadow: 0 12px 36px rgb(0 0 0 / 0.4);
+  }
+  .as-white {
+    --preview: rgb(255 255 255 / 0.7);
   }
   svg {
     position: absolute;
@@ -289,12 +296,12 @@
     outline-offset: 0;
   }
   .board .chosen i {
-    background: rgb(29 42 51 / 0.45);
+    background: var(--preview);
   }
   /* After a tap, a touch screen keeps hovering, which would look like a move. */
   @media (hover: hover) {
     .board button[aria-disabled="false"]:hover i {
-      background: rgb(29 42 51 / 0.45);
+      background: var(--preview);
     }
   }
   .portrait main {
@@ -313,6 +320,10 @@
   .portrait .question {
     grid-column: 1 / 3;
     min-height: 104px;
+  }
+  /* As high off turn as on turn, so that the board stays in place. */
+  .portrait .question > :global(.ask) {
+    padding-bottom: 15px;
   }
   .portrait .board {
     --cell: calc(min(100cqh - 190px, 100cqw - 16px) / (var(--size) + 0.6));

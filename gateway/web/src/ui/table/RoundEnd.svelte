@@ -78,7 +78,7 @@
   }
 </script>
 
-<Sheet title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver")} {close}>
+<Sheet narrow title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver")} {close}>
   {#if result}<p class="reason" data-ending={table.drawn ? "draw" : table.ending}><bdi>{result}</bdi></p>{/if}
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
@@ -93,6 +93,7 @@
     {/each}
   </ol>
   <Rating {client} {table} />
+  {#if !table.match}<p><button class="button small" data-does="board" onclick={close}>{t("toBoard")}</button></p>{/if}
   {#if table.finalView !== undefined}
     <section data-final>
       <h3>{t("finalView")}</h3>
