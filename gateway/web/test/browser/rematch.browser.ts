@@ -95,6 +95,7 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   await rematch(ann, "offered");
   await bob.tap("[data-does=cancelRematch]");
   await shown(ann, "[data-rematch]", "Bob canceled the rematch");
+  await shown(ann, "[data-does=rematch]", "unrated");
   await bob.tap("[data-does=rematch]");
   await ann.tap("[data-does=declineRematch]");
   await shown(bob, "[data-rematch]", "Ann 拒绝了再战");
@@ -110,6 +111,24 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   await rematch(bob, "offered");
   await bob.check("rematch-in-lobby");
   await bob.tap("[data-does=rematch]");
+  const waiting = (await seated(ann, bob)) === ann ? bob : ann;
+  for (const p of [ann, bob]) await p.check("board-turns");
+
+  // A player resigns off turn. Browsers that know nothing of the rematch then find its room, which must not hold them.
+  await waiting.tap("[data-call=quit]");
+  await waiting.tap("[data-call=resign]");
+  await shown(waiting, "[data-ending=resignation]", /You resigned|你已认输/);
+  for (const p of [ann, bob]) {
+    await p.tap("[data-does=board]");
+    await p.page.locator("dialog").waitFor({ state: "detached" });
+    await p.page.addInitScript(() => localStorage.removeItem("teahouse.rematch"));
+    await p.page.goto(on.cluster.url);
+    await p.page.locator("[data-does=leaveRoom]").waitFor();
+    await p.check("room-left-over");
+  }
+  await bob.tap("[data-does=leaveRoom]");
+  await bob.page.locator("[data-does=leaveRoom]").waitFor({ state: "detached" });
+  await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
   await seated(ann, bob);
   await finish([ann, bob]);
 });
