@@ -22,6 +22,9 @@ const (
 	plainCookie  = "teahouse"
 )
 
+// headerLive marks a login whose player has a live seat or ticket, so that a page can ask before it takes them from another device.
+const headerLive = "Teahouse-Live"
+
 // tokenPrefix begins every token of package token.
 const tokenPrefix = "v4.public."
 
@@ -153,6 +156,9 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 	if refusal := s.call(a, req, m.Scope, login); refusal != nil {
 		a.refuse(refusal.Code, refusal.Detail)
 		return
+	}
+	if login.Table != 0 || login.Ticket != 0 {
+		a.w.Header().Set(headerLive, "1")
 	}
 	s.keep(a, login.Token)
 	s.reply(a, &wirepb.HttpLogin{Player: login.Player, Name: login.Name, Guest: login.EndsUnix == 0})

@@ -45,3 +45,17 @@ func TestNameFromUserInfoReachesTheLogin(t *testing.T) {
 		}
 	}
 }
+
+func TestLoginReportsALiveSeatOrTicket(t *testing.T) {
+	w := newWorld(t, nil)
+	for login, want := range map[*wirepb.LoginReply]string{{Player: 7}: "", {Player: 7, Table: 3}: "1", {Player: 7, Ticket: 3}: "1"} {
+		payload, err := proto.Marshal(login)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.nodes.answer(&linkpb.Response{Payload: payload})
+		if got := w.ask("POST", "/api/v1/auth/oidc", `{"idToken":"jwt"}`).header.Get("Teahouse-Live"); got != want {
+			t.Errorf("%v: Teahouse-Live is %q, want %q", login, got, want)
+		}
+	}
+}

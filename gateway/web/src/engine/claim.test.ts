@@ -26,8 +26,8 @@ test.each([
   ["a new page that only reads", loaded, reading, ["nobody"]],
   ["a page that loads in the background", () => loaded(false), playing, ["nobody"]],
   ["a page that is hidden again", loaded, { ...playing, visible: false }, ["nobody"]],
-  ["a superseded page", () => superseded("live"), playing, []],
-  ["a superseded page whose program makes a call", () => after(superseded("live"), (c) => c.needed(20_000)), playing, []],
+  ["a superseded page", () => superseded("live"), playing, ["nobody"]],
+  ["a superseded page whose program makes a call", () => after(superseded("live"), (c) => c.needed(20_000)), playing, ["nobody"]],
   ["a superseded page that the player clicks", () => after(superseded("idle"), (c) => c.touched(20_000)), playing, ["nobody", "idle"]],
   ["a table that the player returns to", () => returned("live"), playing, ["nobody", "idle", "hidden"]],
   ["a lobby that the player returns to", () => returned("idle"), playing, ["nobody", "idle"]],
@@ -70,6 +70,14 @@ test.each([[500, false, true], [5000, false, false], [5000, true, true], [120_00
   },
 );
 
+test("a page resumes a free session after a loss, but not again without the player", () => {
+  const claim = superseded("live");
+  expect(claim.due).toBe(10_000 + CHECK_EVERY_MS);
+  claim.took();
+  claim.superseded(20_000, "live", false);
+  expect(claim.due).toBeUndefined();
+});
+
 test("one return wins the session back once", () => {
   const claim = loaded();
   claim.took();
@@ -77,7 +85,7 @@ test("one return wins the session back once", () => {
   claim.superseded(11_000, "idle", true);
   claim.took();
   claim.superseded(12_000, "idle", true);
-  expect(claim.due).toBeUndefined();
+  expect(claim.checked(13_000, "idle", playing)).toBe(false);
 });
 
 interface Page { claim: Claim; device: number; visible: boolean; needsSession: boolean; hadSeat: boolean }
@@ -86,6 +94,7 @@ interface Page { claim: Claim; device: number; visible: boolean; needsSession: b
 class World {
   now = 0;
   live = false;
+  blind = false; // the cluster reports no holder
   causes = 0;
   takeovers = 0;
   pages: Page[] = [];
@@ -125,8 +134,16 @@ class World {
     page.claim.took();
   }
 
+  /** A login ends the session and starts none. */
+  login(): void {
+    if (this.holder) this.holder.hadSeat = this.live;
+    this.holder?.claim.superseded(this.now, this.live ? "live" : "idle", false);
+    this.holder = undefined;
+    this.causes++;
+  }
+
   seenBy(page: Page): Holder {
-    if (!this.holder) return "nobody";
+    if (!this.holder || this.blind) return "nobody";
     if (!this.live) return "idle";
     return this.holder.device === page.device && !this.holder.visible ? "hidden" : "live";
   }
@@ -163,7 +180,8 @@ test("pages settle, leave live seats alone, and resume when the player returns",
         () => (page.needsSession = !page.needsSession),
         () => (w.live = !w.live),
         () => w.close(at),
-      ][w.random(7)]!();
+        () => w.login(),
+      ][w.random(8)]!();
       w.run(w.random(3000), true);
       expect(w.takeovers, `seed ${seed}`).toBeLessThanOrEqual(w.causes);
     }
@@ -180,5 +198,19 @@ test("pages settle, leave live seats alone, and resume when the player returns",
     w.show(page);
     w.run(5000, false);
     expect(w.holder, `seed ${seed}: the holder after a return`).toBe(page);
+
+    w.run(10_000, false);
+    w.live = true;
+    page.claim.touched(w.now);
+    w.login();
+    w.run(2000, false);
+    expect(w.holder, `seed ${seed}: the holder after a login`).toBe(page);
+
+    w.live = false;
+    w.blind = true;
+    w.takeovers = 0;
+    for (const p of w.pages) p.claim.touched(w.now);
+    w.run(120_000, false);
+    expect(w.takeovers, `seed ${seed}: takeovers without presence`).toBeLessThanOrEqual(2 * w.pages.length);
   }
 });

@@ -1,7 +1,7 @@
 // Decides when a page takes the player's one session from other tabs and devices. It has no clock and no network.
 //
-// Each takeover spends a cause from outside: an action of the player, or the end of the tab that held the session. Losing the session
-// is not a cause, so pages cannot keep superseding each other.
+// Each takeover spends a cause from outside: an action of the player, or the end of the tab that held the session. A page that loses the
+// session takes it back only if it is free, and once for the player's last action there, so pages cannot keep superseding each other.
 
 /** What holds the session. "live" and "hidden" have a live seat, ticket or room; "hidden" is a tab of this browser that is out of view. */
 export type Holder = "nobody" | "idle" | "hidden" | "live" | "unknown";
@@ -51,6 +51,7 @@ export class Claim {
 
   /** The tab that held the session has closed or crashed. The jitter, from 0 to 1, keeps several tabs from all taking over. */
   abandoned(now: number, visible: boolean, jitter: number): void {
+    if (!this.wish?.displaces) this.wish = undefined; // earlier checks would leave no time for a reload
     this.want(now + RELOAD_MS + (visible ? 0 : 1000) + jitter * 1000, CHECKS, false);
   }
 
@@ -78,16 +79,18 @@ export class Claim {
   }
 
   /**
-   * Another page has taken the session. A page that was frozen or offline learns that only after the player has returned to it,
-   * and that return still counts.
+   * Another page has taken the session, or a login has ended it and left it free. A page that was frozen or offline learns that only
+   * after the player has returned to it, and that return still counts.
    */
   superseded(now: number, stake: "idle" | "live", onReconnect: boolean): void {
     this.lost = stake;
     const returned = now - this.returnedAt < (onReconnect ? MISSED_MS : CHECK_EVERY_MS);
+    const { attended } = this;
     this.holds = this.attended = false;
     this.returnedAt = -Infinity;
     this.notBefore = onReconnect ? now : now + CHECK_EVERY_MS;
     if (returned) this.opened(now, true);
+    else if (attended) this.want(now + CHECK_EVERY_MS, CHECKS, false);
   }
 
   private want(at: number, checks: number, displaces: boolean): void {

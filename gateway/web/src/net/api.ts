@@ -32,8 +32,10 @@ export class Api {
     return this.login("guest", { name });
   }
 
-  enter(how: "login" | "register" | "recover" | "oidc", request: object): Promise<Known> {
-    return this.login(how, request);
+  /** live: the player has a live seat or ticket. */
+  async enter(how: "login" | "register" | "recover" | "oidc", request: object): Promise<{ player: Known; live: boolean }> {
+    const reply = await this.ask(`auth/${how}`, post(request));
+    return { player: await playerOf(reply), live: reply.headers.has("Teahouse-Live") };
   }
 
   /** Without a request it only reads. */
@@ -72,8 +74,7 @@ export class Api {
   }
 
   private async login(how: string, request: object): Promise<Known> {
-    const known = (await (await this.ask(`auth/${how}`, post(request))).json()) as { player: string; name: string; guest: boolean };
-    return { ...known, id: BigInt(known.player) };
+    return playerOf(await this.ask(`auth/${how}`, post(request)));
   }
 
   /** Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. */
@@ -85,7 +86,7 @@ export class Api {
     const r = await fetch(`${this.base}/api/v1/${path}`, {
       ...request, credentials: "include", cache: "no-store", signal: AbortSignal.timeout(15_000),
     }).catch(failed);
-    if (r.ok) return new Response(await r.arrayBuffer().catch(failed));
+    if (r.ok) return new Response(await r.arrayBuffer().catch(failed), { headers: r.headers });
     const problem = (await r.json().catch(() => ({}))) as { code?: string; detail?: string };
     const code = Code[problem.code as keyof typeof Code];
     if (code) throw new Refused(code, problem.detail);
@@ -93,6 +94,11 @@ export class Api {
     if (r.status === 403 && problem.detail) rejected(problem.detail);
     throw new Refused(r.status >= 500 ? lost : Code.UNAVAILABLE, `${path}: ${r.status}`);
   }
+}
+
+async function playerOf(reply: Response): Promise<Known> {
+  const known = (await reply.json()) as { player: string; name: string; guest: boolean };
+  return { ...known, id: BigInt(known.player) };
 }
 
 const post = (body: object): RequestInit => ({

@@ -180,10 +180,10 @@ class Playing implements Client {
       this.start(request);
       return Code.OK;
     }
-    let player: Known;
+    let player: Known, live: boolean;
     this.entering = true;
     try {
-      player = await this.api.enter(how, { ...request, device: thisDevice() });
+      ({ player, live } = await this.api.enter(how, { ...request, device: thisDevice() }));
     } catch (err) {
       this.entering = false;
       if (this.session?.stage === "ended") this.start(); // the cookie decides who is logged in
@@ -192,7 +192,9 @@ class Playing implements Client {
     this.entering = false;
     if (player.id !== this.state.player?.id) this.out(Code.OK); // the previous player's table, ticket and room must not remain
     this.show({ player });
-    this.start();
+    const keepsOtherLogins = how === "login" || how === "oidc";
+    if (this.sharing && live && keepsOtherLogins && !this.session) this.sharing.giveWay(player.id);
+    else this.start();
     this.sharing?.announce("login");
     return Code.OK;
   }

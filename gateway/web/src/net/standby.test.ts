@@ -128,6 +128,7 @@ test("a superseded page counts turns, and reports each change once", async () =>
   const browser = new Browser();
   browser.matches = [{ id: 1n, state: Match_State.OPEN, yourTurn: true }, { id: 2n, state: Match_State.OPEN }, { id: 3n, state: Match_State.OPEN }];
   const page = await browser.open();
+  browser.presence = Friend_Presence.ONLINE;
   page.sharing.superseded("idle", false);
   await vi.advanceTimersByTimeAsync(0);
   expect([page.standby?.turns, page.told]).toEqual([1, []]);
@@ -151,6 +152,30 @@ test("a login in another tab reaches a page on standby at once, and the holder w
   expect([holder.identified, waiting.identified]).toEqual([0, 1]);
   holder.sharing.loggedOut();
   expect(holder.identified).toBe(1);
+});
+
+test.each([[Friend_Presence.PLAYING, 0], [Friend_Presence.AWAY, 1]])("after a login, a browser's tabs wait for the other device (presence %s)", async (presence, starts) => {
+  const browser = new Browser();
+  const [page, sibling] = [new Page(browser), new Page(browser)];
+  browser.pages.push(page, sibling);
+  page.sharing.giveWay(7n);
+  await vi.advanceTimersByTimeAsync(500);
+  await sibling.sharing.begin(7n, false);
+  page.event("touched");
+  await vi.advanceTimersByTimeAsync(4000);
+  expect([page.standby?.reason, sibling.standby?.reason]).toEqual(["playing", "playing"]);
+  browser.presence = presence;
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect([page.starts, sibling.starts]).toEqual([starts, 0]);
+});
+
+test("a superseded page whose login was revoked does not resume", async () => {
+  const browser = new Browser();
+  const page = await browser.open({ stake: "live" });
+  browser.presence = [Code.LOGGED_OUT];
+  page.sharing.superseded("live", false);
+  await vi.advanceTimersByTimeAsync(1500);
+  expect([page.starts, page.identified]).toEqual([1, 1]);
 });
 
 test("a read puts the fields that are set into the query", async () => {

@@ -2,7 +2,7 @@
 // the player's matches while another page does.
 
 import { create } from "@bufbuild/protobuf";
-import { Claim, type Holder } from "../engine/claim";
+import { CHECK_EVERY_MS, Claim, type Holder } from "../engine/claim";
 import { codeOf, isNobody } from "../engine/outcome";
 import { Match_State, MatchListReplySchema, MatchListRequestSchema, type Match, type MatchListReply } from "../proto/matches";
 import { Friend_Presence } from "../proto/pkg/wire/wirepb/people_pb";
@@ -12,8 +12,8 @@ import type { Api } from "./api";
 import type { Standby, Told } from "./client";
 import { read } from "./reads";
 
-/** "who" asks the holder for "holds". "news": the player's list of matches has changed. "login": the cookie has changed. */
-type Signal = "who" | "closed" | "news" | "login";
+/** "who" asks the holder for "holds". "news": the player's list of matches has changed. "login": the cookie has changed. "wait": see `giveWay`. */
+type Signal = "who" | "closed" | "news" | "login" | "wait";
 
 /** A message to the browser's other tabs. */
 export type TabMessage = { player: string } & ({ kind: Signal } | { kind: "holds"; holder: Holder });
@@ -47,6 +47,7 @@ export interface Owner {
 const ANSWER_MS = 150; // for another tab to answer "who"
 const PRESENCE_MS = 3000; // for the cluster to report the player's presence
 const ROLL_CALL_MS = 3000; // a tab that crashes sends no "closed"
+const GIVE_WAY_MS = 5000; // for a page to notice that a login has superseded it, resume, and be reported as present
 const LIST_EVERY_MS = 15_000;
 
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
@@ -60,6 +61,7 @@ export class Sharing {
   private checking = false;
   private waiting: (() => void)[] = []; // calls that wait for the next check
   private loginChanged = false; // in another tab, while this one held the session
+  private givesWayUntil = 0;
   private checkTimer: ReturnType<typeof setTimeout> | undefined;
   private timers: ReturnType<typeof setInterval>[] = [];
   private readonly deafen: () => void;
@@ -77,9 +79,21 @@ export class Sharing {
   async begin(player: bigint, loaded: boolean): Promise<void> {
     if (player === this.player) return;
     this.reset(player);
-    if (this.tab.inherits(`${player}`)) return this.owner.start();
     this.claim.opened(Date.now(), loaded && this.tab.visible());
+    if (Date.now() < this.givesWayUntil) {
+      this.show("live");
+      return this.schedule();
+    }
+    if (this.tab.inherits(`${player}`)) return this.owner.start();
     await this.nextCheck();
+  }
+
+  /** Stands by after a login that found a live seat or ticket. The login has superseded their page, which gets time to resume. */
+  giveWay(player: bigint): void {
+    this.givesWayUntil = Date.now() + GIVE_WAY_MS;
+    this.reset(0n);
+    void this.begin(player, true);
+    this.announce("wait");
   }
 
   /** Tries to get the session for a call, without taking a live seat. */
@@ -91,6 +105,7 @@ export class Sharing {
   /** Records that the page has started a session. */
   took(player: bigint): void {
     this.player = player;
+    this.givesWayUntil = 0;
     this.claim.took();
     this.stop();
     this.report();
@@ -155,6 +170,10 @@ export class Sharing {
   }
 
   private received(message: TabMessage): void {
+    if (message.kind === "wait" && !this.claim.holds) {
+      this.givesWayUntil = Date.now() + GIVE_WAY_MS + CHECK_EVERY_MS / 2; // the tab of the login goes first
+      this.schedule();
+    }
     if (message.kind === "login") {
       this.loginChanged = this.claim.holds;
       if (!this.claim.holds) this.owner.identify();
@@ -189,7 +208,7 @@ export class Sharing {
   private schedule(): void {
     clearTimeout(this.checkTimer);
     const { due } = this.claim;
-    if (due !== undefined && !this.checking) this.checkTimer = setTimeout(() => void this.check(), due - Date.now());
+    if (due !== undefined && !this.checking) this.checkTimer = setTimeout(() => void this.check(), Math.max(due, this.givesWayUntil) - Date.now());
   }
 
   private async check(): Promise<void> {

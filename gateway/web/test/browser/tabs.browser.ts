@@ -158,6 +158,38 @@ test("a superseded laptop learns of its turn and resumes, but takes no ticket fr
   await on.cluster.request(ann.page, "/api/v1/auth/logout", { data: {} }); // which ends the ticket
 });
 
+test.each([["seat", atTable], ["ticket", ""]])("a login on a second device leaves the %s alone, and a password change ends the first", async (name, seated) => {
+  const first = await Player.enter(on, laptop);
+  const account = { name: `Cleo ${name}`, password: "a long password" };
+  await on.cluster.request(first.page, "/api/v1/auth/register", { data: account, failOnStatusCode: true });
+  await first.page.reload();
+  if (!seated) await first.tap(".cards .card:has-text('quiz')");
+  await first.tap(".hero .main");
+  const doing = seated ? "PLAYING" : "WAITING";
+  await presence(first.page, doing);
+
+  const second = await Player.enter(on, phone);
+  const started = sockets(second.page);
+  await second.tap("[data-does=login]");
+  await second.page.fill("dialog [autocomplete=username]", account.name);
+  await second.page.fill("dialog [type=password]", account.password);
+  await second.page.keyboard.press("Enter");
+  await shows(second.page, "[data-standby=playing]");
+  await second.check(`tabs-login-${name}`);
+  await second.page.waitForTimeout(7500); // until its last check for a free session
+  await presence(first.page, doing);
+  expect([started(), await first.page.isVisible(standby)]).toEqual([0, false]);
+
+  if (seated) {
+    await second.tap(takeOver);
+    await Promise.all([shows(second.page, seated), shows(first.page, standby)]);
+  }
+  await on.cluster.request(second.page, "/api/v1/me/password", { data: { password: account.password, next: "another long password" }, failOnStatusCode: true });
+  await shows(first.page, ".door");
+  expect([first.wrong, second.wrong]).toEqual([{}, {}]);
+  await on.cluster.request(second.page, "/api/v1/auth/logout", { data: {} }); // which ends the ticket
+});
+
 test("in Node.js the option changes nothing, and the package blocks a player", async () => {
   const [first, other] = [await connect(on.cluster.url, { standby: true }), await connect(on.cluster.url, { name: "Pest" })];
   const second = await connect(on.cluster.url, { standby: true, token: first.token });

@@ -1,6 +1,6 @@
 export const en = {
-  playing: "You are playing in another tab or on another device.",
-  playingSays: "Playing here moves your seat to this page.",
+  playing: "Another tab or device has your game, queue or room.",
+  playingSays: "Playing here moves it to this page.",
   elsewhere: "Teahouse is open in another tab or on another device.",
   elsewhereSays: "You still see your turns here.",
   unknown: "Can't tell whether you are playing somewhere else.",

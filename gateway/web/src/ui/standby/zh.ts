@@ -1,6 +1,6 @@
 export const zh = {
-  playing: "你正在其他标签页或设备上游戏。",
-  playingSays: "在此继续会把你的座位移到本页。",
+  playing: "你的对局、排队或房间在其他标签页或设备上。",
+  playingSays: "在此继续会把它移到本页。",
   elsewhere: "茶馆已在其他标签页或设备上打开。",
   elsewhereSays: "轮到你时，本页仍会提醒。",
   unknown: "无法确认你是否正在别处游戏。",
