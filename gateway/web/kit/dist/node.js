@@ -8353,8 +8353,13 @@ var Api = class {
 	guest(name) {
 		return this.login("guest", { name });
 	}
-	enter(how, request) {
-		return this.login(how, request);
+	/** live: the player has a live seat or ticket. */
+	async enter(how, request) {
+		const reply = await this.ask(`auth/${how}`, post(request));
+		return {
+			player: await playerOf(reply),
+			live: reply.headers.has("Teahouse-Live")
+		};
 	}
 	/** Without a request it only reads. */
 	async mine(what, request) {
@@ -8385,11 +8390,7 @@ var Api = class {
 		return (await this.ask(path, post(request))).json();
 	}
 	async login(how, request) {
-		const known = await (await this.ask(`auth/${how}`, post(request))).json();
-		return {
-			...known,
-			id: BigInt(known.player)
-		};
+		return playerOf(await this.ask(`auth/${how}`, post(request)));
 	}
 	/** Throws Refused. Without an answer, a change is OUTCOME_UNKNOWN, and a read or a login, which are safe to repeat, UNAVAILABLE. */
 	async ask(path, request) {
@@ -8403,7 +8404,7 @@ var Api = class {
 			cache: "no-store",
 			signal: AbortSignal.timeout(15e3)
 		}).catch(failed);
-		if (r.ok) return new Response(await r.arrayBuffer().catch(failed));
+		if (r.ok) return new Response(await r.arrayBuffer().catch(failed), { headers: r.headers });
 		const problem = await r.json().catch(() => ({}));
 		const code = Code[problem.code];
 		if (code) throw new Refused(code, problem.detail);
@@ -8412,6 +8413,13 @@ var Api = class {
 		throw new Refused(r.status >= 500 ? lost : Code.UNAVAILABLE, `${path}: ${r.status}`);
 	}
 };
+async function playerOf(reply) {
+	const known = await reply.json();
+	return {
+		...known,
+		id: BigInt(known.player)
+	};
+}
 var post = (body) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
@@ -9255,6 +9263,7 @@ var Claim = class {
 	}
 	/** The tab that held the session has closed or crashed. The jitter, from 0 to 1, keeps several tabs from all taking over. */
 	abandoned(now, visible, jitter) {
+		if (!this.wish?.displaces) this.wish = void 0;
 		this.want(now + RELOAD_MS$1 + (visible ? 0 : 1e3) + jitter * 1e3, CHECKS, false);
 	}
 	/** Takes the result of a check, and returns whether to take the session now. */
@@ -9282,16 +9291,18 @@ var Claim = class {
 		this.wish = void 0;
 	}
 	/**
-	* Another page has taken the session. A page that was frozen or offline learns that only after the player has returned to it,
-	* and that return still counts.
+	* Another page has taken the session, or a login has ended it and left it free. A page that was frozen or offline learns that only
+	* after the player has returned to it, and that return still counts.
 	*/
 	superseded(now, stake, onReconnect) {
 		this.lost = stake;
 		const returned = now - this.returnedAt < (onReconnect ? MISSED_MS : CHECK_EVERY_MS);
+		const { attended } = this;
 		this.holds = this.attended = false;
 		this.returnedAt = -Infinity;
 		this.notBefore = onReconnect ? now : now + CHECK_EVERY_MS;
 		if (returned) this.opened(now, true);
+		else if (attended) this.want(now + CHECK_EVERY_MS, CHECKS, false);
 	}
 	want(at, checks, displaces) {
 		if (this.holds) return;
@@ -9346,6 +9357,7 @@ init_wire();
 var ANSWER_MS = 150;
 var PRESENCE_MS = 3e3;
 var ROLL_CALL_MS = 3e3;
+var GIVE_WAY_MS = 5e3;
 var LIST_EVERY_MS = 15e3;
 var sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 var Sharing = class {
@@ -9360,6 +9372,7 @@ var Sharing = class {
 	checking = false;
 	waiting = [];
 	loginChanged = false;
+	givesWayUntil = 0;
 	checkTimer;
 	timers = [];
 	deafen;
@@ -9377,9 +9390,20 @@ var Sharing = class {
 	async begin(player, loaded) {
 		if (player === this.player) return;
 		this.reset(player);
-		if (this.tab.inherits(`${player}`)) return this.owner.start();
 		this.claim.opened(Date.now(), loaded && this.tab.visible());
+		if (Date.now() < this.givesWayUntil) {
+			this.show("live");
+			return this.schedule();
+		}
+		if (this.tab.inherits(`${player}`)) return this.owner.start();
 		await this.nextCheck();
+	}
+	/** Stands by after a login that found a live seat or ticket. The login has superseded their page, which gets time to resume. */
+	giveWay(player) {
+		this.givesWayUntil = Date.now() + GIVE_WAY_MS;
+		this.reset(0n);
+		this.begin(player, true);
+		this.announce("wait");
 	}
 	/** Tries to get the session for a call, without taking a live seat. */
 	async demand() {
@@ -9389,6 +9413,7 @@ var Sharing = class {
 	/** Records that the page has started a session. */
 	took(player) {
 		this.player = player;
+		this.givesWayUntil = 0;
 		this.claim.took();
 		this.stop();
 		this.report();
@@ -9446,6 +9471,10 @@ var Sharing = class {
 		this.announce("closed");
 	}
 	received(message) {
+		if (message.kind === "wait" && !this.claim.holds) {
+			this.givesWayUntil = Date.now() + GIVE_WAY_MS + CHECK_EVERY_MS / 2;
+			this.schedule();
+		}
 		if (message.kind === "login") {
 			this.loginChanged = this.claim.holds;
 			if (!this.claim.holds) this.owner.identify();
@@ -9480,7 +9509,7 @@ var Sharing = class {
 	schedule() {
 		clearTimeout(this.checkTimer);
 		const { due } = this.claim;
-		if (due !== void 0 && !this.checking) this.checkTimer = setTimeout(() => void this.check(), due - Date.now());
+		if (due !== void 0 && !this.checking) this.checkTimer = setTimeout(() => void this.check(), Math.max(due, this.givesWayUntil) - Date.now());
 	}
 	async check() {
 		const { claim } = this;
@@ -11100,13 +11129,13 @@ var Playing = class {
 			this.start(request);
 			return Code.OK;
 		}
-		let player;
+		let player, live;
 		this.entering = true;
 		try {
-			player = await this.api.enter(how, {
+			({player, live} = await this.api.enter(how, {
 				...request,
 				device: thisDevice()
-			});
+			}));
 		} catch (err) {
 			this.entering = false;
 			if (this.session?.stage === "ended") this.start();
@@ -11115,7 +11144,9 @@ var Playing = class {
 		this.entering = false;
 		if (player.id !== this.state.player?.id) this.out(Code.OK);
 		this.show({ player });
-		this.start();
+		const keepsOtherLogins = how === "login" || how === "oidc";
+		if (this.sharing && live && keepsOtherLogins && !this.session) this.sharing.giveWay(player.id);
+		else this.start();
 		this.sharing?.announce("login");
 		return Code.OK;
 	}
@@ -11736,7 +11767,7 @@ var Playing = class {
 		return code === Code.NOT_OFFERED ? Code.OK : code;
 	}
 	async act(what, explain) {
-		const { code, detail } = await this.move({ action: actions[what] });
+		const { code, detail } = await this.move(what === "resign" ? { resign: true } : { action: actions[what] });
 		if (detail) explain?.(detail);
 		this.notice(code, "move");
 		return code;
@@ -11875,6 +11906,7 @@ var Playing = class {
 			session.do((e) => e.rooms.ask(what, words, (err) => {
 				let code = outcome(err, explain);
 				if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
+				if (code === Code.NO_ROOM && what === "leave") code = Code.OK;
 				const game = words.play?.game || e.rooms.room?.play?.game;
 				if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? {
 					detail: detailOf(err),

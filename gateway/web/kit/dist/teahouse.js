@@ -81,7 +81,7 @@ function u(e) {
 	let n = 1e6, r = 0, i = 0;
 	function a(t, a) {
 		let o = Number(e.slice(t, a));
-		i *= n, r = r * n + o, r >= ie && (i += r / ie | 0, r %= ie);
+		i *= n, r = r * n + o, r >= m && (i += r / m | 0, r %= m);
 	}
 	return a(-24, -18), a(-18, -12), a(-12, -6), a(-6), t ? ne(r, i) : te(r, i);
 }
@@ -92,9 +92,9 @@ function d(e, t) {
 	return r ? "-" + i : i;
 }
 function f(e, t) {
-	if ({lo: e, hi: t} = ee(e, t), t <= 2097151) return String(ie * t + e);
+	if ({lo: e, hi: t} = ee(e, t), t <= 2097151) return String(m * t + e);
 	let n = e & 16777215, r = (e >>> 24 | t << 8) & 16777215, i = t >> 16 & 65535, a = n + r * 6777216 + i * 6710656, o = r + i * 8147497, s = i * 2, c = 1e7;
-	return a >= c && (o += Math.floor(a / c), a %= c), o >= c && (s += Math.floor(o / c), o %= c), s.toString() + ae(o) + ae(a);
+	return a >= c && (o += Math.floor(a / c), a %= c), o >= c && (s += Math.floor(o / c), o %= c), s.toString() + ie(o) + ie(a);
 }
 function ee(e, t) {
 	return {
@@ -131,13 +131,13 @@ function re() {
 	if (e & 128) throw Error("invalid varint");
 	return this.assertBounds(), t >>> 0;
 }
-var ie, ae, oe = t((() => {
-	ie = 4294967296, ae = (e) => {
+var m, ie, ae = t((() => {
+	m = 4294967296, ie = (e) => {
 		let t = String(e);
 		return "0000000".slice(t.length) + t;
 	};
 }));
-function se() {
+function oe() {
 	let e = /* @__PURE__ */ new DataView(/* @__PURE__ */ new ArrayBuffer(8));
 	if (typeof BigInt == "function" && typeof e.getBigInt64 == "function" && typeof e.getBigUint64 == "function" && typeof e.setBigInt64 == "function" && typeof e.setBigUint64 == "function" && (globalThis.Deno || globalThis.Bun || typeof process != "object" || typeof process.env != "object" || process.env.BUF_BIGINT_DISABLE !== "1")) {
 		let t = BigInt("-9223372036854775808"), n = BigInt("9223372036854775807"), r = BigInt("0"), i = BigInt("18446744073709551615");
@@ -178,16 +178,16 @@ function se() {
 		zero: "0",
 		supported: !1,
 		parse(e) {
-			return typeof e != "string" && (e = e.toString()), ce(e), e;
+			return typeof e != "string" && (e = e.toString()), se(e), e;
 		},
 		uParse(e) {
-			return typeof e != "string" && (e = e.toString()), le(e), e;
+			return typeof e != "string" && (e = e.toString()), ce(e), e;
 		},
 		enc(e) {
-			return typeof e != "string" && (e = e.toString()), ce(e), u(e);
+			return typeof e != "string" && (e = e.toString()), se(e), u(e);
 		},
 		uEnc(e) {
-			return typeof e != "string" && (e = e.toString()), le(e), u(e);
+			return typeof e != "string" && (e = e.toString()), ce(e), u(e);
 		},
 		dec(e, t) {
 			return d(e, t);
@@ -197,80 +197,80 @@ function se() {
 		}
 	};
 }
-function ce(e) {
+function se(e) {
 	if (!/^-?[0-9]+$/.test(e)) throw Error("invalid int64: " + e);
 }
-function le(e) {
+function ce(e) {
 	if (!/^[0-9]+$/.test(e)) throw Error("invalid uint64: " + e);
 }
-var m, ue = t((() => {
-	oe(), m = /*@__PURE__*/ se();
-})), h, g = t((() => {
+var h, le = t((() => {
+	ae(), h = /*@__PURE__*/ oe();
+})), g, _ = t((() => {
 	(function(e) {
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(h ||= {});
+	})(g ||= {});
 }));
-function de(e, t) {
+function ue(e, t) {
 	switch (e) {
-		case h.STRING: return "";
-		case h.BOOL: return !1;
-		case h.DOUBLE:
-		case h.FLOAT: return 0;
-		case h.INT64:
-		case h.UINT64:
-		case h.SFIXED64:
-		case h.FIXED64:
-		case h.SINT64: return t ? "0" : m.zero;
-		case h.BYTES: return /* @__PURE__ */ new Uint8Array();
+		case g.STRING: return "";
+		case g.BOOL: return !1;
+		case g.DOUBLE:
+		case g.FLOAT: return 0;
+		case g.INT64:
+		case g.UINT64:
+		case g.SFIXED64:
+		case g.FIXED64:
+		case g.SINT64: return t ? "0" : h.zero;
+		case g.BYTES: return /* @__PURE__ */ new Uint8Array();
 		default: return 0;
 	}
 }
-function fe(e, t) {
+function de(e, t) {
 	switch (e) {
-		case h.BOOL: return t === !1;
-		case h.STRING: return t === "";
-		case h.BYTES: return t instanceof Uint8Array && !t.byteLength;
-		case h.DOUBLE:
-		case h.FLOAT: return Object.is(t, 0);
+		case g.BOOL: return t === !1;
+		case g.STRING: return t === "";
+		case g.BYTES: return t instanceof Uint8Array && !t.byteLength;
+		case g.DOUBLE:
+		case g.FLOAT: return Object.is(t, 0);
 		default: return t == 0;
 	}
 }
-var pe = t((() => {
-	ue(), g();
+var fe = t((() => {
+	le(), _();
 }));
-function me(e, t) {
+function pe(e, t) {
 	let n = e[t.localName].case;
 	return n === void 0 ? n : t.fields.find((e) => e.localName === n);
 }
-function he(e, t) {
+function me(e, t) {
 	let n = t.localName;
 	if (t.oneof) return e[t.oneof.localName].case === n;
-	if (t.presence != Se) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
+	if (t.presence != xe) return e[n] !== void 0 && Object.prototype.hasOwnProperty.call(e, n);
 	switch (t.fieldKind) {
 		case "list": return e[n].length > 0;
 		case "map": return Object.keys(e[n]).length > 0;
-		case "scalar": return !fe(t.scalar, e[n]);
+		case "scalar": return !de(t.scalar, e[n]);
 		case "enum": return e[n] !== t.enum.values[0].number;
 	}
 	throw Error("message field with implicit presence");
 }
-function ge(e, t) {
+function he(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) && e[t] !== void 0;
 }
-function _e(e, t) {
+function ge(e, t) {
 	if (t.oneof) {
 		let n = e[t.oneof.localName];
 		return n.case === t.localName ? n.value : void 0;
 	}
 	return e[t.localName];
 }
-function ve(e, t, n) {
+function _e(e, t, n) {
 	t.oneof ? e[t.oneof.localName] = {
 		case: t.localName,
 		value: n
 	} : e[t.localName] = n;
 }
-function ye(e, t, n) {
+function ve(e, t, n) {
 	t === "__proto__" ? Object.defineProperty(e, "__proto__", {
 		value: n,
 		writable: !0,
@@ -278,15 +278,15 @@ function ye(e, t, n) {
 		configurable: !0
 	}) : e[t] = n;
 }
-function be(e, t) {
+function ye(e, t) {
 	return Object.prototype.hasOwnProperty.call(e, t) ? e[t] : void 0;
 }
-function xe(e, t) {
+function be(e, t) {
 	let n = t.localName;
 	if (t.oneof) {
 		let r = t.oneof.localName;
 		e[r].case === n && (e[r] = { case: void 0 });
-	} else if (t.presence != Se) delete e[n];
+	} else if (t.presence != xe) delete e[n];
 	else switch (t.fieldKind) {
 		case "map":
 			e[n] = {};
@@ -297,53 +297,53 @@ function xe(e, t) {
 		case "enum":
 			e[n] = t.enum.values[0].number;
 			break;
-		case "scalar": e[n] = de(t.scalar, t.longAsString);
+		case "scalar": e[n] = ue(t.scalar, t.longAsString);
 	}
 }
-var Se, _, v = t((() => {
-	pe(), Se = 2, _ = Symbol.for("reflect unsafe local");
+var xe, v, y = t((() => {
+	fe(), xe = 2, v = Symbol.for("reflect unsafe local");
 }));
-function Ce(e) {
-	for (let t of e.field) ge(t, "jsonName") || (t.jsonName = a(t.name));
-	e.nestedType.forEach(Ce);
+function Se(e) {
+	for (let t of e.field) he(t, "jsonName") || (t.jsonName = a(t.name));
+	e.nestedType.forEach(Se);
 }
-var we = t((() => {
-	c(), v();
+var Ce = t((() => {
+	c(), y();
 }));
-function Te(e, t) {
+function we(e, t) {
 	let n = e.values.find((e) => e.name === t);
 	if (!n) throw Error(`cannot parse ${e} default value: ${t}`);
 	return n.number;
 }
-function Ee(e, t) {
+function Te(e, t) {
 	switch (e) {
-		case h.STRING: return t;
-		case h.BYTES: {
-			let n = De(t);
-			if (n === !1) throw Error(`cannot parse ${h[e]} default value: ${t}`);
+		case g.STRING: return t;
+		case g.BYTES: {
+			let n = Ee(t);
+			if (n === !1) throw Error(`cannot parse ${g[e]} default value: ${t}`);
 			return n;
 		}
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return m.parse(t);
-		case h.UINT64:
-		case h.FIXED64: return m.uParse(t);
-		case h.DOUBLE:
-		case h.FLOAT: switch (t) {
+		case g.INT64:
+		case g.SFIXED64:
+		case g.SINT64: return h.parse(t);
+		case g.UINT64:
+		case g.FIXED64: return h.uParse(t);
+		case g.DOUBLE:
+		case g.FLOAT: switch (t) {
 			case "inf": return Infinity;
 			case "-inf": return -Infinity;
 			case "nan": return NaN;
 			default: return parseFloat(t);
 		}
-		case h.BOOL: return t === "true";
-		case h.INT32:
-		case h.UINT32:
-		case h.SINT32:
-		case h.FIXED32:
-		case h.SFIXED32: return parseInt(t, 10);
+		case g.BOOL: return t === "true";
+		case g.INT32:
+		case g.UINT32:
+		case g.SINT32:
+		case g.FIXED32:
+		case g.SFIXED32: return parseInt(t, 10);
 	}
 }
-function De(e) {
+function Ee(e) {
 	let t = [], n = {
 		tail: e,
 		c: "",
@@ -417,7 +417,7 @@ function De(e) {
 				case "U": {
 					let e = n.c, r = n.take(8);
 					if (r === !1) return !1;
-					let i = m.uEnc(e + r), a = /* @__PURE__ */ new Uint8Array(8), o = new DataView(a.buffer);
+					let i = h.uEnc(e + r), a = /* @__PURE__ */ new Uint8Array(8), o = new DataView(a.buffer);
 					o.setInt32(0, i.lo, !0), o.setInt32(4, i.hi, !0), t.push(a[0], a[1], a[2], a[3], a[4], a[5], a[6], a[7]);
 					break;
 				}
@@ -427,26 +427,26 @@ function De(e) {
 	}
 	return new Uint8Array(t);
 }
-var Oe = t((() => {
-	g(), ue();
+var De = t((() => {
+	_(), le();
 }));
-function* ke(e) {
+function* Oe(e) {
 	switch (e.kind) {
 		case "file":
-			for (let t of e.messages) yield t, yield* ke(t);
+			for (let t of e.messages) yield t, yield* Oe(t);
 			yield* e.enums, yield* e.services, yield* e.extensions;
 			break;
 		case "message":
-			for (let t of e.nestedMessages) yield t, yield* ke(t);
+			for (let t of e.nestedMessages) yield t, yield* Oe(t);
 			yield* e.nestedEnums, yield* e.nestedExtensions;
 	}
 }
-var Ae = t((() => {}));
-function je(e) {
-	Pe = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Ne(e.encodeUtf8.bind(e)) });
+var ke = t((() => {}));
+function Ae(e) {
+	Ne = Object.assign(Object.assign({}, e), { encodeUtf8Into: e.encodeUtf8Into ?? Me(e.encodeUtf8.bind(e)) });
 }
-function Me() {
-	if (!Pe) {
+function je() {
+	if (!Ne) {
 		let e = globalThis;
 		if (!e.TextEncoder || !e.TextDecoder) throw Error("encoding API missing: install TextEncoder and TextDecoder on globalThis");
 		let t = new e.TextEncoder(), n = new e.TextDecoder("utf-8", { ignoreBOM: !0 }), r, i = {
@@ -469,48 +469,48 @@ function Me() {
 		};
 		t.encodeInto && (i.encodeUtf8Into = t.encodeInto.bind(t));
 		let a = String.prototype.isWellFormed;
-		a && (i.checkUtf8 = (e) => a.call(e)), je(i);
+		a && (i.checkUtf8 = (e) => a.call(e)), Ae(i);
 	}
-	return Pe;
+	return Ne;
 }
-function Ne(e) {
+function Me(e) {
 	return (t, n) => {
 		let r = e(t);
 		return n.set(r), { written: r.byteLength };
 	};
 }
-var Pe, Fe = t((() => {}));
-function Ie(e) {
+var Ne, Pe = t((() => {}));
+function Fe(e) {
 	return e < 128 ? 1 : e < 16384 ? 2 : e < 2097152 ? 3 : e < 268435456 ? 4 : 5;
 }
-function Le(e) {
+function Ie(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid int32: " + typeof e);
 	if (!Number.isInteger(e) || e > 2147483647 || e < -2147483648) throw Error("invalid int32: " + e);
 }
-function Re(e) {
+function Le(e) {
 	if (typeof e == "string") e = Number(e);
 	else if (typeof e != "number") throw Error("invalid uint32: " + typeof e);
 	if (!Number.isInteger(e) || e > 4294967295 || e < 0) throw Error("invalid uint32: " + e);
 }
-function ze(e) {
+function Re(e) {
 	if (typeof e == "string") {
 		let t = e;
 		if (e = Number(e), Number.isNaN(e) && t !== "NaN") throw Error("invalid float32: " + t);
 	} else if (typeof e != "number") throw Error("invalid float32: " + typeof e);
 	if (!Number.isFinite(Math.fround(e)) && Number.isFinite(e)) throw Error("invalid float32: " + e);
 }
-var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
-	oe(), ue(), Fe(), (function(e) {
+var b, ze, Be, Ve, He, Ue, We, Ge, Ke = t((() => {
+	ae(), le(), Pe(), (function(e) {
 		e[e.Varint = 0] = "Varint", e[e.Bit64 = 1] = "Bit64", e[e.LengthDelimited = 2] = "LengthDelimited", e[e.StartGroup = 3] = "StartGroup", e[e.EndGroup = 4] = "EndGroup", e[e.Bit32 = 5] = "Bit32";
-	})(y ||= {}), Be = class {
+	})(b ||= {}), ze = class {
 		constructor(e) {
-			this.stackPos = [], this.encodeUtf8Into = e ? Ne(e) : Me().encodeUtf8Into, this.buffer = Ue, this.viewCache = We, this.pos = 0;
+			this.stackPos = [], this.encodeUtf8Into = e ? Me(e) : je().encodeUtf8Into, this.buffer = He, this.viewCache = Ue, this.pos = 0;
 		}
 		ensureCapacity(e) {
 			let t = this.pos + e;
 			if (t > this.buffer.length) {
-				let e = this.buffer.length || Ve;
+				let e = this.buffer.length || Be;
 				for (; e < t;) e *= 2;
 				let n = new Uint8Array(e);
 				this.pos > 0 && n.set(this.buffer), this.buffer = n;
@@ -527,13 +527,13 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			return this.pos = 0, this.stackPos = [], e;
 		}
 		fork() {
-			return this.stackPos.push(this.pos), this.ensureCapacity(He), this.buffer[this.pos++] = 0, this;
+			return this.stackPos.push(this.pos), this.ensureCapacity(Ve), this.buffer[this.pos++] = 0, this;
 		}
 		join() {
 			let e = this.stackPos.pop();
 			if (e === void 0) throw Error("invalid state, fork stack empty");
-			let t = this.pos - e - He, n = Ie(t);
-			return n > He && (this.ensureCapacity(n - He), this.buffer.copyWithin(e + n, e + He, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
+			let t = this.pos - e - Ve, n = Fe(t);
+			return n > Ve && (this.ensureCapacity(n - Ve), this.buffer.copyWithin(e + n, e + Ve, this.pos)), this.pos = e, this.uint32(t), this.pos += t, this;
 		}
 		tag(e, t) {
 			return this.uint32((e << 3 | t) >>> 0);
@@ -542,12 +542,12 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			return this.ensureCapacity(e.length), this.buffer.set(e, this.pos), this.pos += e.length, this;
 		}
 		uint32(e) {
-			if (Re(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
+			if (Le(e), this.ensureCapacity(5), e < 128) return this.buffer[this.pos++] = e, this;
 			for (; e > 127;) this.buffer[this.pos++] = e & 127 | 128, e >>>= 7;
 			return this.buffer[this.pos++] = e, this;
 		}
 		int32(e) {
-			if (Le(e), e >= 0) return this.uint32(e);
+			if (Ie(e), e >= 0) return this.uint32(e);
 			this.ensureCapacity(10);
 			for (let t = 0; t < 9; t++) this.buffer[this.pos++] = e & 127 | 128, e >>= 7;
 			return this.buffer[this.pos++] = 1, this;
@@ -561,7 +561,7 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 		string(e) {
 			typeof e != "string" && (e = String(e));
 			let t = e.length;
-			if (t <= Ge) {
+			if (t <= We) {
 				this.ensureCapacity(t + 1);
 				let n = this.buffer, r = this.pos;
 				n[r++] = t;
@@ -574,46 +574,46 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 				if (i == t) return this.pos = r, this;
 			}
 			this.ensureCapacity(t * 3 + 5);
-			let n = Ie(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Ie(a);
+			let n = Fe(t), r = this.buffer, i = this.pos, { written: a } = this.encodeUtf8Into(e, r.subarray(i + n)), o = Fe(a);
 			return o != n && r.copyWithin(i + o, i + n, i + n + a), this.uint32(a), this.pos += a, this;
 		}
 		float(e) {
-			return ze(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
+			return Re(e), this.ensureCapacity(4), this.view().setFloat32(this.pos, e, !0), this.pos += 4, this;
 		}
 		double(e) {
 			return this.ensureCapacity(8), this.view().setFloat64(this.pos, e, !0), this.pos += 8, this;
 		}
 		fixed32(e) {
-			return Re(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
+			return Le(e), this.ensureCapacity(4), this.view().setUint32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sfixed32(e) {
-			return Le(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
+			return Ie(e), this.ensureCapacity(4), this.view().setInt32(this.pos, e, !0), this.pos += 4, this;
 		}
 		sint32(e) {
-			return Le(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
+			return Ie(e), this.uint32((e << 1 ^ e >> 31) >>> 0);
 		}
 		sfixed64(e) {
-			let t = m.enc(e);
+			let t = h.enc(e);
 			this.ensureCapacity(8);
 			let n = this.view();
 			return n.setInt32(this.pos, t.lo, !0), n.setInt32(this.pos + 4, t.hi, !0), this.pos += 8, this;
 		}
 		fixed64(e) {
-			let t = m.uEnc(e);
+			let t = h.uEnc(e);
 			this.ensureCapacity(8);
 			let n = this.view();
 			return n.setInt32(this.pos, t.lo, !0), n.setInt32(this.pos + 4, t.hi, !0), this.pos += 8, this;
 		}
 		int64(e) {
-			let t = m.enc(e);
+			let t = h.enc(e);
 			return this.writeVarint64(t.lo, t.hi);
 		}
 		sint64(e) {
-			let t = m.enc(e), n = t.hi >> 31, r = t.lo << 1 ^ n, i = (t.hi << 1 | t.lo >>> 31) ^ n;
+			let t = h.enc(e), n = t.hi >> 31, r = t.lo << 1 ^ n, i = (t.hi << 1 | t.lo >>> 31) ^ n;
 			return this.writeVarint64(r, i);
 		}
 		uint64(e) {
-			let t = m.uEnc(e);
+			let t = h.uEnc(e);
 			return this.writeVarint64(t.lo, t.hi);
 		}
 		writeVarint64(e, t) {
@@ -631,8 +631,8 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			}
 			return n[r++] = t >>> 31 & 1, this.pos = r, this;
 		}
-	}, Ve = 128, He = 1, Ue = /* @__PURE__ */ new Uint8Array(), We = new DataView(Ue.buffer), Ge = 32, Ke = class {
-		constructor(e, t = Me().decodeUtf8) {
+	}, Be = 128, Ve = 1, He = /* @__PURE__ */ new Uint8Array(), Ue = new DataView(He.buffer), We = 32, Ge = class {
+		constructor(e, t = je().decodeUtf8) {
 			this.decodeUtf8 = t, this.varint64Lo = 0, this.varint64Hi = 0, this.varint64 = l, this.uint32 = re, this.buf = e, this.len = e.length, this.pos = 0, this.view = new DataView(e.buffer, e.byteOffset, e.byteLength);
 		}
 		tag() {
@@ -645,22 +645,22 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 		skip(e, t, n = 100) {
 			let r = this.pos;
 			switch (e) {
-				case y.Varint:
+				case b.Varint:
 					for (; this.buf[this.pos++] & 128;);
 					break;
-				case y.Bit64: this.pos += 4;
-				case y.Bit32:
+				case b.Bit64: this.pos += 4;
+				case b.Bit32:
 					this.pos += 4;
 					break;
-				case y.LengthDelimited:
+				case b.LengthDelimited:
 					let r = this.uint32();
 					this.pos += r;
 					break;
-				case y.StartGroup:
+				case b.StartGroup:
 					if (n <= 0) throw Error("maximum recursion depth reached");
 					for (;;) {
 						let [e, r] = this.tag();
-						if (r === y.EndGroup) {
+						if (r === b.EndGroup) {
 							if (t !== void 0 && e !== t) throw Error("invalid end group tag");
 							break;
 						}
@@ -682,15 +682,15 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			return e >>> 1 ^ -(e & 1);
 		}
 		int64() {
-			return this.varint64(), m.dec(this.varint64Lo, this.varint64Hi);
+			return this.varint64(), h.dec(this.varint64Lo, this.varint64Hi);
 		}
 		uint64() {
-			return this.varint64(), m.uDec(this.varint64Lo, this.varint64Hi);
+			return this.varint64(), h.uDec(this.varint64Lo, this.varint64Hi);
 		}
 		sint64() {
 			this.varint64();
 			let e = this.varint64Lo, t = this.varint64Hi, n = -(e & 1);
-			return e = (e >>> 1 | (t & 1) << 31) ^ n, t = t >>> 1 ^ n, m.dec(e, t);
+			return e = (e >>> 1 | (t & 1) << 31) ^ n, t = t >>> 1 ^ n, h.dec(e, t);
 		}
 		bool() {
 			let e = this.buf[this.pos];
@@ -703,10 +703,10 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			return this.view.getInt32((this.pos += 4) - 4, !0);
 		}
 		fixed64() {
-			return m.uDec(this.sfixed32(), this.sfixed32());
+			return h.uDec(this.sfixed32(), this.sfixed32());
 		}
 		sfixed64() {
-			return m.dec(this.sfixed32(), this.sfixed32());
+			return h.dec(this.sfixed32(), this.sfixed32());
 		}
 		float() {
 			return this.view.getFloat32((this.pos += 4) - 4, !0);
@@ -722,7 +722,7 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 			let t = this.uint32(), n = this.pos;
 			this.pos += t, this.assertBounds();
 			let r = this.buf;
-			if (t <= Ge) {
+			if (t <= We) {
 				let i = Array(t);
 				for (let a = 0; a < t; a++) {
 					let t = r[n + a];
@@ -735,14 +735,14 @@ var y, Be, Ve, He, Ue, We, Ge, Ke, qe = t((() => {
 		}
 	};
 }));
-function Je(e, t) {
-	return Ye([e, t]);
+function qe(e, t) {
+	return Je([e, t]);
 }
-function Ye(e, t) {
-	let n = Xe();
+function Je(e, t) {
+	let n = Ye();
 	if (!e.length) return n;
 	if ("$typeName" in e[0] && e[0].$typeName == "google.protobuf.FileDescriptorSet") {
-		for (let r of e[0].file) t?.(r), Ze(r, n);
+		for (let r of e[0].file) t?.(r), Xe(r, n);
 		return n;
 	}
 	if ("$typeName" in e[0]) {
@@ -757,11 +757,11 @@ function Ye(e, t) {
 			}
 			return t.concat(...t.map(o));
 		}
-		for (let e of [r, ...o(r)].reverse()) t?.(e), Ze(e, n);
+		for (let e of [r, ...o(r)].reverse()) t?.(e), Xe(e, n);
 	} else for (let t of e) for (let e of t.files) n.addFile(e);
 	return n;
 }
-function Xe() {
+function Ye() {
 	let e = /* @__PURE__ */ new Map(), t = /* @__PURE__ */ new Map(), n = /* @__PURE__ */ new Map();
 	return {
 		kind: "registry",
@@ -774,7 +774,7 @@ function Xe() {
 			return n.values();
 		},
 		addFile(e, t, r) {
-			if (n.set(e.proto.name, e), !t) for (let t of ke(e)) this.add(t);
+			if (n.set(e.proto.name, e), !t) for (let t of Oe(e)) this.add(t);
 			if (r) for (let n of e.dependencies) this.addFile(n, t, r);
 		},
 		add(n) {
@@ -811,14 +811,14 @@ function Xe() {
 		}
 	};
 }
-function Ze(e, t) {
+function Xe(e, t) {
 	let n = {
 		kind: "file",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
-		edition: ot(e),
+		edition: at(e),
 		name: e.name.replace(/\.proto$/, ""),
-		dependencies: st(e, t),
+		dependencies: ot(e, t),
 		enums: [],
 		messages: [],
 		extensions: [],
@@ -831,45 +831,45 @@ function Ze(e, t) {
 			return r.get(e);
 		},
 		add(e) {
-			x(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
+			S(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
 		}
 	};
-	for (let r of e.enumType) et(r, n, void 0, t);
-	for (let r of e.messageType) tt(r, n, void 0, t, i);
-	for (let r of e.service) nt(r, n, t);
-	Qe(n, t);
-	for (let e of r.values()) $e(e, t, i);
-	for (let e of n.messages) $e(e, t, i), Qe(e, t);
+	for (let r of e.enumType) $e(r, n, void 0, t);
+	for (let r of e.messageType) et(r, n, void 0, t, i);
+	for (let r of e.service) tt(r, n, t);
+	Ze(n, t);
+	for (let e of r.values()) Qe(e, t, i);
+	for (let e of n.messages) Qe(e, t, i), Ze(e, t);
 	t.addFile(n, !0);
 }
-function Qe(e, t) {
+function Ze(e, t) {
 	switch (e.kind) {
 		case "file":
 			for (let n of e.proto.extension) {
-				let r = at(n, e, t);
+				let r = it(n, e, t);
 				e.extensions.push(r), t.add(r);
 			}
 			break;
 		case "message":
 			for (let n of e.proto.extension) {
-				let r = at(n, e, t);
+				let r = it(n, e, t);
 				e.nestedExtensions.push(r), t.add(r);
 			}
-			for (let n of e.nestedMessages) Qe(n, t);
+			for (let n of e.nestedMessages) Ze(n, t);
 	}
 }
-function $e(e, t, n) {
-	let r = e.proto.oneofDecl.map((t) => it(t, e)), i = /* @__PURE__ */ new Set();
+function Qe(e, t, n) {
+	let r = e.proto.oneofDecl.map((t) => rt(t, e)), i = /* @__PURE__ */ new Set();
 	for (let a of e.proto.field) {
-		let o = ft(a, r), s = at(a, e, t, o, n);
+		let o = dt(a, r), s = it(a, e, t, o, n);
 		e.fields.push(s), e.field[s.localName] = s, o === void 0 ? e.members.push(s) : (o.fields.push(s), i.has(o) || (i.add(o), e.members.push(o)));
 	}
 	for (let t of r.filter((e) => i.has(e))) e.oneofs.push(t);
-	for (let r of e.nestedMessages) $e(r, t, n);
+	for (let r of e.nestedMessages) Qe(r, t, n);
 }
-function et(e, t, n, r) {
+function $e(e, t, n, r) {
 	var i, a;
-	let s = ct(e.name, e.value), c = {
+	let s = st(e.name, e.value), c = {
 		kind: "enum",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
@@ -877,7 +877,7 @@ function et(e, t, n, r) {
 		parent: n,
 		open: !0,
 		name: e.name,
-		typeName: dt(e, n, t),
+		typeName: ut(e, n, t),
 		value: {},
 		values: [],
 		sharedPrefix: s,
@@ -885,7 +885,7 @@ function et(e, t, n, r) {
 			return `enum ${this.typeName}`;
 		}
 	};
-	c.open = gt(c), r.add(c);
+	c.open = ht(c), r.add(c);
 	for (let t of e.value) {
 		let e = t.name, n = {
 			kind: "enum_value",
@@ -895,7 +895,7 @@ function et(e, t, n, r) {
 			name: e,
 			localName: o(s == null ? e : e.substring(s.length)),
 			number: t.number,
-			jsonName: lt(t) ?? e,
+			jsonName: ct(t) ?? e,
 			toString() {
 				return `enum value ${c.typeName}.${e}`;
 			}
@@ -904,7 +904,7 @@ function et(e, t, n, r) {
 	}
 	(n?.nestedEnums ?? t.enums).push(c);
 }
-function tt(e, t, n, r, i) {
+function et(e, t, n, r, i) {
 	let a = {
 		kind: "message",
 		proto: e,
@@ -912,7 +912,7 @@ function tt(e, t, n, r, i) {
 		file: t,
 		parent: n,
 		name: e.name,
-		typeName: dt(e, n, t),
+		typeName: ut(e, n, t),
 		fields: [],
 		field: {},
 		oneofs: [],
@@ -925,17 +925,17 @@ function tt(e, t, n, r, i) {
 		}
 	};
 	e.options?.mapEntry === !0 ? i.add(a) : ((n?.nestedMessages ?? t.messages).push(a), r.add(a));
-	for (let n of e.enumType) et(n, t, a, r);
-	for (let n of e.nestedType) tt(n, t, a, r, i);
+	for (let n of e.enumType) $e(n, t, a, r);
+	for (let n of e.nestedType) et(n, t, a, r, i);
 }
-function nt(e, t, n) {
+function tt(e, t, n) {
 	let r = {
 		kind: "service",
 		proto: e,
 		deprecated: e.options?.deprecated ?? !1,
 		file: t,
 		name: e.name,
-		typeName: dt(e, void 0, t),
+		typeName: ut(e, void 0, t),
 		methods: [],
 		method: {},
 		toString() {
@@ -944,15 +944,15 @@ function nt(e, t, n) {
 	};
 	t.services.push(r), n.add(r);
 	for (let t of e.method) {
-		let e = rt(t, r, n);
+		let e = nt(t, r, n);
 		r.methods.push(e), r.method[e.localName] = e;
 	}
 }
-function rt(e, t, n) {
+function nt(e, t, n) {
 	let r;
 	r = e.clientStreaming && e.serverStreaming ? "bidi_streaming" : e.clientStreaming ? "client_streaming" : e.serverStreaming ? "server_streaming" : "unary";
-	let i = n.getMessage(b(e.inputType)), a = n.getMessage(b(e.outputType));
-	x(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), x(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
+	let i = n.getMessage(x(e.inputType)), a = n.getMessage(x(e.outputType));
+	S(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), S(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
 	let s = e.name;
 	return {
 		kind: "rpc",
@@ -964,13 +964,13 @@ function rt(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? jt,
+		idempotency: e.options?.idempotencyLevel ?? At,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
 	};
 }
-function it(e, t) {
+function rt(e, t) {
 	return {
 		kind: "oneof",
 		proto: e,
@@ -984,7 +984,7 @@ function it(e, t) {
 		}
 	};
 }
-function at(e, t, n, r, i) {
+function it(e, t, n, r, i) {
 	let s = i === void 0, c = {
 		kind: "field",
 		proto: e,
@@ -994,8 +994,8 @@ function at(e, t, n, r, i) {
 		scalar: void 0,
 		message: void 0,
 		enum: void 0,
-		presence: pt(e, r, s, t),
-		utf8Validation: vt(e, t),
+		presence: ft(e, r, s, t),
+		utf8Validation: _t(e, t),
 		listKind: void 0,
 		mapKind: void 0,
 		mapKey: void 0,
@@ -1005,13 +1005,13 @@ function at(e, t, n, r, i) {
 		getDefaultValue: void 0
 	}, l;
 	if (s) {
-		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = dt(e, i, r);
+		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = ut(e, i, r);
 		c.kind = "extension", c.file = r, c.parent = i, c.oneof = void 0, c.typeName = a, c.jsonName = `[${a}]`, l = () => `extension ${a}`;
-		let o = n.getMessage(b(e.extendee));
-		x(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
+		let o = n.getMessage(x(e.extendee));
+		S(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
 	} else {
 		let n = t;
-		x(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
+		S(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
 	}
 	Object.defineProperty(c, "toString", {
 		value: l,
@@ -1020,60 +1020,60 @@ function at(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === Ot) {
-		let r = d == Tt ? i?.get(b(e.typeName)) : void 0;
+	if (u === Dt) {
+		let r = d == wt ? i?.get(x(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
-			let { key: e, value: t } = ht(r);
+			let { key: e, value: t } = mt(r);
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
-			case Tt:
 			case wt:
-				c.listKind = "message", c.message = n.getMessage(b(e.typeName)), x(c.message), c.delimitedEncoding = _t(e, t);
+			case Ct:
+				c.listKind = "message", c.message = n.getMessage(x(e.typeName)), S(c.message), c.delimitedEncoding = gt(e, t);
 				break;
-			case Dt:
-				c.listKind = "enum", c.enum = n.getEnum(b(e.typeName)), x(c.enum);
+			case Et:
+				c.listKind = "enum", c.enum = n.getEnum(x(e.typeName)), S(c.enum);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == At;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == kt;
 		}
-		return c.packed = mt(e, t), c;
+		return c.packed = pt(e, t), c;
 	}
 	switch (d) {
-		case Tt:
 		case wt:
-			c.fieldKind = "message", c.message = n.getMessage(b(e.typeName)), x(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = _t(e, t), c.getDefaultValue = () => void 0;
+		case Ct:
+			c.fieldKind = "message", c.message = n.getMessage(x(e.typeName)), S(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = gt(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case Dt: {
-			let t = n.getEnum(b(e.typeName));
-			x(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(b(e.typeName)), c.getDefaultValue = () => ge(e, "defaultValue") ? Te(t, e.defaultValue) : void 0;
+		case Et: {
+			let t = n.getEnum(x(e.typeName));
+			S(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(x(e.typeName)), c.getDefaultValue = () => he(e, "defaultValue") ? we(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == At, c.getDefaultValue = () => ge(e, "defaultValue") ? Ee(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == kt, c.getDefaultValue = () => he(e, "defaultValue") ? Te(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
-function ot(e) {
+function at(e) {
 	switch (e.syntax) {
 		case "":
-		case "proto2": return bt;
-		case "proto3": return xt;
+		case "proto2": return yt;
+		case "proto3": return bt;
 		case "editions":
-			if (e.edition === St) return zt;
-			if (e.edition in Bt) return e.edition;
+			if (e.edition === xt) return Rt;
+			if (e.edition in zt) return e.edition;
 			throw Error(`${e.name}: unsupported edition`);
 		default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 	}
 }
-function st(e, t) {
+function ot(e, t) {
 	return e.dependency.map((n) => {
 		let r = t.getFile(n);
 		if (!r) throw Error(`Cannot find ${n}, imported by ${e.name}`);
 		return r;
 	});
 }
-function ct(e, t) {
-	let n = ut(e) + "_";
+function st(e, t) {
+	let n = lt(e) + "_";
 	for (let e of t) {
 		if (!e.name.toLowerCase().startsWith(n)) return;
 		let t = e.name.substring(n.length);
@@ -1081,101 +1081,101 @@ function ct(e, t) {
 	}
 	return n;
 }
-function lt(e) {
+function ct(e) {
 	let t;
 	for (let n of e.options?.$unknown ?? []) {
-		if (n.no !== 998 || n.wireType !== y.LengthDelimited) continue;
-		let e = new Ke(new Ke(n.data).bytes());
+		if (n.no !== 998 || n.wireType !== b.LengthDelimited) continue;
+		let e = new Ge(new Ge(n.data).bytes());
 		for (; e.pos < e.len;) {
 			let [n, r] = e.tag();
-			n === 1 && r === y.LengthDelimited ? t = e.string() : e.skip(r, n);
+			n === 1 && r === b.LengthDelimited ? t = e.string() : e.skip(r, n);
 		}
 	}
 	return t;
 }
-function ut(e) {
+function lt(e) {
 	return (e.substring(0, 1) + e.substring(1).replace(/[A-Z]/g, (e) => "_" + e)).toLowerCase();
 }
-function dt(e, t, n) {
+function ut(e, t, n) {
 	let r;
 	return r = t ? `${t.typeName}.${e.name}` : n.proto.package.length > 0 ? `${n.proto.package}.${e.name}` : `${e.name}`, r;
 }
-function b(e) {
+function x(e) {
 	return e.startsWith(".") ? e.substring(1) : e;
 }
-function ft(e, t) {
-	if (!ge(e, "oneofIndex") || e.proto3Optional) return;
+function dt(e, t) {
+	if (!he(e, "oneofIndex") || e.proto3Optional) return;
 	let n = t[e.oneofIndex];
-	return x(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
+	return S(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
-function pt(e, t, n, r) {
-	if (e.label == kt) return Pt;
+function ft(e, t, n, r) {
 	if (e.label == Ot) return Nt;
-	if (t || e.proto3Optional || n) return Mt;
-	let i = yt("fieldPresence", {
+	if (e.label == Dt) return Mt;
+	if (t || e.proto3Optional || n) return jt;
+	let i = vt("fieldPresence", {
 		proto: e,
 		parent: r
 	});
-	return i == Nt && (e.type == Tt || e.type == wt) ? Mt : i;
+	return i == Mt && (e.type == wt || e.type == Ct) ? jt : i;
 }
-function mt(e, t) {
-	if (e.label != Ot) return !1;
+function pt(e, t) {
+	if (e.label != Dt) return !1;
 	switch (e.type) {
+		case St:
+		case Tt:
 		case Ct:
-		case Et:
-		case wt:
-		case Tt: return !1;
+		case wt: return !1;
 	}
 	let n = e.options;
-	return n && ge(n, "packed") ? n.packed : Ft == yt("repeatedFieldEncoding", {
+	return n && he(n, "packed") ? n.packed : Pt == vt("repeatedFieldEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function ht(e) {
+function mt(e) {
 	let t = e.fields.find((e) => e.number === 1), n = e.fields.find((e) => e.number === 2);
-	return x(t && t.fieldKind == "scalar" && t.scalar != h.BYTES && t.scalar != h.FLOAT && t.scalar != h.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
+	return S(t && t.fieldKind == "scalar" && t.scalar != g.BYTES && t.scalar != g.FLOAT && t.scalar != g.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
 		key: t,
 		value: n
 	};
 }
-function gt(e) {
-	return Lt == yt("enumType", {
+function ht(e) {
+	return It == vt("enumType", {
 		proto: e.proto,
 		parent: e.parent ?? e.file
 	});
 }
+function gt(e, t) {
+	return e.type == Ct || Ft == vt("messageEncoding", {
+		proto: e,
+		parent: t
+	});
+}
 function _t(e, t) {
-	return e.type == wt || It == yt("messageEncoding", {
+	return Lt == vt("utf8Validation", {
 		proto: e,
 		parent: t
 	});
 }
 function vt(e, t) {
-	return Rt == yt("utf8Validation", {
-		proto: e,
-		parent: t
-	});
-}
-function yt(e, t) {
 	let n = t.proto.options?.features;
 	if (n) {
 		let t = n[e];
 		if (t != 0) return t;
 	}
 	if ("kind" in t) {
-		if (t.kind == "message") return yt(e, t.parent ?? t.file);
-		let n = Bt[t.edition];
+		if (t.kind == "message") return vt(e, t.parent ?? t.file);
+		let n = zt[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
-	return yt(e, t.parent);
+	return vt(e, t.parent);
 }
-function x(e, t) {
+function S(e, t) {
 	if (!e) throw Error(t);
 }
-var bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, Bt, Vt = t((() => {
-	g(), Oe(), Ae(), v(), c(), qe(), bt = 998, xt = 999, St = 9999, Ct = 9, wt = 10, Tt = 11, Et = 12, Dt = 14, Ot = 3, kt = 2, At = 1, jt = 0, Mt = 1, Nt = 2, Pt = 3, Ft = 1, It = 2, Lt = 1, Rt = 2, zt = 1002, Bt = {
+var yt, bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, zt, Bt = t((() => {
+	_(), De(), ke(), y(), c(), Ke(), yt = 998, bt = 999, xt = 9999, St = 9, Ct = 10, wt = 11, Tt = 12, Et = 14, Dt = 3, Ot = 2, kt = 1, At = 0, jt = 1, Mt = 2, Nt = 3, Pt = 1, Ft = 2, It = 1, Lt = 2, Rt = 1002, zt = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1233,11 +1233,11 @@ var bt, xt, St, Ct, wt, Tt, Et, Dt, Ot, kt, At, jt, Mt, Nt, Pt, Ft, It, Lt, Rt, 
 		}
 	};
 }));
-function Ht(e) {
-	let t = Ut(e);
-	return t.messageType.forEach(Ce), Je(t, () => void 0).getFile(t.name);
+function Vt(e) {
+	let t = Ht(e);
+	return t.messageType.forEach(Se), qe(t, () => void 0).getFile(t.name);
 }
-function Ut(e) {
+function Ht(e) {
 	return Object.assign(Object.create({
 		syntax: "",
 		edition: 0
@@ -1250,25 +1250,25 @@ function Ut(e) {
 		service: [],
 		extension: []
 	}, e), {
-		messageType: e.messageType.map(Wt),
-		enumType: e.enumType.map(qt)
+		messageType: e.messageType.map(Ut),
+		enumType: e.enumType.map(Kt)
 	}));
 }
-function Wt(e) {
+function Ut(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Gt) ?? [],
+		field: e.field?.map(Wt) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(Wt) ?? [],
-		enumType: e.enumType?.map(qt) ?? [],
+		nestedType: e.nestedType?.map(Ut) ?? [],
+		enumType: e.enumType?.map(Kt) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Gt(e) {
+function Wt(e) {
 	return Object.assign(Object.create({
 		label: 1,
 		typeName: "",
@@ -1277,9 +1277,9 @@ function Gt(e) {
 		oneofIndex: 0,
 		jsonName: "",
 		proto3Optional: !1
-	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Kt(e.options) : void 0 }));
+	}), Object.assign(Object.assign({ $typeName: "google.protobuf.FieldDescriptorProto" }, e), { options: e.options ? Gt(e.options) : void 0 }));
 }
-function Kt(e) {
+function Gt(e) {
 	return Object.assign(Object.create({
 		ctype: 0,
 		packed: !1,
@@ -1296,7 +1296,7 @@ function Kt(e) {
 		uninterpretedOption: []
 	}));
 }
-function qt(e) {
+function Kt(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1305,27 +1305,27 @@ function qt(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var Jt = t((() => {
-	we(), Vt();
+var qt = t((() => {
+	Ce(), Bt();
 }));
-function Yt(e, t) {
-	return t.parent.typeName == e.$typeName && he(e, t);
+function Jt(e, t) {
+	return t.parent.typeName == e.$typeName && me(e, t);
 }
-var Xt = t((() => {
-	v();
+var Yt = t((() => {
+	y();
 }));
-function Zt(e) {
+function Xt(e) {
 	let t = e.length, n = t - (t + 3 >> 2);
 	!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 	let r = new Uint8Array(n), i = -1;
-	if (tn) try {
-		let n = tn.call(r, e);
+	if (en) try {
+		let n = en.call(r, e);
 		n.read == t && (i = n.written);
 	} catch {}
-	return i < 0 && (i = Qt(r, e)), i == n ? r : r.subarray(0, i);
+	return i < 0 && (i = Zt(r, e)), i == n ? r : r.subarray(0, i);
 }
-function Qt(e, t) {
-	let n = en(), r = 0, i = 0, a, o = 0;
+function Zt(e, t) {
+	let n = $t(), r = 0, i = 0, a, o = 0;
 	for (let s = 0; s < t.length; s++) {
 		if (a = n[t.charCodeAt(s)], a === void 0) switch (t[s]) {
 			case "=": i = 0;
@@ -1351,36 +1351,36 @@ function Qt(e, t) {
 	if (i == 1) throw Error("invalid base64 string");
 	return r;
 }
-function $t(e) {
-	return nn || (nn = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), rn = nn.slice(0, -2).concat("-", "_")), e == "url" ? rn : nn;
+function Qt(e) {
+	return tn || (tn = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split(""), nn = tn.slice(0, -2).concat("-", "_")), e == "url" ? nn : tn;
 }
-function en() {
-	if (!an) {
-		an = [];
-		let e = $t("std");
-		for (let t = 0; t < e.length; t++) an[e[t].charCodeAt(0)] = t;
-		an[45] = e.indexOf("+"), an[95] = e.indexOf("/");
+function $t() {
+	if (!rn) {
+		rn = [];
+		let e = Qt("std");
+		for (let t = 0; t < e.length; t++) rn[e[t].charCodeAt(0)] = t;
+		rn[45] = e.indexOf("+"), rn[95] = e.indexOf("/");
 	}
-	return an;
+	return rn;
 }
-var tn, nn, rn, an, on = t((() => {
-	tn = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
-})), S, sn = t((() => {
-	S = class extends Error {
+var en, tn, nn, rn, an = t((() => {
+	en = Uint8Array.prototype.setFromBase64, Uint8Array.prototype.toBase64;
+})), C, on = t((() => {
+	C = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function cn(e, t) {
+function sn(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-var ln = t((() => {}));
-function C(e) {
+var cn = t((() => {}));
+function w(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function un(e, t) {
-	if (C(e) && _ in e && "add" in e && "field" in e && typeof e.field == "function") {
+function ln(e, t) {
+	if (w(e) && v in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.listKind == r.listKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1389,8 +1389,8 @@ function un(e, t) {
 	}
 	return !1;
 }
-function dn(e, t) {
-	if (C(e) && _ in e && "has" in e && "field" in e && typeof e.field == "function") {
+function un(e, t) {
+	if (w(e) && v in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = t, r = e.field();
 			return n.mapKey === r.mapKey && n.mapKind == r.mapKind && n.scalar === r.scalar && n.message?.typeName === r.message?.typeName && n.enum?.typeName === r.enum?.typeName;
@@ -1399,24 +1399,24 @@ function dn(e, t) {
 	}
 	return !1;
 }
-function fn(e, t) {
-	return C(e) && _ in e && "desc" in e && C(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function dn(e, t) {
+	return w(e) && v in e && "desc" in e && w(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var pn = t((() => {
-	v();
+var fn = t((() => {
+	y();
 }));
+function pn(e) {
+	return hn(e.$typeName);
+}
 function mn(e) {
-	return gn(e.$typeName);
+	let t = e.fields[0];
+	return hn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
 function hn(e) {
-	let t = e.fields[0];
-	return gn(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
+	return gn.has(e);
 }
-function gn(e) {
-	return _n.has(e);
-}
-var _n, vn = t((() => {
-	_n = /*@__PURE__*/ new Set([
+var gn, _n = t((() => {
+	gn = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1428,36 +1428,36 @@ var _n, vn = t((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function w(e, t) {
-	return cn(t, e) ? t : yn(e)(t);
+function T(e, t) {
+	return sn(t, e) ? t : vn(e)(t);
+}
+function vn(e) {
+	let t = kn.get(e);
+	return t === void 0 && (t = yn(e), kn.set(e, t)), t;
 }
 function yn(e) {
-	let t = An.get(e);
-	return t === void 0 && (t = bn(e), An.set(e, t)), t;
-}
-function bn(e) {
-	let t = e.typeName, { properties: n, prototype: r } = xn(e);
+	let t = e.typeName, { properties: n, prototype: r } = bn(e);
 	return (e) => {
 		let i;
 		r === void 0 ? i = { $typeName: t } : (i = Object.create(r), i.$typeName = t);
 		for (let t = 0; t < n.length; t++) {
 			let r = n[t], a = r.name, o = e?.[a];
 			switch (r.kind) {
-				case jn:
+				case An:
 					o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 					break;
-				case Mn:
+				case jn:
 					i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 					break;
-				case Nn:
-					if (r.convert === void 0 || !C(o)) i[a] = o ?? {};
+				case Mn:
+					if (r.convert === void 0 || !w(o)) i[a] = o ?? {};
 					else {
 						let e = {}, t = Object.keys(o);
-						for (let n = 0; n < t.length; n++) ye(e, t[n], r.convert(o[t[n]]));
+						for (let n = 0; n < t.length; n++) ve(e, t[n], r.convert(o[t[n]]));
 						i[a] = e;
 					}
 					break;
-				case Pn: {
+				case Nn: {
 					let e = o;
 					if (e?.case != null) {
 						let t = r.convert.get(e.case);
@@ -1477,48 +1477,48 @@ function bn(e) {
 		return i;
 	};
 }
-function xn(e) {
-	let t = [], n = {}, r = Tn(e);
+function bn(e) {
+	let t = [], n = {}, r = wn(e);
 	for (let i of e.members) {
 		let e = i.localName;
 		if (i.kind == "oneof") t.push({
 			name: e,
-			kind: Pn,
+			kind: Nn,
 			constant: void 0,
-			convert: Sn(i)
+			convert: xn(i)
 		});
 		else switch (i.fieldKind) {
 			case "message":
 				t.push({
 					name: e,
-					kind: jn,
+					kind: An,
 					constant: void 0,
-					convert: Cn(i)
+					convert: Sn(i)
 				});
 				break;
 			case "list":
 				t.push({
 					name: e,
-					kind: Mn,
+					kind: jn,
 					constant: void 0,
-					convert: i.listKind == "message" ? Cn(i) ?? ((e) => e) : i.scalar == h.BYTES ? wn : void 0
+					convert: i.listKind == "message" ? Sn(i) ?? ((e) => e) : i.scalar == g.BYTES ? Cn : void 0
 				});
 				break;
 			case "map":
 				t.push({
 					name: e,
-					kind: Nn,
+					kind: Mn,
 					constant: void 0,
-					convert: i.mapKind == "message" ? Cn(i) ?? ((e) => e) : i.scalar == h.BYTES ? wn : void 0
+					convert: i.mapKind == "message" ? Sn(i) ?? ((e) => e) : i.scalar == g.BYTES ? Cn : void 0
 				});
 				break;
 			default: {
-				let a = En(i);
+				let a = Tn(i);
 				t.push({
 					name: e,
-					kind: jn,
-					constant: i.presence == kn ? a : void 0,
-					convert: i.fieldKind == "scalar" && i.scalar == h.BYTES ? wn : void 0
+					kind: An,
+					constant: i.presence == On ? a : void 0,
+					convert: i.fieldKind == "scalar" && i.scalar == g.BYTES ? Cn : void 0
 				}), r && (n[e] = a);
 				break;
 			}
@@ -1529,47 +1529,47 @@ function xn(e) {
 		prototype: r ? n : void 0
 	};
 }
-function Sn(e) {
+function xn(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = Cn(n) : n.fieldKind == "scalar" && n.scalar == h.BYTES && (e = wn), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = Sn(n) : n.fieldKind == "scalar" && n.scalar == g.BYTES && (e = Cn), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function Cn(e) {
-	if (e.fieldKind == "message" && !e.oneof && hn(e.message)) return e.message.fields[0].scalar == h.BYTES ? wn : void 0;
+function Sn(e) {
+	if (e.fieldKind == "message" && !e.oneof && mn(e.message)) return e.message.fields[0].scalar == g.BYTES ? Cn : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !C(e) || cn(e, t) ? e : (n ??= yn(t), n(e));
+	return (e) => !w(e) || sn(e, t) ? e : (n ??= vn(t), n(e));
 }
-function wn(e) {
+function Cn(e) {
 	return Array.isArray(e) ? new Uint8Array(e) : e;
 }
-function Tn(e) {
+function wn(e) {
 	switch (e.file.edition) {
-		case Dn: return !1;
-		case On: return !0;
-		default: return e.fields.some((e) => e.presence != kn && e.fieldKind != "message" && !e.oneof);
+		case En: return !1;
+		case Dn: return !0;
+		default: return e.fields.some((e) => e.presence != On && e.fieldKind != "message" && !e.oneof);
 	}
 }
-function En(e) {
+function Tn(e) {
 	let t = e.getDefaultValue();
-	return t === void 0 ? e.fieldKind == "scalar" ? de(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
+	return t === void 0 ? e.fieldKind == "scalar" ? ue(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
 }
-var Dn, On, kn, An, jn, Mn, Nn, Pn, Fn = t((() => {
-	ln(), g(), pe(), pn(), v(), vn(), Dn = 999, On = 998, kn = 2, An = /* @__PURE__ */ new WeakMap(), jn = 0, Mn = 1, Nn = 2, Pn = 3;
+var En, Dn, On, kn, An, jn, Mn, Nn, Pn = t((() => {
+	cn(), _(), fe(), fn(), y(), _n(), En = 999, Dn = 998, On = 2, kn = /* @__PURE__ */ new WeakMap(), An = 0, jn = 1, Mn = 2, Nn = 3;
 }));
-function In(e) {
-	if (Ln(e)) return {
-		toMessage: (e) => Rn(e),
-		toLocal: (e) => zn(e)
+function Fn(e) {
+	if (In(e)) return {
+		toMessage: (e) => Ln(e),
+		toLocal: (e) => Rn(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && hn(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && mn(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = w(t);
+				let r = T(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1577,36 +1577,36 @@ function In(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? w(t) : e,
+		toMessage: (e) => e === void 0 ? T(t) : e,
 		toLocal: (e) => e
 	};
 }
-function Ln(e) {
+function In(e) {
 	return e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value";
 }
-function Rn(e) {
+function Ln(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (C(e)) for (let n of Object.keys(e)) ye(t.fields, n, Vn(e[n]));
+	if (w(e)) for (let n of Object.keys(e)) ve(t.fields, n, Bn(e[n]));
+	return t;
+}
+function Rn(e) {
+	let t = {};
+	for (let n of Object.keys(e.fields)) ve(t, n, zn(e.fields[n]));
 	return t;
 }
 function zn(e) {
-	let t = {};
-	for (let n of Object.keys(e.fields)) ye(t, n, Bn(e.fields[n]));
-	return t;
-}
-function Bn(e) {
 	switch (e.kind.case) {
-		case "structValue": return zn(e.kind.value);
-		case "listValue": return e.kind.value.values.map(Bn);
+		case "structValue": return Rn(e.kind.value);
+		case "listValue": return e.kind.value.values.map(zn);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function Vn(e) {
+function Bn(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1632,42 +1632,42 @@ function Vn(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: Hn
+			value: Vn
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(Vn(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(Bn(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: Rn(e)
+			value: Ln(e)
 		};
 	}
 	return t;
 }
-var Hn, Un = t((() => {
-	Fn(), pn(), v(), vn(), Hn = 0;
+var Vn, Hn = t((() => {
+	Pn(), fn(), y(), _n(), Vn = 0;
 }));
-function Wn(e) {
-	return e ? Object.assign(Object.assign({}, or), e) : or;
+function Un(e) {
+	return e ? Object.assign(Object.assign({}, ar), e) : ar;
 }
-function T(e, t, n) {
-	let r = new Be();
-	return Gn(e)(r, Wn(n), t), r.finish();
+function E(e, t, n) {
+	let r = new ze();
+	return Wn(e)(r, Un(n), t), r.finish();
+}
+function Wn(e) {
+	let t = or.get(e);
+	return t === void 0 && (t = Gn(e)), t;
 }
 function Gn(e) {
-	let t = sr.get(e);
-	return t === void 0 && (t = Kn(e)), t;
-}
-function Kn(e) {
 	let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-		if (a.$typeName !== t && r !== void 0) throw new S(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+		if (a.$typeName !== t && r !== void 0) throw new C(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 		for (let t = 0; t < i.length; t++) i[t](e, n, a);
 		let o = a.$unknown;
 		if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1675,21 +1675,21 @@ function Kn(e) {
 			e.tag(n, r).raw(i);
 		}
 	};
-	sr.set(e, a);
-	for (let e of n) i.push(qn(e));
+	or.set(e, a);
+	for (let e of n) i.push(Kn(e));
 	return a;
 }
-function qn(e) {
+function Kn(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return Jn(e);
-		case "list": return Xn(e);
-		case "map": return Zn(e);
+		case "enum": return qn(e);
+		case "list": return Yn(e);
+		case "map": return Xn(e);
 	}
 }
-function Jn(e) {
-	let t = Yn(e), n = e.localName;
+function qn(e) {
+	let t = Jn(e), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i, a) => {
@@ -1697,8 +1697,8 @@ function Jn(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != ir) {
-		let r = e.presence == ar ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != rr) {
+		let r = e.presence == ir ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1713,20 +1713,20 @@ function Jn(e) {
 		};
 	}
 	switch (e.scalar) {
-		case h.BOOL: return (e, r, i) => {
+		case g.BOOL: return (e, r, i) => {
 			let a = i[n];
 			a !== !1 && t(e, r, a);
 		};
-		case h.STRING: return (e, r, i) => {
+		case g.STRING: return (e, r, i) => {
 			let a = i[n];
 			a !== "" && t(e, r, a);
 		};
-		case h.BYTES: return (e, r, i) => {
+		case g.BYTES: return (e, r, i) => {
 			let a = i[n];
 			(!(a instanceof Uint8Array) || a.byteLength > 0) && t(e, r, a);
 		};
-		case h.DOUBLE:
-		case h.FLOAT: return (e, r, i) => {
+		case g.DOUBLE:
+		case g.FLOAT: return (e, r, i) => {
 			let a = i[n];
 			Object.is(a, 0) || t(e, r, a);
 		};
@@ -1736,28 +1736,28 @@ function Jn(e) {
 		};
 	}
 }
-function Yn(e) {
+function Jn(e) {
 	switch (e.fieldKind) {
 		case "message": {
-			let { toMessage: t } = In(e), n = nr(e);
+			let { toMessage: t } = Fn(e), n = tr(e);
 			return (e, r, i) => {
 				n(e, r, t(i));
 			};
 		}
 		case "scalar":
 		case "enum": {
-			let t = e.fieldKind == "enum" ? h.INT32 : e.scalar, n = e.number, r = rr(t), i = er(t, e.parent.typeName, e.name);
+			let t = e.fieldKind == "enum" ? g.INT32 : e.scalar, n = e.number, r = nr(t), i = $n(t, e.parent.typeName, e.name);
 			return (e, t, a) => {
 				e.tag(n, r), i(e, a);
 			};
 		}
 	}
 }
-function Xn(e) {
+function Yn(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = In(e), r = nr(e);
+			let { toMessage: n } = Fn(e), r = tr(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1765,16 +1765,16 @@ function Xn(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? h.INT32 : e.scalar, i = er(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? g.INT32 : e.scalar, i = $n(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
-					e.tag(n, y.LengthDelimited).fork();
+					e.tag(n, b.LengthDelimited).fork();
 					for (let t = 0; t < o.length; t++) i(e, o[t]);
 					e.join();
 				}
 			};
-			let a = rr(r);
+			let a = nr(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1782,50 +1782,50 @@ function Xn(e) {
 		}
 	}
 }
-function Zn(e) {
-	let t = e.localName, n = e.number, r = Qn(e);
+function Xn(e) {
+	let t = e.localName, n = e.number, r = Zn(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = In(e), a = Gn(e.message);
+		let { toMessage: i } = Fn(e), a = Wn(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
 				let s = l[t];
-				e.tag(n, y.LengthDelimited).fork(), r(e, s), e.tag(2, y.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
+				e.tag(n, b.LengthDelimited).fork(), r(e, s), e.tag(2, b.LengthDelimited).fork(), a(e, o, i(c[s])), e.join(), e.join();
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? h.INT32 : e.scalar, a = rr(i), o = er(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? g.INT32 : e.scalar, a = nr(i), o = $n(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
 			let i = l[t];
-			e.tag(n, y.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
+			e.tag(n, b.LengthDelimited).fork(), r(e, i), e.tag(2, a), o(e, c[i]), e.join();
 		}
 	};
 }
-function Qn(e) {
-	let t = rr(e.mapKey), n = er(e.mapKey, e.parent.typeName, e.name), r = $n(e.mapKey);
+function Zn(e) {
+	let t = nr(e.mapKey), n = $n(e.mapKey, e.parent.typeName, e.name), r = Qn(e.mapKey);
 	return (e, i) => {
 		e.tag(1, t), n(e, r(i));
 	};
 }
-function $n(e) {
+function Qn(e) {
 	switch (e) {
-		case h.STRING: return (e) => e;
-		case h.BOOL: return (e) => e === "true" || e !== "false" && e;
-		case h.UINT64:
-		case h.FIXED64: return (e) => {
+		case g.STRING: return (e) => e;
+		case g.BOOL: return (e) => e === "true" || e !== "false" && e;
+		case g.UINT64:
+		case g.FIXED64: return (e) => {
 			try {
-				return m.uParse(e);
+				return h.uParse(e);
 			} catch {
 				return e;
 			}
 		};
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return (e) => {
+		case g.INT64:
+		case g.SFIXED64:
+		case g.SINT64: return (e) => {
 			try {
-				return m.parse(e);
+				return h.parse(e);
 			} catch {
 				return e;
 			}
@@ -1836,8 +1836,8 @@ function $n(e) {
 		};
 	}
 }
-function er(e, t, n) {
-	let r = tr(e);
+function $n(e, t, n) {
+	let r = er(e);
 	return (e, i) => {
 		try {
 			r(e, i);
@@ -1846,103 +1846,103 @@ function er(e, t, n) {
 		}
 	};
 }
-function tr(e) {
+function er(e) {
 	switch (e) {
-		case h.STRING: return (e, t) => e.string(t);
-		case h.BOOL: return (e, t) => e.bool(t);
-		case h.DOUBLE: return (e, t) => e.double(t);
-		case h.FLOAT: return (e, t) => e.float(t);
-		case h.INT32: return (e, t) => e.int32(t);
-		case h.INT64: return (e, t) => e.int64(t);
-		case h.UINT64: return (e, t) => e.uint64(t);
-		case h.FIXED64: return (e, t) => e.fixed64(t);
-		case h.BYTES: return (e, t) => e.bytes(t);
-		case h.FIXED32: return (e, t) => e.fixed32(t);
-		case h.SFIXED32: return (e, t) => e.sfixed32(t);
-		case h.SFIXED64: return (e, t) => e.sfixed64(t);
-		case h.SINT64: return (e, t) => e.sint64(t);
-		case h.UINT32: return (e, t) => e.uint32(t);
-		case h.SINT32: return (e, t) => e.sint32(t);
+		case g.STRING: return (e, t) => e.string(t);
+		case g.BOOL: return (e, t) => e.bool(t);
+		case g.DOUBLE: return (e, t) => e.double(t);
+		case g.FLOAT: return (e, t) => e.float(t);
+		case g.INT32: return (e, t) => e.int32(t);
+		case g.INT64: return (e, t) => e.int64(t);
+		case g.UINT64: return (e, t) => e.uint64(t);
+		case g.FIXED64: return (e, t) => e.fixed64(t);
+		case g.BYTES: return (e, t) => e.bytes(t);
+		case g.FIXED32: return (e, t) => e.fixed32(t);
+		case g.SFIXED32: return (e, t) => e.sfixed32(t);
+		case g.SFIXED64: return (e, t) => e.sfixed64(t);
+		case g.SINT64: return (e, t) => e.sint64(t);
+		case g.UINT32: return (e, t) => e.uint32(t);
+		case g.SINT32: return (e, t) => e.sint32(t);
 	}
 }
-function nr(e) {
-	let t = e.number, n = Gn(e.message);
+function tr(e) {
+	let t = e.number, n = Wn(e.message);
 	return e.delimitedEncoding ? (e, r, i) => {
-		e.tag(t, y.StartGroup), n(e, r, i), e.tag(t, y.EndGroup);
+		e.tag(t, b.StartGroup), n(e, r, i), e.tag(t, b.EndGroup);
 	} : (e, r, i) => {
-		e.tag(t, y.LengthDelimited).fork(), n(e, r, i), e.join();
+		e.tag(t, b.LengthDelimited).fork(), n(e, r, i), e.join();
 	};
 }
-function rr(e) {
+function nr(e) {
 	switch (e) {
-		case h.BYTES:
-		case h.STRING: return y.LengthDelimited;
-		case h.DOUBLE:
-		case h.FIXED64:
-		case h.SFIXED64: return y.Bit64;
-		case h.FIXED32:
-		case h.SFIXED32:
-		case h.FLOAT: return y.Bit32;
-		default: return y.Varint;
+		case g.BYTES:
+		case g.STRING: return b.LengthDelimited;
+		case g.DOUBLE:
+		case g.FIXED64:
+		case g.SFIXED64: return b.Bit64;
+		case g.FIXED32:
+		case g.SFIXED32:
+		case g.FLOAT: return b.Bit32;
+		default: return b.Varint;
 	}
 }
-var ir, ar, or, sr, cr = t((() => {
-	qe(), g(), sn(), Un(), ue(), ir = 2, ar = 3, or = { writeUnknownFields: !0 }, sr = /* @__PURE__ */ new WeakMap();
+var rr, ir, ar, or, sr = t((() => {
+	Ke(), _(), on(), Hn(), le(), rr = 2, ir = 3, ar = { writeUnknownFields: !0 }, or = /* @__PURE__ */ new WeakMap();
 }));
-function lr(e, t) {
-	let n = e.fieldKind == "list" ? un(t, e) : e.fieldKind == "map" ? dn(t, e) : fr(e, t);
+function cr(e, t) {
+	let n = e.fieldKind == "list" ? ln(t, e) : e.fieldKind == "map" ? un(t, e) : dr(e, t);
 	if (n === !0) return;
 	let r;
 	switch (e.fieldKind) {
 		case "list":
-			r = `expected ${_r(e)}, got ${hr(t)}`;
+			r = `expected ${gr(e)}, got ${mr(t)}`;
 			break;
 		case "map":
-			r = `expected ${vr(e)}, got ${hr(t)}`;
+			r = `expected ${_r(e)}, got ${mr(t)}`;
 			break;
-		default: r = mr(e, t, n);
+		default: r = pr(e, t, n);
 	}
-	return new S(e, r);
+	return new C(e, r);
+}
+function lr(e, t, n) {
+	let r = dr(e, n);
+	if (r !== !0) return new C(e, `list item #${t + 1}: ${pr(e, n, r)}`);
 }
 function ur(e, t, n) {
-	let r = fr(e, n);
-	if (r !== !0) return new S(e, `list item #${t + 1}: ${mr(e, n, r)}`);
+	let r = fr(e.mapKey)(t);
+	if (r !== !0) return new C(e, `invalid map key: ${pr({ scalar: e.mapKey }, t, r)}`);
+	let i = dr(e, n);
+	if (i !== !0) return new C(e, `map entry ${mr(t)}: ${pr(e, n, i)}`);
 }
-function dr(e, t, n) {
-	let r = pr(e.mapKey)(t);
-	if (r !== !0) return new S(e, `invalid map key: ${mr({ scalar: e.mapKey }, t, r)}`);
-	let i = fr(e, n);
-	if (i !== !0) return new S(e, `map entry ${hr(t)}: ${mr(e, n, i)}`);
+function dr(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? dn(t, e.message) : e.enum.open ? fr(g.INT32)(t) : e.enum.values.some((e) => e.number === t) : fr(e.scalar)(t);
 }
-function fr(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? fn(t, e.message) : e.enum.open ? pr(h.INT32)(t) : e.enum.values.some((e) => e.number === t) : pr(e.scalar)(t);
-}
-function pr(e) {
+function fr(e) {
 	switch (e) {
-		case h.DOUBLE: return (e) => typeof e == "number";
-		case h.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
-		case h.INT32:
-		case h.SFIXED32:
-		case h.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
-		case h.FIXED32:
-		case h.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
-		case h.BOOL: return (e) => typeof e == "boolean";
-		case h.STRING: return (e) => typeof e == "string" ? Me().checkUtf8(e) || "invalid UTF8" : !1;
-		case h.BYTES: return (e) => e instanceof Uint8Array;
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64: return (e) => {
+		case g.DOUBLE: return (e) => typeof e == "number";
+		case g.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
+		case g.INT32:
+		case g.SFIXED32:
+		case g.SINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 2147483647 || e < -2147483648 ? `${e.toFixed()} out of range` : !0;
+		case g.FIXED32:
+		case g.UINT32: return (e) => typeof e != "number" || !Number.isInteger(e) ? !1 : e > 4294967295 || e < 0 ? `${e.toFixed()} out of range` : !0;
+		case g.BOOL: return (e) => typeof e == "boolean";
+		case g.STRING: return (e) => typeof e == "string" ? je().checkUtf8(e) || "invalid UTF8" : !1;
+		case g.BYTES: return (e) => e instanceof Uint8Array;
+		case g.INT64:
+		case g.SFIXED64:
+		case g.SINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
-				return m.parse(e), !0;
+				return h.parse(e), !0;
 			} catch {
 				return `${e} out of range`;
 			}
 			return !1;
 		};
-		case h.FIXED64:
-		case h.UINT64: return (e) => {
+		case g.FIXED64:
+		case g.UINT64: return (e) => {
 			if (typeof e == "bigint" || typeof e == "number" || typeof e == "string" && e.length > 0) try {
-				return m.uParse(e), !0;
+				return h.uParse(e), !0;
 			} catch {
 				return `${e} out of range`;
 			}
@@ -1950,12 +1950,12 @@ function pr(e) {
 		};
 	}
 }
-function mr(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${hr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${gr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${yr(e.scalar)}` + n;
+function pr(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${mr(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${hr(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${vr(e.scalar)}` + n;
 }
-function hr(e) {
+function mr(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : un(e) ? _r(e.field()) : dn(e) ? vr(e.field()) : fn(e) ? gr(e.desc) : cn(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : ln(e) ? gr(e.field()) : un(e) ? _r(e.field()) : dn(e) ? hr(e.desc) : sn(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean": return String(e);
 		case "number": return String(e);
@@ -1963,174 +1963,174 @@ function hr(e) {
 		default: return typeof e;
 	}
 }
-function gr(e) {
+function hr(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function _r(e) {
+function gr(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
-		case "scalar": return `ReflectList (${h[e.scalar]})`;
+		case "scalar": return `ReflectList (${g[e.scalar]})`;
+	}
+}
+function _r(e) {
+	switch (e.mapKind) {
+		case "message": return `ReflectMap (${g[e.mapKey]}, ${e.message.toString()})`;
+		case "enum": return `ReflectMap (${g[e.mapKey]}, ${e.enum.toString()})`;
+		case "scalar": return `ReflectMap (${g[e.mapKey]}, ${g[e.scalar]})`;
 	}
 }
 function vr(e) {
-	switch (e.mapKind) {
-		case "message": return `ReflectMap (${h[e.mapKey]}, ${e.message.toString()})`;
-		case "enum": return `ReflectMap (${h[e.mapKey]}, ${e.enum.toString()})`;
-		case "scalar": return `ReflectMap (${h[e.mapKey]}, ${h[e.scalar]})`;
-	}
-}
-function yr(e) {
 	switch (e) {
-		case h.STRING: return "string";
-		case h.BOOL: return "boolean";
-		case h.INT64:
-		case h.SINT64:
-		case h.SFIXED64: return "bigint (int64)";
-		case h.UINT64:
-		case h.FIXED64: return "bigint (uint64)";
-		case h.BYTES: return "Uint8Array";
-		case h.DOUBLE: return "number (float64)";
-		case h.FLOAT: return "number (float32)";
-		case h.FIXED32:
-		case h.UINT32: return "number (uint32)";
-		case h.INT32:
-		case h.SFIXED32:
-		case h.SINT32: return "number (int32)";
+		case g.STRING: return "string";
+		case g.BOOL: return "boolean";
+		case g.INT64:
+		case g.SINT64:
+		case g.SFIXED64: return "bigint (int64)";
+		case g.UINT64:
+		case g.FIXED64: return "bigint (uint64)";
+		case g.BYTES: return "Uint8Array";
+		case g.DOUBLE: return "number (float64)";
+		case g.FLOAT: return "number (float32)";
+		case g.FIXED32:
+		case g.UINT32: return "number (uint32)";
+		case g.INT32:
+		case g.SFIXED32:
+		case g.SINT32: return "number (int32)";
 	}
 }
-var br = t((() => {
-	g(), ln(), sn(), pn(), qe(), Fe(), ue();
+var yr = t((() => {
+	_(), cn(), on(), fn(), Ke(), Pe(), le();
 }));
-function xr(e, t, n = !0) {
-	return new Pr(e, t, n);
+function br(e, t, n = !0) {
+	return new Nr(e, t, n);
+}
+function xr(e, t) {
+	if (t.parent.typeName !== e.$typeName) throw new C(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
 function Sr(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new S(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
+	return dn(t) ? pn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? Rn(t.message) : t.message : t;
 }
-function Cr(e, t) {
-	return fn(t) ? mn(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? zn(t.message) : t.message : t;
-}
-function wr(e, t, n) {
-	return t !== void 0 && (hn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+function Cr(e, t, n) {
+	return t !== void 0 && (mn(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
 		$typeName: e.message.typeName,
-		value: jr(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && C(t) && (t = Rn(t))), new Pr(e.message, t, n);
+		value: Ar(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && w(t) && (t = Ln(t))), new Nr(e.message, t, n);
 }
-function Tr(e, t) {
-	return e.listKind == "message" ? Cr(e, t) : Mr(e, t);
+function wr(e, t) {
+	return e.listKind == "message" ? Sr(e, t) : jr(e, t);
 }
-function Er(e, t, n) {
-	return e.listKind == "message" ? wr(e, t, n) : jr(e, t);
+function Tr(e, t, n) {
+	return e.listKind == "message" ? Cr(e, t, n) : Ar(e, t);
 }
-function Dr(e, t) {
-	return e.mapKind == "message" ? Cr(e, t) : Mr(e, t);
+function Er(e, t) {
+	return e.mapKind == "message" ? Sr(e, t) : jr(e, t);
 }
-function Or(e, t, n) {
-	return e.mapKind == "message" ? wr(e, t, n) : t;
+function Dr(e, t, n) {
+	return e.mapKind == "message" ? Cr(e, t, n) : t;
 }
-function kr(e) {
+function Or(e) {
 	return typeof e == "string" || typeof e == "number" ? e : String(e);
 }
-function Ar(e, t) {
+function kr(e, t) {
 	switch (t) {
-		case h.STRING: return e;
-		case h.INT32:
-		case h.FIXED32:
-		case h.UINT32:
-		case h.SFIXED32:
-		case h.SINT32: {
+		case g.STRING: return e;
+		case g.INT32:
+		case g.FIXED32:
+		case g.UINT32:
+		case g.SFIXED32:
+		case g.SINT32: {
 			let t = Number.parseInt(e);
 			if (Number.isFinite(t)) return t;
 			break;
 		}
-		case h.BOOL:
+		case g.BOOL:
 			switch (e) {
 				case "true": return !0;
 				case "false": return !1;
 			}
 			break;
-		case h.UINT64:
-		case h.FIXED64:
+		case g.UINT64:
+		case g.FIXED64:
 			try {
-				return m.uParse(e);
+				return h.uParse(e);
 			} catch {}
 			break;
 		default: try {
-			return m.parse(e);
+			return h.parse(e);
 		} catch {}
 	}
 	return e;
 }
+function Ar(e, t) {
+	switch (e.scalar) {
+		case g.INT64:
+		case g.SFIXED64:
+		case g.SINT64:
+			"longAsString" in e && e.longAsString && typeof t == "string" && (t = h.parse(t));
+			break;
+		case g.FIXED64:
+		case g.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = h.uParse(t));
+	}
+	return t;
+}
 function jr(e, t) {
 	switch (e.scalar) {
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64:
-			"longAsString" in e && e.longAsString && typeof t == "string" && (t = m.parse(t));
+		case g.INT64:
+		case g.SFIXED64:
+		case g.SINT64:
+			"longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = h.parse(t));
 			break;
-		case h.FIXED64:
-		case h.UINT64: "longAsString" in e && e.longAsString && typeof t == "string" && (t = m.uParse(t));
+		case g.FIXED64:
+		case g.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = h.uParse(t));
 	}
 	return t;
 }
-function Mr(e, t) {
-	switch (e.scalar) {
-		case h.INT64:
-		case h.SFIXED64:
-		case h.SINT64:
-			"longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.parse(t));
-			break;
-		case h.FIXED64:
-		case h.UINT64: "longAsString" in e && e.longAsString ? t = String(t) : (typeof t == "string" || typeof t == "number") && (t = m.uParse(t));
-	}
-	return t;
-}
-var Nr, Pr, Fr, Ir, Lr = t((() => {
-	g(), br(), sn(), v(), Fn(), vn(), pe(), ue(), pn(), Un(), Nr = /* @__PURE__ */ new WeakMap(), Pr = class {
+var Mr, Nr, Pr, Fr, Ir = t((() => {
+	_(), yr(), on(), y(), Pn(), _n(), fe(), le(), fn(), Hn(), Mr = /* @__PURE__ */ new WeakMap(), Nr = class {
 		get sortedFields() {
-			let e = Nr.get(this.desc);
+			let e = Mr.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return Nr.set(this.desc, t), t;
+			return Mr.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[_] = t ?? w(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[v] = t ?? T(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return Sr(this.message, e), me(this.message, e);
+			return xr(this.message, e), pe(this.message, e);
 		}
 		isSet(e) {
-			return Sr(this.message, e), he(this.message, e);
+			return xr(this.message, e), me(this.message, e);
 		}
 		clear(e) {
-			Sr(this.message, e), xe(this.message, e);
+			xr(this.message, e), be(this.message, e);
 		}
 		get(e) {
-			Sr(this.message, e);
-			let t = _e(this.message, e);
+			xr(this.message, e);
+			let t = ge(this.message, e);
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[_] === t || this.lists.set(e, n = new Fr(e, t, this.check)), n;
+					return n && n[v] === t || this.lists.set(e, n = new Pr(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[_] === t || this.maps.set(e, r = new Ir(e, t, this.check)), r;
-				case "message": return wr(e, t, this.check);
-				case "scalar": return t === void 0 ? de(e.scalar, !1) : jr(e, t);
+					return r && r[v] === t || this.maps.set(e, r = new Fr(e, t, this.check)), r;
+				case "message": return Cr(e, t, this.check);
+				case "scalar": return t === void 0 ? ue(e.scalar, !1) : Ar(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (Sr(this.message, e), this.check) {
-				let n = lr(e, t);
+			if (xr(this.message, e), this.check) {
+				let n = cr(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? Cr(e, t) : dn(t) || un(t) ? t[_] : Mr(e, t), ve(this.message, e, n);
+			n = e.fieldKind == "message" ? Sr(e, t) : un(t) || ln(t) ? t[v] : jr(e, t), _e(this.message, e, n);
 		}
 		getUnknown() {
 			return this.message.$unknown;
@@ -2138,7 +2138,7 @@ var Nr, Pr, Fr, Ir, Lr = t((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, Fr = class {
+	}, Pr = class {
 		field() {
 			return this._field;
 		}
@@ -2146,26 +2146,26 @@ var Nr, Pr, Fr, Ir, Lr = t((() => {
 			return this._arr.length;
 		}
 		constructor(e, t, n) {
-			this._field = e, this._arr = this[_] = t, this.check = n;
+			this._field = e, this._arr = this[v] = t, this.check = n;
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : Er(this._field, t, this.check);
+			return t === void 0 ? void 0 : Tr(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new S(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new C(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = ur(this._field, e, t);
+				let n = lr(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = Tr(this._field, t);
+			this._arr[e] = wr(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = ur(this._field, this._arr.length, e);
+				let t = lr(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(Tr(this._field, e));
+			this._arr.push(wr(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2177,44 +2177,44 @@ var Nr, Pr, Fr, Ir, Lr = t((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield Er(this._field, e, this.check);
+			for (let e of this._arr) yield Tr(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, Er(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, Tr(this._field, this._arr[e], this.check)];
 		}
-	}, Ir = class {
+	}, Fr = class {
 		constructor(e, t, n = !0) {
-			this.obj = this[_] = t ?? {}, this.check = n, this._field = e;
+			this.obj = this[v] = t ?? {}, this.check = n, this._field = e;
 		}
 		field() {
 			return this._field;
 		}
 		set(e, t) {
 			if (this.check) {
-				let n = dr(this._field, e, t);
+				let n = ur(this._field, e, t);
 				if (n) throw n;
 			}
-			return ye(this.obj, kr(e), Dr(this._field, t)), this;
+			return ve(this.obj, Or(e), Er(this._field, t)), this;
 		}
 		delete(e) {
-			let t = kr(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = Or(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
 			for (let e of Object.keys(this.obj)) delete this.obj[e];
 		}
 		get(e) {
-			let t = be(this.obj, kr(e));
-			return t !== void 0 && (t = Or(this._field, t, this.check)), t;
+			let t = ye(this.obj, Or(e));
+			return t !== void 0 && (t = Dr(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, kr(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, Or(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield Ar(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield kr(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [Ar(e[0], this._field.mapKey), Or(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [kr(e[0], this._field.mapKey), Dr(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2223,43 +2223,43 @@ var Nr, Pr, Fr, Ir, Lr = t((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield Or(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield Dr(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function Rr(e, t) {
-	return zr(xr(e, t)).message;
+function Lr(e, t) {
+	return Rr(br(e, t)).message;
 }
-function zr(e) {
-	let t = xr(e.desc);
+function Rr(e) {
+	let t = br(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Br(n, t));
+			for (let t of e.get(n)) r.add(zr(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Br(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], zr(n, t[1]));
 			break;
-		default: t.set(n, Br(n, e.get(n)));
+		default: t.set(n, zr(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Br(e, t) {
-	return e.message !== void 0 && fn(t) ? zr(t) : e.scalar == h.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function zr(e, t) {
+	return e.message !== void 0 && dn(t) ? Rr(t) : e.scalar == g.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var Vr = t((() => {
-	g(), Lr(), pn();
+var Br = t((() => {
+	_(), Ir(), fn();
 }));
-function E(e, t, ...n) {
+function D(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-var Hr = t((() => {})), Ur = t((() => {})), Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui, di, fi, pi = t((() => {
-	Jt(), Hr(), Wr = /*@__PURE__*/ Ht({
+var Vr = t((() => {})), Hr = t((() => {})), Ur, Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, $r, ei, ti, ni, ri, ii, ai, oi, si, ci, li, ui, di, fi = t((() => {
+	qt(), Vr(), Ur = /*@__PURE__*/ Vt({
 		name: "google/protobuf/descriptor.proto",
 		package: "google.protobuf",
 		messageType: [
@@ -4311,74 +4311,74 @@ var Hr = t((() => {})), Ur = t((() => {})), Wr, Gr, Kr, qr, Jr, Yr, Xr, Zr, Qr, 
 				}
 			]
 		}]
-	}), Gr = /*@__PURE__*/ E(Wr, 1), (function(e) {
+	}), Wr = /*@__PURE__*/ D(Ur, 1), (function(e) {
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
-	})(Kr ||= {}), (function(e) {
+	})(Gr ||= {}), (function(e) {
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
-	})(qr ||= {}), (function(e) {
+	})(Kr ||= {}), (function(e) {
 		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
-	})(Jr ||= {}), (function(e) {
+	})(qr ||= {}), (function(e) {
 		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
-	})(Yr ||= {}), (function(e) {
+	})(Jr ||= {}), (function(e) {
 		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
-	})(Xr ||= {}), (function(e) {
+	})(Yr ||= {}), (function(e) {
 		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
-	})(Zr ||= {}), (function(e) {
+	})(Xr ||= {}), (function(e) {
 		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
-	})(Qr ||= {}), (function(e) {
+	})(Zr ||= {}), (function(e) {
 		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
-	})($r ||= {}), (function(e) {
+	})(Qr ||= {}), (function(e) {
 		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
-	})(ei ||= {}), (function(e) {
+	})($r ||= {}), (function(e) {
 		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
-	})(ti ||= {}), (function(e) {
+	})(ei ||= {}), (function(e) {
 		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
-	})(ni ||= {}), (function(e) {
+	})(ti ||= {}), (function(e) {
 		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
-	})(ri ||= {}), (function(e) {
+	})(ni ||= {}), (function(e) {
 		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
-	})(ii ||= {}), (function(e) {
+	})(ri ||= {}), (function(e) {
 		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
-	})(ai ||= {}), (function(e) {
+	})(ii ||= {}), (function(e) {
 		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
-	})(oi ||= {}), (function(e) {
+	})(ai ||= {}), (function(e) {
 		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
-	})(si ||= {}), (function(e) {
+	})(oi ||= {}), (function(e) {
 		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
-	})(ci ||= {}), (function(e) {
+	})(si ||= {}), (function(e) {
 		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
-	})(li ||= {}), (function(e) {
+	})(ci ||= {}), (function(e) {
 		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
-	})(ui ||= {}), (function(e) {
+	})(li ||= {}), (function(e) {
 		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 2147483647] = "EDITION_MAX";
-	})(di ||= {}), (function(e) {
+	})(ui ||= {}), (function(e) {
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
-	})(fi ||= {});
-})), mi = t((() => {})), hi = t((() => {}));
-function gi(e) {
+	})(di ||= {});
+})), pi = t((() => {})), mi = t((() => {}));
+function hi(e) {
 	return Object.assign(Object.assign({
 		readUnknownFields: !0,
 		recursionLimit: 100
 	}, e), { depth: 0 });
 }
-function D(e, t, n) {
-	let r = w(e);
-	return _i(e).read(r, new Ke(t), gi(n), t.byteLength), r;
+function O(e, t, n) {
+	let r = T(e);
+	return gi(e).read(r, new Ge(t), hi(n), t.byteLength), r;
+}
+function gi(e) {
+	let t = Oi.get(e);
+	return t === void 0 && (t = _i(e)), t;
 }
 function _i(e) {
-	let t = ki.get(e);
-	return t === void 0 && (t = vi(e)), t;
-}
-function vi(e) {
 	let t = String(e), n = /* @__PURE__ */ new Map(), r = {
-		read: yi(t, n),
-		readGroup: bi(t, n)
+		read: vi(t, n),
+		readGroup: yi(t, n)
 	};
-	ki.set(e, r);
-	for (let t of e.fields) n.set(t.number, xi(t));
+	Oi.set(e, r);
+	for (let t of e.fields) n.set(t.number, bi(t));
 	return r;
 }
-function yi(e, t) {
+function vi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o = r.pos + a, s = n.$unknown ?? [];
@@ -4396,11 +4396,11 @@ function yi(e, t) {
 		s.length > 0 && (n.$unknown = s), i.depth--;
 	};
 }
-function bi(e, t) {
+function yi(e, t) {
 	return (n, r, i, a) => {
 		if (++i.depth > i.recursionLimit) throw Error(`cannot decode ${e} from binary: maximum recursion depth of ${i.recursionLimit} reached`);
 		let o, s, c = n.$unknown ?? [];
-		for (; r.pos < r.len && ([o, s] = r.tag(), s != y.EndGroup);) {
+		for (; r.pos < r.len && ([o, s] = r.tag(), s != b.EndGroup);) {
 			let e = t.get(o);
 			if (e === void 0) {
 				let e = r.skip(s, o, i.recursionLimit - i.depth);
@@ -4411,21 +4411,21 @@ function bi(e, t) {
 				});
 			} else e(n, r, i, s);
 		}
-		if (s != y.EndGroup || o !== a) throw Error("invalid end group tag");
+		if (s != b.EndGroup || o !== a) throw Error("invalid end group tag");
 		c.length > 0 && (n.$unknown = c), i.depth--;
 	};
 }
-function xi(e) {
+function bi(e) {
 	switch (e.fieldKind) {
-		case "scalar": return Si(e);
-		case "enum": return Ci(e);
-		case "message": return wi(e);
-		case "list": return Ei(e);
-		case "map": return Di(e);
+		case "scalar": return xi(e);
+		case "enum": return Si(e);
+		case "message": return Ci(e);
+		case "list": return Ti(e);
+		case "map": return Ei(e);
 	}
 }
-function Si(e) {
-	let t = Oi(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function xi(e) {
+	let t = Di(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4439,7 +4439,7 @@ function Si(e) {
 		e[n] = t(r);
 	};
 }
-function Ci(e) {
+function Si(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4468,8 +4468,8 @@ function Ci(e) {
 		}
 	};
 }
-function wi(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = In(e), i = Ti(e);
+function Ci(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = Fn(e), i = wi(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4485,40 +4485,40 @@ function wi(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function Ti(e) {
-	let t = _i(e.message);
+function wi(e) {
+	let t = gi(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function Ei(e) {
+function Ti(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = In(e), i = Ti(e);
+		let { toMessage: n, toLocal: r } = Fn(e), i = wi(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? h.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Oi(n, e.utf8Validation, r), a = n != h.STRING && n != h.BYTES;
+	let n = e.listKind == "enum" ? g.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = Di(n, e.utf8Validation, r), a = n != g.STRING && n != g.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
-		if (o == y.LengthDelimited && a) {
+		if (o == b.LengthDelimited && a) {
 			let e = n.uint32() + n.pos;
 			for (; n.pos < e;) s.push(i(n));
 		} else s.push(i(n));
 	};
 }
-function Di(e) {
-	let t = e.localName, n = Oi(e.mapKey, e.utf8Validation, !1), r = de(e.mapKey, !1), i, a;
+function Ei(e) {
+	let t = e.localName, n = Di(e.mapKey, e.utf8Validation, !1), r = ue(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = Oi(t, e.utf8Validation, !1);
-			if (i = (e) => n(e), t == h.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
+			let t = e.scalar, n = Di(t, e.utf8Validation, !1);
+			if (i = (e) => n(e), t == g.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
-				let e = de(t, !1);
+				let e = ue(t, !1);
 				a = () => e;
 			}
 			break;
@@ -4529,7 +4529,7 @@ function Di(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = In(e), r = _i(e.message).read;
+			let { toMessage: t, toLocal: n } = Fn(e), r = gi(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4551,74 +4551,74 @@ function Di(e) {
 				default: o.skip(t, e, s.recursionLimit - s.depth);
 			}
 		}
-		l === void 0 && (l = r), u === void 0 && (u = a()), ye(c, l, u);
+		l === void 0 && (l = r), u === void 0 && (u = a()), ve(c, l, u);
 	};
 }
-function Oi(e, t, n) {
+function Di(e, t, n) {
 	switch (e) {
-		case h.STRING: return (e) => e.string(t);
-		case h.BOOL: return (e) => e.bool();
-		case h.DOUBLE: return (e) => e.double();
-		case h.FLOAT: return (e) => e.float();
-		case h.INT32: return (e) => e.int32();
-		case h.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
-		case h.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
-		case h.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
-		case h.BYTES: return (e) => e.bytes();
-		case h.FIXED32: return (e) => e.fixed32();
-		case h.SFIXED32: return (e) => e.sfixed32();
-		case h.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
-		case h.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
-		case h.UINT32: return (e) => e.uint32();
-		case h.SINT32: return (e) => e.sint32();
+		case g.STRING: return (e) => e.string(t);
+		case g.BOOL: return (e) => e.bool();
+		case g.DOUBLE: return (e) => e.double();
+		case g.FLOAT: return (e) => e.float();
+		case g.INT32: return (e) => e.int32();
+		case g.INT64: return n ? (e) => String(e.int64()) : (e) => e.int64();
+		case g.UINT64: return n ? (e) => String(e.uint64()) : (e) => e.uint64();
+		case g.FIXED64: return n ? (e) => String(e.fixed64()) : (e) => e.fixed64();
+		case g.BYTES: return (e) => e.bytes();
+		case g.FIXED32: return (e) => e.fixed32();
+		case g.SFIXED32: return (e) => e.sfixed32();
+		case g.SFIXED64: return n ? (e) => String(e.sfixed64()) : (e) => e.sfixed64();
+		case g.SINT64: return n ? (e) => String(e.sint64()) : (e) => e.sint64();
+		case g.UINT32: return (e) => e.uint32();
+		case g.SINT32: return (e) => e.sint32();
 	}
 }
-var ki, Ai = t((() => {
-	g(), pe(), v(), Un(), Fn(), qe(), oe(), ki = /* @__PURE__ */ new WeakMap();
+var Oi, ki = t((() => {
+	_(), fe(), y(), Hn(), Pn(), Ke(), ae(), Oi = /* @__PURE__ */ new WeakMap();
 }));
-function O(e, t) {
-	let n = D(Gr, Zt(e));
-	return n.messageType.forEach(Ce), n.dependency = t?.map((e) => e.proto.name) ?? [], Je(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
+function k(e, t) {
+	let n = O(Wr, Xt(e));
+	return n.messageType.forEach(Se), n.dependency = t?.map((e) => e.proto.name) ?? [], qe(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var ji = t((() => {
-	on(), pi(), Vt(), we(), Ai();
-})), Mi = t((() => {})), Ni = t((() => {})), Pi = t((() => {})), Fi = t((() => {})), k = t((() => {
-	Jt(), mi(), Ur(), hi(), ji(), Hr(), Mi(), Ni(), Pi(), Fi(), Vt();
-})), Ii, Li, Ri, zi, A, Bi, Vi = t((() => {
-	k(), Ii = /*@__PURE__*/ O("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSKkAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3NCDgoMX29wZW5fdGFibGVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYirkCwoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg8KC01BSU5URU5BTkNFEG4SCgoGQkFSUkVEEG8SDgoKTkFNRV9UQUtFThAyEhAKDE5BTUVfSU5WQUxJRBAzEhEKDVBBU1NXT1JEX1dFQUsQNBIPCgtMT0dJTl9XUk9ORxA1Eg8KC0hBU19BQ0NPVU5UEDYSDgoKTk9fQUNDT1VOVBA3EgoKBkJBTk5FRBA4Eg0KCUJPVFNfRlVMTBA5Eg4KClRBQkxFX0dPTkUQPBIVChFUQUJMRV9VTkFWQUlMQUJMRRA9Eg4KCk5PVF9TRUFURUQQPhIRCg1OVU1CRVJfUkVVU0VEED8SEwoPQUxSRUFEWV9ERUNJREVEEEASDgoKTlVNQkVSX0dBUBBBEhIKDlBST01QVF9VTktOT1dOEEISDwoLUFJPTVBUX0dPTkUQQxISCg5SRVNVTUVfSU5WQUxJRBBEEhIKDk1PVkVfSU5fRkxJR0hUEEUSEgoOTU9WRV9NQUxGT1JNRUQQRhIPCgtOT1RfT0ZGRVJFRBBHEhEKDVRJTEVfTk9UX0hFTEQQSBIVChFNVVNUX0RJU0NBUkRfVk9JRBBJEhYKElNFVFRMRU1FTlRfREVMQVlFRBBKEhEKDVJVTEVTX0lOVkFMSUQQSxIMCghOT1RfT1ZFUhBMEhAKDE5PVF9QUkFDVElDRRBNEhIKDlJFQ09SRF9JTlZBTElEEE4SDgoKVEFCTEVfRlVMTBBPEgkKBU1VVEVEEFoSEAoMRlJJRU5EU19GVUxMEFsSEQoMTUFUQ0hFU19GVUxMEIIBEhkKFE1BVENIRVNfQUREUkVTU19GVUxMEIMBEhkKFE1BVENIRVNfQ0xVU1RFUl9GVUxMEIQBEhMKDkNIQUxMRU5HRV9HT05FEIUBEhQKD0NIQUxMRU5HRVNfRlVMTBCGARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Li = /*@__PURE__*/ E(Ii, 0), Ri = /*@__PURE__*/ E(Ii, 5), zi = /*@__PURE__*/ E(Ii, 6), A = /* @__PURE__ */ function(e) {
+var Ai = t((() => {
+	an(), fi(), Bt(), Ce(), ki();
+})), ji = t((() => {})), Mi = t((() => {})), Ni = t((() => {})), Pi = t((() => {})), A = t((() => {
+	qt(), pi(), Hr(), mi(), Ai(), Vr(), ji(), Mi(), Ni(), Pi(), Bt();
+})), Fi, Ii, Li, Ri, zi, Bi, Vi = t((() => {
+	A(), Fi = /*@__PURE__*/ k("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIuACCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SABCBgoEYm9keSKkAQoFSGVsbG8SDwoHdmVyc2lvbhgBIAEoDRIOCgZjbGllbnQYAiABKAkSGAoLdmlld19kZWx0YXMYAyABKAhIAIgBARIXCgpqc29uX3ZpZXdzGAQgASgISAGIAQESGAoLb3Blbl90YWJsZXMYBSABKAhIAogBAUIOCgxfdmlld19kZWx0YXNCDQoLX2pzb25fdmlld3NCDgoMX29wZW5fdGFibGVzImUKB1dlbGNvbWUSDwoHdmVyc2lvbhgBIAEoDRIPCgdnYXRld2F5GAIgASgJEhQKDGhlYXJ0YmVhdF9tcxgDIAEoDRIPCgdpZGxlX21zGAQgASgNEhEKCW1heF9mcmFtZRgFIAEoDSIVCgRQaW5nEg0KBW5vbmNlGAEgASgEIiYKBFBvbmcSDQoFbm9uY2UYASABKAQSDwoHdGltZV9tcxgCIAEoBCJCCgRDYWxsEgoKAmlkGAEgASgEEg4KBm1ldGhvZBgCIAEoCRINCgV0YWJsZRgDIAEoBBIPCgdwYXlsb2FkGAQgASgMIlUKBVJlcGx5EgoKAmlkGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmRldGFpbBgDIAEoCRIPCgdwYXlsb2FkGAQgASgMIpQCCgRQdXNoEiQKBGtpbmQYASABKA4yFi50ZWFob3VzZS52MS5QdXNoLktpbmQSDQoFdGFibGUYAiABKAQSDgoGbnVtYmVyGAMgASgEEg8KB3BheWxvYWQYBCABKAwSDwoHdGltZV9tcxgFIAEoBBItCgZjb2RpbmcYBiABKA4yGC50ZWFob3VzZS52MS5QdXNoLkNvZGluZ0gAiAEBIkEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgkKBUVWRU5UEAESDAoIU05BUFNIT1QQAhIKCgZOT1RJQ0UQAyIoCgZDb2RpbmcSCQoFUExBSU4QABIICgRCQVNFEAESCQoFREVMVEEQAkIJCgdfY29kaW5nIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYirkCwoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg8KC01BSU5URU5BTkNFEG4SCgoGQkFSUkVEEG8SDgoKTkFNRV9UQUtFThAyEhAKDE5BTUVfSU5WQUxJRBAzEhEKDVBBU1NXT1JEX1dFQUsQNBIPCgtMT0dJTl9XUk9ORxA1Eg8KC0hBU19BQ0NPVU5UEDYSDgoKTk9fQUNDT1VOVBA3EgoKBkJBTk5FRBA4Eg0KCUJPVFNfRlVMTBA5Eg4KClRBQkxFX0dPTkUQPBIVChFUQUJMRV9VTkFWQUlMQUJMRRA9Eg4KCk5PVF9TRUFURUQQPhIRCg1OVU1CRVJfUkVVU0VEED8SEwoPQUxSRUFEWV9ERUNJREVEEEASDgoKTlVNQkVSX0dBUBBBEhIKDlBST01QVF9VTktOT1dOEEISDwoLUFJPTVBUX0dPTkUQQxISCg5SRVNVTUVfSU5WQUxJRBBEEhIKDk1PVkVfSU5fRkxJR0hUEEUSEgoOTU9WRV9NQUxGT1JNRUQQRhIPCgtOT1RfT0ZGRVJFRBBHEhEKDVRJTEVfTk9UX0hFTEQQSBIVChFNVVNUX0RJU0NBUkRfVk9JRBBJEhYKElNFVFRMRU1FTlRfREVMQVlFRBBKEhEKDVJVTEVTX0lOVkFMSUQQSxIMCghOT1RfT1ZFUhBMEhAKDE5PVF9QUkFDVElDRRBNEhIKDlJFQ09SRF9JTlZBTElEEE4SDgoKVEFCTEVfRlVMTBBPEgkKBU1VVEVEEFoSEAoMRlJJRU5EU19GVUxMEFsSEQoMTUFUQ0hFU19GVUxMEIIBEhkKFE1BVENIRVNfQUREUkVTU19GVUxMEIMBEhkKFE1BVENIRVNfQ0xVU1RFUl9GVUxMEIQBEhMKDkNIQUxMRU5HRV9HT05FEIUBEhQKD0NIQUxMRU5HRVNfRlVMTBCGARIPCgtBUFBfUkVGVVNFRBB4KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ii = /*@__PURE__*/ D(Fi, 0), Li = /*@__PURE__*/ D(Fi, 5), Ri = /*@__PURE__*/ D(Fi, 6), zi = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
 	}({}), Bi = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
 	}({});
 })), Hi, Ui, Wi = t((() => {
-	k(), Hi = /*@__PURE__*/ O("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ui = /* @__PURE__ */ function(e) {
+	A(), Hi = /*@__PURE__*/ k("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ui = /* @__PURE__ */ function(e) {
 		return e[e.AWAY = 0] = "AWAY", e[e.ONLINE = 1] = "ONLINE", e[e.WAITING = 2] = "WAITING", e[e.PLAYING = 3] = "PLAYING", e;
 	}({});
 })), Gi, Ki, qi, Ji, Yi = t((() => {
-	k(), Gi = /*@__PURE__*/ O("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ki = /* @__PURE__ */ function(e) {
+	A(), Gi = /*@__PURE__*/ k("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEi8QEKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYiXwoFRW1vdGUSFQoRRU1PVEVfVU5TUEVDSUZJRUQQABIKCgZQUkFJU0UQARIKCgZUSEFOS1MQAhIJCgVIVVJSWRADEgcKA1RFQRAEEgkKBUxBVUdIEAUSCAoEUElUWRAGInkKBFNhaWQSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEg8KBWxvYmJ5GAIgASgISAASEQoHcHJpdmF0ZRgDIAEoBEgAEg8KBXRhYmxlGAQgASgESAASDgoEcm9vbRgFIAEoDUgAQgcKBXBsYWNlIoMBCgtUYWxrUmVxdWVzdBIMCgR0ZXh0GAEgASgJEioKBWVtb3RlGAIgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSCwoDa2V5GAMgASgGEg0KBWFmdGVyGAQgASgEEg4KBnJlcG9ydBgFIAEoBBIOCgZyZWFzb24YBiABKAkiaAoJVGFsa1JlcGx5EiMKBGxpbmUYASABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIkCgVsaW5lcxgCIAMoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lEhAKCHJlcG9ydGVkGAMgASgIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Ki = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), qi = /*@__PURE__*/ E(Gi, 2), Ji = /*@__PURE__*/ E(Gi, 3);
+	}({}), qi = /*@__PURE__*/ D(Gi, 2), Ji = /*@__PURE__*/ D(Gi, 3);
 })), j, Xi, Zi, Qi, $i, ea, ta, na, ra, ia, aa, oa, sa = t((() => {
-	k(), Vi(), j = /*@__PURE__*/ O("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCJPChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCBITCgttaW5fbWVtYmVycxgDIAEoDSIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiMKElJvb21EZWNsaW5lUmVxdWVzdBINCgV0YWJsZRgBIAEoBCISChBSb29tRGVjbGluZVJlcGx5IiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Ii]), Xi = /*@__PURE__*/ E(j, 3), Zi = /*@__PURE__*/ E(j, 4), Qi = /*@__PURE__*/ E(j, 5), $i = /*@__PURE__*/ E(j, 6), ea = /*@__PURE__*/ E(j, 7), ta = /*@__PURE__*/ E(j, 8), na = /*@__PURE__*/ E(j, 9), ra = /*@__PURE__*/ E(j, 10), ia = /*@__PURE__*/ E(j, 11), aa = /*@__PURE__*/ E(j, 12), oa = /*@__PURE__*/ E(j, 15);
+	A(), Vi(), j = /*@__PURE__*/ k("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCJPChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCBITCgttaW5fbWVtYmVycxgDIAEoDSIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiMKElJvb21EZWNsaW5lUmVxdWVzdBINCgV0YWJsZRgBIAEoBCISChBSb29tRGVjbGluZVJlcGx5IiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Fi]), Xi = /*@__PURE__*/ D(j, 3), Zi = /*@__PURE__*/ D(j, 4), Qi = /*@__PURE__*/ D(j, 5), $i = /*@__PURE__*/ D(j, 6), ea = /*@__PURE__*/ D(j, 7), ta = /*@__PURE__*/ D(j, 8), na = /*@__PURE__*/ D(j, 9), ra = /*@__PURE__*/ D(j, 10), ia = /*@__PURE__*/ D(j, 11), aa = /*@__PURE__*/ D(j, 12), oa = /*@__PURE__*/ D(j, 15);
 })), M, ca, la, N, ua, da, fa, pa, ma, ha, ga = t((() => {
-	k(), Yi(), Vi(), Wi(), sa(), M = /*@__PURE__*/ O("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIqwICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQifwoJTWF0Y2hOZXdzEgoKAmlkGAEgASgEEiUKBHNhaWQYAiABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZUgAEh8KA291dBgDIAEoDjIQLnRlYWhvdXNlLnYxLk91dEgAEhYKDGRyYXdfb2ZmZXJlZBgEIAEoCEgAQgYKBGJvZHki5AEKEENoYWxsZW5nZUNoYW5nZWQSMAoEa2luZBgBIAEoDjIiLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUNoYW5nZWQuS2luZBIKCgJpZBgCIAEoBBIfCgJieRgDIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgV0aXRsZRgEIAEoCSJiCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIMCghSRUNFSVZFRBABEgwKCEFDQ0VQVEVEEAISDAoIREVDTElORUQQAxINCglXSVRIRFJBV04QBBILCgdFWFBJUkVEEAUinQEKC1JvdW5kUmVzdWx0Eg0KBXRhYmxlGAEgASgEEgwKBGdhbWUYAiABKAkSDQoFdGl0bGUYAyABKAkSJAoFc2VhdHMYBCADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAUgASgNEg4KBnRvdGFscxgGIAMoAxIOCgZwbGFjZXMYByADKA0SDgoGdm9pZGVkGAggASgIIkAKDlJlbWF0Y2hPZmZlcmVkEg0KBXRhYmxlGAEgASgEEh8KAmJ5GAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uIj4KD1JlbWF0Y2hEZWNsaW5lZBINCgV0YWJsZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbGVmdBgDIAEoCCKQAQoHV2F0Y2hlZBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEgwKBGZyb20YAyABKA0SJwoFaXRlbXMYBCADKAsyGC50ZWFob3VzZS52MS5XYXRjaGVkSXRlbRIMCgRvdmVyGAUgASgIEiMKBHNhaWQYBiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZSJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQimgEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIo0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5It8CCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSLZAQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki1AYKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+	A(), Yi(), Vi(), Wi(), sa(), M = /*@__PURE__*/ k("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxIqwICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIAEIGCgRib2R5IvgBCgxNYXRjaENoYW5nZWQSLAoEa2luZBgBIAEoDjIeLnRlYWhvdXNlLnYxLk1hdGNoQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEg0KBXRhYmxlGAMgASgEEhgKEGRlYWRsaW5lX3VuaXhfbXMYBCABKAMSDgoGdGlja2V0GAUgASgEEh8KBGNvZGUYBiABKA4yES50ZWFob3VzZS52MS5Db2RlIlQKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgsKB1NUQVJURUQQARINCglZT1VSX1RVUk4QAhIMCghGSU5JU0hFRBADEgwKCFVOUVVFVUVEEAQifwoJTWF0Y2hOZXdzEgoKAmlkGAEgASgEEiUKBHNhaWQYAiABKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZUgAEh8KA291dBgDIAEoDjIQLnRlYWhvdXNlLnYxLk91dEgAEhYKDGRyYXdfb2ZmZXJlZBgEIAEoCEgAQgYKBGJvZHki5AEKEENoYWxsZW5nZUNoYW5nZWQSMAoEa2luZBgBIAEoDjIiLnRlYWhvdXNlLnYxLkNoYWxsZW5nZUNoYW5nZWQuS2luZBIKCgJpZBgCIAEoBBIfCgJieRgDIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbhINCgV0aXRsZRgEIAEoCSJiCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIMCghSRUNFSVZFRBABEgwKCEFDQ0VQVEVEEAISDAoIREVDTElORUQQAxINCglXSVRIRFJBV04QBBILCgdFWFBJUkVEEAUinQEKC1JvdW5kUmVzdWx0Eg0KBXRhYmxlGAEgASgEEgwKBGdhbWUYAiABKAkSDQoFdGl0bGUYAyABKAkSJAoFc2VhdHMYBCADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAUgASgNEg4KBnRvdGFscxgGIAMoAxIOCgZwbGFjZXMYByADKA0SDgoGdm9pZGVkGAggASgIIkAKDlJlbWF0Y2hPZmZlcmVkEg0KBXRhYmxlGAEgASgEEh8KAmJ5GAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uIj4KD1JlbWF0Y2hEZWNsaW5lZBINCgV0YWJsZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbGVmdBgDIAEoCCKQAQoHV2F0Y2hlZBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEgwKBGZyb20YAyABKA0SJwoFaXRlbXMYBCADKAsyGC50ZWFob3VzZS52MS5XYXRjaGVkSXRlbRIMCgRvdmVyGAUgASgIEiMKBHNhaWQYBiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZSJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQimgEKCFByb2dyZXNzEg4KBnRpY2tldBgBIAEoBBIRCgl3YWl0ZWRfbXMYAiABKA0SDgoGcGVvcGxlGAMgASgNEg0KBXNlYXRzGAQgASgNEhIKCmJvdHNfaW5fbXMYBSABKA0SDwoHd2FpdF9tcxgGIAEoDRIRCgltaW5fc2VhdHMYByABKA0SFAoMc3RhcnRzX2luX21zGAggASgNIjYKB01hdGNoZWQSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBG9wZW4YAyABKAgiOwoIVW5xdWV1ZWQSDgoGdGlja2V0GAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIjoKCERldGFjaGVkEg0KBXRhYmxlGAEgASgEEh8KBGNvZGUYAiABKA4yES50ZWFob3VzZS52MS5Db2RlIo0HCgpUYWJsZUV2ZW50EiUKBm9wZW5lZBgBIAEoCzITLnRlYWhvdXNlLnYxLk9wZW5lZEgAEjAKDGhhbmRfc3RhcnRlZBgCIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTdGFydGVkSAASDgoEZ2FtZRgDIAEoDEgAEiUKBnByb21wdBgEIAEoCzITLnRlYWhvdXNlLnYxLlByb21wdEgAEjEKCWF1dG9fcGxheRgFIAEoCzIcLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZEgAEiwKCmhhbmRfZW5kZWQYBiABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWRIABIwCgxoYW5kX3NldHRsZWQYByABKAsyGC50ZWFob3VzZS52MS5IYW5kU2V0dGxlZEgAEi4KC3JvdW5kX2VuZGVkGAggASgLMhcudGVhaG91c2UudjEuUm91bmRFbmRlZEgAEikKCHJlbGVhc2VkGAkgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWRIABIrCgljb21taXR0ZWQYCiABKAsyFi50ZWFob3VzZS52MS5Db21taXR0ZWRIABInCgdkZWxheWVkGAsgASgLMhQudGVhaG91c2UudjEuRGVsYXllZEgAEjAKDHNlYXRfY2hhbmdlZBgMIAEoCzIYLnRlYWhvdXNlLnYxLlNlYXRDaGFuZ2VkSAASIwoFcmVhZHkYDSABKAsyEi50ZWFob3VzZS52MS5SZWFkeUgAEisKCXByb2xvbmdlZBgOIAEoCzIWLnRlYWhvdXNlLnYxLlByb2xvbmdlZEgAEikKCHJlc2lnbmVkGBAgASgLMhUudGVhaG91c2UudjEuUmVzaWduZWRIABIlCgZjbG9zZWQYESABKAsyEy50ZWFob3VzZS52MS5DbG9zZWRIABIlCgZwYXVzZWQYEiABKAsyEy50ZWFob3VzZS52MS5QYXVzZWRIABInCgdzZWF0aW5nGBMgASgLMhQudGVhaG91c2UudjEuU2VhdGluZ0gAEi4KC3NlYXRfc3RhdHVzGBQgASgLMhcudGVhaG91c2UudjEuU2VhdFN0YXR1c0gAEiwKCmRyYXdfb2ZmZXIYFSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXJIABIfCgR0dXJuGA8gASgLMhEudGVhaG91c2UudjEuVHVybkIGCgRib2R5It8CCgZPcGVuZWQSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBIkCgVzZWF0cxgDIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEg0KBWhhbmRzGAQgASgNEg0KBXN0YWtlGAUgASgNEiIKBmxpbWl0cxgGIAMoCzISLnRlYWhvdXNlLnYxLkxpbWl0EhIKCnJlc2VydmVfbXMYByABKA0SDAoEanNvbhgIIAEoCBIPCgdzY29yaW5nGAkgASgJEhQKDGluY3JlbWVudF9tcxgKIAEoDRINCgV0aXRsZRgLIAEoCRINCgV3YWl0cxgMIAEoCBINCgVtYXRjaBgNIAEoBBITCgtkcmF3X29mZmVycxgOIAEoCBIOCgZhYm9ydHMYDyABKAgSEgoKb3Blbl9lbmRlZBgQIAEoCBIOCgZjaGFpcnMYESABKA0SEQoJbWluX3NlYXRzGBIgASgNIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSJ1CgRUdXJuEg0KBXNlYXRzGAEgAygNEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0SJgoGY2xvY2tzGAQgAygLMhYudGVhaG91c2UudjEuU2VhdENsb2NrEhAKCHBoYXNlX21zGAUgASgNIkIKCVNlYXRDbG9jaxIQCghsaW1pdF9tcxgBIAEoDRISCgpyZXNlcnZlX21zGAIgASgNEg8KB3J1bm5pbmcYAyABKAgiQQoJUHJvbG9uZ2VkEg4KBnByb21wdBgBIAEoBBIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNIj4KCUNvbW1pdHRlZBIMCgRoYW5kGAEgASgNEhIKCmNvbW1pdG1lbnQYAiABKAwSDwoHd2FpdF9tcxgDIAEoDSIqCgdEZWxheWVkEh8KBGNvZGUYASABKA4yES50ZWFob3VzZS52MS5Db2RlIisKC0hhbmRTdGFydGVkEgwKBGhhbmQYASABKA0SDgoGZGVhbGVyGAIgASgNIk4KBlByb21wdBIQCghsaW1pdF9tcxgBIAEoDRIMCgRnYW1lGAIgASgMEhIKCnJlc2VydmVfbXMYAyABKA0SEAoIb3B0aW9uYWwYBCABKAgiswEKD0F1dG9QbGF5Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgoKAm9uGAIgASgIEjMKBnJlYXNvbhgDIAEoDjIjLnRlYWhvdXNlLnYxLkF1dG9QbGF5Q2hhbmdlZC5SZWFzb24iUQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEgkKBUFTS0VEEAESCAoEQVdBWRACEgwKCFRJTUVPVVRTEAMSDAoIQU5TV0VSRUQQBCJlCglIYW5kRW5kZWQSDAoEaGFuZBgBIAEoDRIOCgZzY29yZXMYAiADKAMSDgoGdG90YWxzGAMgAygDEgwKBGdhbWUYBCABKAwSDQoFcmFua3MYBSADKA0SDQoFZHJhd24YBiABKAgiGwoLSGFuZFNldHRsZWQSDAoEaGFuZBgBIAEoDSLZAQoKUm91bmRFbmRlZBIOCgZ0b3RhbHMYASADKAMSDgoGdm9pZGVkGAIgASgIEicKCHJldmVhbGVkGAMgAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSDgoGcGxhY2VzGAQgAygNEg4KBnJlYXNvbhgFIAEoCRIjCgZlbmRpbmcYBiABKA4yEy50ZWFob3VzZS52MS5FbmRpbmcSDAoEdmlldxgHIAEoDBIPCgd1bnJhdGVkGAggASgIEg0KBWRyYXduGAkgASgIEg8KB2Fib3J0ZWQYCiABKAgiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki1AYKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
 		Gi,
-		Ii,
+		Fi,
 		Hi,
 		j
-	]), ca = /*@__PURE__*/ E(M, 0), la = /*@__PURE__*/ E(M, 1), N = /* @__PURE__ */ function(e) {
+	]), ca = /*@__PURE__*/ D(M, 0), la = /*@__PURE__*/ D(M, 1), N = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
 	}({}), ua = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
-	}({}), da = /*@__PURE__*/ E(M, 18), fa = /* @__PURE__ */ function(e) {
+	}({}), da = /*@__PURE__*/ D(M, 18), fa = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), pa = /*@__PURE__*/ E(M, 45), ma = /* @__PURE__ */ function(e) {
+	}({}), pa = /*@__PURE__*/ D(M, 45), ma = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
 	}({}), ha = /* @__PURE__ */ function(e) {
 		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
 	}({});
 })), P, _a, va, ya, ba, xa, Sa, Ca, wa, Ta, Ea, Da, Oa, ka, Aa, ja, Ma, Na, Pa, Fa, Ia, La, Ra, za, Ba, Va, Ha, Ua, Wa, Ga, Ka, qa, Ja, Ya, Xa, Za, F, Qa, $a = t((() => {
-	k(), Wi(), ga(), P = /*@__PURE__*/ O("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIRCg9XaXRoZHJhd1JlcXVlc3QiDwoNV2l0aGRyYXdSZXBseSIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi+wEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARINCgVtYXRjaBgMIAEoBEIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [Hi, M]), _a = /*@__PURE__*/ E(P, 0), va = /*@__PURE__*/ E(P, 1), ya = /*@__PURE__*/ E(P, 2), ba = /*@__PURE__*/ E(P, 3), xa = /*@__PURE__*/ E(P, 12), Sa = /*@__PURE__*/ E(P, 13), Ca = /*@__PURE__*/ E(P, 14), wa = /*@__PURE__*/ E(P, 18), Ta = /*@__PURE__*/ E(P, 19), Ea = /*@__PURE__*/ E(P, 20), Da = /*@__PURE__*/ E(P, 21), Oa = /*@__PURE__*/ E(P, 22), ka = /*@__PURE__*/ E(P, 23), Aa = /*@__PURE__*/ E(P, 25), ja = /*@__PURE__*/ E(P, 28), Ma = /*@__PURE__*/ E(P, 29), Na = /*@__PURE__*/ E(P, 33), Pa = /*@__PURE__*/ E(P, 34), Fa = /*@__PURE__*/ E(P, 36), Ia = /*@__PURE__*/ E(P, 37), La = /*@__PURE__*/ E(P, 38), Ra = /*@__PURE__*/ E(P, 39), za = /*@__PURE__*/ E(P, 40), Ba = /*@__PURE__*/ E(P, 41), Va = /*@__PURE__*/ E(P, 42), Ha = /*@__PURE__*/ E(P, 43), Ua = /*@__PURE__*/ E(P, 44), Wa = /*@__PURE__*/ E(P, 45), Ga = /*@__PURE__*/ E(P, 46), Ka = /*@__PURE__*/ E(P, 47), qa = /*@__PURE__*/ E(P, 48), Ja = /*@__PURE__*/ E(P, 49), Ya = /*@__PURE__*/ E(P, 50), Xa = /*@__PURE__*/ E(P, 52), Za = /*@__PURE__*/ E(P, 53), F = /* @__PURE__ */ function(e) {
+	A(), Wi(), ga(), P = /*@__PURE__*/ k("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki2gEKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiDwoNTG9nb3V0UmVxdWVzdCINCgtMb2dvdXRSZXBseSJYCgtKb2luUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRINCgVzdGFrZRgEIAEoDRINCgVoYW5kcxgFIAEoDSJaCglKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEg0KBWZsb29yGAMgASgEEg4KBnBvaW50cxgEIAEoAxIPCgd3YWl0X21zGAUgASgNIi8KDUNhbmNlbFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnRpY2tldBgCIAEoBCIcCgtDYW5jZWxSZXBseRINCgV0YWJsZRgBIAEoBCIRCg9XaXRoZHJhd1JlcXVlc3QiDwoNV2l0aGRyYXdSZXBseSIQCg5CaW5kaW5nUmVxdWVzdCJ/CgxCaW5kaW5nUmVwbHkSDgoGdGlja2V0GAEgASgEEg0KBXRhYmxlGAIgASgEEicKCHByb2dyZXNzGAMgASgLMhUudGVhaG91c2UudjEuUHJvZ3Jlc3MSJwoIdW5xdWV1ZWQYBCABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZCINCgtMaXN0UmVxdWVzdCJjCglMaXN0UmVwbHkSJgoGcXVldWVzGAEgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvEi4KDmNvcnJlc3BvbmRlbmNlGAIgAygLMhYudGVhaG91c2UudjEuUXVldWVJbmZvIokCCglRdWV1ZUluZm8SDAoEbmFtZRgBIAEoCRIkCgVtb2RlcxgCIAMoCzIVLnRlYWhvdXNlLnYxLk1vZGVJbmZvEhUKDWJvdHNfYWZ0ZXJfbXMYBSABKA0SDgoGc3Rha2VzGAYgAygNEg0KBWhhbmRzGAcgAygNEg0KBWFsb25lGAggASgIEg8KB3VudGltZWQYCSABKAgSFAoMb3Blbl90b19ib3RzGAogASgIEhYKDnN0YXJ0X2FmdGVyX21zGAsgASgNEg8KB3R1cm5fbXMYDCABKA0SDQoFcmF0ZWQYDSABKAgSGAoQcmF0ZWRfY2hhbGxlbmdlcxgOIAEoCEoECAMQBEoECAQQBSKCAwoITW9kZUluZm8SDAoEbmFtZRgBIAEoCRIMCgRnYW1lGAIgASgJEg0KBXNlYXRzGAMgASgNEg0KBXJ1bGVzGAQgASgMEg8KB3dhaXRpbmcYBSABKA0SDwoHcGxheWluZxgGIAEoDRIlCgdmb3JtaW5nGAcgAygLMhQudGVhaG91c2UudjEuRm9ybWluZxINCgVmbG9vchgIIAEoDRIRCgltaW5fc2VhdHMYCSABKA0SDAoEanNvbhgKIAEoCBIPCgdzY29yaW5nGAsgASgJEg8KB25vX2JvdHMYDCABKAgSDQoFdGl0bGUYDSABKAkSDAoEaGVscBgOIAEoCRINCgVoYW5kcxgPIAEoDRINCgV0ZWFtcxgQIAMoDRIVCg11bnRpbWVkX3Jvb21zGBEgASgIEhIKCnRha2VzX2RhdGEYEiABKAgSEwoLcmF0aW5nX21vZGUYEyABKAkSEgoKb3Blbl9zZWF0cxgUIAEoCBISCgpvcGVuX2VuZGVkGBUgASgIIlkKB0Zvcm1pbmcSDQoFc3Rha2UYASABKA0SDQoFaGFuZHMYAiABKA0SDwoHd2FpdGluZxgDIAEoDRIOCgZwZW9wbGUYBCABKA0SDwoHd2FpdF9tcxgFIAEoDSIjCg1BdHRhY2hSZXF1ZXN0EhIKCmxhc3RfZXZlbnQYASABKAQiZQoLQXR0YWNoUmVwbHkSDAoEc2VhdBgBIAEoDRITCgtuZXh0X251bWJlchgCIAEoBBISCgpsYXN0X2V2ZW50GAMgASgEEg0KBW1hdGNoGAQgASgEEhAKCHdhdGNoaW5nGAUgASgIIg8KDURldGFjaFJlcXVlc3QiDQoLRGV0YWNoUmVwbHkiywEKC01vdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZwcm9tcHQYAiABKAQSDAoEbW92ZRgDIAEoDBIoCglhdXRvX3BsYXkYBCABKA4yFS50ZWFob3VzZS52MS5BdXRvUGxheRINCgVub25jZRgFIAEoDBIMCgRoYW5kGAYgASgNEg0KBXJlYWR5GAcgASgNEg4KBnJlc2lnbhgIIAEoCBIoCgZhY3Rpb24YCSABKA4yGC50ZWFob3VzZS52MS5UYWJsZUFjdGlvbiIgCglNb3ZlUmVwbHkSEwoLbmV4dF9udW1iZXIYASABKAQiOQoNUmVwb3J0UmVxdWVzdBIMCgRzZWF0GAEgASgNEgwKBGhhbmQYAiABKA0SDAoEdGV4dBgDIAEoCSINCgtSZXBvcnRSZXBseSIOCgxXYXRjaFJlcXVlc3QiRQoKV2F0Y2hSZXBseRIlCgd3YXRjaGVkGAEgASgLMhQudGVhaG91c2UudjEuV2F0Y2hlZBIQCghkZWxheV9tcxgCIAEoDSIQCg5VbndhdGNoUmVxdWVzdCIOCgxVbndhdGNoUmVwbHkiDgoMTGVhdmVSZXF1ZXN0IgwKCkxlYXZlUmVwbHkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUi+wEKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARINCgVtYXRjaBgMIAEoBEIQCg5fcmF0aW5nX2NoYW5nZSJ3CgxCb2FyZFJlcXVlc3QSDQoFYm9hcmQYASABKAkSDAoEbW9kZRgCIAEoCRIMCgRmcm9tGAMgASgNEg0KBWxpbWl0GAQgASgNEg4KBmFyb3VuZBgFIAEoDRINCgVhbW9uZxgGIAEoCRIOCgZiZWZvcmUYByABKA0ixAEKCkJvYXJkUmVwbHkSJQoFbGluZXMYASADKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDwoHcGxheWVycxgCIAEoBBIjCgNvd24YAyABKAsyFi50ZWFob3VzZS52MS5Cb2FyZExpbmUSDQoFbW9kZXMYBCADKAkSFQoNdW50aWxfdW5peF9tcxgFIAEoAxIPCgdwYXJ0aWFsGAYgASgIEg8KB2VhcmxpZXIYByABKA0SEQoJZmlyc3RfZGF5GAggASgNIkcKCUJvYXJkTGluZRINCgVwbGFjZRgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRINCgV2YWx1ZRgEIAEoAyJKCgtIYW5kUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNEhMKBm9mZnNldBgDIAEoDUgAiAEBQgkKB19vZmZzZXQiOgoJSGFuZFJlcGx5Eg8KB2FyY2hpdmUYASABKAwSDAoEc2l6ZRgCIAEoDRIOCgZzaGEyNTYYAyABKAwqjAEKC1RhYmxlQWN0aW9uEhYKEkFDVElPTl9VTlNQRUNJRklFRBAAEg4KCk9GRkVSX0RSQVcQARIPCgtBQ0NFUFRfRFJBVxACEhAKDERFQ0xJTkVfRFJBVxADEgkKBUFCT1JUEAQSCwoHU0lUX09VVBAFEgoKBlNJVF9JThAGEg4KCk1PVkVfVEFCTEUQByo5CghBdXRvUGxheRISCg5BVVRPX1VOQ0hBTkdFRBAAEgsKB0FVVE9fT04QARIMCghBVVRPX09GRhACMkgKBUJvYXJkEj8KBFNob3cSGS50ZWFob3VzZS52MS5Cb2FyZFJlcXVlc3QaFy50ZWFob3VzZS52MS5Cb2FyZFJlcGx5IgOQAgEyPQoDQXBwEjYKBENhbGwSFy50ZWFob3VzZS52MS5BcHBSZXF1ZXN0GhUudGVhaG91c2UudjEuQXBwUmVwbHlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [Hi, M]), _a = /*@__PURE__*/ D(P, 0), va = /*@__PURE__*/ D(P, 1), ya = /*@__PURE__*/ D(P, 2), ba = /*@__PURE__*/ D(P, 3), xa = /*@__PURE__*/ D(P, 12), Sa = /*@__PURE__*/ D(P, 13), Ca = /*@__PURE__*/ D(P, 14), wa = /*@__PURE__*/ D(P, 18), Ta = /*@__PURE__*/ D(P, 19), Ea = /*@__PURE__*/ D(P, 20), Da = /*@__PURE__*/ D(P, 21), Oa = /*@__PURE__*/ D(P, 22), ka = /*@__PURE__*/ D(P, 23), Aa = /*@__PURE__*/ D(P, 25), ja = /*@__PURE__*/ D(P, 28), Ma = /*@__PURE__*/ D(P, 29), Na = /*@__PURE__*/ D(P, 33), Pa = /*@__PURE__*/ D(P, 34), Fa = /*@__PURE__*/ D(P, 36), Ia = /*@__PURE__*/ D(P, 37), La = /*@__PURE__*/ D(P, 38), Ra = /*@__PURE__*/ D(P, 39), za = /*@__PURE__*/ D(P, 40), Ba = /*@__PURE__*/ D(P, 41), Va = /*@__PURE__*/ D(P, 42), Ha = /*@__PURE__*/ D(P, 43), Ua = /*@__PURE__*/ D(P, 44), Wa = /*@__PURE__*/ D(P, 45), Ga = /*@__PURE__*/ D(P, 46), Ka = /*@__PURE__*/ D(P, 47), qa = /*@__PURE__*/ D(P, 48), Ja = /*@__PURE__*/ D(P, 49), Ya = /*@__PURE__*/ D(P, 50), Xa = /*@__PURE__*/ D(P, 52), Za = /*@__PURE__*/ D(P, 53), F = /* @__PURE__ */ function(e) {
 		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e[e.MOVE_TABLE = 7] = "MOVE_TABLE", e;
 	}({}), Qa = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
@@ -4694,7 +4694,7 @@ function mo(e, t) {
 	};
 }
 var ho = t((() => {})), go = t((() => {})), _o = t((() => {})), vo = t((() => {})), yo = t((() => {})), bo = t((() => {})), z = t((() => {
-	ho(), ln(), Fn(), Vr(), g(), go(), Xt(), Vt(), cr(), Ai(), _o(), vo(), yo(), Fn(), Lr(), pe(), qe(), vn(), ue(), bo();
+	ho(), cn(), Pn(), Br(), _(), go(), Yt(), Bt(), sr(), ki(), _o(), vo(), yo(), Pn(), Ir(), fe(), Ke(), _n(), le(), bo();
 }));
 z(), I();
 var xo = class {
@@ -4740,8 +4740,8 @@ var xo = class {
 		this.table === e && (this.table = 0n, this.ticket = t, this.e.changed());
 	}
 	join(e, t) {
-		let n = Rr(Ea, e), i = this.table;
-		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, T(Ea, n)), Da, (e, n, a) => {
+		let n = Lr(Ea, e), i = this.table;
+		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, E(Ea, n)), Da, (e, n, a) => {
 			let o = R(n);
 			n === void 0 || o === r.ALREADY_QUEUED ? (this.table === i && this.announced !== a?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = a?.ticket ?? 0n, this.lost = !1) : o === r.AT_TABLE && this.bound(a?.table ?? 0n), e && (o === r.ALREADY_QUEUED || o === r.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, a));
 		});
@@ -4756,7 +4756,7 @@ var xo = class {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
 		for (let e of n) this.withdraw(e);
 		let i;
-		return this.command("queue.cancel", (t) => T(Oa, w(Oa, {
+		return this.command("queue.cancel", (t) => E(Oa, T(Oa, {
 			number: t,
 			ticket: i ??= e || this.ticket
 		})), ka, (e, i, a) => {
@@ -4813,7 +4813,7 @@ var So = 5, Co = 500, wo = 250, To = class {
 			this.unknown ? this.end(new L(r.OUTCOME_UNKNOWN, `${t.method} was given up`, { cause: e })) : this.end(e instanceof L ? e : new L(r.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 			return;
 		}
-		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(w(Ri, {
+		this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(T(Li, {
 			id: this.id,
 			method: t.method,
 			table: t.table,
@@ -4829,7 +4829,7 @@ var So = 5, Co = 500, wo = 250, To = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === r.OK || e.payload.length > 0) && (t = D(this.q.reply, e.payload)), e.code !== r.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === r.OK || e.payload.length > 0) && (t = O(this.q.reply, e.payload)), e.code !== r.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4917,7 +4917,7 @@ var Do = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [i, a] = Do[e], o = w(i, t), s = (e) => (o.number = e, T(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
+		let [i, a] = Do[e], o = T(i, t), s = (e) => (o.number = e, E(i, o)), c = e === "start" && !!this.room?.play?.correspondence, { queue: l } = this.e, { announced: u } = l;
 		return this.e.out.changed = !0, l.command(`room.${e}`, s, Xi, (t, i, s) => {
 			e === "sit" && i === void 0 && l.announced === u && (l.table = 0n), s?.room && this.take(s.room);
 			let d = e !== "enter" || s?.room?.code === o.code;
@@ -4925,18 +4925,18 @@ var Do = {
 		});
 	}
 };
-k(), sa(), ga();
-var ko = /*@__PURE__*/ O("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, M]), Ao = /* @__PURE__ */ function(e) {
+A(), sa(), ga();
+var ko = /*@__PURE__*/ k("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, M]), Ao = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), jo = /*@__PURE__*/ E(ko, 2), Mo = /*@__PURE__*/ E(ko, 3), No = /*@__PURE__*/ E(ko, 4), Po = /*@__PURE__*/ E(ko, 5);
-k(), Yi(), ga();
-var B = /*@__PURE__*/ O("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIoAFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+}({}), jo = /*@__PURE__*/ D(ko, 2), Mo = /*@__PURE__*/ D(ko, 3), No = /*@__PURE__*/ D(ko, 4), Po = /*@__PURE__*/ D(ko, 5);
+A(), Yi(), ga();
+var B = /*@__PURE__*/ k("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIoAFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
 	ko,
 	Gi,
 	M
 ]), V = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), Fo = /*@__PURE__*/ E(B, 2), Io = /*@__PURE__*/ E(B, 3), Lo = /*@__PURE__*/ E(B, 4), Ro = /*@__PURE__*/ E(B, 5), zo = /*@__PURE__*/ E(B, 6), Bo = /*@__PURE__*/ E(B, 7), Vo = /*@__PURE__*/ E(B, 8), Ho = /*@__PURE__*/ E(B, 9), Uo = /*@__PURE__*/ E(B, 10), Wo = /*@__PURE__*/ E(B, 11), Go = /*@__PURE__*/ E(B, 12);
+}({}), Fo = /*@__PURE__*/ D(B, 2), Io = /*@__PURE__*/ D(B, 3), Lo = /*@__PURE__*/ D(B, 4), Ro = /*@__PURE__*/ D(B, 5), zo = /*@__PURE__*/ D(B, 6), Bo = /*@__PURE__*/ D(B, 7), Vo = /*@__PURE__*/ D(B, 8), Ho = /*@__PURE__*/ D(B, 9), Uo = /*@__PURE__*/ D(B, 10), Wo = /*@__PURE__*/ D(B, 11), Go = /*@__PURE__*/ D(B, 12);
 z(), I();
 var Ko = class extends Error {}, H = class extends L {
 	constructor() {
@@ -4945,8 +4945,8 @@ var Ko = class extends Error {}, H = class extends L {
 }, qo = -1;
 function Jo({ kind: e, payload: t }) {
 	try {
-		if (e === A.SNAPSHOT) return D(pa, t);
-		let { body: n } = D(da, t);
+		if (e === zi.SNAPSHOT) return O(pa, t);
+		let { body: n } = O(da, t);
 		return n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
 		return {};
@@ -4990,7 +4990,7 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 	attach() {
 		let e = this.e;
 		if (!e.online || e.held || this.pending === e.gen || this.attached === e.gen && !this.behind || e.current !== this) return;
-		let t = e.gen, n = T(Na, w(Na, { lastEvent: this.last }));
+		let t = e.gen, n = E(Na, T(Na, { lastEvent: this.last }));
 		this.pending = t, this.behind = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
@@ -5005,7 +5005,7 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 		let i = this.e;
 		if (this.pending === e && (this.pending = 0), e === i.gen && i.online && i.seats.get(this.id) === this) {
 			if (t === void 0 || R(t) === r.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? qo : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(w(ca, { body: {
+				if (this.reseats || (this.seat = n?.watching ? qo : n?.seat ?? 0), this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, i.out.notices.push(T(ca, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5044,14 +5044,14 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 		this.end(new L(r.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === A.EVENT;
+		let { stats: t } = this.e, n = e.kind === zi.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
 					t.gaps++, this.behind = !0;
-				} else if (!n && e.kind !== A.SNAPSHOT) return;
+				} else if (!n && e.kind !== zi.SNAPSHOT) return;
 				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = !0) : this.accept(e);
 				this.wake();
 			}
@@ -5076,7 +5076,7 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 		this.events = [], this.last = Qo, this.behind = !0, this.attach();
 	}
 	move(e, t) {
-		let n = Rr(Ia, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
+		let n = Lr(Ia, e), i, { e: a, moves: o } = this, s = () => void (o.over || a.seats.get(this.id)?.doubt()), c = () => void (o.lane.length === 0 && a.moves.get(this.id) === o && a.moves.delete(this.id));
 		this.err || a.moves.set(this.id, o);
 		let l = new To(a, {
 			method: "table.move",
@@ -5088,7 +5088,7 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 				if (o.over) throw new H();
 				return l.sent && this.err instanceof H ? a.online : this.ready();
 			},
-			payload: () => (i ||= (n.number = o.next, T(Ia, n)), i),
+			payload: () => (i ||= (n.number = o.next, E(Ia, n)), i),
 			doubt: s,
 			done: (e) => {
 				e === void 0 ? n.number >= o.next && (o.next = n.number + 1n) : (l.replied ? $o.has(R(e)) : !this.err && !this.e.err) ? s() : l.replied && l.unknown && R(e) === r.TABLE_GONE && (e = new L(r.OUTCOME_UNKNOWN, "table.move was given up", { cause: e })), this.e.later(() => t(n.number, e));
@@ -5100,7 +5100,7 @@ var Yo = 100, [Xo, Zo] = [2, 4], Qo = 2n ** 63n, $o = /* @__PURE__ */ new Set([
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = T(Wa, w(Wa));
+		let t = E(Wa, T(Wa));
 		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
@@ -5185,7 +5185,7 @@ var ts = () => ({
 	logins = 0n;
 	lastID = 0n;
 	constructor(e) {
-		this.cfg = e, this.login = w(Ca, { token: e.token });
+		this.cfg = e, this.login = T(Ca, { token: e.token });
 	}
 	take() {
 		let e = this.out;
@@ -5194,38 +5194,38 @@ var ts = () => ({
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return w(Ri, {
+		if (this.login.token === "" && n !== void 0) return T(Li, {
 			method: "auth.oidc",
-			payload: T(ba, w(ba, { idToken: n }))
+			payload: E(ba, T(ba, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return w(Ri, {
+		if (this.login.token === "" && t !== void 0) return T(Li, {
 			method: "auth.login",
-			payload: T(ya, w(ya, {
+			payload: E(ya, T(ya, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = T(_a, w(_a, { name: e }));
-			return w(Ri, {
+			let t = E(_a, T(_a, { name: e }));
+			return T(Li, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = w(va, {
+		let r = T(va, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return w(Ri, {
+		return T(Li, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: T(va, r)
+			payload: E(va, r)
 		});
 	}
 	static loggedIn(e) {
 		if (e.code !== r.OK) throw new L(e.code, `the login: ${e.detail}`);
-		return D(Ca, e.payload);
+		return O(Ca, e.payload);
 	}
 	up(e) {
 		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen++, this.online = !0, this.late = !1, this.login = {
@@ -5268,12 +5268,12 @@ var ts = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === A.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === zi.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
 	}
 	notice(e) {
 		let t;
 		try {
-			t = D(ca, e.payload);
+			t = O(ca, e.payload);
 		} catch {
 			return;
 		}
@@ -5436,17 +5436,21 @@ var as = class {
 	guest(e) {
 		return this.login("guest", { name: e });
 	}
-	enter(e, t) {
-		return this.login(e, t);
+	async enter(e, t) {
+		let n = await this.ask(`auth/${e}`, ss(t));
+		return {
+			player: await os(n),
+			live: n.headers.has("Teahouse-Live")
+		};
 	}
 	async mine(e, t) {
-		return (await this.ask(`me/${e}`, t ? os(t) : {})).json();
+		return (await this.ask(`me/${e}`, t ? ss(t) : {})).json();
 	}
 	resume() {
 		return this.login("resume", {});
 	}
 	async logout() {
-		await this.ask("auth/logout", os({}));
+		await this.ask("auth/logout", ss({}));
 	}
 	queues() {
 		return this.read("queues");
@@ -5459,14 +5463,10 @@ var as = class {
 		return (await this.ask(e, {})).json();
 	}
 	async change(e, t) {
-		return (await this.ask(e, os(t))).json();
+		return (await this.ask(e, ss(t))).json();
 	}
 	async login(e, t) {
-		let n = await (await this.ask(`auth/${e}`, os(t))).json();
-		return {
-			...n,
-			id: BigInt(n.player)
-		};
+		return os(await this.ask(`auth/${e}`, ss(t)));
 	}
 	async ask(e, t) {
 		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? r.OUTCOME_UNKNOWN : r.UNAVAILABLE, i = (t) => {
@@ -5477,17 +5477,25 @@ var as = class {
 			cache: "no-store",
 			signal: AbortSignal.timeout(15e3)
 		}).catch(i);
-		if (a.ok) return new Response(await a.arrayBuffer().catch(i));
+		if (a.ok) return new Response(await a.arrayBuffer().catch(i), { headers: a.headers });
 		let o = await a.json().catch(() => ({})), s = r[o.code];
 		throw s ? new L(s, o.detail) : a.status === 401 ? new L(r.TOKEN_INVALID) : (a.status === 403 && o.detail && o.detail, new L(a.status >= 500 ? n : r.UNAVAILABLE, `${e}: ${a.status}`));
 	}
-}, os = (e) => ({
+};
+async function os(e) {
+	let t = await e.json();
+	return {
+		...t,
+		id: BigInt(t.player)
+	};
+}
+var ss = (e) => ({
 	method: "POST",
 	headers: { "Content-Type": "application/json" },
 	body: JSON.stringify(e)
 });
 I();
-var ss = () => ({
+var cs = () => ({
 	connection: {
 		stage: "starting",
 		since: Date.now(),
@@ -5501,7 +5509,7 @@ var ss = () => ({
 	notices: []
 });
 Yi(), I();
-var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, ls = class {
+var ls = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, us = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
 	constructor(e) {
@@ -5526,7 +5534,7 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 	async join({ queue: e, mode: t, hands: n }, i) {
 		let { ticket: a } = await this.repeat("match.join", Lo, {
-			key: cs(),
+			key: ls(),
 			queue: e,
 			mode: t,
 			hands: n
@@ -5540,13 +5548,13 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	sendChallenge(e) {
 		return this.challengeCall("challenge.send", jo, {
 			...e,
-			key: cs()
+			key: ls()
 		});
 	}
 	challengeRematch(e) {
 		return this.challengeCall("match.rematch", Mo, {
 			id: e,
-			key: cs()
+			key: ls()
 		});
 	}
 	challenge(e, t) {
@@ -5566,7 +5574,7 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			id: e,
 			talk: {
 				...t,
-				key: t.key || (n ? cs() : 0n)
+				key: t.key || (n ? ls() : 0n)
 			}
 		}, Ji);
 	}
@@ -5594,7 +5602,7 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			released: !0
 		};
 	}
-}, us = 5e3, ds = class {
+}, ds = 5e3, fs = class {
 	id;
 	bound;
 	on;
@@ -5614,7 +5622,7 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		}).catch((t) => {
 			e === this.searches && this.on.failed(t);
 		});
-		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, us));
+		this.misses++ === 0 ? t() : this.timer = setTimeout(t, Math.min(100 * 2 ** this.misses, ds));
 	}
 	settle(e) {
 		this.stop(), this.misses = 0, this.settled = !0, this.resolve(e);
@@ -5624,7 +5632,7 @@ var cs = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 	}
 };
 z();
-var fs = {
+var ps = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
 	"board.show": "boards",
@@ -5635,13 +5643,13 @@ var fs = {
 	"match.result": "me/matches/result",
 	"player.profile": "players",
 	"queue.list": "queues"
-}, ps = (e) => Object.hasOwn(fs, e);
-async function ms(e, t, n, r, i) {
-	let a = w(n, r), o = n.fields.filter((e) => Yt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return D(i, await e.read(o.length > 0 ? `${fs[t]}?${s}` : fs[t]));
+}, ms = (e) => Object.hasOwn(ps, e);
+async function hs(e, t, n, r, i) {
+	let a = T(n, r), o = n.fields.filter((e) => Jt(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
+	return O(i, await e.read(o.length > 0 ? `${ps[t]}?${s}` : ps[t]));
 }
 I();
-var hs = 1e3, gs = class {
+var gs = 1e3, _s = class {
 	s;
 	old;
 	line;
@@ -5676,7 +5684,7 @@ var hs = 1e3, gs = class {
 		let t = e.welcome?.gateway;
 		t && t === this.old.welcome?.gateway ? (e.close(), this.failed(/* @__PURE__ */ Error("it is the same gateway"))) : (this.stage = "quieting", this.s.engine.hold(), this.s.settle(), this.timer = setTimeout(() => {
 			e.close(), this.failed(/* @__PURE__ */ Error("calls are unanswered"));
-		}, hs), this.changed());
+		}, gs), this.changed());
 	}
 	changed() {
 		this.stage === "quieting" && this.s.engine.quiet() && (clearTimeout(this.timer), this.stage = "resuming", this.line.login(this.s.engine.loginCall()));
@@ -5695,7 +5703,7 @@ var hs = 1e3, gs = class {
 	stop() {
 		this.stage = "over", clearTimeout(this.timer), this.line?.close();
 	}
-}, _s = (e) => e.back - e.sent, vs = (e) => e.sent + _s(e) / 2, ys = 10, bs = 864e5, xs = 2 ** 32, Ss = 2 ** 43, Cs = class {
+}, vs = (e) => e.back - e.sent, ys = (e) => e.sent + vs(e) / 2, bs = 10, xs = 864e5, Ss = 2 ** 32, Cs = 2 ** 43, ws = class {
 	last = 0n;
 	asked = /* @__PURE__ */ new Map();
 	trips = [];
@@ -5708,31 +5716,31 @@ var hs = 1e3, gs = class {
 		if (n === void 0 || t < n) return;
 		this.asked.delete(e.nonce);
 		let r = Number(e.timeMs);
-		if (r === 0 || r > Ss) return;
+		if (r === 0 || r > Cs) return;
 		let i = {
 			sent: n,
 			back: t,
 			time: r
 		}, a = this.best();
-		a && ws(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
+		a && Ts(a, i) && (this.trips = []), this.trips = [...this.trips.slice(-7), i];
 	}
 	best() {
-		return this.trips.reduce((e, t) => !e || _s(t) <= _s(e) ? t : e, void 0);
+		return this.trips.reduce((e, t) => !e || vs(t) <= vs(e) ? t : e, void 0);
 	}
 	roundTrip() {
 		let e = this.best();
-		return e && _s(e);
+		return e && vs(e);
 	}
 	local(e) {
 		let t = this.best(), n = Number(e);
-		if (!(!t || n === 0 || n > Ss || n - t.time > bs || t.time - n > xs)) return vs(t) + n - t.time;
+		if (!(!t || n === 0 || n > Cs || n - t.time > xs || t.time - n > Ss)) return ys(t) + n - t.time;
 	}
 };
-function ws(e, t) {
-	return Math.abs(vs(t) - vs(e) - (t.time - e.time)) > (_s(e) + _s(t)) / 2 + ys;
+function Ts(e, t) {
+	return Math.abs(ys(t) - ys(e) - (t.time - e.time)) > (vs(e) + vs(t)) / 2 + bs;
 }
-var Ts = 16 << 20;
-function Es(e, t) {
+var Es = 16 << 20;
+function Ds(e, t) {
 	let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 	function i(e) {
 		for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -5742,7 +5750,7 @@ function Es(e, t) {
 		}
 		throw n();
 	}
-	let a = new Uint8Array(i(Ts)), o = 0;
+	let a = new Uint8Array(i(Es)), o = 0;
 	function s(e) {
 		return a.set(e, o), o += e.length, e.length;
 	}
@@ -5758,9 +5766,9 @@ function Es(e, t) {
 	return a;
 }
 z(), I();
-var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = class {
+var Os = 2, ks = 16384, As = 8e3, js = 3e3, Ms = 5e3, Ns = 2e3, Ps = 3e4, Fs = class {
 	owner;
-	clock = new Cs();
+	clock = new ws();
 	welcome;
 	away = 0;
 	socket;
@@ -5783,7 +5791,7 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 					case: "hello",
 					value: {
 						$typeName: "teahouse.v1.Hello",
-						version: Ds,
+						version: Os,
 						client: n,
 						openTables: !0,
 						...i && { viewDeltas: i }
@@ -5792,7 +5800,7 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 			},
 			received: (e) => this.received(e),
 			closed: (e) => this.end(e)
-		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(ks, r));
+		}), this.timer = setTimeout(() => this.end(/* @__PURE__ */ Error("the gateway does not answer")), Math.min(As, r));
 	}
 	login(e) {
 		this.ping(), this.call(e);
@@ -5800,7 +5808,7 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 	watch() {
 		clearTimeout(this.timer);
 		let e = this.welcome?.heartbeatMs || 1e4;
-		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ms, this.watched = !0, this.due = Date.now(), this.beat();
+		this.idle = this.welcome?.idleMs || 3e4, this.every = Math.min(e, this.idle / 2), this.quiet = e / 2 + Ns, this.watched = !0, this.due = Date.now(), this.beat();
 	}
 	beat() {
 		if (this.over) return;
@@ -5812,21 +5820,21 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 		}
 		let t = e - this.due > 1e3;
 		this.heard > this.probed && (this.probed = 0);
-		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ns, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ms;
-		e >= r && !i && (this.open = r - Ms, n = !0);
+		let n = e - this.sent >= this.every || e - this.clock.askedAt >= Ps, r = this.heard + this.quiet, i = this.open > 0 && this.open <= r - Ns;
+		e >= r && !i && (this.open = r - Ns, n = !0);
 		let a = this.open ? e - this.open : 0;
-		if (a >= As && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
-		else if (a >= As && e - this.probed >= js) {
+		if (a >= js && (!this.probed || t)) this.probed = e, n = !0, this.owner.doubted?.();
+		else if (a >= js && e - this.probed >= Ms) {
 			this.end(/* @__PURE__ */ Error("the line is dead"));
 			return;
 		}
-		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + js - e) : this.open && this.lookIn(this.open + As - e);
+		n && this.ping(), this.lookIn(this.every - Math.min(e - this.sent, this.every)), e < r && this.lookIn(r - e), this.probed ? this.lookIn(this.probed + Ms - e) : this.open && this.lookIn(this.open + js - e);
 	}
 	get doubtful() {
 		return this.probed > 0 && this.open > 0;
 	}
 	probe() {
-		this.open ||= Date.now() - As, this.beat();
+		this.open ||= Date.now() - js, this.beat();
 	}
 	lookIn(e) {
 		let t = Date.now() + Math.max(e, 0);
@@ -5856,11 +5864,11 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 		});
 	}
 	send(e) {
-		let t = T(Li, w(Li, { body: e }));
-		if (t.length > (this.welcome?.maxFrame || Os)) return !1;
+		let t = E(Ii, T(Ii, { body: e }));
+		if (t.length > (this.welcome?.maxFrame || ks)) return !1;
 		this.sent = Date.now();
 		let n = e.case !== "pong";
-		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(As)), this.socket.send(t), !0;
+		return this.watched && !this.open && n && (this.open = this.sent, this.lookIn(js)), this.socket.send(t), !0;
 	}
 	received(e) {
 		if (this.over) return;
@@ -5868,7 +5876,7 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 		this.heard = Date.now(), this.open = this.probed = 0, t && this.owner.doubted?.();
 		let n;
 		try {
-			({body: n} = D(Li, e)), n.case === "push" && this.expand(n.value);
+			({body: n} = O(Ii, e)), n.case === "push" && this.expand(n.value);
 		} catch (e) {
 			this.end(new to("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
@@ -5909,14 +5917,14 @@ var Ds = 2, Os = 16384, ks = 8e3, As = 3e3, js = 5e3, Ms = 2e3, Ns = 3e4, Ps = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${n.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Bi.DELTA && (e.payload = Es(this.base, e.payload)), e.coding && (this.base = e.payload);
+		e.coding === Bi.DELTA && (e.payload = Ds(this.base, e.payload)), e.coding && (this.base = e.payload);
 	}
 	when(e) {
 		return Math.min(this.clock.local(e.timeMs) ?? this.heard, this.heard);
 	}
 };
 z(), I();
-var Fs = 50, Is = 5e3, Ls = class {
+var Is = 50, Ls = 5e3, Rs = class {
 	engine;
 	cfg;
 	stage = "connecting";
@@ -5991,7 +5999,7 @@ var Fs = 50, Is = 5e3, Ls = class {
 		}), this.cfg.changed();
 	}
 	dial(e) {
-		return new Ps((e) => this.cfg.open(e, this.failures), {
+		return new Fs((e) => this.cfg.open(e, this.failures), {
 			...e,
 			answered: (t, n) => t === this.line && this.stage === "online" ? this.do((e) => e.reply(n)) : e.answered(t, n),
 			ended: (t, n) => t === this.line ? this.lost(t, n) : e.ended(t, n),
@@ -6000,12 +6008,12 @@ var Fs = 50, Is = 5e3, Ls = class {
 			},
 			doubted: () => this.cfg.changed(),
 			goingAway: (e) => {
-				e === this.line && this.stage === "online" && (this.departure ??= new gs(this, e));
+				e === this.line && this.stage === "online" && (this.departure ??= new _s(this, e));
 			}
 		}, this.cfg.program, this.cfg.connectTimeout, this.cfg.viewDeltas);
 	}
 	up(e, t) {
-		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new gs(this, e));
+		this.line = e, this.stage = "online", this.failures = 0, this.since = Date.now(), this.lastEnd = void 0, e.watch(), this.do((e) => e.up(t)), e.away > 0 && (this.departure = new _s(this, e));
 	}
 	moved(e, t) {
 		let n = this.line;
@@ -6027,7 +6035,7 @@ var Fs = 50, Is = 5e3, Ls = class {
 		this.stage = "connecting", this.nextTry = Date.now() + i, this.timer = setTimeout(() => this.connect(), i), this.settle(), this.cfg.changed();
 	}
 	pause(e) {
-		return this.cfg.random() * Math.min(Fs * 2 ** Math.min(e, 20), Is);
+		return this.cfg.random() * Math.min(Is * 2 ** Math.min(e, 20), Ls);
 	}
 	settle() {
 		if (this.settling) return;
@@ -6037,7 +6045,7 @@ var Fs = 50, Is = 5e3, Ls = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(w(zi, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(T(Ri, {
 					id: e.id,
 					code: r.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
@@ -6053,7 +6061,7 @@ var Fs = 50, Is = 5e3, Ls = class {
 		}
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
-}, Rs = 1e3, zs = 3, Bs = 2e3, Vs = 6e4, Hs = class {
+}, zs = 1e3, Bs = 3, Vs = 2e3, Hs = 6e4, Us = class {
 	holds = !1;
 	lost;
 	attended = !1;
@@ -6064,7 +6072,7 @@ var Fs = 50, Is = 5e3, Ls = class {
 		return this.wish?.at;
 	}
 	opened(e, t) {
-		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, zs, t);
+		this.attended ||= t, this.holds ? this.returnedAt = e : this.want(e, Bs, t);
 	}
 	touched(e) {
 		this.attended = !0, this.needed(e);
@@ -6073,13 +6081,13 @@ var Fs = 50, Is = 5e3, Ls = class {
 		this.attended && this.want(e, 1, !0);
 	}
 	abandoned(e, t, n) {
-		this.want(e + Bs + (t ? 0 : 1e3) + n * 1e3, zs, !1);
+		this.wish?.displaces || (this.wish = void 0), this.want(e + Vs + (t ? 0 : 1e3) + n * 1e3, Bs, !1);
 	}
 	checked(e, t, n) {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
-		return t === "nobody" || i && this.mayDisplace(t, n.needsSession) ? !0 : (this.notBefore = e + Rs, this.wish = r.checks > 1 ? {
+		return t === "nobody" || i && this.mayDisplace(t, n.needsSession) ? !0 : (this.notBefore = e + zs, this.wish = r.checks > 1 ? {
 			at: this.notBefore,
 			checks: r.checks - 1,
 			displaces: r.displaces && t === "unknown"
@@ -6093,8 +6101,8 @@ var Fs = 50, Is = 5e3, Ls = class {
 	}
 	superseded(e, t, n) {
 		this.lost = t;
-		let r = e - this.returnedAt < (n ? Vs : Rs);
-		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + Rs, r && this.opened(e, !0);
+		let r = e - this.returnedAt < (n ? Hs : zs), { attended: i } = this;
+		this.holds = this.attended = !1, this.returnedAt = -Infinity, this.notBefore = n ? e : e + zs, r ? this.opened(e, !0) : i && this.want(e + zs, Bs, !1);
 	}
 	want(e, t, n) {
 		if (this.holds) return;
@@ -6106,14 +6114,14 @@ var Fs = 50, Is = 5e3, Ls = class {
 		};
 	}
 };
-k(), Yi(), Wi();
-var Us = /*@__PURE__*/ O("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCItCgxUYWxrc1JlcXVlc3QSDwoHdGltZV9tcxgBIAEoAxIMCgR3aXRoGAIgASgEIkYKClRhbGtzUmVwbHkSIAoFdGFsa3MYASADKAsyES50ZWFob3VzZS52MS5UYWxrEhYKDm11dGVkX3VudGlsX21zGAIgASgDIlEKBFRhbGsSDAoEd2l0aBgBIAEoBBIMCgRuYW1lGAIgASgJEgwKBGxhc3QYAyABKAQSDgoGdW5yZWFkGAQgASgNEg8KB3RpbWVfbXMYBSABKAMiHwoPUmVhZFRhbGtSZXF1ZXN0EgwKBHdpdGgYASABKAQiDwoNUmVhZFRhbGtSZXBseSIsCgxCbG9ja1JlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBHVuZG8YAiABKAgiDAoKQmxvY2tSZXBseSIQCg5CbG9ja2VkUmVxdWVzdCI0CgxCbG9ja2VkUmVwbHkSJAoHcGxheWVycxgBIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI/ChFSZXBvcnRMaW5lUmVxdWVzdBIMCgR3aXRoGAEgASgEEg4KBm51bWJlchgCIAEoBBIMCgR0ZXh0GAMgASgJIhEKD1JlcG9ydExpbmVSZXBseSIQCg5GcmllbmRzUmVxdWVzdCI0CgxGcmllbmRzUmVwbHkSJAoHZnJpZW5kcxgBIAMoCzITLnRlYWhvdXNlLnYxLkZyaWVuZCIwChBBc2tGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJIhAKDkFza0ZyaWVuZFJlcGx5IiMKEURyb3BGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCIRCg9Ecm9wRnJpZW5kUmVwbHkiLQoNSW52aXRlUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEcm9vbRgCIAEoDSIcCgtJbnZpdGVSZXBseRINCgV0aGVyZRgBIAEoCCIfCg1QZXJzb25SZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCLgAQoLUGVyc29uUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDgoGcmF0aW5nGAMgASgDEg0KBXNjb3JlGAQgASgDEg0KBWhhbmRzGAUgASgEEiYKBW1vZGVzGAYgAygLMhcudGVhaG91c2UudjEuTW9kZVJlY29yZBInCgZyZWNlbnQYByADKAsyFy50ZWFob3VzZS52MS5QdWJsaWNIYW5kEiMKBmZyaWVuZBgIIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZBIPCgdibG9ja2VkGAkgASgIIjkKCk1vZGVSZWNvcmQSDAoEbW9kZRgBIAEoCRIOCgZyYXRpbmcYAiABKAMSDQoFc2NvcmUYAyABKAMiRAoKUHVibGljSGFuZBINCgVxdWV1ZRgBIAEoCRINCgVzY29yZRgCIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAMgASgDIg0KC05ld3NSZXF1ZXN0IiwKCU5ld3NSZXBseRIfCgRuZXdzGAEgAygLMhEudGVhaG91c2UudjEuTmV3c0IhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Gi, Hi]), Ws = /*@__PURE__*/ E(Us, 13), Gs = /*@__PURE__*/ E(Us, 14), Ks = /*@__PURE__*/ E(Us, 15), qs = /*@__PURE__*/ E(Us, 16), Js = /*@__PURE__*/ E(Us, 27), Ys = /*@__PURE__*/ E(Us, 28);
+A(), Yi(), Wi();
+var Ws = /*@__PURE__*/ k("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCItCgxUYWxrc1JlcXVlc3QSDwoHdGltZV9tcxgBIAEoAxIMCgR3aXRoGAIgASgEIkYKClRhbGtzUmVwbHkSIAoFdGFsa3MYASADKAsyES50ZWFob3VzZS52MS5UYWxrEhYKDm11dGVkX3VudGlsX21zGAIgASgDIlEKBFRhbGsSDAoEd2l0aBgBIAEoBBIMCgRuYW1lGAIgASgJEgwKBGxhc3QYAyABKAQSDgoGdW5yZWFkGAQgASgNEg8KB3RpbWVfbXMYBSABKAMiHwoPUmVhZFRhbGtSZXF1ZXN0EgwKBHdpdGgYASABKAQiDwoNUmVhZFRhbGtSZXBseSIsCgxCbG9ja1JlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBHVuZG8YAiABKAgiDAoKQmxvY2tSZXBseSIQCg5CbG9ja2VkUmVxdWVzdCI0CgxCbG9ja2VkUmVwbHkSJAoHcGxheWVycxgBIAMoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI/ChFSZXBvcnRMaW5lUmVxdWVzdBIMCgR3aXRoGAEgASgEEg4KBm51bWJlchgCIAEoBBIMCgR0ZXh0GAMgASgJIhEKD1JlcG9ydExpbmVSZXBseSIQCg5GcmllbmRzUmVxdWVzdCI0CgxGcmllbmRzUmVwbHkSJAoHZnJpZW5kcxgBIAMoCzITLnRlYWhvdXNlLnYxLkZyaWVuZCIwChBBc2tGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJIhAKDkFza0ZyaWVuZFJlcGx5IiMKEURyb3BGcmllbmRSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCIRCg9Ecm9wRnJpZW5kUmVwbHkiLQoNSW52aXRlUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEcm9vbRgCIAEoDSIcCgtJbnZpdGVSZXBseRINCgV0aGVyZRgBIAEoCCIfCg1QZXJzb25SZXF1ZXN0Eg4KBnBsYXllchgBIAEoBCLgAQoLUGVyc29uUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDgoGcmF0aW5nGAMgASgDEg0KBXNjb3JlGAQgASgDEg0KBWhhbmRzGAUgASgEEiYKBW1vZGVzGAYgAygLMhcudGVhaG91c2UudjEuTW9kZVJlY29yZBInCgZyZWNlbnQYByADKAsyFy50ZWFob3VzZS52MS5QdWJsaWNIYW5kEiMKBmZyaWVuZBgIIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZBIPCgdibG9ja2VkGAkgASgIIjkKCk1vZGVSZWNvcmQSDAoEbW9kZRgBIAEoCRIOCgZyYXRpbmcYAiABKAMSDQoFc2NvcmUYAyABKAMiRAoKUHVibGljSGFuZBINCgVxdWV1ZRgBIAEoCRINCgVzY29yZRgCIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAMgASgDIg0KC05ld3NSZXF1ZXN0IiwKCU5ld3NSZXBseRIfCgRuZXdzGAEgAygLMhEudGVhaG91c2UudjEuTmV3c0IhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [Gi, Hi]), Gs = /*@__PURE__*/ D(Ws, 13), Ks = /*@__PURE__*/ D(Ws, 14), qs = /*@__PURE__*/ D(Ws, 15), Js = /*@__PURE__*/ D(Ws, 16), Ys = /*@__PURE__*/ D(Ws, 27), Xs = /*@__PURE__*/ D(Ws, 28);
 z(), Wi(), I();
-var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setTimeout(t, e)), tc = class {
+var Zs = 150, Qs = 3e3, $s = 3e3, ec = 5e3, tc = 15e3, nc = (e) => new Promise((t) => setTimeout(t, e)), rc = class {
 	tab;
 	api;
 	owner;
-	claim = new Hs();
+	claim = new Us();
 	player = 0n;
 	standby;
 	sibling;
@@ -6121,6 +6129,7 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 	checking = !1;
 	waiting = [];
 	loginChanged = !1;
+	givesWayUntil = 0;
 	checkTimer;
 	timers = [];
 	deafen;
@@ -6132,15 +6141,19 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 	}
 	async begin(e, t) {
 		if (e !== this.player) {
-			if (this.reset(e), this.tab.inherits(`${e}`)) return this.owner.start();
-			this.claim.opened(Date.now(), t && this.tab.visible()), await this.nextCheck();
+			if (this.reset(e), this.claim.opened(Date.now(), t && this.tab.visible()), Date.now() < this.givesWayUntil) return this.show("live"), this.schedule();
+			if (this.tab.inherits(`${e}`)) return this.owner.start();
+			await this.nextCheck();
 		}
+	}
+	giveWay(e) {
+		this.givesWayUntil = Date.now() + ec, this.reset(0n), this.begin(e, !0), this.announce("wait");
 	}
 	async demand() {
 		this.claim.needed(Date.now()), this.claim.due !== void 0 && await this.nextCheck();
 	}
 	took(e) {
-		this.player = e, this.claim.took(), this.stop(), this.report();
+		this.player = e, this.givesWayUntil = 0, this.claim.took(), this.stop(), this.report();
 	}
 	superseded(e, t) {
 		this.claim.superseded(Date.now(), e, t), this.show(e), this.schedule(), this.loginChanged && this.owner.identify(), this.loginChanged = !1;
@@ -6159,7 +6172,7 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 		this.claim.holds && this.announce("closed"), this.reset(0n), this.deafen();
 	}
 	reset(e) {
-		this.stop(), this.player = e, this.claim = new Hs(), this.loginChanged = !1;
+		this.stop(), this.player = e, this.claim = new Us(), this.loginChanged = !1;
 	}
 	stop() {
 		clearTimeout(this.checkTimer);
@@ -6179,7 +6192,7 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 		this.claim.holds && (this.owner.stake() !== "unknown" && this.tab.bequeath(`${this.player}`), this.announce("closed"));
 	}
 	received(e) {
-		e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
+		e.kind === "wait" && !this.claim.holds && (this.givesWayUntil = Date.now() + ec + zs / 2, this.schedule()), e.kind === "login" && (this.loginChanged = this.claim.holds, this.claim.holds || this.owner.identify()), e.player === `${this.player}` && (e.kind === "who" && this.claim.holds && this.report(), e.kind === "holds" && (this.sibling = e.holder, this.reports++), e.kind === "closed" && this.abandoned(), e.kind === "news" && this.standby && this.list());
 	}
 	report() {
 		let e = this.owner.stake(), t = e === "live" && !this.tab.visible() ? "hidden" : e;
@@ -6198,7 +6211,7 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 	schedule() {
 		clearTimeout(this.checkTimer);
 		let { due: e } = this.claim;
-		e !== void 0 && !this.checking && (this.checkTimer = setTimeout(() => void this.check(), e - Date.now()));
+		e !== void 0 && !this.checking && (this.checkTimer = setTimeout(() => void this.check(), Math.max(e, this.givesWayUntil) - Date.now()));
 	}
 	async check() {
 		let { claim: e } = this;
@@ -6219,30 +6232,30 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 	}
 	async askTabs() {
 		let { reports: e } = this;
-		return this.announce("who"), await ec(Xs), this.reports !== e;
+		return this.announce("who"), await nc(Zs), this.reports !== e;
 	}
 	async rollCall() {
 		this.sibling && !await this.askTabs() && this.abandoned();
 	}
 	askCluster() {
-		let e = ms(this.api, "player.profile", Js, { player: this.player }, Ys).then(({ friend: e }) => nc[e?.presence ?? Ui.AWAY] ?? "live", (e) => {
+		let e = hs(this.api, "player.profile", Ys, { player: this.player }, Xs).then(({ friend: e }) => ic[e?.presence ?? Ui.AWAY] ?? "live", (e) => {
 			let t = R(e);
 			return ro(t) && this.owner.identify(), t === r.NOT_FOUND || t === r.UNKNOWN_METHOD ? "nobody" : "unknown";
 		});
-		return Promise.race([e, ec(Zs).then(() => "unknown")]);
+		return Promise.race([e, nc(Qs).then(() => "unknown")]);
 	}
 	show(e) {
 		let t = !this.standby;
 		this.standby = {
 			turns: 0,
 			...this.standby,
-			reason: rc[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void this.list(), $s), setInterval(() => void this.rollCall(), Qs)], this.list());
+			reason: ac[e]
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void this.list(), tc), setInterval(() => void this.rollCall(), $s)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;
 		try {
-			t = await ms(this.api, "match.list", Fo, {}, Io);
+			t = await hs(this.api, "match.list", Fo, {}, Io);
 		} catch (e) {
 			ro(R(e)) && this.owner.identify();
 			return;
@@ -6252,39 +6265,39 @@ var Xs = 150, Zs = 3e3, Qs = 3e3, $s = 15e3, ec = (e) => new Promise((t) => setT
 		this.standby = {
 			...this.standby,
 			list: t,
-			turns: t.matches.filter(ic).length
+			turns: t.matches.filter(oc).length
 		}, this.owner.show(this.standby);
-		for (let e of n ? ac(n, t) : []) this.owner.tell(e);
+		for (let e of n ? sc(n, t) : []) this.owner.tell(e);
 	}
-}, nc = {
+}, ic = {
 	[Ui.AWAY]: "nobody",
 	[Ui.ONLINE]: "idle"
-}, rc = {
+}, ac = {
 	nobody: "elsewhere",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, ic = (e) => e.state === V.OPEN && e.yourTurn;
-function ac(e, t) {
+}, oc = (e) => e.state === V.OPEN && e.yourTurn;
+function sc(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
-			value: w(la, {
+			value: T(la, {
 				kind: e,
 				id: t.id,
 				deadlineUnixMs: t.deadlineUnixMs
 			})
 		}];
 		if (t.state === V.FINISHED) return n && n.state !== V.FINISHED ? r(N.FINISHED) : [];
-		let i = ic(t) && !(n && ic(n));
+		let i = oc(t) && !(n && oc(n));
 		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
 	});
 }
-var oc = "teahouse.v1";
-function sc(e, t = (e, t) => new WebSocket(e, t)) {
+var cc = "teahouse.v1";
+function lc(e, t = (e, t) => new WebSocket(e, t)) {
 	return (n) => {
-		let r = t(e, oc);
+		let r = t(e, cc);
 		r.binaryType = "arraybuffer", r.onopen = () => n.opened(), r.onmessage = (e) => {
 			e.data instanceof ArrayBuffer ? n.received(new Uint8Array(e.data)) : r.close();
 		};
@@ -6299,28 +6312,28 @@ function sc(e, t = (e, t) => new WebSocket(e, t)) {
 		};
 	};
 }
-var cc, lc, uc, dc, fc = t((() => {
-	k(), cc = /*@__PURE__*/ O("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), lc = /*@__PURE__*/ E(cc, 0), uc = /*@__PURE__*/ E(cc, 3), dc = /*@__PURE__*/ E(cc, 8);
-})), pc = t((() => {
-	fc();
-})), U, mc, hc, W, gc, _c, vc, G, yc, bc, xc = t((() => {
-	k(), U = /*@__PURE__*/ O("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), mc = /*@__PURE__*/ E(U, 0), hc = /*@__PURE__*/ E(U, 2), W = /* @__PURE__ */ function(e) {
+var uc, dc, fc, pc, mc = t((() => {
+	A(), uc = /*@__PURE__*/ k("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), dc = /*@__PURE__*/ D(uc, 0), fc = /*@__PURE__*/ D(uc, 3), pc = /*@__PURE__*/ D(uc, 8);
+})), hc = t((() => {
+	mc();
+})), U, gc, _c, W, vc, yc, bc, G, xc, Sc, Cc = t((() => {
+	A(), U = /*@__PURE__*/ k("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), gc = /*@__PURE__*/ D(U, 0), _c = /*@__PURE__*/ D(U, 2), W = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
-	}({}), gc = /* @__PURE__ */ function(e) {
+	}({}), vc = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), _c = /*@__PURE__*/ E(U, 20), vc = /*@__PURE__*/ E(U, 23), G = /* @__PURE__ */ function(e) {
+	}({}), yc = /*@__PURE__*/ D(U, 20), bc = /*@__PURE__*/ D(U, 23), G = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), yc = /*@__PURE__*/ E(U, 24), bc = /*@__PURE__*/ E(U, 25);
-})), Sc = t((() => {
-	xc();
+	}({}), xc = /*@__PURE__*/ D(U, 24), Sc = /*@__PURE__*/ D(U, 25);
+})), wc = t((() => {
+	Cc();
 }));
-function Cc(e, t, n, r) {
-	if (t.body.case === "deal") return Tc(t.body.value, n, r);
+function Tc(e, t, n, r) {
+	if (t.body.case === "deal") return Dc(t.body.value, n, r);
 	if (e?.seats.length !== 4) throw new q("an event before the deal");
-	let i = Ec(e, t, n, r);
+	let i = Oc(e, t, n, r);
 	if (t.items.length === 0) return i;
 	let a = i.seats.map((e) => e.score);
-	for (let e of t.items) a[wc(e.from)] -= e.points, a[wc(e.to)] += e.points;
+	for (let e of t.items) a[Ec(e.from)] -= e.points, a[Ec(e.to)] += e.points;
 	return {
 		...i,
 		seats: i.seats.map((e, t) => e.score === a[t] ? e : {
@@ -6329,28 +6342,28 @@ function Cc(e, t, n, r) {
 		})
 	};
 }
-function wc(e) {
+function Ec(e) {
 	if (e >= 4) throw new q(`no seat ${e}`);
 	return e;
 }
-function Tc(e, t, n) {
-	return w(vc, {
+function Dc(e, t, n) {
+	return T(bc, {
 		seat: t < 0 ? void 0 : t,
-		dealer: wc(e.dealer),
+		dealer: Ec(e.dealer),
 		phase: n.swap === !1 ? G.VOID : G.SWAP,
 		wall: 55,
 		hand: e.hand,
-		seats: Array.from({ length: 4 }, (t, n) => w(yc, { concealed: n === e.dealer ? 14 : 13 }))
+		seats: Array.from({ length: 4 }, (t, n) => T(xc, { concealed: n === e.dealer ? 14 : 13 }))
 	});
 }
-function Ec(e, t, n, r) {
+function Oc(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
 		case "answered": {
 			let t = i.value.move?.answer;
 			return t?.case === "swap" ? {
 				...e,
-				given: Lc(t.value.tiles)
+				given: zc(t.value.tiles)
 			} : t?.case === "void" ? {
 				...e,
 				void: t.value
@@ -6367,7 +6380,7 @@ function Ec(e, t, n, r) {
 		case "voids": {
 			let t = i.value.suits;
 			if (t.length !== 4) throw new q(`${t.length} void suits`);
-			return Dc({
+			return kc({
 				...e,
 				seats: e.seats.map((e, n) => ({
 					...e,
@@ -6375,19 +6388,19 @@ function Ec(e, t, n, r) {
 				}))
 			}, e.dealer);
 		}
-		case "draw": return kc(e, i.value, n);
-		case "discard": return Ac(e, i.value, n);
-		case "buGangDeclared": return Oc(e, G.ROB, wc(i.value.seat), i.value.tile);
+		case "draw": return jc(e, i.value, n);
+		case "discard": return Mc(e, i.value, n);
+		case "buGangDeclared": return Ac(e, G.ROB, Ec(i.value.seat), i.value.tile);
 		case "peng":
-		case "gang": return Dc(Nc(e, i.value.seat, i.value.meld, n), i.value.seat);
-		case "win": return Fc(e, i.value, n, r.mode === "xueliu");
+		case "gang": return kc(Fc(e, i.value.seat, i.value.meld, n), i.value.seat);
+		case "win": return Lc(e, i.value, n, r.mode === "xueliu");
 		case "left": return K(e, i.value.seat, () => ({ out: !0 }));
-		case "handOver": return Ic(e, i.value);
+		case "handOver": return Rc(e, i.value);
 	}
 	throw new q("an event of no kind");
 }
 function K(e, t, n) {
-	return wc(t), {
+	return Ec(t), {
 		...e,
 		seats: e.seats.map((e, r) => r === t ? {
 			...e,
@@ -6395,7 +6408,7 @@ function K(e, t, n) {
 		} : e)
 	};
 }
-function Dc(e, t) {
+function kc(e, t) {
 	return {
 		...e,
 		phase: G.TURN,
@@ -6404,7 +6417,7 @@ function Dc(e, t) {
 		drawn: void 0
 	};
 }
-function Oc(e, t, n, r) {
+function Ac(e, t, n, r) {
 	return {
 		...e,
 		phase: t,
@@ -6413,39 +6426,39 @@ function Oc(e, t, n, r) {
 		drawn: void 0
 	};
 }
-function kc(e, t, n) {
-	if (e = Dc(K(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
+function jc(e, t, n) {
+	if (e = kc(K(e, t.seat, (e) => ({ concealed: e.concealed + 1 })), t.seat), e.wall = t.wall, t.seat !== n) return e;
 	if (t.tile === void 0) throw new q("an own draw without a tile");
 	return {
 		...e,
 		drawn: t.tile,
-		hand: Lc([...e.hand, t.tile])
+		hand: zc([...e.hand, t.tile])
 	};
 }
-function Ac(e, t, n) {
+function Mc(e, t, n) {
 	let r = t.tile;
 	if (r === void 0) throw new q("a discard without a tile");
-	return e = K(jc(e, t.seat, r, 1, n), t.seat, (e) => ({
+	return e = K(Nc(e, t.seat, r, 1, n), t.seat, (e) => ({
 		river: [...e.river, r],
 		claimedBy: [...e.claimedBy, 0]
-	})), Oc(e, G.CLAIM, t.seat, r);
+	})), Ac(e, G.CLAIM, t.seat, r);
 }
-function jc(e, t, n, r, i) {
+function Nc(e, t, n, r, i) {
 	if (e = K(e, t, (e) => {
 		if (e.concealed < r) throw new q(`seat ${t} has no ${r} tiles`);
 		return { concealed: e.concealed - r };
 	}), t !== i) return e;
-	let a = Mc(e.hand, n, r);
+	let a = Pc(e.hand, n, r);
 	if (a.length !== e.hand.length - r) throw new q(`the hand has no ${r} of kind ${n}`);
 	return {
 		...e,
 		hand: a
 	};
 }
-function Mc(e, t, n) {
+function Pc(e, t, n) {
 	return e.filter((e) => e !== t || n-- <= 0);
 }
-function Nc(e, t, n, r) {
+function Fc(e, t, n, r) {
 	let i = {
 		[W.TYPE_UNSPECIFIED]: 0,
 		[W.PENG]: 2,
@@ -6455,24 +6468,24 @@ function Nc(e, t, n, r) {
 	}, a = n && i[n.type];
 	if (!n || !a || n.kind === void 0 && n.type !== W.AN_GANG) throw new q("a meld of nothing");
 	let o = n.kind ?? 0;
-	return e = jc(e, t, o, a, r), (n.type === W.ZHI_GANG || n.type === W.AN_GANG) && (e = K(e, t, (e) => ({ hand: Mc(e.hand, o, 3) }))), (n.type === W.PENG || n.type === W.ZHI_GANG) && (e = Pc(e, n.from ?? 0, t)), K(e, t, (e) => {
+	return e = Nc(e, t, o, a, r), (n.type === W.ZHI_GANG || n.type === W.AN_GANG) && (e = K(e, t, (e) => ({ hand: Pc(e.hand, o, 3) }))), (n.type === W.PENG || n.type === W.ZHI_GANG) && (e = Ic(e, n.from ?? 0, t)), K(e, t, (e) => {
 		if (n.type !== W.BU_GANG) return { melds: [...e.melds, n] };
 		let t = e.melds.findIndex((e) => e.type === W.PENG && e.kind === o);
 		if (t < 0) throw new q("a bu-gang without its peng");
 		return { melds: e.melds.with(t, n) };
 	});
 }
-function Pc(e, t, n) {
+function Ic(e, t, n) {
 	return K(e, t, (e) => {
 		let r = e.claimedBy.length - 1;
 		if (r < 0) throw new q(`seat ${t} has discarded nothing`);
 		return e.claimedBy[r] === 0 ? { claimedBy: e.claimedBy.with(r, n + 1) } : {};
 	});
 }
-function Fc(e, t, n, r) {
+function Lc(e, t, n, r) {
 	if (t.tile === void 0) throw new q("a win without a tile");
 	if (e.turn === void 0) throw new q("a win before the first turn");
-	return t.how === gc.DIANPAO && (e = Pc(e, t.from, t.seat)), t.how === gc.QIANGGANG && e.phase === G.ROB && (e = jc(e, t.from, t.tile, 1, n)), t.how === gc.ZIMO && r && (e = jc(e, t.seat, t.tile, 1, n)), K(Dc(e, e.turn), t.seat, (e) => ({
+	return t.how === vc.DIANPAO && (e = Ic(e, t.from, t.seat)), t.how === vc.QIANGGANG && e.phase === G.ROB && (e = Nc(e, t.from, t.tile, 1, n)), t.how === vc.ZIMO && r && (e = Nc(e, t.seat, t.tile, 1, n)), K(kc(e, e.turn), t.seat, (e) => ({
 		out: !r || e.out,
 		locked: r,
 		hand: t.hand,
@@ -6482,7 +6495,7 @@ function Fc(e, t, n, r) {
 		}]
 	}));
 }
-function Ic(e, t) {
+function Rc(e, t) {
 	if (t.hands.length !== 4 || t.melds.length !== 4) throw new q("an end without all hands");
 	return {
 		...e,
@@ -6498,16 +6511,16 @@ function Ic(e, t) {
 		}))
 	};
 }
-function Lc(e) {
+function zc(e) {
 	return e.toSorted((e, t) => e - t);
 }
-var q, Rc = t((() => {
-	z(), Sc(), q = class extends Error {};
+var q, Bc = t((() => {
+	z(), wc(), q = class extends Error {};
 }));
-function zc(e) {
-	return Promise.all(e.revealed.map((t) => Bc(e, t, e.deals.find((e) => e.hand === t.hand))));
+function Vc(e) {
+	return Promise.all(e.revealed.map((t) => Hc(e, t, e.deals.find((e) => e.hand === t.hand))));
 }
-async function Bc(e, t, n) {
+async function Hc(e, t, n) {
 	let r = {
 		hand: t.hand,
 		committed: !1,
@@ -6516,7 +6529,7 @@ async function Bc(e, t, n) {
 		whole: !1
 	};
 	if (n?.commitment) {
-		if (!qc(await Uc(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
+		if (!Yc(await Gc(t.seed, e.match ?? e.id, t.hand), n.commitment)) return {
 			...r,
 			wrong: "commitment"
 		};
@@ -6525,24 +6538,24 @@ async function Bc(e, t, n) {
 	let i = e.chairs ? n?.seat ?? -1 : e.seat;
 	if (i < 0) return {
 		...r,
-		mixed: t.nonces.some((e) => !!n?.nonce && qc(e, n.nonce))
+		mixed: t.nonces.some((e) => !!n?.nonce && Yc(e, n.nonce))
 	};
 	if (n?.nonce) {
-		if (!qc(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
+		if (!Yc(t.nonces[i] ?? /* @__PURE__ */ new Uint8Array(), n.nonce)) return {
 			...r,
 			wrong: "nonce"
 		};
 		r.mixed = !0;
 	}
 	if (n?.tiles && e.game === "mahjong") {
-		let { wall: a, direction: o } = Gc(await Wc(t.seed, t.nonces));
-		return Kc(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
+		let { wall: a, direction: o } = qc(await Kc(t.seed, t.nonces));
+		return Jc(a, t.dealer, i).join() === n.tiles.join() ? !e.rules.swap_dir && n.direction !== 0 && n.direction !== o ? {
 			...r,
 			wrong: "direction"
 		} : {
 			...r,
 			tiles: !0,
-			...Vc(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
+			...Uc(a, t.dealer, i, e.rules.mode === "xueliu", n.events ?? [])
 		} : {
 			...r,
 			wrong: "tiles"
@@ -6550,8 +6563,8 @@ async function Bc(e, t, n) {
 	}
 	return r;
 }
-function Vc(e, t, n, r, i) {
-	let a = Array.from({ length: 4 }, (n, r) => Kc(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
+function Uc(e, t, n, r, i) {
+	let a = Array.from({ length: 4 }, (n, r) => Jc(e, t, r)), o = a.map((e) => [...e]), s = a.map(() => []), c = o.flat().length, l, u;
 	for (let { body: t } of i) if (t.case === "draw") {
 		let n = Math.floor(e[c++] / 4);
 		if ((t.value.tile ?? n) !== n) return {
@@ -6559,46 +6572,46 @@ function Vc(e, t, n, r, i) {
 			wrong: "draws"
 		};
 		o[t.value.seat].push(n);
-	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === gc.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
+	} else t.case === "discard" || t.case === "buGangDeclared" || t.case === "win" && r && t.value.how === vc.ZIMO ? s[t.value.seat].push(t.value.tile) : t.case === "swapped" ? l = t.value : t.case === "handOver" && (u = t.value);
 	if (!u) return { whole: !1 };
 	for (let [e, t] of s.entries()) {
 		t.push(...u.hands[e].tiles);
 		for (let { type: n, kind: r } of u.melds[e].melds) t.push(...Array(n === W.AN_GANG ? 4 : n === W.ZHI_GANG ? 3 : 2).fill(r));
 	}
 	let d = (e, t) => {
-		let n = t && Hc([...o[e], ...t], s[e]);
-		return n && n.length === t.length && Hc(a[e], n) ? n : void 0;
+		let n = t && Wc([...o[e], ...t], s[e]);
+		return n && n.length === t.length && Wc(a[e], n) ? n : void 0;
 	}, f = (e, t) => {
 		let [n, r] = [e, t];
 		do
 			r = d(n, r), n = (n + (l?.direction ?? 1)) % 4;
 		while (n !== e);
-		return r?.join() === Lc(t).join();
+		return r?.join() === zc(t).join();
 	};
-	return (l?.direction !== 2 || Xc(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
+	return (l?.direction !== 2 || Qc(a[(n + 3) % 4]).some((e) => f((n + 1) % 4, e))) && f(n, l?.received ?? []) ? { whole: !0 } : {
 		whole: !1,
 		wrong: "hands"
 	};
 }
-function Hc(e, t) {
-	let n = t.reduce((e, t) => Mc(e, t, 1), Lc(e));
+function Wc(e, t) {
+	let n = t.reduce((e, t) => Pc(e, t, 1), zc(e));
 	return n.length === e.length - t.length ? n : void 0;
 }
-async function Uc(e, t, n) {
+async function Gc(e, t, n) {
 	let r = new Uint8Array(e.length + 12);
 	r.set(e);
 	let i = new DataView(r.buffer, e.length);
 	return i.setBigUint64(0, t), i.setUint32(8, n), new Uint8Array(await crypto.subtle.digest("SHA-256", r));
 }
-async function Wc(e, t) {
+async function Kc(e, t) {
 	let n = await crypto.subtle.importKey("raw", new Uint8Array(e), {
 		name: "HMAC",
 		hash: "SHA-256"
 	}, !1, ["sign"]), r = Uint8Array.from(t.flatMap((e) => [e.length, ...e]));
 	return new Uint8Array(await crypto.subtle.sign("HMAC", n, r));
 }
-function Gc(e) {
-	let t = Jc(e), n = (e) => {
+function qc(e) {
+	let t = Xc(e), n = (e) => {
 		let n = 2n ** 64n % BigInt(e);
 		for (;;) {
 			let r = t.next().value;
@@ -6614,7 +6627,7 @@ function Gc(e) {
 		direction: 1 + n(3)
 	};
 }
-function Kc(e, t, n) {
+function Jc(e, t, n) {
 	let r = (n - t + 4) % 4, i = [
 		0,
 		1,
@@ -6625,24 +6638,24 @@ function Kc(e, t, n) {
 		2,
 		3
 	].map((t) => e * 16 + r * 4 + t));
-	return i.push(48 + r), r === 0 && i.push(52), Lc(i.map((t) => Math.floor(e[t] / 4)));
+	return i.push(48 + r), r === 0 && i.push(52), zc(i.map((t) => Math.floor(e[t] / 4)));
 }
-function qc(e, t) {
+function Yc(e, t) {
 	return e.length === t.length && e.every((e, n) => e === t[n]);
 }
-function* Jc(e) {
+function* Xc(e) {
 	let t = new DataView(e.buffer, e.byteOffset), n = Uint32Array.from({ length: 8 }, (e, n) => t.getUint32(4 * n, !0));
 	for (;;) {
 		let e = /* @__PURE__ */ new Uint32Array(256);
 		for (let t = 0; t < 16; t++) {
-			let r = Yc(n, t), i = Math.floor(t / Zc) * Qc;
-			for (let n = 0; n < 16; n++) e[i + n * Zc + t % Zc] = r[n];
+			let r = Zc(n, t), i = Math.floor(t / $c) * el;
+			for (let n = 0; n < 16; n++) e[i + n * $c + t % $c] = r[n];
 		}
-		for (let t = 0; t < e.length - $c; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
+		for (let t = 0; t < e.length - tl; t += 2) yield BigInt(e[t]) | BigInt(e[t + 1]) << 32n;
 		n = e.slice(-8);
 	}
 }
-function Yc(e, t) {
+function Zc(e, t) {
 	let n = /* @__PURE__ */ new Uint32Array(16);
 	n.set([
 		1634760805,
@@ -6664,16 +6677,16 @@ function Yc(e, t) {
 	for (let t = 0; t < 8; t++) n[4 + t] = n[4 + t] + e[t];
 	return n;
 }
-var Xc, Zc, Qc, $c, el = t((() => {
-	Sc(), Rc(), Xc = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
+var Qc, $c, el, tl, nl = t((() => {
+	wc(), Bc(), Qc = (e) => e.flatMap((t, n) => e.slice(0, n).flatMap((n, r) => e.slice(0, r).map((e) => [
 		t,
 		n,
 		e
-	]))), Zc = 4, Qc = 64, $c = 8;
+	]))), $c = 4, el = 64, tl = 8;
 }));
-function tl(e, t, n) {
+function rl(e, t, n) {
 	let r = t.body;
-	if (r.case === "begun") return w(dc, {
+	if (r.case === "begun") return T(pc, {
 		size: r.value.size,
 		black: r.value.black,
 		turn: r.value.black,
@@ -6692,22 +6705,22 @@ function tl(e, t, n) {
 	};
 	throw new q("an event of no kind");
 }
-var nl = t((() => {
-	z(), pc(), Rc();
+var il = t((() => {
+	z(), hc(), Bc();
 }));
-function rl(e, t) {
+function al(e, t) {
 	let n = (e) => !e || e.resigned ? -Infinity : e.total + e.score;
 	return e.places?.[t] ?? 1 + e.seats.filter((r) => n(r) > n(e.seats[t])).length;
 }
-var il, al = t((() => {
-	I(), il = {
+var ol, sl = t((() => {
+	I(), ol = {
 		[ha.PLAYED]: "played",
 		[ha.TIMEOUT]: "timeout",
 		[ha.RESIGNATION]: "resignation",
 		[ha.VOIDED]: "voided"
 	};
 }));
-function ol(e, t) {
+function cl(e, t) {
 	return {
 		id: e,
 		seat: t,
@@ -6731,17 +6744,17 @@ function ol(e, t) {
 		released: !1
 	};
 }
-function sl(e, t, n) {
-	return t.kind === A.SNAPSHOT ? Nl(e, D(pa, t.payload), n) : t.kind === A.EVENT ? cl(e, D(da, t.payload), t.number, n) : e;
+function ll(e, t, n) {
+	return t.kind === zi.SNAPSHOT ? Fl(e, O(pa, t.payload), n) : t.kind === zi.EVENT ? ul(e, O(da, t.payload), t.number, n) : e;
 }
-function cl(e, t, n, r) {
-	return e = bl(e, t, n, r), t.turn ? {
+function ul(e, t, n, r) {
+	return e = Sl(e, t, n, r), t.turn ? {
 		...e,
-		turn: wl(t.turn, r.at)
+		turn: El(t.turn, r.at)
 	} : e;
 }
-function ll(e, t) {
-	let n = t.rules.length > 0 ? Il(t.rules) : {};
+function dl(e, t) {
+	let n = t.rules.length > 0 ? Rl(t.rules) : {};
 	return {
 		...e,
 		game: t.game,
@@ -6763,10 +6776,10 @@ function ll(e, t) {
 			chairs: t.chairs,
 			minSeats: t.minSeats
 		},
-		seats: t.seats.map(ul)
+		seats: t.seats.map(fl)
 	};
 }
-function ul(e, t) {
+function fl(e, t) {
 	return {
 		seat: t,
 		player: e.player,
@@ -6783,11 +6796,11 @@ function ul(e, t) {
 		...e.chair > 0 && { chair: e.chair }
 	};
 }
-function dl(e, t) {
+function pl(e, t) {
 	let n = (n, r) => {
 		let i = e.seats[r];
 		return {
-			...!t.reseated && i?.player === n.player ? i : ul(n, r),
+			...!t.reseated && i?.player === n.player ? i : fl(n, r),
 			total: Number(t.totals[r] ?? 0n)
 		};
 	};
@@ -6806,9 +6819,9 @@ function dl(e, t) {
 		}] : [])
 	};
 }
-function fl(e, t, n) {
+function ml(e, t, n) {
 	let r = e;
-	return e = dl(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
+	return e = pl(e, t), t.reseated && (e = J(e, n, { kind: "reseated" }), e = {
 		...e,
 		log: e.log.slice(-1),
 		view: void 0,
@@ -6818,9 +6831,9 @@ function fl(e, t, n) {
 		question: void 0,
 		turn: void 0,
 		drawOffer: void 0
-	}), r.bystanders ? pl(r, e, n) : e;
+	}), r.bystanders ? hl(r, e, n) : e;
 }
-function pl(e, t, n) {
+function hl(e, t, n) {
 	let r = ({ seats: e, bystanders: t = [] }) => [...e.filter((e) => e.player !== 0n && !e.left), ...t], [i, a] = [r(e), r(t)];
 	for (let [e, r, o] of [[
 		"departed",
@@ -6837,29 +6850,29 @@ function pl(e, t, n) {
 	}));
 	return t;
 }
-function ml(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
-	return xl(e, t, {
+function gl(e, { seat: t, finished: n, left: r, sitsOut: i, moved: a }) {
+	return Cl(e, t, {
 		finished: n || void 0,
 		left: r || void 0,
 		sitsOut: i || void 0,
 		moved: a || void 0
 	});
 }
-function hl(e, t, n) {
+function _l(e, t, n) {
 	let r = e;
-	return e = ml(e, t), t.left && t.seat === e.seat && (e = {
+	return e = gl(e, t), t.left && t.seat === e.seat && (e = {
 		...e,
 		question: void 0
 	}), t.finished && !r.seats[t.seat].finished && (e = J(e, n, {
 		kind: "finished",
 		seat: t.seat
-	})), e.chairs ? pl(r, e, n) : e;
+	})), e.chairs ? hl(r, e, n) : e;
 }
-function gl(e, t, n) {
+function vl(e, t, n) {
 	let r = e.drawOffer ? void 0 : t.seats[0];
 	return e = {
 		...e,
-		drawOffer: Rl(t)
+		drawOffer: Bl(t)
 	}, t.declinedBy === void 0 ? r === void 0 ? e : J(e, n, {
 		kind: "draw-offered",
 		seat: r
@@ -6868,29 +6881,29 @@ function gl(e, t, n) {
 		seat: t.declinedBy
 	});
 }
-function _l(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
+function yl(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 	return {
 		hand: t,
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? D(bc, i) : void 0,
+		mahjong: e.game === "mahjong" ? O(Sc, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
 }
-function vl(e, { ended: t, view: n }) {
+function bl(e, { ended: t, view: n }) {
 	if (!t) return;
-	let r = _l(e, t);
-	return n.length > 0 && e.json && (r.view = Il(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = D(dc, n)), r;
+	let r = yl(e, t);
+	return n.length > 0 && e.json && (r.view = Rl(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = O(pc, n)), r;
 }
-function yl(e, t, n) {
+function xl(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
 		...r,
 		view: e.view,
 		gomoku: e.gomoku
 	} : void 0;
-	return e.chairs && (e = Sl(e, t, () => ({ seat: e.seat }))), {
+	return e.chairs && (e = wl(e, t, () => ({ seat: e.seat }))), {
 		...e,
 		hand: t,
 		dealer: n,
@@ -6910,23 +6923,23 @@ function yl(e, t, n) {
 		log: e.log.filter((e) => e.hand >= t - 1)
 	};
 }
-function bl(e, t, n, r) {
+function Sl(e, t, n, r) {
 	let i = t.body;
 	switch (i.case) {
-		case "opened": return ll(e, i.value);
-		case "handStarted": return yl(e, i.value.hand, i.value.dealer);
-		case "seating": return fl(e, i.value, r);
-		case "seatStatus": return hl(e, i.value, r);
-		case "drawOffer": return gl(e, i.value, r);
-		case "game": return Ol(e, i.value, r);
+		case "opened": return dl(e, i.value);
+		case "handStarted": return xl(e, i.value.hand, i.value.dealer);
+		case "seating": return ml(e, i.value, r);
+		case "seatStatus": return _l(e, i.value, r);
+		case "drawOffer": return vl(e, i.value, r);
+		case "game": return Al(e, i.value, r);
 		case "prompt": return {
 			...e,
-			question: Tl(e, n, i.value, r.at)
+			question: Dl(e, n, i.value, r.at)
 		};
-		case "closed": return e.question?.number === i.value.prompt ? zl(e) : e;
+		case "closed": return e.question?.number === i.value.prompt ? Vl(e) : e;
 		case "resigned": {
 			let { seat: t } = i.value;
-			return e = xl(t === e.seat ? {
+			return e = Cl(t === e.seat ? {
 				...e,
 				question: void 0
 			} : e, t, { resigned: !0 }), J(e, r, {
@@ -6936,7 +6949,7 @@ function bl(e, t, n, r) {
 		}
 		case "autoPlay": {
 			let { seat: t, on: n, reason: a } = i.value;
-			return e = xl(e, t, {
+			return e = Cl(e, t, {
 				autoPlay: n,
 				autoPlayWhy: a
 			}), J(e, r, {
@@ -6947,7 +6960,7 @@ function bl(e, t, n, r) {
 			});
 		}
 		case "handEnded": {
-			let t = _l(e, i.value);
+			let t = yl(e, i.value);
 			return {
 				...e,
 				between: !0,
@@ -6977,7 +6990,7 @@ function bl(e, t, n, r) {
 				hand: t
 			});
 		}
-		case "roundEnded": return Dl(e, i.value, r);
+		case "roundEnded": return kl(e, i.value, r);
 		case "paused": return {
 			...e,
 			paused: !i.value.over || void 0
@@ -6985,7 +6998,7 @@ function bl(e, t, n, r) {
 		case "released": return {
 			...e,
 			released: !0,
-			...Ll(i.value)
+			...zl(i.value)
 		};
 		case "committed": {
 			let { hand: t, commitment: n, waitMs: a } = i.value;
@@ -6996,7 +7009,7 @@ function bl(e, t, n, r) {
 					commitment: n,
 					dealBy: r.at + a
 				}
-			}, e = Sl(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
+			}, e = wl(e, t, (e) => e.commitment ? {} : { commitment: n }), J(e, r, { kind: "committed" });
 		}
 		case "delayed": return J({
 			...e,
@@ -7005,18 +7018,18 @@ function bl(e, t, n, r) {
 			kind: "delayed",
 			code: i.value.code
 		});
-		case "seatChanged": return J(xl(e, i.value.seat, { here: i.value.here }), r, {
+		case "seatChanged": return J(Cl(e, i.value.seat, { here: i.value.here }), r, {
 			kind: "here",
 			seat: i.value.seat,
 			here: i.value.here
 		});
-		case "ready": return J(xl(e, i.value.seat, { ready: !0 }), r, {
+		case "ready": return J(Cl(e, i.value.seat, { ready: !0 }), r, {
 			kind: "ready",
 			seat: i.value.seat,
 			hand: i.value.hand
 		});
 		case "prolonged": {
-			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Cl(r.at, n, a);
+			let { prompt: t, limitMs: n, reserveMs: a } = i.value, o = Tl(r.at, n, a);
 			return t === 0n ? e.turn ? {
 				...e,
 				turn: {
@@ -7036,7 +7049,7 @@ function bl(e, t, n, r) {
 	}
 	return t.turn ? e : J(e, r, { kind: "unknown" });
 }
-function xl(e, t, n) {
+function Cl(e, t, n) {
 	if (t >= e.seats.length) throw new q(`no seat ${t}`);
 	return {
 		...e,
@@ -7046,7 +7059,7 @@ function xl(e, t, n) {
 		} : e)
 	};
 }
-function Sl(e, t, n) {
+function wl(e, t, n) {
 	let r = e.deals.find((e) => e.hand === t);
 	if (r) return {
 		...e,
@@ -7078,10 +7091,10 @@ function J(e, t, n, r = []) {
 	};
 	return {
 		...e,
-		log: [...e.log.length < Fl ? e.log : e.log.slice(-399), i]
+		log: [...e.log.length < Ll ? e.log : e.log.slice(-399), i]
 	};
 }
-function Cl(e, t, n) {
+function Tl(e, t, n) {
 	return t === 0 && n === 0 ? {
 		deadline: 0,
 		reserveUntil: 0
@@ -7090,11 +7103,11 @@ function Cl(e, t, n) {
 		reserveUntil: e + t + n
 	};
 }
-function wl(e, t) {
+function El(e, t) {
 	let n = {
 		seats: e.seats,
 		since: t,
-		...Cl(t, e.limitMs, e.reserveMs)
+		...Tl(t, e.limitMs, e.reserveMs)
 	};
 	return e.clocks.length > 0 && (n.clocks = e.clocks.map(({ limitMs: e, reserveMs: n, running: r }) => ({
 		at: t,
@@ -7103,25 +7116,25 @@ function wl(e, t) {
 		running: r
 	}))), e.phaseMs > 0 && (n.phaseEnds = t + e.phaseMs), n;
 }
-function Tl({ game: e, json: t }, n, r, i) {
+function Dl({ game: e, json: t }, n, r, i) {
 	let a = {
 		number: n,
 		askedAt: i,
-		...Cl(i, r.limitMs, r.reserveMs)
+		...Tl(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = D(_c, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Il(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = O(yc, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = Rl(r.game).moves), a;
 }
-function El(e, { ending: t, places: n, unrated: r, drawn: i, aborted: a }, o) {
+function Ol(e, { ending: t, places: n, unrated: r, drawn: i, aborted: a }, o) {
 	return {
-		...il[t] && { ending: il[t] },
+		...ol[t] && { ending: ol[t] },
 		...n.length > 0 && { places: n },
 		...r && { unrated: r },
 		...i && { drawn: i },
 		...a && { aborted: a },
-		...e.json && o.length > 0 && { finalView: Il(o) }
+		...e.json && o.length > 0 && { finalView: Rl(o) }
 	};
 }
-function Dl(e, t, n) {
+function kl(e, t, n) {
 	let r = t.totals.map(Number);
 	return e = {
 		...e,
@@ -7136,7 +7149,7 @@ function Dl(e, t, n) {
 		drawOffer: void 0,
 		drawn: void 0,
 		previous: void 0,
-		...El(e, t, t.view),
+		...Ol(e, t, t.view),
 		seats: e.seats.map((e, t) => ({
 			...e,
 			total: r[t] ?? e.total,
@@ -7148,15 +7161,15 @@ function Dl(e, t, n) {
 		voided: t.voided
 	});
 }
-function Ol(e, t, n) {
+function Al(e, t, n) {
 	if (e.json) return J({
 		...e,
-		view: Il(t)
+		view: Rl(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = D(uc, t), i = tl(e.gomoku, r, e.rules.exact === !0);
+		let r = O(fc, t), i = rl(e.gomoku, r, e.rules.exact === !0);
 		return J({
-			...zl(e),
+			...Vl(e),
 			gomoku: i,
 			turn: void 0
 		}, n, {
@@ -7169,26 +7182,26 @@ function Ol(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = D(hc, t), i = Cc(e.mahjong, r, e.seat, e.rules);
-	if (e = kl({
-		...zl(e),
+	let r = O(_c, t), i = Tc(e.mahjong, r, e.seat, e.rules);
+	if (e = jl({
+		...Vl(e),
 		mahjong: i
-	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Al(e.lastDiscard, i, r), r.body.case === "deal") {
+	}), r.body.case !== "answered" && (e.turn = void 0), e.lastDiscard = Ml(e.lastDiscard, i, r), r.body.case === "deal") {
 		let { dealer: t, hand: n } = r.body.value;
-		e = Sl(e, e.hand, () => ({
+		e = wl(e, e.hand, () => ({
 			dealer: t,
 			tiles: n,
 			events: [],
 			gap: !1
 		}));
-	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = Sl(e, e.hand, (e) => ({ events: [...e.events, r] })));
+	} else e.deals.some((t) => t.hand === e.hand && t.events && !t.gap) && (e = wl(e, e.hand, (e) => ({ events: [...e.events, r] })));
 	if (r.body.case === "swapped") {
 		let { direction: t } = r.body.value;
-		e = Sl(e, e.hand, () => ({ direction: t }));
+		e = wl(e, e.hand, () => ({ direction: t }));
 	}
-	return J(e, n, Ml(r), r.items);
+	return J(e, n, Pl(r), r.items);
 }
-function kl(e) {
+function jl(e) {
 	let t = (t) => e.between ? 0 : Number(e.mahjong?.seats[t]?.score ?? 0n) * e.stake;
 	return e.seats.every((e, n) => e.score === t(n)) ? e : {
 		...e,
@@ -7198,14 +7211,14 @@ function kl(e) {
 		})
 	};
 }
-function Al(e, t, n) {
-	if (n.body.case === "discard") return jl(t);
+function Ml(e, t, n) {
+	if (n.body.case === "discard") return Nl(t);
 	if (e && t.seats[e.seat]?.claimedBy[e.index] === 0) return e.open && n.body.case !== "answered" ? {
 		...e,
 		open: !1
 	} : e;
 }
-function jl(e) {
+function Nl(e) {
 	let t = e.turn === void 0 ? void 0 : e.seats[e.turn]?.river;
 	if (e.phase === G.CLAIM && t?.length) return {
 		seat: e.turn,
@@ -7214,7 +7227,7 @@ function jl(e) {
 		open: !0
 	};
 }
-function Ml(e) {
+function Pl(e) {
 	let t = e.body;
 	switch (t.case) {
 		case "deal": return {
@@ -7278,10 +7291,10 @@ function Ml(e) {
 		event: e
 	};
 }
-function Nl(e, t, n) {
+function Fl(e, t, n) {
 	if (!t.opened) throw new q("a view of no table");
 	let r = e;
-	if (e = ll(ol(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = dl(e, t.seating)), e = t.statuses.reduce(ml, e), e = {
+	if (e = dl(cl(e.id, e.seat === -1 ? -1 : t.seat), t.opened), t.seating && (e = pl(e, t.seating)), e = t.statuses.reduce(gl, e), e = {
 		...e,
 		hand: t.hand,
 		dealer: t.dealer,
@@ -7291,10 +7304,10 @@ function Nl(e, t, n) {
 		moving: r.moving,
 		...t.paused && { paused: !0 },
 		...t.restoredUnixMs > 0n && { restoredAt: Number(t.restoredUnixMs) },
-		drawOffer: Rl(t.drawOffer),
-		previous: t.previous && vl(e, t.previous),
+		drawOffer: Bl(t.drawOffer),
+		previous: t.previous && bl(e, t.previous),
 		...r.places && { places: r.places },
-		...El(e, t, t.finalView),
+		...Ol(e, t, t.finalView),
 		deals: r.deals.map((e) => e.events ? {
 			...e,
 			gap: !0
@@ -7303,7 +7316,7 @@ function Nl(e, t, n) {
 		voided: t.voided,
 		...t.reason && { reason: t.reason },
 		released: t.released,
-		...Ll(t.release),
+		...zl(t.release),
 		revealed: t.revealed,
 		delayed: t.delayed?.code,
 		seats: e.seats.map((e, n) => ({
@@ -7321,67 +7334,67 @@ function Nl(e, t, n) {
 			hand: r,
 			commitment: i,
 			dealBy: n.at + a
-		}, r > t.hand && (e = Sl(e, r, (e) => e.commitment ? {} : { commitment: i }));
+		}, r > t.hand && (e = wl(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = D(vc, t.game), e.between = e.mahjong.phase === G.END, e.lastDiscard = jl(e.mahjong), e = kl(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = D(dc, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = Il(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = Tl(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = wl(t.turn, n.at)), e;
+	return t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = O(bc, t.game), e.between = e.mahjong.phase === G.END, e.lastDiscard = Nl(e.mahjong), e = jl(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = O(pc, t.game), e.between = e.gomoku.over !== void 0) : t.game.length > 0 && e.json ? (e.view = Rl(t.game), e.between = t.roundEnded || (t.committed?.hand ?? 0) > t.hand) : e.between = t.hand === 0 || t.roundEnded, t.prompt?.prompt && (e.question = Dl(e, t.prompt.number, t.prompt.prompt, n.at)), t.turn && (e.turn = El(t.turn, n.at)), e;
 }
-function Pl(e, t) {
+function Il(e, t) {
 	return {
 		...e,
 		...t
 	};
 }
-var Fl, Il, Ll, Rl, zl, Bl = t((() => {
-	z(), pc(), Sc(), I(), nl(), Rc(), al(), Fl = 400, Il = (e) => JSON.parse(new TextDecoder().decode(e)), Ll = (e) => e?.reason ? {
+var Ll, Rl, zl, Bl, Vl, Hl = t((() => {
+	z(), hc(), wc(), I(), il(), Bc(), sl(), Ll = 400, Rl = (e) => JSON.parse(new TextDecoder().decode(e)), zl = (e) => e?.reason ? {
 		unseated: e.reason,
 		moveOffered: void 0
-	} : {}, Rl = (e) => e?.seats.length ? e.seats : void 0, zl = (e) => e.question ? {
+	} : {}, Bl = (e) => e?.seats.length ? e.seats : void 0, Vl = (e) => e.question ? {
 		...e,
 		question: void 0,
 		previous: void 0
 	} : e;
-})), Vl = /* @__PURE__ */ n({
-	answered: () => Hl,
-	dealt: () => Sl,
+})), Ul = /* @__PURE__ */ n({
+	answered: () => Wl,
+	dealt: () => wl,
 	mayLeave: () => uo,
-	paused: () => Pl,
-	placed: () => Ul,
-	shown: () => Nl,
-	sitDown: () => ol,
-	take: () => sl,
-	verify: () => zc
-}), Hl, Ul, Wl = t((() => {
-	z(), pc(), Sc(), el(), Bl(), Hl = (e) => T(mc, w(mc, { answer: e })), Ul = (e) => T(lc, w(lc, { answer: e ? {
+	paused: () => Il,
+	placed: () => Gl,
+	shown: () => Fl,
+	sitDown: () => cl,
+	take: () => ll,
+	verify: () => Vc
+}), Wl, Gl, Kl = t((() => {
+	z(), hc(), wc(), nl(), Hl(), Wl = (e) => E(gc, T(gc, { answer: e })), Gl = (e) => E(dc, T(dc, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
 		case: "resign",
 		value: {}
 	} }));
-})), Gl, Kl, ql = t((() => {
-	k(), xc(), Gl = /*@__PURE__*/ O("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [U]), Kl = /*@__PURE__*/ E(Gl, 0);
-})), Jl, Yl, Xl, Zl = t((() => {
-	k(), Jl = /*@__PURE__*/ O("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Yl = /*@__PURE__*/ E(Jl, 0), Xl = /*@__PURE__*/ E(Jl, 1);
-})), Ql = t((() => {
-	ql(), Zl();
-})), $l = /* @__PURE__ */ n({
-	HintsReplySchema: () => Xl,
-	HintsRequestSchema: () => Yl,
-	read: () => eu
-}), eu, tu = t((() => {
-	z(), Ql(), eu = (e) => D(Kl, e);
+})), ql, Jl, Yl = t((() => {
+	A(), Cc(), ql = /*@__PURE__*/ k("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [U]), Jl = /*@__PURE__*/ D(ql, 0);
+})), Xl, Zl, Ql, $l = t((() => {
+	A(), Xl = /*@__PURE__*/ k("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), Zl = /*@__PURE__*/ D(Xl, 0), Ql = /*@__PURE__*/ D(Xl, 1);
+})), eu = t((() => {
+	Yl(), $l();
+})), tu = /* @__PURE__ */ n({
+	HintsReplySchema: () => Ql,
+	HintsRequestSchema: () => Zl,
+	read: () => nu
+}), nu, ru = t((() => {
+	z(), eu(), nu = (e) => O(Jl, e);
 }));
 z(), I();
-var nu = 1e3;
-function ru(e) {
-	return new fu(e);
+var iu = 1e3;
+function au(e) {
+	return new mu(e);
 }
-var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ */ new Set([
+var ou = 1500, su = 1e3, cu = 3e3, lu = 2e3, uu = 5, du = 3, fu = /* @__PURE__ */ new Set([
 	r.OK,
 	r.PROMPT_GONE,
 	r.SUPERSEDED,
 	r.LOGGED_OUT
-]), du = {
+]), pu = {
 	offerDraw: F.OFFER_DRAW,
 	acceptDraw: F.ACCEPT_DRAW,
 	declineDraw: F.DECLINE_DRAW,
@@ -7389,12 +7402,12 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	sitOut: F.SIT_OUT,
 	sitIn: F.SIT_IN,
 	changeTable: F.MOVE_TABLE
-}, fu = class {
+}, mu = class {
 	options;
 	api;
 	runs = /* @__PURE__ */ new Set();
 	ears = /* @__PURE__ */ new Set();
-	correspondence = new ls((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
+	correspondence = new us((e, t, n, r, i) => this.repeat(e, t, n, r, 0n, i));
 	sharing;
 	match;
 	session;
@@ -7418,9 +7431,9 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	undecodable = 0n;
 	published = !1;
 	closed = !1;
-	state = ss();
+	state = cs();
 	constructor(e) {
-		this.options = e, this.api = new as(e.url), e.tab && !e.socket && (this.sharing = new tc(e.tab, this.api, {
+		this.options = e, this.api = new as(e.url), e.tab && !e.socket && (this.sharing = new rc(e.tab, this.api, {
 			stake: () => this.session?.stage === "online" ? this.stake(this.session) : "unknown",
 			start: () => this.start(),
 			show: (e) => this.showStandby(e),
@@ -7444,7 +7457,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		}));
 	}
 	notice(e, t, n = {}) {
-		if (uu.has(e) || io(e)) return;
+		if (fu.has(e) || io(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7477,17 +7490,19 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	}
 	async enter(e, t) {
 		if (this.options.socket) return e !== "login" && e !== "oidc" ? r.UNKNOWN_METHOD : (this.start(t), r.OK);
-		let n;
+		let n, i;
 		this.entering = !0;
 		try {
-			n = await this.api.enter(e, {
+			({player: n, live: i} = await this.api.enter(e, {
 				...t,
-				device: mu()
-			});
+				device: gu()
+			}));
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
 		}
-		return this.entering = !1, n.id !== this.state.player?.id && this.out(r.OK), this.show({ player: n }), this.start(), this.sharing?.announce("login"), r.OK;
+		this.entering = !1, n.id !== this.state.player?.id && this.out(r.OK), this.show({ player: n });
+		let a = e === "login" || e === "oidc";
+		return this.sharing && i && a && !this.session ? this.sharing.giveWay(n.id) : this.start(), this.sharing?.announce("login"), r.OK;
 	}
 	async mine(e, t) {
 		let n = await this.api.mine(e, t);
@@ -7607,7 +7622,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		this.drop(), this.logins = 0, this.undecodable = 0n, this.show({
 			sending: void 0,
 			standby: void 0
-		}), this.session = new Ls({
+		}), this.session = new Rs({
 			viewDeltas: this.options.viewDeltas,
 			program: this.options.program ?? "teahouse-web",
 			name: e?.name,
@@ -7615,7 +7630,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 			idToken: e?.idToken,
 			token: e ? "" : t,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? is(this.options.url, sc(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? is(this.options.url, lc(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				this.session && this.changed();
 			},
@@ -7656,7 +7671,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 			since: e.since,
 			tries: e.failures,
 			nextTry: e.nextTry,
-			code: _u(e.stage === "ended" ? t.err : e.lastEnd),
+			code: yu(e.stage === "ended" ? t.err : e.lastEnd),
 			detail: Y(t.err),
 			ping: e.responsive ? Math.max(1, Math.round(e.ping)) : 0
 		} }), t.gen === 0) return;
@@ -7696,7 +7711,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	showMoving(e) {
 		this.update(this.games.paused(e, { moving: !0 })), clearTimeout(this.moving), this.moving = setTimeout(() => {
 			this.table?.moving && this.update(this.games.paused(this.table, { moving: !1 }));
-		}, au);
+		}, su);
 	}
 	renamed({ player: e, name: t }) {
 		e === this.state.player?.id && (this.session?.engine.rename(t), this.show({ player: {
@@ -7743,15 +7758,15 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
-		let i = this.leaving?.done, a = new ds(e, this.session.engine.queue.table, {
+		let i = this.leaving?.done, a = new fs(e, this.session.engine.queue.table, {
 			locate: async () => (await Promise.all([
 				this.correspondence.locate(e),
 				this.load(),
-				i && pu(ou, i)
+				i && hu(cu, i)
 			]))[0],
 			found: (e) => this.showMatch(a, e),
 			failed: (e) => {
-				let n = gu(e, t);
+				let n = vu(e, t);
 				a.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
@@ -7804,7 +7819,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	}
 	async importGames() {
 		for (; !this.games && !this.closed;) try {
-			this.games = await Promise.resolve().then(() => (Wl(), Vl));
+			this.games = await Promise.resolve().then(() => (Kl(), Ul));
 		} catch {
 			await new Promise((e) => setTimeout(e, 1e3));
 		}
@@ -7833,13 +7848,13 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 				if (this.table = {
 					...t.take(r, n, {
 						at: i,
-						late: Date.now() - i > iu
+						late: Date.now() - i > ou
 					}),
 					moving: !1
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				n.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < lu ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < du ? e.startOver() : e.end(new L(r.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
 			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(r.OK), this.mix(), this.table?.released && this.leaving?.send?.();
@@ -7864,8 +7879,8 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		let { seat: t, session: n } = this;
 		return !t || !n ? Promise.resolve({ code: r.NOT_SEATED }) : new Promise((i) => {
 			n.do((n) => {
-				let a = t.move(w(Ia, e), (e, t) => i({
-					code: t instanceof H ? r.NOT_SENT : gu(t),
+				let a = t.move(T(Ia, e), (e, t) => i({
+					code: t instanceof H ? r.NOT_SENT : vu(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = a), n;
@@ -7908,11 +7923,11 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		this.sharing?.waits && await this.sharing.demand();
 		let { session: r } = this;
 		if (!r) throw new L(this.sessionless);
-		let i = T(xa, w(xa, {
+		let i = E(xa, T(xa, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, Sa, (e, r) => r && e === void 0 ? t(r.json) : n(new L(gu(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, Sa, (e, r) => r && e === void 0 ? t(r.json) : n(new L(vu(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -7933,7 +7948,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
 		if (t?.mahjong) try {
-			let n = await Promise.resolve().then(() => (tu(), $l)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
+			let n = await Promise.resolve().then(() => (ru(), tu)), r = await this.repeat("table.hints", n.HintsRequestSchema, { prompt: t.number }, n.HintsReplySchema, e);
 			return n.read(r.hint);
 		} catch {
 			return;
@@ -7948,7 +7963,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		return e === r.NOT_OFFERED ? r.OK : e;
 	}
 	async act(e, t) {
-		let { code: n, detail: r } = await this.move({ action: du[e] });
+		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: pu[e] });
 		return r && t?.(r), this.notice(n, "move"), n;
 	}
 	leave(e) {
@@ -7963,7 +7978,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		let { seat: t, session: n, table: i } = this;
 		if (!t || !n || !i || this.games.mayLeave(i) || i.id === this.leaving?.id) return this.leave(e);
 		let a = this.depart(t, n, i, e), { code: o, detail: s } = await this.move({ resign: !0 });
-		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), nu), a.done;
+		return o !== r.OK && this.leaving === a && this.table && !this.table.ended ? (s && e?.(s), a.finish(o, !0), this.update(this.table), this.changed(), this.notice(o, "table")) : o === r.OK && this.table?.paused && setTimeout(() => a.send && a.finish(r.OK), iu), a.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -7973,7 +7988,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 				a(e), this.leaving === o && (this.leaving = void 0, i && this.match === i && (t ? this.show({ match: i.id }) : this.endMatch(e)));
 			},
 			send: () => {
-				o.send = void 0, t.do(() => e.leave((e) => o.finish(gu(e, r))));
+				o.send = void 0, t.do(() => e.leave((e) => o.finish(vu(e, r))));
 			}
 		};
 		return this.leaving = o, this.show(i ? {
@@ -7996,13 +8011,13 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", ja, {}, Ma) : D(Ma, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", ja, {}, Ma) : O(Ma, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
 			});
 		} catch {}
-		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), su));
+		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), lu));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -8015,8 +8030,8 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 			...e,
 			since: Date.now()
 		}, new Promise((n) => {
-			i.do((i) => i.queue.join(w(Ea, e), (e, i) => {
-				let a = gu(e, t);
+			i.do((i) => i.queue.join(T(Ea, e), (e, i) => {
+				let a = vu(e, t);
 				a !== r.NO_TICKET && this.notice(a, "queue", a === r.POINTS_LOW ? {
 					floor: Number(i?.floor),
 					points: Number(i?.points)
@@ -8028,7 +8043,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		let { session: t } = this, n = t?.engine.queue;
 		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? r.OK : r.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
-				let r = gu(t, e);
+				let r = vu(t, e);
 				this.notice(r, "queue"), n(r);
 			}));
 		});
@@ -8037,14 +8052,14 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		e === "sit" && this.table?.released && this.leave(), this.leaving && e !== "leave" && await this.leaving.done, this.sharing?.waits && await this.sharing.demand();
 		let { session: i } = this;
 		return i ? new Promise((a) => {
-			i.do((i) => i.rooms.ask(e, t, (e) => {
-				let o = gu(e, n);
-				o === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (o = r.OK);
-				let s = t.play?.game || i.rooms.room?.play?.game;
-				o !== r.NO_TICKET && this.notice(o, "room", o === r.RULES_INVALID ? {
-					detail: Y(e),
-					game: s
-				} : {}), a(o);
+			i.do((i) => i.rooms.ask(e, t, (o) => {
+				let s = vu(o, n);
+				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK), s === r.NO_ROOM && e === "leave" && (s = r.OK);
+				let c = t.play?.game || i.rooms.room?.play?.game;
+				s !== r.NO_TICKET && this.notice(s, "room", s === r.RULES_INVALID ? {
+					detail: Y(o),
+					game: c
+				} : {}), a(s);
 			}));
 		}) : this.sessionless;
 	}
@@ -8074,9 +8089,9 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		}
 	}
 	async ask(e, t, n, r, i = 0n) {
-		let a = hu(t, n), o = this.state.player?.id;
+		let a = _u(t, n), o = this.state.player?.id;
 		for (let s = 1;; s++) {
-			if (this.readsOverHTTP(e)) return ms(this.api, e, t, n, r);
+			if (this.readsOverHTTP(e)) return hs(this.api, e, t, n, r);
 			this.sharing?.waits && await this.sharing.demand();
 			let { session: c } = this;
 			if (!c) throw new L(this.sessionless);
@@ -8086,7 +8101,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 				});
 			} catch (t) {
 				if (this.replaced(c, o) || this.readsOverHTTP(e)) continue;
-				if (!io(R(t)) || s === cu) throw t;
+				if (!io(R(t)) || s === uu) throw t;
 			}
 		}
 	}
@@ -8094,14 +8109,14 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		return this.ears.add(e), () => this.ears.delete(e);
 	}
 	async repeat(e, t, n, r, i = 0n, a) {
-		if (this.readsOverHTTP(e)) return ms(this.api, e, t, n, r);
+		if (this.readsOverHTTP(e)) return hs(this.api, e, t, n, r);
 		this.sharing?.waits && await this.sharing.demand();
 		let { session: o } = this;
 		if (!o) throw new L(this.sessionless);
 		let s = this.state.player?.id;
 		try {
 			return await new Promise((s, c) => {
-				let l = o.do((a) => a.repeat(e, i, hu(t, n), r, (e, t) => t && e === void 0 ? s(t) : c(e)));
+				let l = o.do((a) => a.repeat(e, i, _u(t, n), r, (e, t) => t && e === void 0 ? s(t) : c(e)));
 				a?.addEventListener("abort", () => o.do((e) => e.queue.withdraw(l)));
 			});
 		} catch (c) {
@@ -8110,7 +8125,7 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		}
 	}
 	readsOverHTTP(e) {
-		return !!this.sharing?.waits && ps(e);
+		return !!this.sharing?.waits && ms(e);
 	}
 	replaced(e, t) {
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
@@ -8119,17 +8134,17 @@ var iu = 1500, au = 1e3, ou = 3e3, su = 2e3, cu = 5, lu = 3, uu = /* @__PURE__ *
 		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.runs.clear();
 	}
 };
-async function pu(e, t) {
+async function hu(e, t) {
 	let n;
 	await Promise.race([t, new Promise((t) => n = setTimeout(t, e))]), clearTimeout(n);
 }
-function mu() {
+function gu() {
 	let e = (e) => e.exec(navigator.userAgent)?.[0] ?? "";
 	return [e(/Edg|Firefox|Chrome|Safari/), e(/Android|iPhone|iPad|Windows|Mac|Linux/)].filter(Boolean).join(", ");
 }
-function hu(e, t) {
+function _u(e, t) {
 	try {
-		return T(e, w(e, t));
+		return E(e, T(e, t));
 	} catch (e) {
 		throw new L(r.NOT_SENT, Y(e), { cause: e });
 	}
@@ -8137,15 +8152,15 @@ function hu(e, t) {
 function Y(e) {
 	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${r[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
-function gu(e, t) {
+function vu(e, t) {
 	let n = Y(e);
 	return n && t?.(n), e === void 0 ? r.OK : R(e) || r.OUTCOME_UNKNOWN;
 }
-function _u(e) {
+function yu(e) {
 	return e instanceof ns ? e.bye.code : R(e);
 }
-var vu = 2e3;
-function yu(e, t = () => !0) {
+var bu = 2e3;
+function xu(e, t = () => !0) {
 	let n = `teahouse.session ${e}`, r = () => document.visibilityState === "visible", i;
 	return {
 		visible: r,
@@ -8174,7 +8189,7 @@ function yu(e, t = () => !0) {
 		inherits(e) {
 			try {
 				let [t, r] = sessionStorage.getItem(n)?.split(" ") ?? [];
-				return sessionStorage.removeItem(n), t === e && Number(r) > performance.timeOrigin - vu;
+				return sessionStorage.removeItem(n), t === e && Number(r) > performance.timeOrigin - bu;
 			} catch {
 				return !1;
 			}
@@ -8182,10 +8197,10 @@ function yu(e, t = () => !0) {
 	};
 }
 Yi(), Wi(), I();
-var bu = { [r.NOT_SEATED]: "the player is not at a table" };
+var Su = { [r.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let i, a = await t((e) => i = e);
-	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? bu[a]].filter(Boolean).join(": "));
+	if (a !== r.OK) throw new L(a, i ?? [`${e} was rejected`, n[a] ?? Su[a]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
@@ -8199,7 +8214,7 @@ function Q(e, t) {
 	return BigInt(t);
 }
 I();
-var xu = [
+var Cu = [
 	"game",
 	"rules",
 	"data",
@@ -8216,26 +8231,26 @@ var xu = [
 	"watchDelayS",
 	"openSeats"
 ];
-function Su(e) {
+function wu(e) {
 	if (typeof e?.game != "string") throw new L(r.NOT_SENT, "the room's settings need the name of a game");
-	let t = Object.keys(e).find((e) => !xu.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${xu.join(", ")}`);
+	let t = Object.keys(e).find((e) => !Cu.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not a room setting; they are ${Cu.join(", ")}`);
 	let { rules: n, data: i, watchDelayS: a, ...o } = e;
 	return {
 		...o,
 		watchS: a,
-		rules: Cu("rules", n),
-		data: Cu("data", i)
+		rules: Tu("rules", n),
+		data: Tu("data", i)
 	};
 }
-function Cu(e, t) {
+function Tu(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
 		throw new L(r.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
-function wu(e) {
+function Eu(e) {
 	let { game: t, rules: n, seats: r, minSeats: i, hands: a, bots: o, untimed: s, turnMs: c, reserveMs: l, incrementMs: u, unwatched: d, watchS: f, correspondence: ee, openSeats: te } = e;
 	return {
 		game: t,
@@ -8254,7 +8269,7 @@ function wu(e) {
 		...te !== void 0 && { openSeats: te }
 	};
 }
-function Tu({ room: e, player: t }) {
+function Du({ room: e, player: t }) {
 	if (e?.play) return {
 		code: `${e.code}`.padStart(6, "0"),
 		isHost: e.members[0]?.player === t?.id,
@@ -8266,13 +8281,13 @@ function Tu({ room: e, player: t }) {
 			playing: i,
 			seat: a
 		})),
-		settings: wu(e.play),
+		settings: Eu(e.play),
 		queue: e.play.queue || void 0,
 		table: e.table || void 0
 	};
 }
 I();
-var Eu = [
+var Ou = [
 	"players",
 	"names",
 	"linkSeats",
@@ -8280,9 +8295,9 @@ var Eu = [
 	"queue",
 	"rated"
 ];
-function Du(e) {
-	let t = Object.keys(e).find((e) => !Eu.includes(e));
-	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Eu.join(", ")}`);
+function ku(e) {
+	let t = Object.keys(e).find((e) => !Ou.includes(e));
+	if (t) throw new L(r.NOT_SENT, `"${t}" is not part of a challenge, which has ${Ou.join(", ")}`);
 	let { players: n, names: i, linkSeats: a, settings: o, queue: s, rated: c } = e;
 	if (!o == !s) throw new L(r.NOT_SENT, "a challenge needs either settings or a queue");
 	let l = typeof s == "string" ? { queue: s } : s;
@@ -8291,21 +8306,21 @@ function Du(e) {
 		names: i,
 		linkSeats: a,
 		rated: c,
-		play: o ? Su(o) : l
+		play: o ? wu(o) : l
 	};
 }
-var Ou = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, ku = {
+var Au = (e) => typeof e == "object" ? { link: e.link } : { id: Q("challenge", e) }, ju = {
 	[Ao.WAITING]: "waiting",
 	[Ao.STARTED]: "started"
-}, Au = {
+}, Mu = {
 	[ua.DECLINED]: "declined",
 	[ua.WITHDRAWN]: "withdrawn",
 	[ua.EXPIRED]: "expired"
 };
-function ju({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
+function Nu({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
 		id: e,
-		state: ku[t] ?? "ended",
+		state: ju[t] ?? "ended",
 		seats: n.map(({ player: e, name: t, accepted: n, rating: r }) => ({
 			player: e,
 			name: t,
@@ -8313,25 +8328,25 @@ function ju({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 			rating: Number(r)
 		})),
 		title: r?.title || r?.game || "",
-		settings: r ? wu(r) : { game: "" },
+		settings: r ? Eu(r) : { game: "" },
 		queue: r?.queue || void 0,
 		rated: i,
 		link: a || void 0,
 		expiresAt: Number(o),
 		rematch: s || void 0,
 		match: c || void 0,
-		outcome: Au[l],
+		outcome: Mu[l],
 		endedBy: u || void 0
 	};
 }
-var Mu = {
+var Pu = {
 	[ua.RECEIVED]: "received",
 	[ua.ACCEPTED]: "accepted",
-	...Au
+	...Mu
 };
-function Nu({ kind: e, id: t, by: n, title: r }) {
-	return Mu[e] && {
-		kind: Mu[e],
+function Fu({ kind: e, id: t, by: n, title: r }) {
+	return Pu[e] && {
+		kind: Pu[e],
 		id: t,
 		by: n && {
 			player: n.player,
@@ -8355,41 +8370,41 @@ function $({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o
 		...a && { emote: Ki[a]?.toLowerCase() }
 	};
 }
-function Pu(e, t, n, r) {
+function Iu(e, t, n, r) {
 	return Z(t, e.ask(t, qi, n, Ji, r));
 }
-function Fu(e) {
+function Lu(e) {
 	if (typeof e != "string" || e === "") throw new L(r.NOT_SENT, "a chat message must be a non-empty string");
 }
-async function Iu(e, t, n, r) {
-	return Fu(n), (await Pu(e, t, {
+async function Ru(e, t, n, r) {
+	return Lu(n), (await Iu(e, t, {
 		text: n,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }
-al(), I();
-var Lu = {
+sl(), I();
+var zu = {
 	[ma.RESIGNED]: "resigned",
 	[ma.TIMEOUT]: "timeout",
 	[ma.FINISHED]: "finished"
-}, Ru = {
+}, Bu = {
 	[V.OPEN]: "open",
 	[V.PAUSED]: "paused",
 	[V.FINISHED]: "finished"
-}, zu = {
+}, Vu = {
 	[N.STARTED]: "started",
 	[N.YOUR_TURN]: "turn",
 	[N.FINISHED]: "finished",
 	[N.UNQUEUED]: "unqueued"
-}, Bu = (e) => Number(e) || void 0;
-function Vu(e) {
+}, Hu = (e) => Number(e) || void 0;
+function Uu(e) {
 	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === V.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
 	return {
 		id: t,
-		state: Ru[e.state] ?? "unreachable",
+		state: Bu[e.state] ?? "unreachable",
 		game: n,
 		title: e.title || n,
 		queue: r,
@@ -8411,21 +8426,21 @@ function Vu(e) {
 		aborted: e.aborted || void 0,
 		rated: e.rated || void 0,
 		unread: e.unread || void 0,
-		out: Lu[e.out],
+		out: zu[e.out],
 		drawOffered: e.drawOffered || void 0,
 		ratingChange: e.ratingChange === void 0 ? void 0 : Number(e.ratingChange),
-		deadline: Bu(e.deadlineUnixMs),
-		restoredAt: Bu(e.restoredUnixMs),
-		ending: il[e.ending],
+		deadline: Hu(e.deadlineUnixMs),
+		restoredAt: Hu(e.restoredUnixMs),
+		ending: ol[e.ending],
 		reason: e.reason || void 0,
-		endedAt: Bu(e.endedUnixMs)
+		endedAt: Hu(e.endedUnixMs)
 	};
 }
-function Hu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
+function Wu({ matches: e, tickets: t, challenges: n, endedChallenges: r, resultsUnavailable: i }) {
 	return {
-		matches: e.map(Vu),
-		challenges: n.map(ju),
-		endedChallenges: r.map(ju),
+		matches: e.map(Uu),
+		challenges: n.map(Nu),
+		endedChallenges: r.map(Nu),
 		resultsUnavailable: i,
 		tickets: t.map(({ ticket: e, queue: t, mode: n, game: r, hands: i, waitedMs: a }) => ({
 			ticket: e,
@@ -8437,16 +8452,16 @@ function Hu({ matches: e, tickets: t, challenges: n, endedChallenges: r, results
 		}))
 	};
 }
-function Uu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
-	return zu[e] && {
-		kind: zu[e],
+function Gu({ kind: e, id: t, deadlineUnixMs: n, ticket: r, code: i }) {
+	return Vu[e] && {
+		kind: Vu[e],
 		id: t || void 0,
-		deadline: Bu(n),
+		deadline: Hu(n),
 		ticket: r || void 0,
 		code: i || void 0
 	};
 }
-function Wu({ id: e, body: t }) {
+function Ku({ id: e, body: t }) {
 	if (t.case === "said") return {
 		id: e,
 		message: $(t.value, "match")
@@ -8455,14 +8470,14 @@ function Wu({ id: e, body: t }) {
 		id: e,
 		drawOffered: !0
 	};
-	let n = t.case === "out" ? Lu[t.value] : void 0;
+	let n = t.case === "out" ? zu[t.value] : void 0;
 	return n && {
 		id: e,
 		out: n
 	};
 }
-al();
-function Gu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
+sl();
+function qu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places: o, voided: s }) {
 	let c = o.map((e, t) => ({
 		seat: t,
 		name: r[t]?.name ?? "",
@@ -8479,12 +8494,12 @@ function Gu({ table: e, game: t, title: n, seats: r, seat: i, totals: a, places:
 		voided: s
 	};
 }
-function Ku(e) {
+function Ju(e) {
 	let { voided: t, aborted: n, drawn: r, reason: i, ending: a, unrated: o, finalView: s } = e, c = (e.ended ? e.seats : []).map(({ seat: t, name: n, total: r, team: i }) => ({
 		seat: t,
 		name: n,
 		score: r,
-		place: rl(e, t),
+		place: al(e, t),
 		...i && { team: i }
 	}));
 	return {
@@ -8500,15 +8515,15 @@ function Ku(e) {
 		...e.unseated && { unseated: e.unseated }
 	};
 }
-Rc(), Bl();
-function qu(e, t, n) {
+Bc(), Hl();
+function Yu(e, t, n) {
 	if (e?.hand !== t.hand) {
 		if (t.from > 0) return;
 		e = {
 			hand: t.hand,
 			items: 0,
 			over: !1,
-			table: e?.table ?? ol(t.table, -1)
+			table: e?.table ?? cl(t.table, -1)
 		};
 	}
 	if (t.from > e.items) return;
@@ -8516,8 +8531,8 @@ function qu(e, t, n) {
 		at: n,
 		late: i.length > 8
 	};
-	for (let { body: e } of i) if (e.case === "view") r = Nl(r, e.value, a);
-	else if (e.case === "event") r = cl(r, e.value, 0n, a);
+	for (let { body: e } of i) if (e.case === "view") r = Fl(r, e.value, a);
+	else if (e.case === "event") r = ul(r, e.value, 0n, a);
 	else throw new q("an item of no kind");
 	return {
 		hand: e.hand,
@@ -8526,10 +8541,10 @@ function qu(e, t, n) {
 		table: r
 	};
 }
-function Ju(e, t, n) {
+function Xu(e, t, n) {
 	let r = e.hand === t.hand ? Math.max(0, e.items - t.from) : 0, i = [];
 	for (let a = r; a < t.items.length || i.length === 0; a++) {
-		let r = t.items.slice(a, a + 1), o = qu(i.at(-1) ?? e, {
+		let r = t.items.slice(a, a + 1), o = Yu(i.at(-1) ?? e, {
 			...t,
 			from: t.from + a,
 			items: r,
@@ -8541,7 +8556,7 @@ function Ju(e, t, n) {
 	return i;
 }
 I();
-var Yu = 1e3, Xu = [
+var Zu = 1e3, Qu = [
 	r.OUTCOME_UNKNOWN,
 	r.NOT_SENT,
 	r.BUSY,
@@ -8549,7 +8564,7 @@ var Yu = 1e3, Xu = [
 	r.TABLE_UNAVAILABLE,
 	r.TOO_OFTEN,
 	r.SHUTTING_DOWN
-], Zu = /* @__PURE__ */ new WeakMap(), Qu = class e {
+], $u = /* @__PURE__ */ new WeakMap(), ed = class e {
 	id;
 	#e;
 	#t = /* @__PURE__ */ new Set();
@@ -8566,10 +8581,10 @@ var Yu = 1e3, Xu = [
 		this.id = t, this.#e = e;
 	}
 	static async open(t, n) {
-		let r = Zu.get(t);
+		let r = $u.get(t);
 		r && r.#d();
 		let i = new e(t, n);
-		Zu.set(t, i), i.#f();
+		$u.set(t, i), i.#f();
 		try {
 			await i.#p();
 		} catch (e) {
@@ -8592,7 +8607,7 @@ var Yu = 1e3, Xu = [
 		return this.#t.add(n), this.#_(void 0, [n]), () => void this.#t.delete(n);
 	}
 	async say(e) {
-		return this.#g(await Iu(this.#e, "table.cheer", e, this.id));
+		return this.#g(await Ru(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
 		this.#s || (this.#d(), this.#e.ask("table.unwatch", Ha, {}, Ua, this.id).catch(() => {}));
@@ -8616,14 +8631,14 @@ var Yu = 1e3, Xu = [
 	}
 	#m() {
 		this.#l = !0, this.#c || this.#s || this.#i?.over || (clearTimeout(this.#u), this.#p().catch((e) => {
-			this.#s || (Xu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), Yu) : (this.#d(), this.#v("error", [e])));
+			this.#s || (Qu.includes(e.code) && this.#e.state.connection.stage !== "ended" ? this.#u = setTimeout(() => this.#m(), Zu) : (this.#d(), this.#v("error", [e])));
 		}));
 	}
 	#h(e) {
 		for (let t of e.said) this.#g(t);
 		let t;
 		try {
-			t = this.#i ? Ju(this.#i, e, Date.now()) : [qu(void 0, e, Date.now())];
+			t = this.#i ? Xu(this.#i, e, Date.now()) : [Yu(void 0, e, Date.now())];
 		} catch (e) {
 			let t = new L(r.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#o) throw t;
@@ -8641,14 +8656,14 @@ var Yu = 1e3, Xu = [
 	}
 	#_(e, t = [...this.#t]) {
 		let { table: n } = this;
-		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [Ku(n)], t));
+		n && n !== e && (this.#v("table", [n], t), n.view !== e?.view && n.view !== void 0 && this.#v("view", [n.view, n], t), n.ended && !e?.ended && this.#v("end", [Ju(n)], t));
 	}
 	#v(e, t, n = [...this.#t]) {
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
 po(), I();
-var $u = class {
+var td = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
 	#t = 0n;
@@ -8671,16 +8686,16 @@ var $u = class {
 		};
 	}
 	get room() {
-		return Tu(this.core.state);
+		return Du(this.core.state);
 	}
 	get queueStage() {
-		return td(this.core.state);
+		return rd(this.core.state);
 	}
 	get autoPlay() {
-		return nd(this.core.state);
+		return id(this.core.state);
 	}
 	get standby() {
-		return rd(this.core.state);
+		return ad(this.core.state);
 	}
 	takeOver() {
 		this.core.takeOver();
@@ -8693,11 +8708,11 @@ var $u = class {
 	}
 	on(e, t) {
 		if (e === "chat") return this.#i(t);
-		if (e === "match" && (this.#r = !0), e in id) return this.#a(id[e], t);
-		let n = e === "lost" ? od.lost(this.core.state)[0] : void 0;
+		if (e === "match" && (this.#r = !0), e in od) return this.#a(od[e], t);
+		let n = e === "lost" ? cd.lost(this.core.state)[0] : void 0;
 		return this.core.subscribe((r) => {
-			let [i, ...a] = od[e](r);
-			i !== n && (n = i, (i !== void 0 || ad.includes(e)) && queueMicrotask(() => t(...a)));
+			let [i, ...a] = cd[e](r);
+			i !== n && (n = i, (i !== void 0 || sd.includes(e)) && queueMicrotask(() => t(...a)));
 		});
 	}
 	#i(e) {
@@ -8719,16 +8734,16 @@ var $u = class {
 		});
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).queues.map(ed);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).queues.map(nd);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).correspondence.map(ed);
+		return (await Z("listing the queues", this.core.ask("queue.list", ja, {}, Ma))).correspondence.map(nd);
 	}
 	async matches() {
-		return this.#r = !0, Hu(await Z("listing the matches", this.core.matches()));
+		return this.#r = !0, Wu(await Z("listing the matches", this.core.matches()));
 	}
 	async finishedMatches(e) {
-		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Vu);
+		return (await Z("listing the finished matches", this.core.finishedMatches(e ? Q("match", e) : 0n))).map(Uu);
 	}
 	joinMatch(e) {
 		let t = typeof e == "string" ? { queue: e } : e;
@@ -8738,10 +8753,10 @@ var $u = class {
 		await Z(`withdrawing ticket ${e}`, this.core.cancelMatch(Q("ticket", e)));
 	}
 	async sendChallenge(e) {
-		return ju(await Z("sending the challenge", this.core.sendChallenge(Du(e))));
+		return Nu(await Z("sending the challenge", this.core.sendChallenge(ku(e))));
 	}
 	async challengeRematch(e) {
-		return ju(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
+		return Nu(await Z(`the rematch of match ${e}`, this.core.challengeRematch(Q("match", e))));
 	}
 	showChallenge(e) {
 		return this.#o("show", e);
@@ -8759,10 +8774,10 @@ var $u = class {
 		await Z(`dismissing challenge ${e}`, this.core.dismissChallenge(Q("challenge", e)));
 	}
 	async #o(e, t) {
-		return ju(await Z(`${e}Challenge`, this.core.challenge(e, Ou(t))));
+		return Nu(await Z(`${e}Challenge`, this.core.challenge(e, Au(t))));
 	}
 	async sayInMatch(e, t) {
-		return Fu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
+		return Lu(t), $((await Z("sayInMatch", this.core.talkInMatch(Q("match", e), { text: t }))).line, "match");
 	}
 	async matchChat(e, t = 0n) {
 		return (await Z("matchChat", this.core.talkInMatch(Q("match", e), { after: t }))).lines.map((e) => $(e, "match"));
@@ -8888,7 +8903,7 @@ var $u = class {
 		return X("takeSeat", (e) => this.core.room("sit", {}, e));
 	}
 	#d(e) {
-		return this.#r ||= !!e?.correspondence, Su(e);
+		return this.#r ||= !!e?.correspondence, wu(e);
 	}
 	#f() {
 		if (this.core.state.room?.play?.correspondence && !this.#r) throw new L(r.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
@@ -8925,13 +8940,13 @@ var $u = class {
 		return X("leaveRoom", (e) => this.core.room("leave", {}, e));
 	}
 	async say(e, t = this.table ? "table" : "room") {
-		let n = this.#m(t), r = $(await Iu(this.core, `${t}.talk`, e, n?.id), t, n);
+		let n = this.#m(t), r = $(await Ru(this.core, `${t}.talk`, e, n?.id), t, n);
 		for (let e of [...this.#e]) e(r);
 		return r;
 	}
 	async chatHistory(e = this.table ? "table" : "room") {
 		let t = this.#m(e);
-		return (await Pu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
+		return (await Iu(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => $(n, e, t));
 	}
 	#m(e) {
 		if (e === "table" && !this.table) throw new L(r.NOT_SEATED, "the player is at no table");
@@ -8944,20 +8959,20 @@ var $u = class {
 		return this.#h(e, !0);
 	}
 	async #h(e, t) {
-		await Z(t ? "unblock" : "block", this.core.ask("chat.block", Ws, {
+		await Z(t ? "unblock" : "block", this.core.ask("chat.block", Gs, {
 			player: Q("player", e),
 			undo: t
-		}, Gs));
+		}, Ks));
 	}
 	async blocked() {
-		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", Ks, {}, qs));
+		let { players: e } = await Z("blocked", this.core.ask("chat.blocked", qs, {}, Js));
 		return e.map(({ player: e, name: t }) => ({
 			player: e,
 			name: t
 		}));
 	}
 	async watch(e) {
-		return Qu.open(this.core, Q("table", e));
+		return ed.open(this.core, Q("table", e));
 	}
 	async leaderboard(e = {}) {
 		let { lines: t, own: n, players: r, modes: i, partial: a } = await Z("reading the leaderboard", this.core.board(e)), o = ({ place: e, player: t, name: n, value: r }) => ({
@@ -8981,7 +8996,7 @@ var $u = class {
 		this.core.close();
 	}
 };
-function ed({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
+function nd({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rated: o, ratedChallenges: s }) {
 	return {
 		name: e,
 		stakes: t,
@@ -9002,23 +9017,23 @@ function ed({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 		}))
 	};
 }
-function td({ joining: e, ticket: t, bound: n, table: r, match: i }) {
+function rd({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-var nd = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, rd = ({ standby: e }) => e && {
+var id = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, ad = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
-}, id = {
-	match: (e) => e.case === "matchChanged" && Uu(e.value),
-	matchNews: (e) => e.case === "matchNews" && Wu(e.value),
-	challenge: (e) => e.case === "challengeChanged" && Nu(e.value),
-	result: (e) => e.case === "roundResult" && Gu(e.value),
+}, od = {
+	match: (e) => e.case === "matchChanged" && Gu(e.value),
+	matchNews: (e) => e.case === "matchNews" && Ku(e.value),
+	challenge: (e) => e.case === "challengeChanged" && Fu(e.value),
+	result: (e) => e.case === "roundResult" && qu(e.value),
 	rematch: ({ case: e, value: t }) => e === "rematchOffered" && {
 		table: t.table,
 		player: t.by?.player ?? 0n,
 		name: t.by?.name ?? ""
 	}
-}, ad = [
+}, sd = [
 	"prompt",
 	"turn",
 	"room",
@@ -9027,7 +9042,7 @@ var nd = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.
 	"queue",
 	"autoPlay",
 	"standby"
-], od = {
+], cd = {
 	view: ({ table: e }) => [
 		e?.view,
 		e?.view,
@@ -9045,24 +9060,24 @@ var nd = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
 	draw: ({ table: e }) => e && co(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
-	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Ku(e)] : [],
+	end: ({ table: e }) => e?.ended || e?.released ? [e.id, Ju(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
-	room: (e) => [e.room, Tu(e)],
-	queue: (e) => [td(e), td(e)],
-	autoPlay: (e) => [nd(e) || void 0, nd(e)],
-	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, rd(e)] : [],
+	room: (e) => [e.room, Du(e)],
+	queue: (e) => [rd(e), rd(e)],
+	autoPlay: (e) => [id(e) || void 0, id(e)],
+	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, ad(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
 po(), I(), i();
-async function sd(e, t = {}) {
+async function ld(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
-	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = sc(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
+	let { token: n, idToken: i, name: a = "", password: o, timeout: s = 3e4, program: c = "teahouse-client" } = t, l = typeof location < "u", u = t.cookie ?? (l && !n), d = t.WebSocket ?? WebSocket, f = lc(`${e.replace(/^http/, "ws")}/ws`, (e, t) => new d(e, t)), ee = "", te = u ? void 0 : (e) => f({
 		...e,
 		closed: (t) => {
 			ee = `: ${t.message}`, e.closed(t);
 		}
-	}), ne = t.standby && u && typeof document < "u" ? yu(e, t.needsSession) : void 0, p = ru({
+	}), ne = t.standby && u && typeof document < "u" ? xu(e, t.needsSession) : void 0, p = au({
 		url: e,
 		program: c,
 		token: n,
@@ -9076,13 +9091,13 @@ async function sd(e, t = {}) {
 			password: o
 		}) : p.enter("oidc", { idToken: i });
 	}
-	let ie, ae;
+	let m, ie;
 	try {
 		await new Promise((t, n) => {
 			let i = l && location.origin !== e ? `; does the gateway have --origin ${location.origin}?` : "";
-			ie = setTimeout(() => n(new L(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), re().then((e) => {
+			m = setTimeout(() => n(new L(r.UNAVAILABLE, `no login at ${e} within ${s} ms${ee}${i}`)), s), re().then((e) => {
 				if (e !== r.OK) return n(new L(e, p.state.connection.detail ?? "the login failed"));
-				ae = p.subscribe(({ connection: { stage: e, code: r, detail: i }, standby: a }) => {
+				ie = p.subscribe(({ connection: { stage: e, code: r, detail: i }, standby: a }) => {
 					if (e === "online" || a) return t();
 					(e === "out" || e === "ended") && n(new L(r, i || "the login failed"));
 				});
@@ -9091,8 +9106,8 @@ async function sd(e, t = {}) {
 	} catch (e) {
 		throw p.close(), e;
 	} finally {
-		clearTimeout(ie), ae?.();
+		clearTimeout(m), ie?.();
 	}
-	return new $u(p);
+	return new td(p);
 }
-export { r as Code, $u as GameClient, L as Refused, sd as connect, lo as mayAbort, co as mayAcceptDraw, uo as mayLeave, so as mayOfferDraw, ru as openClient, mo as timeLeft, sc as webSocket };
+export { r as Code, td as GameClient, L as Refused, ld as connect, lo as mayAbort, co as mayAcceptDraw, uo as mayLeave, so as mayOfferDraw, au as openClient, mo as timeLeft, lc as webSocket };

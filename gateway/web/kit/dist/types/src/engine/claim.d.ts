@@ -29,8 +29,8 @@ export declare class Claim {
     /** The page has started a session, after `checked` or at the player's request. */
     took(): void;
     /**
-     * Another page has taken the session. A page that was frozen or offline learns that only after the player has returned to it,
-     * and that return still counts.
+     * Another page has taken the session, or a login has ended it and left it free. A page that was frozen or offline learns that only
+     * after the player has returned to it, and that return still counts.
      */
     superseded(now: number, stake: "idle" | "live", onReconnect: boolean): void;
     private want;

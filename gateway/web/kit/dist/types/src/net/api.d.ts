@@ -44,7 +44,11 @@ export declare class Api {
     /** base is an origin such as https://teahouse.example. */
     constructor(base: string);
     guest(name: string): Promise<Known>;
-    enter(how: "login" | "register" | "recover" | "oidc", request: object): Promise<Known>;
+    /** live: the player has a live seat or ticket. */
+    enter(how: "login" | "register" | "recover" | "oidc", request: object): Promise<{
+        player: Known;
+        live: boolean;
+    }>;
     /** Without a request it only reads. */
     mine<What extends keyof Mine>(what: What, request?: object): Promise<Mine[What]>;
     /** Renews the cookie. */

@@ -101,8 +101,8 @@ export type ChallengeRef = {
 };
 /** Text or an emote posts a message, a report reports one, and anything else fetches those after a number. */
 export type MatchTalk = Partial<Omit<TalkRequest, "$typeName" | "$unknown">>;
-/** What the table decides without the game. "declineDraw" also withdraws the own offer. */
-export type TableAct = "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn" | "changeTable";
+/** What the table decides without the game. "declineDraw" also withdraws the own offer. "resign" gives up the round, but stays for its result. */
+export type TableAct = "resign" | "offerDraw" | "acceptDraw" | "declineDraw" | "abort" | "sitOut" | "sitIn" | "changeTable";
 /** Receives the server's reason for a rejection, before the call returns its code. */
 export type Explain = (detail: string) => void;
 /** Outcomes are codes: OK or why not. A refusal is a notice too, except where it says otherwise. */
@@ -194,7 +194,7 @@ export interface Client {
     autoPlay(on: boolean): Promise<Code>;
     /** Does not need the rest of the pause before the next hand. */
     ready(): Promise<Code>;
-    /** Affects no clock, prompt or move in flight. model/offers.ts says what is possible; anything else gets NOT_OFFERED. */
+    /** Except for "resign", affects no clock, prompt or move in flight. model/offers.ts says what is possible; anything else gets NOT_OFFERED. */
     act(what: TableAct, explain?: Explain): Promise<Code>;
     /**
      * Leaves a table that has ended, a finished seat or an open table, which removes state.table. The result of a correspondence match

@@ -1,8 +1,8 @@
 import { type Holder } from "../engine/claim.js";
 import type { Api } from "./api.js";
 import type { Standby, Told } from "./client.js";
-/** "who" asks the holder for "holds". "news": the player's list of matches has changed. "login": the cookie has changed. */
-type Signal = "who" | "closed" | "news" | "login";
+/** "who" asks the holder for "holds". "news": the player's list of matches has changed. "login": the cookie has changed. "wait": see `giveWay`. */
+type Signal = "who" | "closed" | "news" | "login" | "wait";
 /** A message to the browser's other tabs. */
 export type TabMessage = {
     player: string;
@@ -47,6 +47,7 @@ export declare class Sharing {
     private checking;
     private waiting;
     private loginChanged;
+    private givesWayUntil;
     private checkTimer;
     private timers;
     private readonly deafen;
@@ -55,6 +56,8 @@ export declare class Sharing {
     get waits(): boolean;
     /** Starts the session of a page that has learned its player, or puts the page on standby. `loaded` is false after a login in another tab. */
     begin(player: bigint, loaded: boolean): Promise<void>;
+    /** Stands by after a login that found a live seat or ticket. The login has superseded their page, which gets time to resume. */
+    giveWay(player: bigint): void;
     /** Tries to get the session for a call, without taking a live seat. */
     demand(): Promise<void>;
     /** Records that the page has started a session. */
