@@ -22,7 +22,7 @@ const (
 	sleepingBytes    = 2400 // of memory on one replica of its shard
 	coordinatedBytes = 640  // of memory on one replica of the coordinator, with its share of players who have 20 matches each
 	snapshotBytes    = 1900
-	restoreUS        = 155 // of CPU time, when a node starts with another build
+	restoreUS        = 90 // of CPU time, when a node starts with another build
 )
 
 // matchCosts is what the correspondence matches of one cluster take of each node.

@@ -29,7 +29,7 @@ func TestKnown(t *testing.T) {
 	if err != nil || c != all {
 		t.Fatal(err)
 	}
-	if c.Rounds < 1 || !strings.HasPrefix(c.Run.Command, "bench plan --measure") || c.DatabaseMoveUS <= 0 || c.TableKB <= 0 || c.ClientKB <= 0 || c.RaftBytes <= 0 || c.ArchiveBytes <= 0 || c.QueriesPerHand <= 0 {
+	if c.Rounds < 3 || !strings.HasPrefix(c.Run.Command, "bench plan --measure") || c.DatabaseMoveUS <= 0 || c.TableKB <= 0 || c.ClientKB <= 0 || c.RaftBytes <= 0 || c.ArchiveBytes <= 0 || c.QueriesPerHand <= 0 {
 		t.Errorf("%+v", c)
 	}
 }
