@@ -101,6 +101,40 @@ func (c call) putRematch(r request) {
 	})
 }
 
+// declineRematch answers room.decline. Like a room's chat, it is in no log entry. A player that has blocked the caller gets no notice.
+func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
+	if !c.leads() {
+		c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+		return nil
+	}
+	id, table := game.PlayerID(c.req.GetPlayer()), game.TableID(m.GetTable())
+	c.mu.Lock()
+	code := c.state.CheckSession(id, c.req.GetEpoch())
+	others := c.state.RematchPlayers(id, table)
+	c.mu.Unlock()
+	if code != wirepb.Code_OK {
+		c.reply(&linkpb.Response{Code: code})
+		return nil
+	}
+	notify := func(parties []*coordpb.ChallengeParty, _ error) { // as in putRematch, a lookup that fails finds no block
+		for _, party := range parties {
+			if party.Blocks {
+				others = slices.DeleteFunc(others, func(other game.PlayerID) bool { return uint64(other) == party.Player })
+			}
+		}
+		c.mu.Lock()
+		c.push(c.state.DeclineRematch(id, table, others))
+		c.mu.Unlock()
+		c.reply(encoded(&wirepb.RoomDeclineReply{}))
+	}
+	if len(others) == 0 || c.cfg.Challenges == nil {
+		notify(nil, nil)
+		return nil
+	}
+	c.cfg.Challenges.Parties(id, slices.Clone(others), nil, notify)
+	return nil
+}
+
 // showUnlessBlocked answers challenge.show for a link. A player that could not accept it because of another's block sees what
 // challenge.accept would say.
 func (c *challengeCall) showUnlessBlocked(shown *wirepb.Challenge) {

@@ -52,10 +52,11 @@ func TestRematchLooksUpBlocks(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit  func([]*coordpb.ChallengeParty)
 		meets bool
+		told  int // notices of a decline
 	}{
-		"no block":   {nil, true},
-		"blocking":   {func(p []*coordpb.ChallengeParty) { p[1].Blocked = true }, false},
-		"is blocked": {func(p []*coordpb.ChallengeParty) { p[1].Blocks = true }, false},
+		"no block":   {nil, true, 1},
+		"blocking":   {func(p []*coordpb.ChallengeParty) { p[1].Blocked = true }, false, 1},
+		"is blocked": {func(p []*coordpb.ChallengeParty) { p[1].Blocks = true }, false, 0},
 	} {
 		challengeBubble(t, 1, func(t *testing.T, cl *cluster, db *fakeChallenges) {
 			r := cl.nodes[0]
@@ -75,6 +76,11 @@ func TestRematchLooksUpBlocks(t *testing.T) {
 			}
 			if meets := rooms[0].Room.Code == rooms[1].Room.Code; meets != c.meets {
 				t.Errorf("%s: the rooms are %v and %v", name, rooms[0].Room, rooms[1].Room)
+			}
+			before := r.notices()
+			code := r.do(t, requestOf("room.decline", ann, &wirepb.RoomDeclineRequest{Table: table}), nil)
+			if told := r.notices() - before; code != wirepb.Code_OK || told != c.told {
+				t.Errorf("%s: a decline gets %v and causes %d notices", name, code, told)
 			}
 		})
 	}

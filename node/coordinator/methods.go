@@ -57,7 +57,7 @@ var methods = map[string]method{
 	wirepb.MethodRoomKick:    roomAct(call.kickFromRoom),
 	wirepb.MethodRoomStart:   roomAct(call.startRoom),
 	wirepb.MethodRoomRematch: roomAct(call.rematchInRoom),
-	wirepb.MethodRoomDecline: {handle: query(call.declineRematch), player: true},
+	wirepb.MethodRoomDecline: {handle: typed(call.declineRematch), player: true},
 	wirepb.MethodRoomShow:    inRoom(call.readBinding),
 	wirepb.MethodRoomTalk:    {handle: typed(call.talk), present: true},
 	wirepb.MethodRoomScreen:  {handle: typed(call.screen), present: true},

@@ -9,7 +9,6 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -122,18 +121,6 @@ func (c call) rematchInRoom(m *wirepb.RoomRematchRequest, a *coordpb.RoomAct) (e
 		a.Random, err = c.random()
 	}
 	return err
-}
-
-// declineRematch answers room.decline. Like a room's chat, it is in no log entry.
-func (c call) declineRematch(m *wirepb.RoomDeclineRequest) *linkpb.Response {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	id := game.PlayerID(c.req.GetPlayer())
-	if code := c.state.CheckSession(id, c.req.GetEpoch()); code != wirepb.Code_OK {
-		return &linkpb.Response{Code: code}
-	}
-	c.push(c.state.DeclineRematch(id, game.TableID(m.GetTable())))
-	return encoded(&wirepb.RoomDeclineReply{})
 }
 
 // random returns the number from which the state makes a room's code.

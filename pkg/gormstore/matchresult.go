@@ -116,8 +116,8 @@ func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.T
 func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error) {
 	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
 		if before != 0 {
-			const ended = "(SELECT MAX(ended_ms) FROM match_seats WHERE match_id = @before AND player = s.player)"
-			db = db.Where("(s.ended_ms, s.match_id) < ("+ended+", @before)", sql.Named("before", int64(before)))
+			const ended = "(SELECT MAX(ended_ms) FROM match_seats WHERE match_id = @before AND player = @player)"
+			db = db.Where("(s.ended_ms, s.match_id) < ("+ended+", @before)", sql.Named("before", int64(before)), sql.Named("player", int64(player)))
 		}
 		return db.Order("s.ended_ms DESC, s.match_id DESC").Limit(limit)
 	})

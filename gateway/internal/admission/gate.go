@@ -266,7 +266,7 @@ func (g *Gate) release() {
 	for of := range classes {
 		for lane := &g.lanes[of]; lane.Len() > 0 && g.mayPassLocked(of); {
 			if c := g.removeLocked(lane.Front().Value.(*place)); c != nil {
-				g.pace.admitted(of)
+				g.pace.admitted(c.class)
 				admitted = append(admitted, c)
 			}
 		}

@@ -118,10 +118,10 @@ func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) 
 	e.offers = append(e.offers, o)
 }
 
-// DeclineRematch returns the pushes that tell the other players of a player's last table not to wait for that player.
-func (s *State) DeclineRematch(id game.PlayerID, table game.TableID) []Push {
+// DeclineRematch returns the pushes that tell others, which are among a player's RematchPlayers, not to wait for that player.
+func (s *State) DeclineRematch(id game.PlayerID, table game.TableID, others []game.PlayerID) []Push {
 	var to []notice
-	for _, otherID := range s.RematchPlayers(id, table) {
+	for _, otherID := range others {
 		if other := s.lastPlayedAt(otherID, table); other != nil {
 			to = append(to, noticeTo(other))
 		}

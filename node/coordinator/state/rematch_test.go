@@ -111,12 +111,15 @@ func TestRematchDeclined(t *testing.T) {
 	d.joins(1)
 	table := game.TableID(d.round(1, nil).Table)
 	ann, bob := d.all[0].Player, d.all[1].Player
+	decline := func(id game.PlayerID, table game.TableID) []Push {
+		return d.DeclineRematch(id, table, d.RematchPlayers(id, table))
+	}
 
 	want := &wirepb.RematchDeclined{Table: uint64(table), Player: uint64(bob)}
-	if got := d.declines(d.DeclineRematch(bob, table)); len(got) != 1 || !proto.Equal(got[0], want) {
+	if got := d.declines(decline(bob, table)); len(got) != 1 || !proto.Equal(got[0], want) {
 		t.Errorf("after a refusal: %v", got)
 	}
-	if got := append(d.DeclineRematch(d.all[2].Player, table), d.DeclineRematch(bob, table+1)...); len(got) != 0 {
+	if got := append(decline(d.all[2].Player, table), decline(bob, table+1)...); len(got) != 0 {
 		t.Errorf("a refusal for a table of other players causes %v", got)
 	}
 
@@ -128,7 +131,7 @@ func TestRematchDeclined(t *testing.T) {
 	if got := d.declines(d.Pushes(d.ask(0, rematch(table), wirepb.Code_OK))); len(got) != 1 || !proto.Equal(got[0], want) {
 		t.Errorf("with the opponent at another table: %v", got)
 	}
-	if got := d.DeclineRematch(ann, table); len(got) != 0 {
+	if got := decline(ann, table); len(got) != 0 {
 		t.Errorf("a player at another table gets %v", got)
 	}
 }

@@ -248,7 +248,7 @@ export class Sharing {
 
   private askCluster(): Promise<Holder> {
     const asked = read(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(
-      ({ friend }): Holder => holders[friend?.presence ?? Friend_Presence.AWAY] ?? "live", // release 0.5.0 reports no presence
+      ({ friend }): Holder => holders[friend?.presence ?? Friend_Presence.AWAY] ?? "live", // release 0.5.0 reports none, so the page connects
       (err: unknown): Holder => {
         const code = codeOf(err);
         if (isNobody(code)) this.owner.identify();
