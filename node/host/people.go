@@ -48,6 +48,7 @@ func (n *node) makePeople() (err error) {
 		Tables: func(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
 			return n.roster.Tables(ctx, players...)
 		},
+		Seated:  func(ctx context.Context, player game.PlayerID) bool { return n.roster.Seated(ctx, player) },
 		Publish: n.topics.Publish,
 	})
 	return err

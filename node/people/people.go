@@ -69,6 +69,8 @@ type Config struct {
 	Here func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence
 	// Tables says where players sit, as far as that is known.
 	Tables func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID
+	// Seated reports whether a player has a seat at a live table, even one that cannot be watched. Default: no player has.
+	Seated func(context.Context, game.PlayerID) bool
 	// Publish brings a notice to everybody who follows a topic. Default: nobody does.
 	Publish func(topic string, n *wirepb.Notice)
 	Now     func() time.Time // default time.Now
@@ -100,6 +102,9 @@ func New(cfg Config) (*Service, error) {
 	}
 	if cfg.Tables == nil {
 		cfg.Tables = func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID { return nil }
+	}
+	if cfg.Seated == nil {
+		cfg.Seated = func(context.Context, game.PlayerID) bool { return false }
 	}
 	if cfg.Here == nil {
 		cfg.Here = func(context.Context, []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence { return nil }
@@ -350,6 +355,9 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 	}
 	if other == player { // a page without the session reads this before it takes the session over
 		answer.Friend = &wirepb.Friend{Player: want.Player, Name: name, Presence: s.cfg.Here(ctx, []game.PlayerID{player})[player]}
+		if answer.Friend.Presence == wirepb.Friend_ONLINE && s.cfg.Seated(ctx, player) { // the session shows a correspondence match meanwhile
+			answer.Friend.Presence = wirepb.Friend_PLAYING
+		}
 		return answer, nil
 	}
 	state, err := s.standing(ctx, player, other)

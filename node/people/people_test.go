@@ -84,6 +84,7 @@ func newRig(t *testing.T) *rig {
 			}
 			return tables
 		},
+		Seated: func(_ context.Context, player game.PlayerID) bool { return player == 7 },
 		Here: func(_ context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence {
 			return r.here
 		},
@@ -273,6 +274,21 @@ func TestPerson(t *testing.T) {
 		p.Reset()
 		if code := r.call(caller, "player.profile", &wirepb.PersonRequest{Player: 7}, p); code != wirepb.Code_OK || p.Friend.GetPresence() != want {
 			t.Errorf("player %d reads the presence of player 7: %v, %v, want %v", caller, code, p.Friend, want)
+		}
+	}
+	for _, c := range []struct {
+		player     game.PlayerID // only player 7 has a live seat
+		here, want wirepb.Friend_Presence
+	}{
+		{7, wirepb.Friend_ONLINE, wirepb.Friend_PLAYING},
+		{7, wirepb.Friend_AWAY, wirepb.Friend_AWAY},
+		{9, wirepb.Friend_ONLINE, wirepb.Friend_ONLINE},
+	} {
+		r.here[c.player] = c.here
+		p.Reset()
+		code := r.call(uint64(c.player), "player.profile", &wirepb.PersonRequest{Player: uint64(c.player)}, p)
+		if code != wirepb.Code_OK || p.Friend.GetPresence() != c.want {
+			t.Errorf("the own profile of player %d, who is %v: %v, %v, want %v", c.player, c.here, code, p.Friend, c.want)
 		}
 	}
 	if code := r.call(7, "player.profile", &wirepb.PersonRequest{Player: 101}, nil); code != wirepb.Code_NOT_FOUND {

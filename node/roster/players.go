@@ -105,6 +105,11 @@ func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.
 	return tables
 }
 
+// Seated reports whether a player has a seat at a live table. It reports false while the coordinator is unreachable.
+func (r *Roster) Seated(ctx context.Context, player game.PlayerID) bool {
+	return r.who(ctx, []game.PlayerID{player})[player].Table != 0
+}
+
 // who looks up those of the players that are remembered.
 func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
 	all := make(map[game.PlayerID]state.Who, len(players))
