@@ -247,6 +247,28 @@ test("whoever follows the link of his own room is there, and of another one hear
   expect(c.client.state).toMatchObject({ room: { code: 123456 }, notices: [{ code: Code.IN_ROOM, about: "room" }] });
 });
 
+test("leaving no room is refused without a notice", async () => {
+  const c = new Cluster();
+  await c.client.resume();
+  await tick();
+  const done = c.client.room("leave", {});
+  await tick();
+  c.send({ case: "reply", value: { $typeName: "teahouse.v1.Reply", id: c.calls.at(-1)!.id, code: Code.NO_ROOM, detail: "", payload: new Uint8Array() } });
+  expect([await done, c.client.state.notices]).toEqual([Code.NO_ROOM, []]);
+});
+
+test("a page without a session reads the queues again only while it is in view", async () => {
+  const fetched = vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("offline"));
+  const tab = { visible: vi.fn(() => false), needsSession: () => false, listen: () => () => {}, post() {}, bequeath() {}, inherits: () => false };
+  const stop = openClient({ url: "http://test", tab }).watchQueues();
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(fetched).toHaveBeenCalledTimes(1);
+  tab.visible.mockReturnValue(true);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(fetched).toHaveBeenCalledTimes(2);
+  stop();
+});
+
 test("a maintenance that has ended while nobody listened is over", async () => {
   const c = new Cluster();
   await c.client.resume();

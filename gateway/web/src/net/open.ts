@@ -857,8 +857,17 @@ class Playing implements Client {
     } catch {
       // What was known is shown until there is news.
     }
+    this.pollLater();
+  }
+
+  /** A hidden page without a session skips its reads. */
+  private pollLater(): void {
     clearTimeout(this.polling);
-    if (this.watching > 0 && !this.closed) this.polling = setTimeout(() => void this.poll(), queuesEvery);
+    if (this.watching === 0 || this.closed) return;
+    this.polling = setTimeout(() => {
+      if (!this.session && this.options.tab?.visible() === false) this.pollLater();
+      else void this.poll();
+    }, queuesEvery);
   }
 
   async join(wish: Wish, explain?: Explain): Promise<Code> {
@@ -910,9 +919,9 @@ class Playing implements Client {
           let code = outcome(err, explain);
           // Whoever follows the link of his own room is there.
           if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
-          if (code === Code.NO_ROOM && what === "leave") code = Code.OK; // a rematch and Play now can both leave
+          const hadLeft = code === Code.NO_ROOM && what === "leave"; // a rematch and the player can both leave
           const game = (words as RoomWords<"change">).play?.game || e.rooms.room?.play?.game;
-          if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
+          if (code !== Code.NO_TICKET && !hadLeft) this.notice(code, "room", code === Code.RULES_INVALID ? { detail: detailOf(err), game } : {});
           done(code);
         }));
     });

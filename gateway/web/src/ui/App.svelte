@@ -1,6 +1,6 @@
 <!-- The page: which screen is shown follows from the client's state and from the address. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { tick, untrack } from "svelte";
   import type { Client } from "../net/client";
   import { Code } from "../proto/wire";
   import { entry } from "./account/entry.svelte";
@@ -19,7 +19,7 @@ import { offers } from "./lobby/offers";
   import { address, Route, type Page } from "./route.svelte";
   import { keep, settings, type Wish } from "./settings.svelte";
   import { needsSession } from "./standby/needs";
-  import { isOptional, isPractice, vacate, vacateWithRoom } from "./table/leave";
+  import { isOptional, isPractice, vacate } from "./table/leave";
   import { count, explain, gameSettings, moment, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
@@ -61,16 +61,23 @@ import { offers } from "./lobby/offers";
   });
   // Whoever gets a table goes there, also from a page that has just been loaded; who has none leaves its page.
   let before = 0n;
+  let resumes = false; // the session is coming back from standby by itself, and leaves a screen that does not need it alone
   $effect(() => {
     const now = bound;
+    const stays = resumes;
+    if (standby || online) resumes = !!standby;
     untrack(() => {
       if (now !== 0n && now !== before) {
         if (before === 0n && $client.connection.stage === "online") attention.call(t("found"), t("foundTitle"), settings);
-        route.open("table");
+        if (!stays || needsSession(route.at)) route.open("table");
       }
       before = now;
     });
   });
+  function takeOver(): void {
+    resumes = false;
+    client.takeOver();
+  }
   $effect(() => {
     if (page === "table" && !seated && !standby && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
@@ -112,10 +119,13 @@ import { offers } from "./lobby/offers";
   const play = (wish: Wish) =>
     during(async () => {
       attention.allow(); // the tap lets the page make a sound later
-      await vacateWithRoom(client);
+      await vacate(client); // a room that is known to be a rematch's is left with the table
       const code = await client.join(wish);
       if (code === Code.OK) settings.wish = wish;
       if (code === Code.SUPERSEDED) toast(t("SUPERSEDED"), { holds: () => !!standby });
+      if (code !== Code.IN_ROOM) return;
+      await tick(); // this toast replaces that of the notice
+      toast(t("IN_ROOM"), { does: t("leaveAndPlay"), act: () => void client.room("leave", {}).then(() => play(wish)) });
     });
   async function cancel(): Promise<void> {
     if ((await client.cancel()) === Code.AT_TABLE) toast(t("foundJustThen"));
@@ -173,7 +183,7 @@ import { offers } from "./lobby/offers";
 {/snippet}
 
 {#snippet elsewhere(alone: boolean)}
-  {#if standby}<Later part={() => import("./standby/Standby.svelte")} props={{ standby, alone, takeOver: () => client.takeOver() }} />{/if}
+  {#if standby}<Later part={() => import("./standby/Standby.svelte")} props={{ standby, alone, takeOver }} />{/if}
 {/snippet}
 
 <svelte:boundary>

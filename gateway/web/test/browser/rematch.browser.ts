@@ -128,7 +128,11 @@ test("one click each starts a rematch: after a reload, at once from both sides, 
   }
   await bob.tap("[data-does=leaveRoom]");
   await bob.page.locator("[data-does=leaveRoom]").waitFor({ state: "detached" });
-  await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
+  await ann.tap(".hero .main");
+  await shown(ann, ".toast", "Leave your current room first");
+  await ann.check("room-in-the-way");
+  expect(await ann.page.isVisible("[data-does=leaveRoom]"), "Play now keeps a room that may be a host's").toBe(true);
+  await Promise.all([ann.tap(".toast button:text-is('Leave and play')"), bob.tap(".hero .main")]);
   await seated(ann, bob);
   await finish([ann, bob]);
 });

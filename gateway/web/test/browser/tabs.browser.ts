@@ -104,12 +104,20 @@ test("a second tab leaves the seat alone, asks for it, and gives it back", async
   await p.page.close();
   await shows(tab, atTable);
 
-  const { tab: last } = await newTab(tab, "/#/rules", p.errors);
+  const { tab: rules } = await newTab(tab, "/#/rules", p.errors);
+  await shows(rules, standby);
+  await tab.close();
+  await shows(rules, ".seated");
+  expect(rules.url(), "a free session does not change the screen").toContain("#/rules");
+  await rules.click(".seated a");
+  await shows(rules, atTable);
+
+  const { tab: last } = await newTab(rules, "/#/rules", p.errors);
   await shows(last, standby);
-  const { tab: profile } = await newTab(tab, "/#/profile", p.errors);
+  const { tab: profile } = await newTab(rules, "/#/profile", p.errors);
   await profile.click(".leave");
   await profile.click("dialog .danger");
-  await Promise.all([shows(tab, ".door"), last.locator("nav .me").waitFor({ state: "detached" })]);
+  await Promise.all([shows(rules, ".door"), last.locator("nav .me").waitFor({ state: "detached" })]);
   expect(p.wrong).toEqual({});
 });
 
@@ -227,6 +235,9 @@ test("the page of a new project shares its session, cancels a join and stops aut
   admit!();
   await shows(ann, "#again");
   expect([await ann.innerText("#status"), (await on.cluster.whereabouts(ann)).ticket]).toEqual(["", false]);
+  await ann.reload();
+  await shows(ann, "#again");
+  expect(await ann.innerText("#status")).toBe("");
   await ann.click("#again");
   await status(ann, "Waiting for players");
 

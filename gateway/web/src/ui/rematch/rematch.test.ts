@@ -166,6 +166,27 @@ test("a canceled or declined rematch can be asked for again if the request would
   expect(deserted.mayAsk()).toBe(false);
 });
 
+test("a start that takes too long is put down to the host, except on the host's page", async () => {
+  for (const [members, shown] of [[[bob, ann], "unanswered Bob"], [[ann, bob], "possible"]] as [bigint[], string][]) {
+    const p = await asking();
+    await p.room(members, members);
+    await vi.advanceTimersByTimeAsync(answerWithinMs - 1);
+    await p.set({ table: { id: 6n } as TableState }); // which keeps the room
+    await vi.advanceTimersByTimeAsync(1);
+    expect(p.shows()).toBe(shown);
+  }
+});
+
+test.each([[5, [], "waiting Bob"], [6, ["rematch"], "offered Bob"]])("only room 5 is the rematch's when a player accepts in room %d", async (code, calls, shown) => {
+  const p = await asking();
+  p.decline(bob);
+  await p.set({ room: create(RoomSchema, { code, revision: 9n, members: [{ player: ann }], play: { game: "gomoku", hands: 1 } }) });
+  p.offer(bob);
+  p.codes.rematch = Code.IN_ROOM;
+  await p.rematch.ask();
+  expect([p.calls(), p.shows()]).toEqual([calls, shown]);
+});
+
 test("a request survives a reload", async () => {
   const p = page([ann, bob], (await asking()).storage, { bound: 0n, table: undefined });
   expect([p.shows(), p.calls()]).toEqual(["waiting Bob", []]);

@@ -20,6 +20,7 @@ interface Round {
   settings?: Pick<TableState, "game" | "rules" | "hands">; // absent = this browser has not seen the table
   offers: Record<string, number>; // by opponent: when the offer expires
   called: boolean; // room.rematch was sent; the server notifies the opponents only the first time
+  room?: number; // code of the room in which that call was made, or to which it has led
   entersRoom?: boolean; // the player has asked while in no room, and has not seen the new one yet
   request?: {
     until: number;
@@ -76,6 +77,14 @@ function awaited(round: Round, room: Room | undefined, own: bigint | undefined):
   return (missing.length > 0 ? missing : unready).map(({ name }) => name);
 }
 
+/** How a request ends when its time is up. If all were ready, the host has not started, and the host's own page names no player. */
+function expired(round: Round, room: Room | undefined, own: bigint | undefined): Pick<RematchView, "stage" | "names"> | undefined {
+  const names = awaited(round, room, own);
+  const host = room?.members[0];
+  if (names.length === 0 && host && host.player !== own) names.push(host.name);
+  return names.length > 0 ? { stage: "unanswered", names } : undefined;
+}
+
 /** A Svelte store of RematchView. */
 export class Rematch {
   readonly #client: Client;
@@ -109,8 +118,9 @@ export class Rematch {
     if (!round || round.request) return;
     if (this.#client.state.ticket && (await this.#client.cancel()) !== Code.OK) return;
     const { room } = this.#client.state;
-    const there = round.called && !!room;
+    const there = round.called && !!room && room.code === round.room;
     round.request = { until: Date.now() + answerWithinMs, came: [] };
+    round.room = room?.code;
     round.entersRoom = !room;
     round.called = true;
     this.#ending = undefined;
@@ -241,7 +251,7 @@ export class Rematch {
     if (round.request && !room) this.#withdraw(round); // the player was removed
     if (round.entersRoom && room) {
       round.entersRoom = false;
-      this.#saved.room = room.code;
+      this.#saved.room = round.room = room.code;
     }
     // A member gets no notice of another's request, but sees it get ready. The room's own page shows that by itself.
     if (String(table?.id) !== round.table) return;
@@ -274,7 +284,7 @@ export class Rematch {
     const missing = absent(round, room);
     const gone = room ? missing.filter(({ id }) => request.came.includes(id)).map(({ name }) => name) : [];
     if (gone.length > 0 || Date.now() >= request.until) {
-      this.#ending = gone.length > 0 ? { stage: "left", names: gone } : { stage: "unanswered", names: awaited(round, room, player?.id) };
+      this.#ending = gone.length > 0 ? { stage: "left", names: gone } : expired(round, room, player?.id);
       this.#withdraw(round);
       return this.#act(state);
     }

@@ -12,13 +12,3 @@ export const isOptional = (table: TableState | undefined): boolean => !!table &&
 export async function vacate(client: Client): Promise<void> {
   if (isOptional(client.state.table)) await client.resign();
 }
-
-/**
- * Like vacate, and also leaves a private room that is not playing. It may be left over from a rematch, which only the browser that
- * played it can know. A party is kept.
- */
-export async function vacateWithRoom(client: Client): Promise<void> {
-  await vacate(client);
-  const { room, bound } = client.state;
-  if (room && !room.play?.queue && !room.ticket && bound === 0n) await client.room("leave", {});
-}

@@ -83,6 +83,7 @@ export const en = {
   found: "Table found",
   foundTitle: "● Table found",
   foundJustThen: "Too late to cancel: a table was found.",
+  leaveAndPlay: "Leave and play",
   queueAgain: "Search again",
   roundOver: "The round has ended.",
   notEnough: "You need {floor} points for this table. You have {points}.",

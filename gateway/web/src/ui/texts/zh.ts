@@ -79,6 +79,7 @@ export const zh: Record<keyof typeof en, Text> = {
   found: "匹配成功",
   foundTitle: "● 匹配成功",
   foundJustThen: "已匹配成功，无法取消。",
+  leaveAndPlay: "退出并匹配",
   queueAgain: "重新匹配",
   roundOver: "本场已结束。",
   notEnough: "该桌需要 {floor} 积分，你当前有 {points} 积分。",

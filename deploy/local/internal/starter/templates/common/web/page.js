@@ -43,6 +43,7 @@ addEventListener("error", ({ error }) => showError(error));
 /** @type {import("./teahouse.js").GameClient<View, number>} */
 const client = await connect(location.origin, { standby: true });
 const title = document.title;
+showStatus("");
 
 // The client reconnects by itself.
 client.on("connection", ({ stage }) => {
