@@ -11854,8 +11854,16 @@ var Playing = class {
 				correspondence
 			});
 		} catch {}
+		this.pollLater();
+	}
+	/** A hidden page without a session skips its reads. */
+	pollLater() {
 		clearTimeout(this.polling);
-		if (this.watching > 0 && !this.closed) this.polling = setTimeout(() => void this.poll(), queuesEvery);
+		if (this.watching === 0 || this.closed) return;
+		this.polling = setTimeout(() => {
+			if (!this.session && this.options.tab?.visible() === false) this.pollLater();
+			else this.poll();
+		}, queuesEvery);
 	}
 	async join(wish, explain) {
 		const obstacle = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -11906,9 +11914,9 @@ var Playing = class {
 			session.do((e) => e.rooms.ask(what, words, (err) => {
 				let code = outcome(err, explain);
 				if (code === Code.IN_ROOM && "code" in words && words.code === e.rooms.room?.code) code = Code.OK;
-				if (code === Code.NO_ROOM && what === "leave") code = Code.OK;
+				const hadLeft = code === Code.NO_ROOM && what === "leave";
 				const game = words.play?.game || e.rooms.room?.play?.game;
-				if (code !== Code.NO_TICKET) this.notice(code, "room", code === Code.RULES_INVALID ? {
+				if (code !== Code.NO_TICKET && !hadLeft) this.notice(code, "room", code === Code.RULES_INVALID ? {
 					detail: detailOf(err),
 					game
 				} : {});

@@ -8017,7 +8017,12 @@ var ou = 1500, su = 1e3, cu = 3e3, lu = 2e3, uu = 5, du = 3, fu = /* @__PURE__ *
 				correspondence: t
 			});
 		} catch {}
-		clearTimeout(this.polling), this.watching > 0 && !this.closed && (this.polling = setTimeout(() => void this.poll(), lu));
+		this.pollLater();
+	}
+	pollLater() {
+		clearTimeout(this.polling), this.watching === 0 || this.closed || (this.polling = setTimeout(() => {
+			!this.session && this.options.tab?.visible() === !1 ? this.pollLater() : this.poll();
+		}, lu));
 	}
 	async join(e, t) {
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
@@ -8054,11 +8059,11 @@ var ou = 1500, su = 1e3, cu = 3e3, lu = 2e3, uu = 5, du = 3, fu = /* @__PURE__ *
 		return i ? new Promise((a) => {
 			i.do((i) => i.rooms.ask(e, t, (o) => {
 				let s = vu(o, n);
-				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK), s === r.NO_ROOM && e === "leave" && (s = r.OK);
-				let c = t.play?.game || i.rooms.room?.play?.game;
-				s !== r.NO_TICKET && this.notice(s, "room", s === r.RULES_INVALID ? {
+				s === r.IN_ROOM && "code" in t && t.code === i.rooms.room?.code && (s = r.OK);
+				let c = s === r.NO_ROOM && e === "leave", l = t.play?.game || i.rooms.room?.play?.game;
+				s !== r.NO_TICKET && !c && this.notice(s, "room", s === r.RULES_INVALID ? {
 					detail: Y(o),
-					game: c
+					game: l
 				} : {}), a(s);
 			}));
 		}) : this.sessionless;
