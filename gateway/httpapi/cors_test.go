@@ -19,6 +19,9 @@ func TestPagesElsewhere(t *testing.T) {
 		if allowed := read.header.Get("Access-Control-Allow-Origin"); invited && allowed != origin || !invited && allowed != "" {
 			t.Errorf("%s reads: %v", origin, read.header)
 		}
+		if exposed := read.header.Get("Access-Control-Expose-Headers"); invited && exposed != "Retry-After, X-Request-Id, Teahouse-Live" {
+			t.Errorf("%s may read the headers %q", origin, exposed)
+		}
 	}
 }
 

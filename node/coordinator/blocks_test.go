@@ -86,6 +86,30 @@ func TestRematchLooksUpBlocks(t *testing.T) {
 	}
 }
 
+func TestRematchWithoutADatabase(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
+		r := cl.nodes[0]
+		ann, bob := r.guest(t), r.guest(t)
+		for _, p := range []*wirepb.LoginReply{ann, bob} {
+			r.do(t, requestOf("queue.join", p, &wirepb.JoinRequest{Number: 1, Queue: "standard", Mode: "gomoku"}), nil)
+		}
+		pass(2 * time.Second)
+		table := r.binding(t, ann).Table
+		r.do(t, requestOf(link.MethodEnded, nil, &linkpb.TableEnded{Table: table, Players: []uint64{ann.Player, bob.Player}}), nil)
+		r.c.cfg.Challenges = nil
+		r.do(t, requestOf("room.rematch", ann, &wirepb.RoomRematchRequest{Number: 2, Table: table}), nil)
+		before := r.notices()
+		r.do(t, requestOf("room.decline", bob, &wirepb.RoomDeclineRequest{Table: table}), nil)
+		if told := r.notices() - before; told != 1 {
+			t.Errorf("a decline causes %d notices", told)
+		}
+		start := requestOf("room.start", ann, &wirepb.RoomStartRequest{Number: 3, MinMembers: 2})
+		if code := r.do(t, start, nil); code != wirepb.Code_ROOM_UNREADY {
+			t.Errorf("a start that would give the opponent's seat to a bot gets %v", code)
+		}
+	})
+}
+
 func TestWithdrawalNeedsAFilter(t *testing.T) {
 	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
 		for filter, want := range map[*linkpb.ChallengeFilter]game.Code{

@@ -46,6 +46,11 @@ test("later checks of one cause take only a free session, unless the first had n
   }
 });
 
+test("a return takes the seat back although the other tab first reports that it is in view", () => {
+  const claim = returned("live");
+  expect([claim.checked(20_100, "live", playing), claim.checked(21_100, "hidden", playing)]).toEqual([false, true]);
+});
+
 test("checks end, and clicks do not speed them up", () => {
   const claim = loaded();
   for (const now of [0, 1000, 2000]) claim.checked(now, "live", playing);

@@ -62,7 +62,9 @@ export class Claim {
     const playerIsHere = wish.displaces && page.visible;
     if (holder === "nobody" || (playerIsHere && this.mayDisplace(holder, page.needsSession))) return true;
     this.notBefore = now + CHECK_EVERY_MS;
-    this.wish = wish.checks > 1 ? { at: this.notBefore, checks: wish.checks - 1, displaces: wish.displaces && holder === "unknown" } : undefined;
+    const mayBeLeaving = holder === "live" && this.lost === "live"; // the tab that the player has just left can still report that it is in view
+    const undecided = holder === "unknown" || mayBeLeaving;
+    this.wish = wish.checks > 1 ? { at: this.notBefore, checks: wish.checks - 1, displaces: wish.displaces && undecided } : undefined;
     return false;
   }
 
