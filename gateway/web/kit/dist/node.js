@@ -9273,10 +9273,12 @@ var Claim = class {
 		const playerIsHere = wish.displaces && page.visible;
 		if (holder === "nobody" || playerIsHere && this.mayDisplace(holder, page.needsSession)) return true;
 		this.notBefore = now + CHECK_EVERY_MS;
+		const mayBeLeaving = holder === "live" && this.lost === "live";
+		const undecided = holder === "unknown" || mayBeLeaving;
 		this.wish = wish.checks > 1 ? {
 			at: this.notBefore,
 			checks: wish.checks - 1,
-			displaces: wish.displaces && holder === "unknown"
+			displaces: wish.displaces && undecided
 		} : void 0;
 		return false;
 	}

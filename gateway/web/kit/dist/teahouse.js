@@ -6087,11 +6087,14 @@ var Is = 50, Ls = 5e3, Rs = class {
 		let { wish: r } = this;
 		if (!r) return !1;
 		let i = r.displaces && n.visible;
-		return t === "nobody" || i && this.mayDisplace(t, n.needsSession) ? !0 : (this.notBefore = e + zs, this.wish = r.checks > 1 ? {
+		if (t === "nobody" || i && this.mayDisplace(t, n.needsSession)) return !0;
+		this.notBefore = e + zs;
+		let a = t === "live" && this.lost === "live", o = t === "unknown" || a;
+		return this.wish = r.checks > 1 ? {
 			at: this.notBefore,
 			checks: r.checks - 1,
-			displaces: r.displaces && t === "unknown"
-		} : void 0, !1);
+			displaces: r.displaces && o
+		} : void 0, !1;
 	}
 	mayDisplace(e, t) {
 		return e === "idle" ? t || this.lost !== void 0 : e === "hidden" && t && this.lost === "live";
