@@ -65,6 +65,18 @@ function page(seats = [ann, bob], storage = { text: "" }, start: Partial<ClientS
   };
 }
 
+test("neither a change of readiness nor a new request overtakes a cancellation", async () => {
+  const p = await asking();
+  await p.room([ann, bob]);
+  await p.room([ann, bob], [ann]);
+  p.calls();
+  p.rematch.decline();
+  const again = p.rematch.ask();
+  expect(p.calls()).toEqual(["room.decline"]);
+  await again;
+  expect(p.calls()[0]).toBe("not ready");
+});
+
 /** A page on which Ann has asked, and is alone in the new room. */
 async function asking(seats?: bigint[]) {
   const p = page(seats);

@@ -96,6 +96,7 @@ export class Rematch {
   #ending: Pick<RematchView, "stage" | "names"> | undefined; // why an opponent has ended the last request or offer
   #room: Room | undefined; // at the previous update
   #calling = false;
+  #declining: Promise<void> | undefined; // an unanswered room.decline, which no later call may overtake
   #tried = 0n; // the room's revision at the last call, which is not repeated before the room changes
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -114,6 +115,7 @@ export class Rematch {
 
   /** Asks for a rematch, or accepts one. */
   async ask(): Promise<void> {
+    if (this.#declining) await this.#declining;
     const { round } = this.#saved;
     if (!round || round.request) return;
     if (this.#client.state.ticket && (await this.#client.cancel()) !== Code.OK) return;
@@ -174,7 +176,11 @@ export class Rematch {
   /** Ends the request and the offers, and notifies the opponents. If that fails, their requests expire. */
   #withdraw(round: Round): void {
     this.#end(round);
-    this.#client.ask("room.decline", RoomDeclineRequestSchema, { table: BigInt(round.table) }, RoomDeclineReplySchema).catch(() => undefined);
+    const answered = (): void => {
+      this.#declining = undefined;
+      this.#update();
+    };
+    this.#declining = this.#client.ask("room.decline", RoomDeclineRequestSchema, { table: BigInt(round.table) }, RoomDeclineReplySchema).then(answered, answered);
   }
 
   #receive(told: Told): void {
@@ -266,13 +272,14 @@ export class Rematch {
     const { round } = this.#saved;
     const { room } = state;
     const idle = !round?.request && state.bound === 0n && !state.table && !room?.ticket;
+    const mayCall = !this.#calling && !this.#declining;
     if (room && room.code === this.#saved.room && idle) {
       this.#saved.room = 0;
       void this.#client.room("leave", {});
       this.#page.show("lobby");
-    } else if (round?.request && !this.#calling) {
+    } else if (round?.request && mayCall) {
       this.#advance(round, round.request, state);
-    } else if (round?.readied && room && !this.#calling) {
+    } else if (round?.readied && room && mayCall) {
       this.#setReady(round, room, false);
     }
   }
