@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-D3t8e2ou.js";
