@@ -16,6 +16,8 @@ const fullOverlap = 0.9
 type part struct {
 	Began     time.Time `json:"began"` // its Timeline.Zero, which identifies the run
 	DurationS float64   `json:"duration_s"`
+	// ArrivalS is the time before Began in which the swarm's players already played.
+	ArrivalS float64 `json:"arrival_s,omitempty"`
 	// Unlisted marks a merged result of release 0.5.0, which does not list its swarms.
 	Unlisted bool   `json:"unlisted,omitempty"`
 	Command  string `json:"command,omitempty"` // one line for each swarm
@@ -35,6 +37,9 @@ func (s Summary) swarms() []part {
 		return s.Overlap.Swarms
 	}
 	own := part{Began: s.Timeline.Zero, DurationS: s.DurationS, Unlisted: s.unlisted()}
+	if s.Phases != nil && s.Phases.RampUp.Play.MovesAcked > 0 {
+		own.ArrivalS = s.Phases.RampUp.DurationS
+	}
 	if s.Run != nil {
 		own.Command = s.Run.Command
 	}
@@ -55,23 +60,27 @@ func (p part) mayRepeat(o part) bool {
 	return slices.ContainsFunc(strings.Split(p.Command, "\n"), func(command string) bool { return slices.Contains(others, command) })
 }
 
+func (p part) start() time.Time {
+	return p.Began.Add(-time.Duration(p.ArrivalS * float64(time.Second)))
+}
+
 func (p part) end() time.Time { return p.Began.Add(time.Duration(p.DurationS * float64(time.Second))) }
 
-// checkTogether fails unless two results hold different runs on one cluster that all shared some steady play. name is that of o.
+// checkTogether fails unless two results hold different runs on one cluster that played at the same time. name is that of o.
 func (s Summary) checkTogether(o Summary, name string) error {
 	if s.Cluster != "" && o.Cluster != "" && s.Cluster != o.Cluster {
 		return fmt.Errorf("it ran on another cluster than %s", name)
 	}
 	for _, a := range s.swarms() {
 		for _, b := range o.swarms() {
-			gap := max(a.Began.Sub(b.end()), b.Began.Sub(a.end()))
+			gap := max(a.start().Sub(b.end()), b.start().Sub(a.end()))
 			switch {
 			case a.Began.Equal(b.Began):
 				return fmt.Errorf("it holds the same run as %s", name)
 			case a.mayRepeat(b):
 				return fmt.Errorf("it may hold the same run as %s, because release 0.5.0 did not list the runs in a merged file; merge the swarms' own files", name)
 			case gap >= 0:
-				return fmt.Errorf("its steady play does not overlap that of %s: they are %v apart. Either a file is from another test, or the machines' clocks differ",
+				return fmt.Errorf("its play does not overlap that of %s: they are %v apart. Either a file is from another test, or the machines' clocks differ",
 					name, gap.Round(100*time.Millisecond))
 			}
 		}
@@ -95,7 +104,7 @@ func (s *Summary) setOverlap(results []Summary) {
 	}
 	from := slices.MaxFunc(o.Swarms, func(a, b part) int { return a.Began.Compare(b.Began) }).Began.Sub(s.Timeline.Zero).Seconds()
 	to := slices.MinFunc(o.Swarms, func(a, b part) int { return a.end().Compare(b.end()) }).end().Sub(s.Timeline.Zero).Seconds()
-	o.DurationS = round(to - from)
+	o.DurationS = round(max(0, to-from))
 	for _, r := range results {
 		shift := r.Timeline.Zero.Sub(s.Timeline.Zero).Seconds()
 		o.MovesPerS += r.Timeline.moveRate(from-shift, to-shift)

@@ -81,6 +81,14 @@ func TestOverlapIsReported(t *testing.T) {
 	}
 }
 
+func TestOverlapOnArrivalMergesWithAWarning(t *testing.T) {
+	late := startedAt(t, 12)
+	late.Phases.RampUp.DurationS, late.Phases.RampUp.Play.MovesAcked = 5, 1
+	if all := mustMerge(t, startedAt(t, 0), late); all.Overlap.DurationS != 0 || !strings.Contains(all.Warning, "only 0 %") {
+		t.Errorf("an overlap of %v s has the warning %q", all.Overlap.DurationS, all.Warning)
+	}
+}
+
 func TestOverlapRateIsThatOfTheCommonTime(t *testing.T) {
 	a := startedAt(t, 0)
 	for i := range 12 {
@@ -103,7 +111,7 @@ func TestMergeRefusesWhatIsNotOneLoad(t *testing.T) {
 	}{
 		"one after the other":      {[]Summary{a, startedAt(t, 10)}, "does not overlap that of a"},
 		"a clock that is behind":   {[]Summary{a, startedAt(t, -180)}, "2m50s apart"},
-		"a chain":                  {[]Summary{a, startedAt(t, 6), startedAt(t, 12)}, "c: its steady play does not overlap that of a"},
+		"a chain":                  {[]Summary{a, startedAt(t, 6), startedAt(t, 12)}, "c: its play does not overlap that of a"},
 		"a chain through a merge":  {[]Summary{ab, startedAt(t, 10.5)}, "does not overlap"},
 		"a merge and its part":     {[]Summary{b, ab}, "b: it holds the same run as a"},
 		"a merge before its part":  {[]Summary{ab, b}, "a: it holds the same run as b"},
