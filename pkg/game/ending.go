@@ -32,7 +32,7 @@ type Ending struct {
 
 // Conclusion is what the rules make of an Ending.
 type Conclusion struct {
-	Carry     []byte // as in Result, both
+	Carry     []byte // as in Result, but nil keeps the value that the hand was dealt with
 	EndsRound bool
 	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. Those of the last hand
 	// stand; nil leaves the places to the totals and the resignations.

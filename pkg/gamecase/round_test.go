@@ -137,6 +137,16 @@ func TestTrialWarns(t *testing.T) {
 		d.Moves = func(s *pot, seat int) []int64 { return []int64{1}[:1-s.Bids[seat]%2] }
 	}
 	carries := func(d *potGame) { d.Carry = func(t typed.Table, _ *pot) any { return t.Hand } }
+	carriesUnless := func(reason game.EndReason) func(*potGame) {
+		return func(d *potGame) {
+			d.AfterHand = func(_ typed.Table, _ *pot, e game.Ending) (o typed.Outcome) {
+				if e.Reason != reason {
+					o.Carry = "the same"
+				}
+				return o
+			}
+		}
+	}
 	// With a list of moves, a seat forfeits only on a chess clock.
 	lowestWins := func(penalty int64) func(*potGame) {
 		return func(d *potGame) {
@@ -166,6 +176,8 @@ func TestTrialWarns(t *testing.T) {
 		{"", sometimes, true},
 		{"", func(d *potGame) { d.Moves = func(*pot, int) []int64 { return []int64{1} } }, false},
 		{"same carried value", carries, false},
+		{"same carried value", carriesUnless(game.ByForfeit), false},
+		{"", carriesUnless(game.ByResult), false},
 		{"win by not moving", lowestWins(0), false},
 		{"", lowestWins(2), false},
 		{"", func(d *potGame) { carries(d); d.Timeout = func(_ typed.Table, s *pot, _ int) { s.Left-- } }, false},
@@ -177,6 +189,21 @@ func TestTrialWarns(t *testing.T) {
 		if got := strings.Join(trial.Warnings(), "\n"); err != nil || !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got %q, %v, want %q", got, err, c.want)
 		}
+	}
+}
+
+func TestOnlyAValueReplacesTheCarriedOne(t *testing.T) {
+	carries := []any{[]int{7}, nil, []int(nil), 0, nil}
+	var got []string
+	g := potting(func(d *potGame) {
+		d.AfterHand = func(t typed.Table, _ *pot, _ game.Ending) typed.Outcome {
+			got = append(got, string(t.Carried))
+			return typed.Outcome{Carry: carries[t.Hand-1]}
+		}
+	})
+	_, _, err := newTrial(g).Round(setupOf(t, g, gamecase.Case{Seats: 2}), len(carries))
+	if want := []string{"", "[7]", "[7]", "null", "0"}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("the hands get %q, %v, want %q", got, err, want)
 	}
 }
 

@@ -69,7 +69,7 @@ func (t *Trial) Warnings() (all []string) {
 	}
 	if t.reusedCarry {
 		all = append(all, "after a forfeit or a draw, the next hand gets the same carried value again, so players may meet cards that they have seen; "+
-			"to carry a new value, replace carry with afterHand")
+			"let afterHand, which replaces carry, return a value after these endings too, even if it is the same")
 	}
 	if t.forfeitPays {
 		all = append(all, "a forfeit on time has moved the late seat ahead of another in the places of afterHand, so a player can win by not moving; "+
@@ -231,7 +231,7 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	if !slices.Contains(t.endings, o.Reason) {
 		t.endings = append(t.endings, o.Reason)
 	}
-	t.reusedCarry = t.reusedCarry || o.Reused && !r.policy.Concludes // afterHand has seen the reason, and decided
+	t.reusedCarry = t.reusedCarry || o.Reused
 	t.notePlaces(r, &o)
 	continues, err := r.Close(h)
 	return !continues, err

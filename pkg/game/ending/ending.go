@@ -55,7 +55,7 @@ type Outcome struct {
 	Cut    bool        // the hand has no result of its own
 
 	Carried []byte // for the next hand
-	Reused  bool   // a shortened hand passes on the value that it was dealt with, which the players may have seen
+	Reused  bool   // a shortened hand passes on the value that it was dealt with, which players may have seen, and no Conclusion says so
 
 	Over     bool // the round ends, whatever its limit on hands
 	Conceded bool // it does so because players have given it up
@@ -131,6 +131,7 @@ func (r Round) scoresAgainst(seats []int) []int64 {
 // ask lets the rules decide the carried value, the end of the round and the places.
 func (r Round) ask(h game.Hand, o *Outcome) error {
 	c, err := game.Conclude(h, o.Ending)
+	chosen := len(c.Carry) > 0
 	switch {
 	case errors.Is(err, errors.ErrUnsupported):
 		c = game.Conclusion{Carry: o.Carried, EndsRound: o.Result.EndsRound}
@@ -138,10 +139,12 @@ func (r Round) ask(h game.Hand, o *Outcome) error {
 		return err
 	case c.Places != nil && len(c.Places) != len(r.Seats):
 		return fmt.Errorf("the rules give %d places for %d seats", len(c.Places), len(r.Seats))
+	case !chosen:
+		c.Carry = r.Carried
 	}
 	o.Carried, o.Result.Carry, o.Result.EndsRound = c.Carry, c.Carry, c.EndsRound
 	shortened := o.Reason == game.ByDraw || o.Reason == game.ByForfeit
-	o.Reused = shortened && len(c.Carry) > 0 && bytes.Equal(c.Carry, r.Carried)
+	o.Reused = shortened && !chosen && len(c.Carry) > 0 && bytes.Equal(c.Carry, r.Carried)
 	if c.Places != nil && !r.Legacy {
 		o.Places, o.Ranked = placesBy(c.Places, cmp.Compare), true
 	}

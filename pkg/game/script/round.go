@@ -81,7 +81,8 @@ func (r *run) answerEnding() (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	v, carry := verdict{EndsRound: reply.EndsRound}, r.request.Carried
+	v := verdict{EndsRound: reply.EndsRound}
+	var carry []byte
 	if r.description.AfterHand {
 		v.Places, carry = reply.Places, turns.StoredCarry(reply.Carry)
 	}
@@ -117,6 +118,9 @@ func (r *run) conclude(f *turns.Frame) error {
 		}
 		if d.Carries {
 			c.Carry = reply.Carry
+		}
+		if r.d.AfterHand && turns.StoredCarry(c.Carry) == nil { // the script has gained afterHand since the table began
+			c.Carry = request.Carried
 		}
 		c.EndsRound = d.EndsRound && reply.EndsRound
 		return c, nil

@@ -94,6 +94,21 @@ func TestCarriedValueReachesNeitherArchivesNorBots(t *testing.T) {
 	}
 }
 
+// A released carry erases the value by returning nothing. An afterHand that replaces it while the table runs keeps the value.
+func TestNoCarryAtATableWithoutAfterHand(t *testing.T) {
+	for afterHand, want := range map[bool]string{false: "", true: "7"} {
+		w, g := remembering(t)
+		h := dealOf(t, g, game.Setup{Hand: 2, Carried: []byte("7")})
+		w = &canned{d: w.d}
+		w.d.AfterHand = afterHand
+		w.play(t, h, Action{Op: Setup}, firstPosition)
+		w.play(t, h, Action{Op: Move}, `{"state":3,"public":{},"result":[1,0],"carry":null}`)
+		if r, _ := h.Result(); string(r.Carry) != want {
+			t.Errorf("afterHand %t: the hand carries %q, want %q", afterHand, r.Carry, want)
+		}
+	}
+}
+
 // afterHand is a worker whose script gives the totals as places.
 type afterHand struct{ Worker }
 

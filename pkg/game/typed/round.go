@@ -9,6 +9,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/internal/turns"
+	"teahouse/pkg/utf8json"
 )
 
 // Conclude implements game.Concluder.
@@ -20,7 +21,7 @@ func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
 		return h.g.engine.afterHand(t, h.State, e)
 	case h.AsksAfter(e):
 		c, err := h.g.engine.conclude(t, h.State, true)
-		return game.Conclusion{Carry: h.Carried, EndsRound: c.EndsRound}, err
+		return game.Conclusion{EndsRound: c.EndsRound}, err
 	}
 	return game.Conclusion{}, errors.ErrUnsupported
 }
@@ -32,16 +33,18 @@ func (f functions[S, M, V]) afterHand(t Table, state json.RawMessage, e game.End
 	}
 	e.Seats, e.Scores, e.Totals = slices.Clone(e.Seats), slices.Clone(e.Scores), slices.Clone(e.Totals) // the table still needs its own
 	o := f.def.AfterHand(t, s, e)
-	if o.Carry != nil {
-		if err := survivesJSON(reflect.TypeOf(o.Carry), false, make(map[reflect.Type]bool)); err != nil {
-			return game.Conclusion{}, fmt.Errorf("typed: the Carry of AfterHand: %w", err)
-		}
+	c := game.Conclusion{EndsRound: o.RoundOver, Places: o.Places}
+	if o.Carry == nil {
+		return c, nil
+	}
+	if err := survivesJSON(reflect.TypeOf(o.Carry), false, make(map[reflect.Type]bool)); err != nil {
+		return game.Conclusion{}, fmt.Errorf("typed: the Carry of AfterHand: %w", err)
 	}
 	carry, err := encode("carried value", o.Carry)
 	if err != nil {
 		return game.Conclusion{}, err
 	}
-	c := game.Conclusion{Carry: turns.StoredCarry(carry), EndsRound: o.RoundOver, Places: o.Places}
+	c.Carry = utf8json.Unescape(carry) // null for a nil slice or map, which replaces the earlier value as an empty one would
 	return c, turns.CheckCarry(c.Carry)
 }
 

@@ -105,7 +105,7 @@ type Game[S, M, V any] struct {
 
 // Outcome is what the end of a hand means for its round.
 type Outcome struct {
-	Carry     any  // private; the next hand gets its JSON as Table.Carried
+	Carry     any  // private; the next hand gets its JSON as Table.Carried. If it is left out, the earlier value stays
 	RoundOver bool // this hand is the round's last
 	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. Those of the last hand
 	// stand, also for seats that have resigned; nil leaves the places to the totals and the resignations.
