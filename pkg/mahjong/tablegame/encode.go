@@ -1,8 +1,6 @@
 package tablegame
 
 import (
-	"slices"
-
 	"teahouse/pkg/mahjong"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
@@ -64,14 +62,6 @@ func onlyTiles(seats [mahjong.Seats][]mahjong.Tile) []uint32 {
 		}
 	}
 	return nil
-}
-
-func encodePrompt(p *mahjong.Prompt, previews []mahjong.Preview) *mahjongpb.Prompt {
-	return &mahjongpb.Prompt{
-		Kind: mahjongpb.Prompt_Kind(p.Kind), Hu: p.Hu, AnGang: encodeKinds(p.An), BuGang: encodeKinds(p.Bu),
-		Discard: encodeChoice(p.Discard), Gang: p.Gang, Peng: p.Peng,
-		Tile: encodeTile(p.Tile), From: encodeSeat(p.From), Previews: mapped(previews, encodePreview),
-	}
 }
 
 func encodePreview(p mahjong.Preview) *mahjongpb.Preview {
@@ -194,9 +184,6 @@ func encodeMeld(m *mahjong.Meld) *mahjongpb.Meld {
 func encodeTiles(tiles []mahjong.Tile) []uint32 {
 	return mapped(tiles, func(t mahjong.Tile) uint32 { return uint32(t.Kind()) })
 }
-
-// encodeChoice names each kind once.
-func encodeChoice(tiles []mahjong.Tile) []uint32 { return slices.Compact(encodeTiles(tiles)) }
 
 func encodeKinds(kinds []mahjong.Kind) []uint32 {
 	return mapped(kinds, func(k mahjong.Kind) uint32 { return uint32(k) })
