@@ -524,6 +524,19 @@ func TestPausedMatchesAreReported(t *testing.T) {
 	})
 }
 
+func TestGamesNamesTheOldestPausedMatches(t *testing.T) {
+	scriptDeployments(t, "renamed", namedPaused+1, func(t *testing.T, d *deploying) {
+		w := &racer{field: "pile"}
+		w.failing.Store(true)
+		d.everywhere("", d.script(w))
+		time.Sleep(time.Minute)
+		use := d.shards[0].Games()[0]
+		if ids := use.Paused; len(ids) != namedPaused || ids[0] != uint64(tableID(1)) || ids[namedPaused-1] != uint64(tableID(namedPaused)) {
+			t.Errorf("%v", use)
+		}
+	})
+}
+
 func TestEndedMatchIsNoFaultOfTheNextRelease(t *testing.T) {
 	deployments(t, "renamed", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
 		d.everywhere("next", renamedRace()(1))

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -82,6 +83,9 @@ type gameVersion struct {
 
 func versionOf(t *table.Table) gameVersion { return gameVersion{t.Game().Name(), t.GameVersion()} }
 
+// namedPaused is how many paused matches of a game version a shard names.
+const namedPaused = 10
+
 // Games counts this replica's open tables by game version, in no order.
 func (s *Shard) Games() (all []*linkpb.GameUse) {
 	s.known.mu.RLock()
@@ -101,6 +105,9 @@ func (s *Shard) Games() (all []*linkpb.GameUse) {
 		use.OpenTables++
 		if f.Paused {
 			use.PausedMatches++
+			use.Paused = append(use.Paused, uint64(id))
+			slices.Sort(use.Paused)
+			use.Paused = use.Paused[:min(len(use.Paused), namedPaused)]
 		}
 		use.Oldest[0] = min(use.Oldest[0], uint64(id))
 	}

@@ -119,6 +119,7 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 				use := gameUse(out, g.Game, g.Version)
 				use.OpenTables += g.OpenTables
 				use.PausedMatches += g.PausedMatches
+				use.Paused = append(use.Paused, g.Paused...)
 				use.Oldest = append(use.Oldest, g.Oldest...)
 			}
 		}

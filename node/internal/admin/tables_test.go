@@ -28,7 +28,7 @@ func askShards(t *testing.T, f *fake, method string, body proto.Message) *linkpb
 		if shard == 3 {
 			return nil, errors.New("down")
 		}
-		return service.OK(&linkpb.ListGamesReply{Games: []*linkpb.GameUse{{Game: "quiz", Version: 2, OpenTables: uint32(shard), PausedMatches: 1}}}), nil
+		return service.OK(&linkpb.ListGamesReply{Games: []*linkpb.GameUse{{Game: "quiz", Version: 2, OpenTables: uint32(shard), PausedMatches: 1, Paused: []uint64{uint64(shard)}}}}), nil
 	}
 	m, _ := link.LookupMethod(method)
 	payload, _ := proto.Marshal(body)
@@ -60,7 +60,7 @@ func TestEndTable(t *testing.T) {
 
 func TestListGames(t *testing.T) {
 	got, want := new(linkpb.ListGamesReply), &linkpb.ListGamesReply{
-		Games:             []*linkpb.GameUse{{Game: "quiz", Version: 1, Nodes: []string{"a"}}, {Game: "quiz", Version: 2, OpenTables: 3, PausedMatches: 2}},
+		Games:             []*linkpb.GameUse{{Game: "quiz", Version: 1, Nodes: []string{"a"}}, {Game: "quiz", Version: 2, OpenTables: 3, PausedMatches: 2, Paused: []uint64{1, 2}}},
 		UnreachableShards: []uint32{3},
 	}
 	if err := proto.Unmarshal(askShards(t, &fake{leads: true}, link.MethodGames, &linkpb.ListGames{}).Payload, got); err != nil || !proto.Equal(got, want) {

@@ -4,20 +4,21 @@ import (
 	"strings"
 	"testing"
 
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 )
 
 func TestGamesTellOlderFromMissingVersions(t *testing.T) {
 	r := &linkpb.ListGamesReply{Games: []*linkpb.GameUse{
-		{Game: "go", Version: 1, OpenTables: 2, PausedMatches: 2},
+		{Game: "go", Version: 1, OpenTables: 3, PausedMatches: 3, Paused: []uint64{uint64(game.MakeTableID(1, 7)), uint64(game.MakeTableID(2, 5))}},
 		{Game: "quiz", Version: 1, OpenTables: 1}, {Game: "quiz", Version: 2, Nodes: []string{"a"}}, {Game: "quiz", Version: 3, OpenTables: 1},
 	}}
 	var games, members strings.Builder
 	printGames(&games, r)
 	printMembers(&members, operator.Nodes{}, r)
-	const paused = "paused matches of go version 1: 2;"
-	for _, want := range []string{"go\t1\t2\t-\tNONE", "quiz\t1\t1\t-\t(those of version 2)", "quiz\t2\t0\t-\ta\n", "quiz\t3\t1\t-\tNONE", paused} {
+	const paused = "paused matches of go version 1: 3 (1-7 2-5 ...);"
+	for _, want := range []string{"go\t1\t3\t-\tNONE", "quiz\t1\t1\t-\t(those of version 2)", "quiz\t2\t0\t-\ta\n", "quiz\t3\t1\t-\tNONE", paused} {
 		if !strings.Contains(games.String(), want) {
 			t.Errorf("no %q in\n%s", want, &games)
 		}

@@ -54,9 +54,18 @@ func playedBy(g *linkpb.GameUse, all []*linkpb.GameUse) string {
 
 func printPaused(w io.Writer, r *linkpb.ListGamesReply) {
 	for _, g := range r.Games {
-		if g.PausedMatches > 0 {
-			fmt.Fprintf(w, "paused matches of %s version %d: %d; deploy a release that plays them, or use admin end-table\n", inert(g.Game), g.Version, g.PausedMatches)
+		if g.PausedMatches == 0 {
+			continue
 		}
+		var ids []string
+		for _, id := range g.Paused {
+			ids = append(ids, game.TableID(id).String())
+		}
+		if len(ids) < int(g.PausedMatches) {
+			ids = append(ids, "...")
+		}
+		fmt.Fprintf(w, "paused matches of %s version %d: %d (%s); deploy a release that plays them, or void each with admin end-table\n",
+			inert(g.Game), g.Version, g.PausedMatches, strings.Join(ids, " "))
 	}
 }
 

@@ -209,6 +209,7 @@ type GameUse struct {
 	Nodes         []string               `protobuf:"bytes,4,rep,name=nodes,proto3" json:"nodes,omitempty"`                                       // that last reported this version as their newest
 	Oldest        []uint64               `protobuf:"varint,5,rep,packed,name=oldest,proto3" json:"oldest,omitempty"`                             // the oldest open table of each shard
 	PausedMatches uint32                 `protobuf:"varint,6,opt,name=paused_matches,json=pausedMatches,proto3" json:"paused_matches,omitempty"` // the open tables that are paused because their game is failing or missing
+	Paused        []uint64               `protobuf:"varint,7,rep,packed,name=paused,proto3" json:"paused,omitempty"`                             // the oldest of those on each shard
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -285,6 +286,13 @@ func (x *GameUse) GetPausedMatches() uint32 {
 	return 0
 }
 
+func (x *GameUse) GetPaused() []uint64 {
+	if x != nil {
+		return x.Paused
+	}
+	return nil
+}
+
 var File_pkg_link_linkpb_tables_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
@@ -297,7 +305,7 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"\tListGames\"p\n" +
 	"\x0eListGamesReply\x12/\n" +
 	"\x05games\x18\x01 \x03(\v2\x19.teahouse.link.v1.GameUseR\x05games\x12-\n" +
-	"\x12unreachable_shards\x18\x02 \x03(\rR\x11unreachableShards\"\xad\x01\n" +
+	"\x12unreachable_shards\x18\x02 \x03(\rR\x11unreachableShards\"\xc5\x01\n" +
 	"\aGameUse\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\rR\aversion\x12\x1f\n" +
@@ -305,7 +313,8 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"openTables\x12\x14\n" +
 	"\x05nodes\x18\x04 \x03(\tR\x05nodes\x12\x16\n" +
 	"\x06oldest\x18\x05 \x03(\x04R\x06oldest\x12%\n" +
-	"\x0epaused_matches\x18\x06 \x01(\rR\rpausedMatchesB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
+	"\x0epaused_matches\x18\x06 \x01(\rR\rpausedMatches\x12\x16\n" +
+	"\x06paused\x18\a \x03(\x04R\x06pausedB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
 
 var (
 	file_pkg_link_linkpb_tables_proto_rawDescOnce sync.Once
