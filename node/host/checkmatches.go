@@ -27,16 +27,17 @@ const (
 )
 
 // errUnchecked is the result for a match whose worker does not have the check request.
-var errUnchecked = errors.New("unchecked")
+var errUnchecked = errors.New("its worker library cannot check matches; update that")
 
 // checkedGame is one game's part of the report.
 type checkedGame struct {
 	passed, unchecked, failed int
 	failures                  []string
+	whyUnchecked              error
 }
 
 // CheckMatches tries this build's games and the scripts on the checkpoints of a cluster's open correspondence matches, and writes a
-// report to out. It only reads the store. The error says if a match would be paused.
+// report to out. It only reads the store. The error says if a match would be paused or would lose a view field.
 func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.Checkpoints, cluster string, log *slog.Logger, out io.Writer) (err error) {
 	s.Workers = 1
 	var notice atomic.Pointer[string] // the workers report their first exception with its stack
@@ -109,9 +110,13 @@ func (g *checkedGame) add(id game.TableID, err error) {
 	switch {
 	case err == nil:
 		g.passed++
-	case errors.Is(err, errUnchecked):
+	case errors.Is(err, errUnchecked), errors.Is(err, script.ErrViewVaries):
 		g.unchecked++
+		g.whyUnchecked = err
 	default:
+		if errors.Is(err, script.ErrViewFieldMissing) {
+			err = fmt.Errorf("%w; only a rollback may remove one, so a node will not stop this release", err)
+		}
 		g.failed++
 		if len(g.failures) < namedFailures {
 			g.failures = append(g.failures, fmt.Sprintf("  table %v: %v\n", id, err))
@@ -129,7 +134,7 @@ func writeCheckReport(out io.Writer, report map[string]*checkedGame) error {
 			text += line
 		}
 		if g.unchecked > 0 {
-			text += "  its worker library cannot check matches; update that\n"
+			text += fmt.Sprintf("  unchecked: %v\n", g.whyUnchecked)
 		}
 	}
 	if _, err := io.WriteString(out, cmp.Or(text, "there are no open matches\n")); err != nil || failed == 0 {

@@ -33,7 +33,7 @@ type verdict uint8
 
 const (
 	passed      verdict = iota // or there is nothing to check
-	uncheckable                // the worker does not have the request
+	uncheckable                // the worker does not have the request, or its views vary
 	failed
 	queued
 	urgent // queued again, because a deadline waits
@@ -112,7 +112,8 @@ func (k *known) distrustAll() {
 
 func (k *known) distrustLocked(id game.TableID) {
 	t, is := k.tables[id]
-	if trusted := t.checked == passed || t.checked == running; is && trusted && t.facts.Value().Match && t.facts.Value().Scripted {
+	trusted := t.checked == passed || t.checked == uncheckable || t.checked == running
+	if is && trusted && t.facts.Value().Match && t.facts.Value().Scripted {
 		t.checked = k.firstVerdict(id, t.facts.Value())
 		k.put(id, t)
 	}
@@ -255,7 +256,7 @@ func (s *Shard) checkMatch(ctx context.Context, id game.TableID) error {
 		return script.ErrUnavailable
 	}
 	s.judge(id, err)
-	if err != nil {
+	if !script.Playable(err) {
 		return errMisfit
 	}
 	return nil
@@ -270,18 +271,21 @@ func (s *Shard) judge(id game.TableID, err error) {
 	defer k.mu.Unlock()
 	t, f, before := k.tables[id], k.facts(id), k.tables[id].checked
 	current := before == running || before == failed
+	playable := script.Playable(err)
 	switch {
-	case err != nil && before.pending():
+	case !playable && before.pending():
 		t.checked = failed
 		s.logFault(state.Fault{Table: id, Game: f.Game, Fault: table.Fault{Why: err.Error(), Incompatible: true}})
-	case err == nil && current:
+	case current && errors.Is(err, script.ErrViewVaries):
+		t.checked = uncheckable
+	case current && playable:
 		t.checked = passed
 	default: // the match has ended, or has another position by now
 		return
 	}
 	k.checks.done++
 	k.put(id, t)
-	if f.Paused || err != nil {
+	if f.Paused || !playable {
 		_ = s.put(item{after: func(*reign) {}}) // wakes the leader's loop, which pauses or resumes the match
 	}
 }

@@ -20,6 +20,7 @@ import (
 type racer struct {
 	field   string
 	extra   bool // the view has another field
+	clock   bool // the view has the time
 	old     bool // its library has no check request
 	delay   time.Duration
 	failing atomic.Bool // checks time out
@@ -51,6 +52,9 @@ func (w *racer) Call(_ context.Context, r *script.Request) (*script.Reply, error
 	reply, view := new(script.Reply), raceView{"pile": s[w.field]}
 	if w.extra {
 		view["left"] = raceGoal - s[w.field]
+	}
+	if w.clock {
+		view["now"] = int(time.Now().UnixMilli())
 	}
 	reply.State, _ = json.Marshal(s)
 	reply.Public, _ = json.Marshal(view)
@@ -196,6 +200,24 @@ func TestReleasedWorkerIsUnchecked(t *testing.T) {
 		if s := d.shards[0]; s.Status().Unchecked != 1 || s.Checking() || w.checks.Load() != 0 {
 			t.Errorf("%+v, after %d checks", s.Status(), w.checks.Load())
 		}
+	})
+}
+
+func TestViewWithAClockIsUnchecked(t *testing.T) {
+	scriptDeployments(t, "clock", 1, func(t *testing.T, d *deploying) {
+		w := &racer{field: "pile", clock: true}
+		d.everywhere("", d.script(w))
+		d.race(1, 2, 3)
+		d.onto("", d.script(w), 0, 2)
+		time.Sleep(time.Second)
+		d.wantStop(2, false)
+		if s := d.shards[2].Status(); s.Unchecked != 1 {
+			t.Errorf("%+v", s)
+		}
+		w.failing.Store(true) // later positions are still checked
+		d.race(1, 3, 4)
+		time.Sleep(time.Second)
+		d.wantStop(2, true)
 	})
 }
 

@@ -16,10 +16,16 @@ import (
 // styles is the number of ways in which gamecase.Trial.Hand plays.
 const styles = 4
 
+// checkedPositions is how many positions get the check that a node makes of a stored match.
+const checkedPositions = 50
+
 // player chooses the setups and the moves of a trial.
 type player struct {
 	gamecase.Trial
 	cfg Config
+
+	checked     int   // positions that have had a node's check
+	viewFinding error // the first result of that check other than nil
 }
 
 func newPlayer(g direct, cfg Config) *player {
@@ -104,10 +110,14 @@ func (p *player) playTable(s game.Setup, print func(string)) error {
 
 // warn prints the trial's warnings, and reports whether there are any. They do not fail the test, because a game may intend them.
 func (p *player) warn(print func(string)) bool {
-	for _, text := range p.Warnings() {
+	warnings := p.Warnings()
+	if p.viewFinding != nil {
+		warnings = append(warnings, fmt.Sprintf("%v; views and turns must follow from the state alone, or nodes cannot check a correspondence match and may pause it", p.viewFinding))
+	}
+	for _, text := range warnings {
 		print(p.Game.Name() + ": warning: " + text)
 	}
-	return len(p.Warnings()) > 0
+	return len(warnings) > 0
 }
 
 // move tries a listed move, the bot's or the configured ones, and reports whether one was accepted.
@@ -118,6 +128,10 @@ func (p *player) move(played gamecase.Hand, seat int) (moved bool, err error) {
 		return false, err
 	}
 	d, listed := h.worker.Describe(), len(prompt.Moves) > 0
+	if d.Checks && p.viewFinding == nil && p.checked < checkedPositions {
+		p.checked++
+		p.viewFinding = h.check()
+	}
 	elapsed := time.Duration(p.Rand.Int64N(int64(h.Prompt(seat).Limit) + 1))
 	if d.Bot && (!listed && len(p.cfg.Moves) == 0 || p.Rand.IntN(2) == 0) {
 		h.Elapsed(elapsed)

@@ -1,21 +1,36 @@
 package script
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"teahouse/pkg/game/internal/turns"
 )
+
+// The findings of a Trial that do not stop a match.
+var (
+	// ErrViewFieldMissing is the result of a wrong release, and also of rolling back a release that added the field.
+	ErrViewFieldMissing = errors.New("a view has lost a field")
+	// ErrViewVaries means that the views could not be compared, because two calls with one state returned different ones.
+	ErrViewVaries = errors.New("a view does not follow from the state alone")
+)
+
+// Playable reports whether a match may continue after its Trial has returned err.
+func Playable(err error) bool {
+	return err == nil || errors.Is(err, ErrViewFieldMissing) || errors.Is(err, ErrViewVaries)
+}
 
 // Checks reports whether the game's worker answers the request that Hand.Check needs.
 func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Checks }
 
 // Trial asks a worker whether its script continues a hand from a position that another release may have computed. The script must
-// prompt the same seats and reproduce the views; with tryMove, it must also not fail on a listed move. The error wraps ErrUnavailable or
-// ErrFailed, and quotes no value.
+// prompt the same seats and reproduce the views; with tryMove, it must also not fail on a listed move. Unless it is Playable, the
+// error wraps ErrUnavailable or ErrFailed. It quotes no value.
 type Trial func(ctx context.Context, w Worker, tryMove bool) error
 
 // Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
@@ -30,10 +45,11 @@ func (h *Hand) Check(table string) Trial {
 		if err != nil {
 			return err
 		}
-		if err := r.checkFrame(); err != nil || !tryMove {
-			return err
+		finding := r.checkFrame()
+		if !tryMove || !Playable(finding) {
+			return finding
 		}
-		return r.tryMove()
+		return cmp.Or(r.tryMove(), finding)
 	}
 }
 
@@ -46,15 +62,22 @@ func (r *run) checkFrame() error {
 	if !slices.EqualFunc(r.frame.Seats, f.Seats, func(was, now turns.Seat) bool { return was.Active == now.Active }) {
 		return fmt.Errorf("%w: it prompts other seats", ErrFailed)
 	}
-	field := changedField(&r.frame, &f)
-	if field == "" {
+	changed, missing := compareViews(&r.frame, &f)
+	if changed == "" && missing == "" {
 		return nil
 	}
+	time.Sleep(time.Millisecond) // so that a view with the time shows another one
 	again, err := r.show()
-	if err != nil || changedField(&f, &again) != "" { // a view that shows the time proves nothing
+	if err != nil {
 		return err
 	}
-	return fmt.Errorf("%w: the view field %.64q has another value or name", ErrFailed, field)
+	if varying := cmp.Or(compareViews(&f, &again)); varying != "" {
+		return fmt.Errorf("%w: its field %.64q varies", ErrViewVaries, varying)
+	}
+	if changed != "" {
+		return fmt.Errorf("%w: the view field %.64q has another value or name", ErrFailed, changed)
+	}
+	return fmt.Errorf("%w: %.64q", ErrViewFieldMissing, missing)
 }
 
 // show returns the frame of the stored state.
@@ -66,9 +89,8 @@ func (r *run) show() (turns.Frame, error) {
 	return r.referee.Settle(reply.frame(r.request.Seats), r.frame.Forfeits), nil
 }
 
-// changedField names a field of a view that has another value, or that another one has replaced. A field that is only missing may
-// be one that a rollback removes.
-func changedField(was, now *turns.Frame) string {
+// compareViews names a field of a view that has another value or that another one has replaced, or else one that is only missing.
+func compareViews(was, now *turns.Frame) (changed, missing string) {
 	pairs := [][2][]byte{{was.Public, now.Public}}
 	for seat := range was.Seats {
 		pairs = append(pairs, [2][]byte{was.Seats[seat].View, now.Seats[seat].View})
@@ -76,12 +98,15 @@ func changedField(was, now *turns.Frame) string {
 	for _, views := range pairs {
 		switch d := turns.Compare(views[0], views[1]); {
 		case d.Changed != "":
-			return d.Changed
+			return d.Changed, ""
 		case d.Lost != "" && d.GainedValue:
-			return d.Lost
+			return d.Lost, ""
+		}
+		if reverse := turns.Compare(views[1], views[0]); reverse.GainedValue { // unlike Lost, this includes a zero
+			missing = cmp.Or(missing, reverse.Gained)
 		}
 	}
-	return ""
+	return "", missing
 }
 
 // tryMove makes the first listed move, if there is one, and discards the result.

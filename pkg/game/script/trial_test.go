@@ -6,6 +6,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"teahouse/pkg/game"
 )
@@ -19,13 +21,15 @@ func (replying) Describe() *Description {
 
 func (w replying) Call(_ context.Context, r *Request) (*Reply, error) {
 	reply := &Reply{Position: Position{
-		State: []byte(`{}`), Public: []byte(`{"pile":2}`), Views: []json.RawMessage{nil, []byte(`{"card":7}`)},
+		State: []byte(`{}`), Public: []byte(`{"pile":2}`), Views: []json.RawMessage{nil, []byte(`{"card":7,"hand":{"size":0}}`)},
 		Active: []int{1}, Moves: []json.RawMessage{nil, []byte(`[5]`)},
 	}}
 	return reply, w.change(r, reply)
 }
 
-func TestCheckOfAStoredPosition(t *testing.T) {
+func TestCheckOfAStoredPosition(t *testing.T) { synctest.Test(t, checkStoredPosition) }
+
+func checkStoredPosition(t *testing.T) {
 	public := func(view string) func(*Request, *Reply) error {
 		return func(_ *Request, reply *Reply) error { reply.Public = []byte(view); return nil }
 	}
@@ -52,29 +56,47 @@ func TestCheckOfAStoredPosition(t *testing.T) {
 	if _, failed := h.Install(Action{Op: Setup}, r.Delta, r.State); err != nil || failed != nil {
 		t.Fatal(err, failed)
 	}
-	calls := 0
 	for name, c := range map[string]struct {
 		change func(*Request, *Reply) error
 		want   string
 	}{
-		"new view field":          {public(`{"pile":2,"left":4}`), ""},
-		"rollback of a new field": {public(`{"winner":null}`), ""},
-		"other value":             {public(`{"pile":null}`), `"pile"`},
-		"renamed view field":      {public(`{"heap":0}`), `"pile"`},
-		"a seat's view":           {func(_ *Request, r *Reply) error { r.Views[1] = []byte(`{"card":0}`); return nil }, `"card"`},
-		"other seat":              {func(_ *Request, r *Reply) error { r.Active = []int{0}; return nil }, "other seats"},
-		"exception":               {func(*Request, *Reply) error { return ErrException }, "exception"},
-		"failing move":            {onMove(nil, ErrException), "listed move"},
-		"rejected move":           {onMove(new("no"), nil), ""},
-		"view with a clock": {func(_ *Request, r *Reply) error {
-			calls++
-			r.Public, _ = json.Marshal(map[string]int{"pile": 9 + calls})
-			return nil
-		}, ""},
+		"new view field":     {public(`{"pile":2,"left":4}`), ""},
+		"other value":        {public(`{"pile":null}`), `"pile"`},
+		"renamed view field": {public(`{"heap":0}`), `"pile"`},
+		"a seat's view":      {func(_ *Request, r *Reply) error { r.Views[1] = []byte(`{"card":0}`); return nil }, `"card"`},
+		"other seat":         {func(_ *Request, r *Reply) error { r.Active = []int{0}; return nil }, "other seats"},
+		"exception":          {func(*Request, *Reply) error { return ErrException }, "exception"},
+		"failing move":       {onMove(nil, ErrException), "listed move"},
+		"rejected move":      {onMove(new("no"), nil), ""},
 	} {
 		err := h.Check("")(t.Context(), replying{c.change}, true)
 		if fails := c.want != ""; fails != errors.Is(err, ErrFailed) || fails != (err != nil) || fails && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
+		}
+	}
+	clock := func(_ *Request, r *Reply) error {
+		r.Public, _ = json.Marshal(map[string]int64{"heap": 2, "now": time.Now().UnixMilli()})
+		return nil
+	}
+	for name, c := range map[string]struct {
+		change func(*Request, *Reply) error
+		want   error
+		field  string
+	}{
+		"removed field":      {public(`{"winner":null}`), ErrViewFieldMissing, `"pile"`},
+		"empty view":         {public(`{}`), ErrViewFieldMissing, `"pile"`},
+		"removed inner zero": {func(_ *Request, r *Reply) error { r.Views[1] = []byte(`{"card":7,"hand":{}}`); return nil }, ErrViewFieldMissing, `"hand"`},
+		"view with a clock":  {clock, ErrViewVaries, `"now"`},
+	} {
+		err := h.Check("")(t.Context(), replying{c.change}, true)
+		if !errors.Is(err, c.want) || errors.Is(err, ErrFailed) || !strings.Contains(err.Error(), c.field) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+		failingMove := func(r *Request, reply *Reply) error {
+			return errors.Join(c.change(r, reply), onMove(nil, ErrException)(r, reply))
+		}
+		if err := h.Check("")(t.Context(), replying{failingMove}, true); !errors.Is(err, ErrFailed) {
+			t.Errorf("%s and a failing move: %v", name, err)
 		}
 	}
 	if err := h.Check("")(t.Context(), replying{onMove(nil, ErrException)}, false); err != nil {
