@@ -1,0 +1,143 @@
+package table_test
+
+import (
+	"fmt"
+	"hash/crc32"
+	"io"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/table"
+	"teahouse/pkg/game"
+)
+
+// During a rolling upgrade, replicas of this build and of release 0.5.0 apply the same log, and either may lead. So both must compute
+// the same state, events and results for a table of level 12 or below. If this test fails, gate the change on a higher level.
+//
+// Each line of the file has a seed, and the digest that release 0.5.0 computes with this file, history_test.go and bout_test.go. It
+// is never regenerated with a later build.
+func TestReleasedHistories(t *testing.T) {
+	recorded, err := os.ReadFile("testdata/histories-0.5.0.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(recorded)) {
+		var seed, want uint32
+		if _, err := fmt.Sscanf(line, "%d %x", &seed, &want); err != nil {
+			t.Fatal(err)
+		}
+		h, sum := newHistory(t, uint64(seed)), crc32.NewIEEE()
+		if h.record(sum); sum.Sum32() != want {
+			t.Errorf("history %d differs from that of release 0.5.0; its table is %v", seed, h.create.Timing)
+		}
+	}
+}
+
+// record plays a history, and writes all that leaves the table.
+func (h *history) record(w io.Writer) {
+	h.start()
+	follower := h.replicaWithoutGame()
+	for ; !h.done(); h.interrupt() {
+		e := h.next()
+		if r, ok := h.table.Result(e.Command.GetSettled().GetHand()); ok {
+			h.recordArchive(w, r.Archive)
+		}
+		out := h.table.Apply(e)
+		if r := out.Reply; r != nil {
+			write(w, int(r.Code), r.Payload, r.Held)
+		}
+		for _, p := range out.Pushes {
+			write(w, p.Seat, p.Session, p.Epoch, int(p.Kind), p.Number, p.Payload, p.AgeMS)
+		}
+		m := h.table.Message()
+		m.Inherited = false // each replica has its own
+		write(w, out.Answer.MS, out.Answer.Secret, out.Void != "", out.Ended, m)
+		h.recordDuties(w)
+		h.recordPlayer(w, game.PlayerID(1+len(h.log)%historyPlayers))
+		if follower != nil {
+			follower.Apply(e)
+			write(w, follower.Unplayable(), follower.Abstains(), follower.Unconfirmed(), follower.PendingHands(), follower.Summary())
+		}
+	}
+	if follower != nil && follower.Quarantined() {
+		out := follower.Apply(table.Entry{NowMS: h.now, Command: follower.Voiding()})
+		write(w, out.Void, out.Ended, follower.Message())
+	}
+}
+
+// replicaWithoutGame returns a replica of a pinned live table on a build that lacks its game, and nil for any other table.
+func (h *history) replicaWithoutGame() *table.Table {
+	if !h.table.Pinned() || h.table.Correspondence() {
+		return nil
+	}
+	replica, err := table.FromMessage(proto.CloneOf(h.table.Message()), func(string) (game.Game, bool) { return nil, false })
+	if err != nil {
+		h.Fatal(err)
+	}
+	return replica
+}
+
+// recordArchive writes what players and spectators get of a finished hand.
+func (h *history) recordArchive(w io.Writer, archive []byte) {
+	download, err := table.Withhold(archive)
+	write(w, download, err)
+	write(w, table.ReplayPublic(archive, h.g, func(event []byte) { write(w, event) }, nil))
+	decisions, _ := table.Decisions(archive, h.games, 0)
+	write(w, len(decisions))
+}
+
+// recordDuties writes what the leader passes on to its timers, the database and the coordinator.
+func (h *history) recordDuties(w io.Writer) {
+	t := h.table
+	due, _ := t.NextDeadline()
+	ending, view, _ := t.Conclusion()
+	ended := t.Ended()
+	write(w, due, len(t.Due(h.now)), t.Asleep(), t.Backlog(), t.Changed(), t.Unconfirmed(), t.Probe() != nil, int(ending), view)
+	write(w, ended.GetPlayers(), ended.GetTickets(), ended.GetAbandoned(), ended.GetAbortedBy())
+	if t.Changed() && len(h.log)%8 == 0 {
+		write(w, t.Checking().GetCheck().GetSum())
+	}
+	for _, e := range t.Resigners() {
+		write(w, e.Players, e.Tickets, e.Abandoned)
+	}
+	for _, hand := range t.PendingHands() {
+		r, _ := t.Result(hand)
+		write(w, r.Players, r.Last, r.Practice, r.Places, r.Totals, r.Drawn)
+	}
+	stays, _ := t.Stays()
+	for _, e := range stays {
+		write(w, e.Type, e.Player, e.Reason, e.Hand, e.Stay.Number, e.Stay.Chair, e.Stay.Score)
+	}
+	for _, p := range t.BotPrompts() {
+		write(w, p.Seat, p.Number, p.Limit, p.Hold)
+	}
+}
+
+// recordPlayer writes what a player gets apart from the stream.
+func (h *history) recordPlayer(w io.Writer, player game.PlayerID) {
+	t, now := h.table, table.Moment{LogMS: h.now, Wall: time.UnixMilli(0)}
+	a, last, _ := t.Streaming(player)
+	_, hearers, _ := t.Hearers(player, 1000)
+	write(w, a.Seat, last, hearers, t.Holds(player), t.Leaving(player), t.PlayerAt(0, uint32(player-1)), t.RoundResults()[player])
+	if m := t.Listing(player, now); m != nil {
+		write(w, int(m.State), m.Seat, m.YourTurn, m.Turn, m.DeadlineUnixMs, m.RestoredUnixMs, m.Totals, m.Rated, m.Out)
+		write(w, t.MayMiss(player, now.Wall.Add(20*time.Hour), now), t.MayMiss(player, now.Wall.Add(1000*time.Hour), now))
+	}
+}
+
+func write(w io.Writer, values ...any) {
+	for _, v := range values {
+		if m, is := v.(proto.Message); is {
+			v, _ = proto.MarshalOptions{Deterministic: true}.Marshal(m)
+		}
+		if b, is := v.([]byte); is {
+			_, _ = w.Write(b)
+		} else {
+			fmt.Fprint(w, v, " ")
+		}
+	}
+}
