@@ -1,6 +1,8 @@
 package table
 
 import (
+	"time"
+
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
@@ -106,11 +108,19 @@ func (t *Table) playMove(i int, move []byte) (game.Step, error) {
 		return t.install(h, script.Action{Op: script.Move, Seat: i}, len(move))
 	}
 	if h, ok := t.play.(game.Timed); ok && t.policy.FullContract {
-		h.Elapsed(t.Elapsed(i, t.cmd.now))
+		h.Elapsed(t.moveTime(i))
 	}
 	step, err := t.play.Move(i, move)
 	t.voidIfExceeded(err)
 	return step, err
+}
+
+// moveTime returns how long a seat has taken for the move that is being applied.
+func (t *Table) moveTime(i int) time.Duration {
+	if !t.policy.Endings { // release 0.5.0 converts the time of a transferred match twice, and its replicas must agree
+		return t.Elapsed(i, t.cmd.now)
+	}
+	return t.clock.Elapsed(i, t.cmd.now)
 }
 
 // step carries out the oldest pending action of a scripted hand.
