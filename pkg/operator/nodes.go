@@ -11,7 +11,8 @@ import (
 // Nodes is who keeps what, as the coordinator's leader knows it.
 type Nodes struct {
 	Nodes  []Node  `json:"nodes"`
-	Shards []Shard `json:"shards"` // by id; 0 is the coordinator
+	Shards []Shard `json:"shards"`          // by id; 0 is the coordinator
+	Level  uint32  `json:"level,omitempty"` // the cluster's; 0 = not reported
 	Plan
 	Admission
 	// DatabaseProblem and RedisProblem say why that leader cannot use a store, such as "unreachable"; "" = it can.
@@ -96,7 +97,7 @@ func (n Nodes) Find(name string) (node Node, ok bool) {
 func newNodes(r *linkpb.NodesReply) Nodes {
 	n := Nodes{Plan: Plan{Hold: r.Hold, Next: r.Next, Transfers: r.Transfers, Voters: r.Voters}, Admission: Admission{Manual: r.Manual, Joins: []Join{}}, Nodes: []Node{}, Shards: []Shard{}}
 	n.DatabaseProblem, n.RedisProblem = r.Stores.GetDatabase(), r.Stores.GetRedis()
-	n.Restoring = newRestoring(r.Restoring)
+	n.Level, n.Restoring = r.Members.GetLevel(), newRestoring(r.Restoring)
 	if r.Loss != nil {
 		n.Loss = &Loss{Voided: int(r.Loss.Voided), Restored: int(r.Loss.Restored)}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 )
 
 // Restoring is the progress of bringing correspondence matches back from their checkpoints.
@@ -52,12 +53,20 @@ func (r *Restoring) String() string {
 	return text
 }
 
-// unrestored says what a restore will still do without the operator; "" = nothing. A shard without a leader may be holding matches
-// until it is given up too.
+// unrestored says what a restore will still do without the operator; "" = nothing.
 func (n Nodes) unrestored() string {
 	r := n.Restoring
-	if r == nil || r.Waiting == r.Failed || slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" }) {
+	if r == nil || r.Waiting == r.Failed || n.restoreBlocked() {
 		return ""
 	}
 	return r.String()
+}
+
+// restoreBlocked reports whether matches may have to wait until another shard without a leader is given up too. From level 12 on,
+// any working shard takes them instead.
+func (n Nodes) restoreBlocked() bool {
+	leaderless := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" })
+	working := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Group != 0 && s.Leader != "" && !s.Retiring })
+	rerouted := working && versions.Growth.At(n.Level)
+	return leaderless && !rerouted
 }
