@@ -115,7 +115,7 @@ groups:
       - alert: DatabaseBehind
         expr: teahouse_database_behind == 1
         labels: {severity: page}
-        annotations: {summary: "The database has lost writes of {{ $labels.instance }}"}
+        annotations: {summary: "The database has lost writes of {{ $labels.instance }}, or was renewed while it ran"}
       - alert: RedisDegraded
         expr: teahouse_redis_degraded == 1
         for: 1m

@@ -65,6 +65,13 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	}
 	lost[0].expect(want, 2*won, -2*won)
 	r.wantChips(want)
+	eventually(t, "the lost table's event", func() bool { return len(r.distinct(game.RoundVoided)) > 0 })
+	voided := r.distinct(game.RoundVoided)[0]
+	r.mu.Lock()
+	if body := string(r.events[voided]); !strings.Contains(body, `"reason":"The table was lost`) {
+		t.Errorf("the lost table's event has no reason: %s", body)
+	}
+	r.mu.Unlock()
 
 	idle, paid := safe[0], safe[1]
 	host := r.player("Hal", "")

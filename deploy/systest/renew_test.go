@@ -3,7 +3,9 @@ package systest
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,6 +14,8 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -114,5 +118,54 @@ func TestRenewed(t *testing.T) {
 	}
 	if err := running.Start(t.Context(), "node-1"); err == nil || !strings.Contains(err.Error(), "before the cluster was recreated") {
 		t.Errorf("a node with a disk of before starts with %v", err)
+	}
+}
+
+// TestARestoreKeepsTheSafeguards restores onto nodes that support a higher level, twice. Renewing is refused while a node runs.
+func TestARestoreKeepsTheSafeguards(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	data := t.TempDir()
+	dsn := "sqlite:" + filepath.Join(data, "teahouse.db")
+	renew := []string{"database", "renew", "--db", dsn, "--all-nodes-have-ended"}
+	r := newRestoring(t, cluster.Config{Nodes: 1, Data: data, MaxLevels: map[string]uint32{"node-1": 12}})
+	store, err := gormstore.Open(r.ctx, gormstore.Config{DSN: dsn})
+	r.must(err)
+	defer store.Close()
+	r.must(operate(t, r.state).Revoke(r.ctx, "a1", time.Now().Add(time.Hour)))
+	r.must(store.SaveCarryover(r.ctx, gormstore.Carryover{Level: 12, Revoked: map[string]int64{"expired": 1}}))
+	out, err := exec.CommandContext(r.ctx, alias(t, nodeProgram), renew...).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "a node is still running") {
+		t.Fatalf("renewing under a running node: %v\n%s", err, out)
+	}
+
+	for _, mode := range []string{"manual", "open"} {
+		manual := mode == "manual"
+		r.admin("admission", mode)
+		eventually(t, "the saved settings", func() bool {
+			saved, err := store.Carryover(r.ctx)
+			return err == nil && saved.ManualAdmission == manual && saved.Revoked["a1"] != 0
+		})
+		if manual {
+			r.must(r.Stop(r.ctx))
+			r.node(renew...)
+		} else { // as if the node had missed the roll call
+			_, err := store.Renew(r.ctx, time.Now())
+			r.must(err)
+			eventually(t, "the node's alarm", func() bool {
+				return strings.Contains(r.state.Statuses(r.ctx)["node-1"].DatabaseBehind, "was renewed")
+			})
+			r.must(r.Stop(r.ctx))
+		}
+		lost, _ := filepath.Glob(filepath.Join(data, "node*")) // with their list
+		for _, path := range lost {
+			r.must(os.RemoveAll(path))
+		}
+		r = newRestoring(t, cluster.Config{Nodes: 1, Data: data})
+		now := new(linkpb.NodesReply)
+		r.must(operate(t, r.state).Ask(r.ctx, link.MethodNodes, new(linkpb.Nodes), now))
+		if now.Manual != manual || now.Members.Level != 12 || !slices.Equal(link.Revoked(now.Members), []string{"a1"}) {
+			t.Errorf("restored with admission %s: %v", mode, now)
+		}
 	}
 }

@@ -162,6 +162,9 @@ type Birth struct {
 	Members []*linkpb.Member
 	Level   uint32 // of the cluster, which all members must know; 0 = 1
 	Log     uint64 // log time to begin with, see game.Birth
+
+	// Commands are applied in the entry of the bootstrap, so that the cluster never runs without them.
+	Commands []*coordpb.Command
 }
 
 // Signer signs session tokens.

@@ -126,6 +126,9 @@ func (l *leadership) Next() *leader.Entry {
 	if len(commands) == 0 {
 		return nil
 	}
+	if commands[0].GetBirth() != nil {
+		commands = append(commands, l.c.cfg.Birth().Commands...) // after the takeover, whose settings they need
+	}
 	l.pace()
 	data, err := proto.Marshal(&coordpb.Batch{AdvanceMs: uint32(l.Advance()), Commands: commands})
 	if err != nil {

@@ -64,3 +64,20 @@ func TestUnsoundVersions(t *testing.T) {
 		t.Error("a node that says nothing:", err)
 	}
 }
+
+func TestTheFirstViewHasTheCommandsOfTheBootstrap(t *testing.T) {
+	var views []View
+	s := newStepped(t, func(c *Config) {
+		birth := c.Birth()
+		birth.Commands = []*coordpb.Command{
+			{Body: &coordpb.Command_Tend{Tend: &coordpb.Tend{Manual: new(true)}}},
+			{Body: &coordpb.Command_Distrust{Distrust: &linkpb.Certificate{Serial: "a1", UntilS: 2, NowS: 1}}},
+		}
+		c.Birth, c.OnView = func() Birth { return birth }, func(v View) { views = append(views, v) }
+	})
+	s.lead(true)
+	s.settle()
+	if len(views) == 0 || !views[0].Manual || len(views[0].Members.GetRevoked()) != 1 {
+		t.Errorf("the views are %+v", views)
+	}
+}

@@ -141,7 +141,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Push:     func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) },
 		Announce: func(term uint64, leading bool) { n.member.Announce(game.Coordinator, term, leading) },
 		Signer:   n.signer.For(n.birth.Cluster),
-		Birth:    n.member.FirstMembers,
+		Birth:    n.bootstrap,
 		Queues:   n.queues,
 		Limits: state.Limits{
 			Tables: n.cfg.MaxTables, Matches: n.cfg.MatchLimits.Cluster, ShardMatches: n.cfg.MatchLimits.Shard, OriginMatches: n.cfg.MatchLimits.Address,

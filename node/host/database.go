@@ -57,7 +57,7 @@ func (n *node) migrate(ctx context.Context) error {
 // openWatermark refuses a database that is known to be superseded. The data of a renewed cluster starts without a stamp.
 func (n *node) openWatermark(ctx context.Context) (err error) {
 	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
-	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Logger: n.log})
+	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Log: n.birth.Log, Logger: n.log})
 	return err
 }
 

@@ -14,6 +14,7 @@ import (
 	"teahouse/node/buckets"
 	"teahouse/node/chat"
 	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/daily"
 	"teahouse/node/ingress"
@@ -123,6 +124,7 @@ type node struct {
 	disk      *store.Disk
 	space     *diskspace.Monitor
 	watermark *watermark.Watermark
+	carryover []*coordpb.Command // see loadCarryover
 }
 
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.
@@ -297,6 +299,9 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 
 	if err := n.openWatermark(ctx); err != nil {
+		return err
+	}
+	if err := n.loadCarryover(ctx); err != nil {
 		return err
 	}
 

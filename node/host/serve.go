@@ -36,7 +36,8 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 
 // voidLost voids a table whose shard is lost.
 func (n *node) voidLost(ctx context.Context, cluster string, table game.TableID) error {
-	return n.store.VoidRound(ctx, game.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table)})
+	const reason = "The table was lost in a server failure."
+	return n.store.VoidRound(ctx, game.VoidedRound{Cluster: cluster, Table: table, BackendKey: n.coord.BackendKey(table), Reason: reason})
 }
 
 // onMembers passes the member list of a new view to the services that place data by it.

@@ -58,7 +58,7 @@ type Status struct {
 	// Registry has the registry's health and counts its ignored entries.
 	Registry signed.Stats `json:"registry"`
 
-	DatabaseBehind string `json:"database_behind" metric:"said" help:"1 while the database lacks writes that this node has made, else 0."`
+	DatabaseBehind string `json:"database_behind" metric:"said" help:"1 while the database lacks writes that this node has made or was renewed while it ran, else 0."`
 
 	Revocations revocation.Stats `json:"revocations"`
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"teahouse/node/internal/watermark"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/process"
 )
@@ -90,22 +91,34 @@ The command is safe to repeat; an account whose file is missing gets a new passw
 	return cmd
 }
 
-// renewCommand is for the day after all.
+// renewCommand prepares a database for the restore of its cluster.
 func renewCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
 		Use: "renew", Short: "Let new nodes bootstrap the cluster after all data directories are lost", Args: process.NoArgs,
-		Long: `Use this when the database has outlived its nodes or was restored from a backup. Accounts, guests, points, friends and finished hands
-are kept, and correspondence matches continue from their checkpoints. Live rounds, bans of guests and queues set at run time (see --queues) are lost.
+		Long: `Use this when the database has outlived its nodes or was restored from a backup. Accounts, guests, bans, points, friends and finished hands
+are kept, and correspondence matches continue from their checkpoints. So are revoked certificates, the admission mode and the cluster
+level, unless the backup is from release 0.5.0 or earlier: then repeat "admin revoke" and "admin admission".
 
-First stop all nodes permanently: an old node would keep writing to the database. Gateways may keep running. Then start new nodes
-with empty data directories, certificates from the same CA and --expect, as for a new cluster.`,
+Live rounds, rooms, tickets and challenges are lost, and so are these admin settings: queues (see --queues), maintenance,
+matches pause, hold, voters, weigh and zone.
+
+First stop all nodes permanently: an old node would keep writing to the database. The command waits 5 seconds, and refuses if a node
+answers. Gateways may keep running. Then start new nodes with empty data directories, certificates from the same CA and --expect,
+as for a new cluster.`,
 		Example: "  node database renew --db file:service.dsn --all-nodes-have-ended",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if !sure {
 				return errors.New("renew is only safe when no node runs: stop all nodes, then add --all-nodes-have-ended")
 			}
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
+				running, err := store.RollCall(ctx, watermark.AnswersWithin)
+				if err != nil {
+					return err
+				}
+				if running {
+					return fmt.Errorf("a node is still running on %s, so it was not renewed; stop all nodes first", store.Location())
+				}
 				cluster, err := store.Renew(ctx, time.Now())
 				if err == nil {
 					_, err = fmt.Fprintf(cmd.OutOrStdout(), "cluster %s will be bootstrapped again by the next nodes\n", cluster)
@@ -121,16 +134,16 @@ with empty data directories, certificates from the same CA and --expect, as for 
 func acceptCommand(with func(*cobra.Command, bool, func(context.Context, *gormstore.Store) error) error) *cobra.Command {
 	return &cobra.Command{
 		Use: "accept-loss", Short: "Continue on a database that is older than the nodes' data", Args: process.NoArgs,
-		Long: `Ends the alert DatabaseBehind, and lets a node start on a SQLite file that a copy has superseded. Use it only if the newer database
-is gone. The lost accounts, hands and webhooks do not come back, and neither players nor the backend are told; "renew" tells both.
-Nodes may keep running. They still report any later loss.`,
+		Long: `Ends the alert DatabaseBehind. After "copy --undo", it lets a node that has run on the copy start on the SQLite file. Use it only if the
+newer database is gone. The lost accounts, hands and webhooks do not come back, and neither players nor the backend are told; "renew"
+tells both. Nodes may keep running. They still report any later loss, and refuse a database from before the last "renew".`,
 		Example: "  node database accept-loss --db file:service.dsn",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
 				if err := store.AcceptLoss(ctx, time.Now()); err != nil {
 					return err
 				}
-				_, err := fmt.Fprintf(cmd.OutOrStdout(), "nodes now accept %s as it is\n", store.Location())
+				_, err := fmt.Fprintf(cmd.OutOrStdout(), "nodes now overlook the writes that %s has lost\n", store.Location())
 				return err
 			})
 		},

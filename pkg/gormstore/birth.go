@@ -71,7 +71,10 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 			return err
 		}
 		row.LogMs = max(row.LogMs, logTimeAt(proposal.Created)) // the dump may be from between Renew and Bear
-		row.Voters, row.CreatedMs = first.Voters, first.CreatedMs
+		row.CreatedMs = first.CreatedMs
+		if row.Voters, err = restoredVoters(tx, proposal.Voters); err != nil {
+			return err
+		}
 		if recorded {
 			if err := recordRestore(tx, &row); err != nil {
 				return err
@@ -83,6 +86,21 @@ func (s *Store) Bear(ctx context.Context, proposal game.Birth) (game.Birth, erro
 		return game.Birth{}, fmt.Errorf("gormstore: bootstrap record: %w", s.unavailable(err))
 	}
 	return s.Born(ctx)
+}
+
+// restoredVoters encodes the first members of a restored cluster, and limits their levels so that the restore raises none. Releases
+// up to level 12 saved no level.
+func restoredVoters(tx *gorm.DB, proposed []game.Server) (string, error) {
+	saved := mark{Name: levelMark, Reached: int64(versions.Growth.Level())}
+	if err := ignoreNone(tx.Take(&saved).Error); err != nil {
+		return "", err
+	}
+	voters := slices.Clone(proposed)
+	for i := range voters {
+		voters[i].Level = min(voters[i].Level, uint32(saved.Reached))
+	}
+	text, err := json.Marshal(voters)
+	return string(text), err
 }
 
 // renewedError is game.ErrNotFound for a database that has been renewed and has no new nodes yet.

@@ -53,6 +53,8 @@ func TestMySQL(t *testing.T) {
 	t.Run("PastMatches", func(t *testing.T) { testPastMatches(t, service(t)) })
 	t.Run("History", func(t *testing.T) { testHistory(t, service(t)) })
 	t.Run("LostStays", func(t *testing.T) { testLostStays(t, service(t)) })
+	t.Run("Carryover", func(t *testing.T) { testCarryover(t, service(t)) })
+	t.Run("RollCall", func(t *testing.T) { testRollCall(t, service(t)) })
 	t.Run("Stamps", func(t *testing.T) { testStamps(t, service(t)) })
 	asked := queries(t, root)
 	t.Run("Explain", func(t *testing.T) { testExplain(t, crowd(t, fresh(t)), asked) })

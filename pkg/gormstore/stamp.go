@@ -36,8 +36,12 @@ func (s *Store) Stamp(ctx context.Context, name string, last int64, now time.Tim
 	return held, nil
 }
 
-// AcceptLoss makes Stamp overlook the writes that the database has lost until now.
+// AcceptLoss makes Stamp overlook the writes that the database has lost until now. It refuses a database without a usable bootstrap
+// record, as nodes would still do.
 func (s *Store) AcceptLoss(ctx context.Context, now time.Time) error {
+	if _, err := s.Born(ctx); err != nil {
+		return err
+	}
 	return s.RaiseMark(ctx, acceptedMark, now.UnixMilli())
 }
 

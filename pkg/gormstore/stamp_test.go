@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"teahouse/pkg/game"
 )
 
 func TestStamps(t *testing.T) { testStamps(t, sqliteDSN(t)) }
@@ -16,6 +18,8 @@ func testStamps(t *testing.T, dsn string) {
 			t.Fatalf("%s: the stamp is %d, %v; want %d", why, held, err, want)
 		}
 	}
+	_, err := s.Bear(ctx, game.Birth{Cluster: "c"})
+	must(t, err)
 	stamp("first", 0, 100, 100)
 	stamp("idle", 100, 200, 100)
 	must(t, s.Settle(ctx, handOf(1)))

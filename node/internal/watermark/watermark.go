@@ -9,6 +9,8 @@
 // gets no new one, so it stays behind, across restarts, until the newer database returns or an operator accepts the loss. A loss of
 // only the writes since the last stamp goes unnoticed.
 //
+// The node also answers the roll call of `database renew`, and reports a renewal that has happened nevertheless.
+//
 // Only node/host imports it.
 package watermark
 
@@ -32,11 +34,16 @@ const (
 	stampEvery = 2 * time.Second
 	// lastWithin limits the stamp at shutdown.
 	lastWithin = 500 * time.Millisecond
+	// AnswersWithin is how long a running node may take to answer a roll call.
+	AnswersWithin = 2*stampEvery + time.Second
+
+	renewedProblem = "the database was renewed while this node was running; stop all old nodes, and start new ones with empty data directories"
 )
 
 // Store is the database; see gormstore.Store.
 type Store interface {
 	Stamp(ctx context.Context, name string, last int64, now time.Time) (held int64, err error)
+	Attend(ctx context.Context, log uint64) (renewed bool, err error)
 	Location() string
 	Shared() bool
 }
@@ -46,6 +53,7 @@ type Config struct {
 	Store  Store
 	Data   string // the node's data directory
 	Disk   string // identifies the data in it; a stamp of other data does not count
+	Log    uint64 // of the cluster's game.Birth
 	Logger *slog.Logger
 }
 
@@ -117,16 +125,23 @@ func (w *Watermark) Run(ctx context.Context) error {
 
 // check updates Behind. An outage changes nothing, and the store reports it.
 func (w *Watermark) check(ctx context.Context) {
-	problem, err := w.stamp(ctx)
+	renewed, err := w.cfg.Store.Attend(ctx, w.cfg.Log)
+	problem := renewedProblem
+	if err == nil && !renewed {
+		problem, err = w.stamp(ctx)
+	}
 	if err != nil || problem == w.Behind() {
 		return
 	}
 	w.behind.Store(&problem)
-	if problem == "" {
+	switch problem {
+	case "":
 		w.cfg.Logger.Info("the database is no longer behind this node")
-		return
+	case renewedProblem:
+		w.cfg.Logger.Error("the database was renewed while this node was running", "problem", problem)
+	default:
+		w.cfg.Logger.Error("the database has lost writes of this node", "problem", problem)
 	}
-	w.cfg.Logger.Error("the database has lost writes of this node", "problem", problem)
 }
 
 // stamp stamps the database and saves the record, unless the database is behind.

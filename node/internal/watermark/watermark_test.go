@@ -17,8 +17,11 @@ import (
 type database struct {
 	location string
 	held     int64
+	log      uint64
 	err      error
 }
+
+func (d *database) Attend(_ context.Context, log uint64) (bool, error) { return d.log > log, d.err }
 
 func (d *database) Location() string { return d.location }
 func (d *database) Shared() bool     { return strings.HasPrefix(d.location, "mysql") }
@@ -138,5 +141,21 @@ func TestUnwritableDirectory(t *testing.T) {
 	w.check(t.Context())
 	if strings.Count(log.String(), "level=WARN") != 1 || w.Behind() != "" {
 		t.Errorf("Behind is %q, and the log has:\n%s", w.Behind(), log)
+	}
+}
+
+func TestRenewalUnderARunningNode(t *testing.T) {
+	d, log := &database{log: 5}, new(strings.Builder)
+	w, err := Open(t.Context(), Config{Store: d, Data: t.TempDir(), Disk: "a", Log: 5, Logger: slog.New(slog.NewTextHandler(log, nil))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.check(t.Context())
+	before := w.Behind()
+	d.log++
+	w.check(t.Context())
+	w.check(t.Context())
+	if before != "" || !strings.Contains(w.Behind(), "empty data directories") || strings.Count(log.String(), `ERROR msg="the database was renewed`) != 1 {
+		t.Errorf("Behind was %q and is %q, and the log has:\n%s", before, w.Behind(), log)
 	}
 }

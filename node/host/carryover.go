@@ -1,0 +1,73 @@
+package host
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"slices"
+	"time"
+
+	"teahouse/node/coordinator"
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state"
+	"teahouse/node/internal/duty"
+	"teahouse/pkg/gormstore"
+	"teahouse/pkg/link/linkpb"
+)
+
+// saveCarryover has the coordinator's leader copy to the database what a restore must keep. It returns when ctx ends.
+func (n *node) saveCarryover(ctx context.Context) error {
+	var saved gormstore.Carryover
+	return duty.Poll{
+		Every: storeEvery, Leads: n.member.ServesCoordinator,
+		Idle: func() { saved = gormstore.Carryover{} }, // another leader may overwrite it
+		Step: func(ctx context.Context) error {
+			current := carryoverOf(n.coord.View())
+			if reflect.DeepEqual(current, saved) {
+				return nil
+			}
+			err := n.store.SaveCarryover(ctx, current)
+			if err == nil {
+				saved = current
+			}
+			return err
+		},
+		Failed: func(err error) {
+			n.log.Warn("cannot save revoked certificates and settings to the database; retrying", "error", err)
+		},
+	}.Run(ctx)
+}
+
+func carryoverOf(v coordinator.View) gormstore.Carryover {
+	c := gormstore.Carryover{Level: state.Level(v.Members), ManualAdmission: v.Manual, Revoked: make(map[string]int64)}
+	for _, cert := range v.Members.GetRevoked() {
+		c.Revoked[cert.Serial] = cert.UntilS
+	}
+	return c
+}
+
+// loadCarryover prepares the bootstrap of a restored cluster.
+func (n *node) loadCarryover(ctx context.Context) error {
+	saved, err := awaitDatabase(ctx, n.log, func() (gormstore.Carryover, error) { return n.store.Carryover(ctx) })
+	n.carryover = carryoverCommands(saved, time.Now())
+	return err
+}
+
+// carryoverCommands puts the revocations and the admission mode in force. The level is in the bootstrap record.
+func carryoverCommands(c gormstore.Carryover, now time.Time) (commands []*coordpb.Command) {
+	if c.ManualAdmission {
+		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Tend{Tend: &coordpb.Tend{Manual: new(true)}}})
+	}
+	for _, serial := range slices.Sorted(maps.Keys(c.Revoked)) {
+		cert := &linkpb.Certificate{Serial: serial, UntilS: c.Revoked[serial], NowS: now.Unix()} // the state skips it if it has expired
+		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Distrust{Distrust: cert}})
+	}
+	return commands
+}
+
+// bootstrap implements coordinator.Config.Birth.
+func (n *node) bootstrap() coordinator.Birth {
+	b := n.member.FirstMembers()
+	b.Commands = n.carryover
+	return b
+}

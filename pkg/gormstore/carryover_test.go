@@ -1,0 +1,121 @@
+package gormstore_test
+
+import (
+	"context"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/gormstore"
+)
+
+func TestCarryover(t *testing.T) { testCarryover(t, sqliteDSN(t)) }
+
+func testCarryover(t *testing.T, dsn string) {
+	ctx, s := t.Context(), withWebhooks(t, dsn)
+	want := func(why string, want gormstore.Carryover) {
+		t.Helper()
+		if got, err := s.Carryover(ctx); err != nil || !reflect.DeepEqual(got, want) {
+			t.Fatalf("%s: got %+v, %v; want %+v", why, got, err, want)
+		}
+	}
+	must(t, s.RaiseMark(ctx, "other", 7))
+	want("nothing is saved", gormstore.Carryover{Revoked: map[string]int64{}})
+	longest := strings.Repeat("f", 40)
+	first := gormstore.Carryover{Level: 12, ManualAdmission: true, Revoked: map[string]int64{longest: 100}}
+	must(t, s.SaveCarryover(ctx, first))
+	want("saved", first)
+	must(t, s.SaveCarryover(ctx, gormstore.Carryover{Level: 13, Revoked: map[string]int64{"a1": 200}}))
+	want("revocations add up", gormstore.Carryover{Level: 13, Revoked: map[string]int64{longest: 100, "a1": 200}})
+}
+
+func TestARestoreKeepsTheLevel(t *testing.T) {
+	ctx, now := t.Context(), time.Now()
+	s := withWebhooks(t, sqliteDSN(t))
+	for _, c := range []struct{ saved, supported, want uint32 }{
+		{0, 13, 13}, // a new cluster
+		{0, 13, 12}, // the backup of a release that saves no level
+		{12, 13, 12},
+		{13, 14, 13},
+		{13, 11, 11},
+	} {
+		if c.saved != 0 {
+			must(t, s.SaveCarryover(ctx, gormstore.Carryover{Level: c.saved}))
+		}
+		birth, err := s.Bear(ctx, game.Birth{Cluster: "c", Created: now, Voters: []game.Server{{Name: "a", Level: c.supported}}})
+		if err != nil || birth.Voters[0].Level != c.want {
+			t.Errorf("%+v: got %+v, %v", c, birth, err)
+		}
+		_, err = s.Renew(ctx, now)
+		must(t, err)
+	}
+}
+
+func TestRollCall(t *testing.T) { testRollCall(t, sqliteDSN(t)) }
+
+func testRollCall(t *testing.T, dsn string) {
+	ctx, node, operator := t.Context(), withWebhooks(t, dsn), open(t, dsn)
+	unanswered := func(why string, wait time.Duration) {
+		t.Helper()
+		if answered, err := operator.RollCall(ctx, wait); answered || err != nil {
+			t.Fatalf("%s: answered %t, %v", why, answered, err)
+		}
+	}
+	wantRenewed := func(why string, birth game.Birth, want bool) {
+		t.Helper()
+		if renewed, err := node.Attend(ctx, birth.Log); renewed != want || err != nil {
+			t.Fatalf("%s: renewed %t, %v", why, renewed, err)
+		}
+	}
+	bear := func() game.Birth {
+		birth, err := node.Bear(ctx, game.Birth{Cluster: "c", Created: time.Now(), Voters: []game.Server{{Name: "a"}}})
+		must(t, err)
+		return birth
+	}
+	unanswered("no cluster", time.Hour)
+	old := bear()
+	wantRenewed("a new cluster", old, false)
+	unanswered("the node has just stopped", time.Millisecond)
+	wantRenewed("the node answers late", old, false)
+	unanswered("an earlier call was answered", time.Millisecond)
+
+	running, stop := context.WithCancel(ctx)
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		for ; running.Err() == nil; time.Sleep(10 * time.Millisecond) {
+			node.Attend(ctx, old.Log)
+		}
+	}()
+	answered, err := operator.RollCall(ctx, time.Minute)
+	stop()
+	<-stopped
+	if !answered || err != nil {
+		t.Errorf("with a running node: answered %t, %v", answered, err)
+	}
+
+	_, err = operator.Renew(ctx, time.Now())
+	must(t, err)
+	wantRenewed("before the new nodes start", old, true)
+	wantError(t, "accepting a renewal", operator.AcceptLoss(ctx, time.Now()), "waits for its new nodes")
+	next := bear()
+	wantRenewed("an old node", old, true)
+	wantRenewed("a new node", next, false)
+	wantRenewed("an older database", game.Birth{Log: next.Log + 1}, false)
+}
+
+func TestNoRollCallInAnOldDump(t *testing.T) {
+	l := newTimeline(t, time.Now())
+	must(t, l.MigrateTo(t.Context(), 26))
+	if answered, err := open(t, "sqlite:"+l.file).RollCall(t.Context(), time.Hour); answered || err != nil {
+		t.Errorf("answered %t, %v", answered, err)
+	}
+}
+
+func TestAcceptLossRefusesACopiedFile(t *testing.T) {
+	l := newTimeline(t, time.Now())
+	inSQLite(t, "sqlite:"+l.file, "UPDATE births SET cluster = 'copied:1:c'")
+	wantError(t, "accepting", l.AcceptLoss(t.Context(), time.Now()), "copy --undo")
+}
