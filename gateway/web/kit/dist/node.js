@@ -9544,8 +9544,13 @@ var Sharing = class {
 		await sleep(ANSWER_MS);
 		return this.reports !== reports;
 	}
+	/** Notices a crashed tab, and keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
 	async rollCall() {
-		if (this.sibling && !await this.askTabs()) this.abandoned();
+		const { timers } = this;
+		if (this.sibling && !await this.askTabs()) return this.abandoned();
+		if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
+		const holder = this.sibling ?? await this.askCluster();
+		if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
 	}
 	askCluster() {
 		const asked = read$2(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(({ friend }) => holders[friend?.presence ?? Friend_Presence.AWAY] ?? "live", (err) => {
@@ -9553,7 +9558,10 @@ var Sharing = class {
 			if (isNobody(code)) this.owner.identify();
 			return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? "nobody" : "unknown";
 		});
-		return Promise.race([asked, sleep(PRESENCE_MS).then(() => "unknown")]);
+		return new Promise((done) => {
+			const timer = setTimeout(() => done("unknown"), PRESENCE_MS);
+			asked.then(done).finally(() => clearTimeout(timer));
+		});
 	}
 	show(holder) {
 		const first = !this.standby;
@@ -9593,7 +9601,7 @@ var holders = {
 	[Friend_Presence.ONLINE]: "idle"
 };
 var reasons = {
-	nobody: "elsewhere",
+	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",

@@ -6238,14 +6238,21 @@ var Zs = 150, Qs = 3e3, $s = 3e3, ec = 5e3, tc = 15e3, nc = (e) => new Promise((
 		return this.announce("who"), await nc(Zs), this.reports !== e;
 	}
 	async rollCall() {
-		this.sibling && !await this.askTabs() && this.abandoned();
+		let { timers: e } = this;
+		if (this.sibling && !await this.askTabs()) return this.abandoned();
+		if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
+		let t = this.sibling ?? await this.askCluster();
+		this.standby && e === this.timers && this.standby.reason !== ac[t] && this.show(t);
 	}
 	askCluster() {
 		let e = hs(this.api, "player.profile", Ys, { player: this.player }, Xs).then(({ friend: e }) => ic[e?.presence ?? Ui.AWAY] ?? "live", (e) => {
 			let t = R(e);
 			return ro(t) && this.owner.identify(), t === r.NOT_FOUND || t === r.UNKNOWN_METHOD ? "nobody" : "unknown";
 		});
-		return Promise.race([e, nc(Qs).then(() => "unknown")]);
+		return new Promise((t) => {
+			let n = setTimeout(() => t("unknown"), Qs);
+			e.then(t).finally(() => clearTimeout(n));
+		});
 	}
 	show(e) {
 		let t = !this.standby;
@@ -6276,7 +6283,7 @@ var Zs = 150, Qs = 3e3, $s = 3e3, ec = 5e3, tc = 15e3, nc = (e) => new Promise((
 	[Ui.AWAY]: "nobody",
 	[Ui.ONLINE]: "idle"
 }, ac = {
-	nobody: "elsewhere",
+	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",

@@ -44,7 +44,7 @@ export interface ClientState {
 }
 
 export interface Standby {
-  reason: "playing" | "elsewhere" | "unknown"; // whether the holder has a live seat, ticket or room
+  reason: "playing" | "elsewhere" | "closed" | "unknown"; // whether the holder has a live seat, ticket or room, has none, or has gone
   list?: MatchListReply; // as last read over HTTP
   turns: number; // matches of that list in which it is the player's turn
 }

@@ -183,3 +183,23 @@ test("a read puts the fields that are set into the query", async () => {
   await read(api, "board.show", BoardRequestSchema, { mode: "a&b", limit: 5, from: 0 }, BoardReplySchema);
   expect(api.read).toHaveBeenCalledWith("boards?mode=a%26b&limit=5");
 });
+
+test("a page on standby follows what another device does, and takes no session by that", async () => {
+  const browser = Object.assign(new Browser(), { presence: Friend_Presence.PLAYING });
+  const [page, hidden] = [await browser.open(), await browser.open({ visible: false })];
+  await vi.advanceTimersByTimeAsync(10_000);
+  for (const [presence, reason] of [[Friend_Presence.ONLINE, "elsewhere"], [Friend_Presence.AWAY, "closed"], [Friend_Presence.WAITING, "playing"]] as const) {
+    browser.presence = presence;
+    await vi.advanceTimersByTimeAsync(3500);
+    expect([page.standby?.reason, page.starts, hidden.standby?.reason]).toEqual([reason, 0, "playing"]);
+  }
+});
+
+test("a page on standby learns that the other tab's game is over", async () => {
+  const browser = new Browser();
+  const [first, second] = [await browser.open({ stake: "live" }), await browser.open()];
+  await vi.advanceTimersByTimeAsync(10_000);
+  first.stake = "idle";
+  await vi.advanceTimersByTimeAsync(3500);
+  expect([second.standby?.reason, second.starts]).toEqual(["elsewhere", 0]);
+});

@@ -242,8 +242,13 @@ export class Sharing {
     return this.reports !== reports;
   }
 
+  /** Notices a crashed tab, and keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
   private async rollCall(): Promise<void> {
-    if (this.sibling && !(await this.askTabs())) this.abandoned();
+    const { timers } = this;
+    if (this.sibling && !(await this.askTabs())) return this.abandoned();
+    if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
+    const holder = this.sibling ?? (await this.askCluster());
+    if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
   }
 
   private askCluster(): Promise<Holder> {
@@ -254,7 +259,10 @@ export class Sharing {
         if (isNobody(code)) this.owner.identify();
         return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? "nobody" : "unknown";
       });
-    return Promise.race([asked, sleep(PRESENCE_MS).then((): Holder => "unknown")]);
+    return new Promise((done) => {
+      const timer = setTimeout(() => done("unknown"), PRESENCE_MS);
+      void asked.then(done).finally(() => clearTimeout(timer));
+    });
   }
 
   private show(holder: Holder): void {
@@ -285,7 +293,7 @@ export class Sharing {
 }
 
 const holders: Partial<Record<Friend_Presence, Holder>> = { [Friend_Presence.AWAY]: "nobody", [Friend_Presence.ONLINE]: "idle" };
-const reasons: Record<Holder, Standby["reason"]> = { nobody: "elsewhere", idle: "elsewhere", hidden: "playing", live: "playing", unknown: "unknown" };
+const reasons: Record<Holder, Standby["reason"]> = { nobody: "closed", idle: "elsewhere", hidden: "playing", live: "playing", unknown: "unknown" };
 
 const isTurn = (m: Match): boolean => m.state === Match_State.OPEN && m.yourTurn;
 

@@ -42,8 +42,8 @@ export type Queue = Pick<QueueInfo, "name" | "stakes" | "hands" | "untimed"> & {
 export type QueueStage = "joining" | "waiting" | "matched";
 /** Another tab or device holds the player's session. */
 export interface Standby {
-    /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "unknown": that could not be found out. */
-    reason: "playing" | "elsewhere" | "unknown";
+    /** "playing": it has a live seat, ticket or room. "elsewhere": it has none. "closed": it has disconnected. "unknown": that could not be found out. */
+    reason: "playing" | "elsewhere" | "closed" | "unknown";
     /** The number of correspondence matches in which it is the player's turn. */
     turns: number;
 }

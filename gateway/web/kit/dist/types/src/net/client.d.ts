@@ -35,7 +35,7 @@ export interface ClientState {
     notices: Notice[];
 }
 export interface Standby {
-    reason: "playing" | "elsewhere" | "unknown";
+    reason: "playing" | "elsewhere" | "closed" | "unknown";
     list?: MatchListReply;
     turns: number;
 }

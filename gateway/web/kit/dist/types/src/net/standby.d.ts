@@ -82,6 +82,7 @@ export declare class Sharing {
     private findHolder;
     /** Returns whether a tab answers that it holds the session. */
     private askTabs;
+    /** Notices a crashed tab, and keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
     private rollCall;
     private askCluster;
     private show;
