@@ -103,10 +103,6 @@ func (c call) putRematch(r request) {
 
 // declineRematch answers room.decline. Like a room's chat, it is in no log entry. A player that has blocked the caller gets no notice.
 func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
-	if !c.leads() {
-		c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
-		return nil
-	}
 	id, table := game.PlayerID(c.req.GetPlayer()), game.TableID(m.GetTable())
 	c.mu.Lock()
 	code := c.state.CheckSession(id, c.req.GetEpoch())

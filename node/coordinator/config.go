@@ -49,7 +49,7 @@ type Config struct {
 	// Transfer has a shard's leader take a step in moving correspondence matches, by the method "cluster.transfer". It must call done
 	// as Forfeit does. Default: matches stay on their shards.
 	Transfer func(ctx context.Context, shard game.GroupID, step *linkpb.Transfer, done func(*linkpb.TransferReply, error))
-	// TransferRate is the most matches that move in a second. Default 200.
+	// TransferRate is the most matches that move in a second. Default 500.
 	TransferRate int
 	// Identify returns the names of the players that a backend orders a table for, also of forgotten ones, or why one
 	// of them cannot play. It may block. Default: only remembered players are seated.

@@ -11,6 +11,9 @@
 // dispatch table. The leader, by node/leader, batches the requests that arrive while an entry is in flight and advances log time.
 // leadership.go lists what else it does, such as pairing tickets and sending the shards their outboxes.
 //
+// The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/roster, the
+// services in node/internal and bench may import it.
+//
 // # Answers
 //
 // A call that changes or binds anything is answered from an applied entry. Lists, chat and an operator's queries come from the
@@ -93,9 +96,6 @@
 // a ticket's progress. The leader pushes that to each waiting player's gateway: a change at most once a second, and the same again after
 // five seconds, to 1000 players a second in turn. queue.binding returns it too. None of this is replicated. Each replica takes the recent
 // waits from the entries that it has applied: the last 16 of each of at most 1024 kinds of tables, for ten minutes of log time.
-//
-// The package opens no connection, starts no Raft group and knows no game rules. Only node/host, node/roster, the
-// services in node/internal and bench may import it.
 //
 // # Moves between open tables
 //

@@ -57,10 +57,10 @@ var methods = map[string]method{
 	wirepb.MethodRoomKick:    roomAct(call.kickFromRoom),
 	wirepb.MethodRoomStart:   roomAct(call.startRoom),
 	wirepb.MethodRoomRematch: roomAct(call.rematchInRoom),
-	wirepb.MethodRoomDecline: {handle: typed(call.declineRematch), player: true},
+	wirepb.MethodRoomDecline: {handle: atLeader(call.declineRematch), player: true},
 	wirepb.MethodRoomShow:    inRoom(call.readBinding),
-	wirepb.MethodRoomTalk:    {handle: typed(call.talk), present: true},
-	wirepb.MethodRoomScreen:  {handle: typed(call.screen), present: true},
+	wirepb.MethodRoomTalk:    {handle: atLeader(call.talk), present: true},
+	wirepb.MethodRoomScreen:  {handle: query(call.screen), present: true},
 
 	wirepb.MethodChallengeSend:     {handle: challenge((*challengeCall).send)},
 	wirepb.MethodChallengeShow:     {handle: challenge((*challengeCall).show)},
@@ -181,15 +181,21 @@ func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
 	}
 }
 
+// atLeader is typed for a method that only the leader executes, and that does not go through the log.
+func atLeader[M any, P message[M]](handle func(call, P) error) func(call) error {
+	return typed(func(c call, m P) error {
+		if !c.leads() {
+			return &game.Error{Code: wirepb.Code_NOT_LEADER}
+		}
+		return handle(c, m)
+	})
+}
+
 // query makes a handler that answers from the leader's memory, without the log. A leader that has just been replaced may give an
 // outdated answer, so the caller must be able to ask again. It checks no epoch; see state.State.CheckSession.
 func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
-	return typed(func(c call, m P) error {
-		if c.leads() {
-			c.reply(answer(c, m))
-		} else {
-			c.reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
-		}
+	return atLeader(func(c call, m P) error {
+		c.reply(answer(c, m))
 		return nil
 	})
 }

@@ -7,9 +7,6 @@ import (
 
 // talk answers room.talk.
 func (c call) talk(m *wirepb.TalkRequest) error {
-	if !c.leads() {
-		return errNotLeader
-	}
 	if c.reportLine(m) {
 		return nil
 	}
@@ -19,8 +16,6 @@ func (c call) talk(m *wirepb.TalkRequest) error {
 	}
 	return err
 }
-
-var errNotLeader = game.Errorf(wirepb.Code_NOT_LEADER, "this node does not lead the coordinator")
 
 // say sends a player's message to the room, or returns the messages that the player may have missed. As at tables, messages are in no log
 // entry, and last as long as the coordinator has this leader.

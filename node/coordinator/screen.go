@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -27,28 +28,16 @@ type screen struct {
 	often *rate.Limiter
 }
 
-// screen answers room.screen.
-func (c call) screen(m *wirepb.ScreenRequest) error {
-	if !c.leads() {
-		return errNotLeader
-	}
-	answer, err := c.steer(m)
-	if err == nil {
-		c.reply(encoded(answer))
-	}
-	return err
-}
-
-// steer changes what the player's room watches together, or returns it.
-func (c call) steer(m *wirepb.ScreenRequest) (*wirepb.ScreenReply, error) {
+// screen answers room.screen. It changes what the player's room watches together, or returns it.
+func (c call) screen(m *wirepb.ScreenRequest) *linkpb.Response {
 	if len(m.GetScreen().GetLink())+len(m.GetScreen().GetClip()) > maxScreenLink || m.GetScreen().GetSpeed() > maxScreenSpeed {
-		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "link, clip id or speed exceeds its limit")
+		return refusal(game.Errorf(wirepb.Code_BAD_REQUEST, "link, clip id or speed exceeds its limit"))
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	circle, err := c.state.Circle(game.PlayerID(c.req.GetPlayer()), c.req.GetEpoch())
 	if err != nil {
-		return nil, err
+		return refusal(err)
 	}
 	now, code := c.cfg.Now(), circle.Code
 	shows := c.screens[code]
@@ -57,11 +46,11 @@ func (c call) steer(m *wirepb.ScreenRequest) (*wirepb.ScreenReply, error) {
 	}
 	if m.Screen == nil {
 		if shows == nil {
-			return &wirepb.ScreenReply{}, nil
+			return encoded(&wirepb.ScreenReply{})
 		}
 		shown := proto.CloneOf(shows.shown)
 		shown.SinceMs = uint32(min(max(now.Sub(shows.at), 0), 24*time.Hour) / time.Millisecond)
-		return &wirepb.ScreenReply{Screen: shown}, nil
+		return encoded(&wirepb.ScreenReply{Screen: shown})
 	}
 	if shows == nil {
 		if len(c.screens) > 2*c.state.Counts().Rooms {
@@ -74,11 +63,11 @@ func (c call) steer(m *wirepb.ScreenRequest) (*wirepb.ScreenReply, error) {
 		c.screens[code] = shows
 	}
 	if !shows.often.AllowN(now, 1) {
-		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit exceeded: a burst of %d, then one every %v", screenBurst, screenEvery)
+		return refusal(game.Errorf(wirepb.Code_TOO_OFTEN, "rate limit exceeded: a burst of %d, then one every %v", screenBurst, screenEvery))
 	}
 	// A copy of the known fields, because a decoded message keeps any unknown ones that a client has sent.
 	shown := &wirepb.Screen{Link: m.Screen.Link, Clip: m.Screen.Clip, Step: m.Screen.Step, Speed: m.Screen.Speed, Player: c.req.GetPlayer()}
 	shows.shown, shows.at = shown, now
 	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Screen{Screen: shown}}))
-	return &wirepb.ScreenReply{Screen: shown}, nil
+	return encoded(&wirepb.ScreenReply{Screen: shown})
 }

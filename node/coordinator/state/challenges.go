@@ -66,12 +66,7 @@ func (s *State) expireChallenges(unixMs uint64, e *Effects) {
 
 // partyOf returns what the leader has looked up about a player, or nil.
 func partyOf(a *coordpb.ChallengeAct, player uint64) *coordpb.ChallengeParty {
-	for _, party := range a.GetParties() {
-		if party.GetPlayer() == player {
-			return party
-		}
-	}
-	return nil
+	return records.Find(a.GetParties(), func(party *coordpb.ChallengeParty) bool { return party.GetPlayer() == player })
 }
 
 // sendChallenge creates a challenge, at most once per key. A rematch that another player has already asked for is accepted instead.

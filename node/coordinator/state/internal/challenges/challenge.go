@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/pkg/game"
 )
 
@@ -19,12 +20,7 @@ func Accepted(c *coordpb.Challenge) bool {
 
 // Seat returns a player's seat, or nil. For player 0 it returns a free one.
 func Seat(c *coordpb.Challenge, id game.PlayerID) *coordpb.ChallengeSeat {
-	for _, seat := range c.GetSeats() {
-		if seat.Player == uint64(id) {
-			return seat
-		}
-	}
-	return nil
+	return records.Find(c.GetSeats(), func(seat *coordpb.ChallengeSeat) bool { return seat.Player == uint64(id) })
 }
 
 // Players lists the players of the seats that are not free.

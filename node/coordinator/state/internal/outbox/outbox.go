@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/env"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/node/internal/creation"
 	"teahouse/pkg/game"
@@ -38,12 +39,7 @@ func (i *Item) Destination() game.TableID {
 
 // TicketOf returns a player's ticket, or nil.
 func (i *Item) TicketOf(id game.PlayerID) *tickets.Ticket {
-	for _, t := range i.Tickets {
-		if slices.Contains(t.Players, id) {
-			return t
-		}
-	}
-	return nil
+	return records.Find(i.Tickets, func(t *tickets.Ticket) bool { return slices.Contains(t.Players, id) })
 }
 
 // Counts divides the items of an outbox by the limit that they count against.

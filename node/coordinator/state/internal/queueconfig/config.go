@@ -11,6 +11,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/env"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/match"
 	"teahouse/pkg/game"
 	"teahouse/pkg/versions"
@@ -100,24 +101,14 @@ func HaveChoices(queues []*coordpb.Queue) bool {
 
 // Queue returns the named queue, or nil.
 func (c *Config) Queue(name string) *coordpb.Queue {
-	for _, q := range c.settings.GetQueues() {
-		if q.GetName() == name {
-			return q
-		}
-	}
-	return nil
+	return records.Find(c.settings.GetQueues(), func(q *coordpb.Queue) bool { return q.GetName() == name })
 }
 
 // Mode returns a queue's mode, or nil.
 func (c *Config) Mode(key ModeKey) *coordpb.Mode { return findMode(c.Queue(key.Queue), key.Mode) }
 
 func findMode(q *coordpb.Queue, name string) *coordpb.Mode {
-	for _, m := range q.GetModes() {
-		if m.GetName() == name {
-			return m
-		}
-	}
-	return nil
+	return records.Find(q.GetModes(), func(m *coordpb.Mode) bool { return m.GetName() == name })
 }
 
 // ModeOfGame returns the first mode of a queue that plays a game, or else the game's name, as at a private table.

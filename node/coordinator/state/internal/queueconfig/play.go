@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/internal/policy"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -38,12 +39,7 @@ func NeedsPolicy(t game.Traits) bool {
 
 // Declaration returns a game's declaration, or nil.
 func (c *Config) Declaration(name string) *coordpb.Declaration {
-	for _, d := range c.settings.GetGames() {
-		if d.GetGame() == name {
-			return d
-		}
-	}
-	return nil
+	return records.Find(c.settings.GetGames(), func(d *coordpb.Declaration) bool { return d.GetGame() == name })
 }
 
 // Teams returns the team of each seat at a table of a game, or nil.

@@ -137,6 +137,14 @@ func (f Frozen[V]) Sorted(compare func(a, b *V) int) []*V {
 	return list
 }
 
+// Find returns the first element that meets a condition, or nil.
+func Find[T any](list []*T, meets func(*T) bool) *T {
+	if i := slices.IndexFunc(list, meets); i >= 0 {
+		return list[i]
+	}
+	return nil
+}
+
 // With returns a copy of a sorted list with one more element.
 func With[T cmp.Ordered](list []T, v T) []T {
 	i, _ := slices.BinarySearch(list, v)

@@ -4,10 +4,10 @@ package tickets
 
 import (
 	"math"
-	"slices"
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/queueconfig"
+	"teahouse/node/coordinator/state/internal/records"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/pkg/game"
 )
@@ -70,10 +70,7 @@ func (t *Ticket) Bots() int {
 
 // Purse returns the points and rating that the leader has looked up for a player, or nil.
 func Purse(purses []*coordpb.Purse, id game.PlayerID) *coordpb.Purse {
-	if i := slices.IndexFunc(purses, func(p *coordpb.Purse) bool { return p.GetPlayer() == uint64(id) }); i >= 0 {
-		return purses[i]
-	}
-	return nil
+	return records.Find(purses, func(p *coordpb.Purse) bool { return p.GetPlayer() == uint64(id) })
 }
 
 // PartyRating returns the rating of a party's ticket. It is halfway between the mean and the best, because players that know each
