@@ -37,6 +37,11 @@ func TestConfiguration(t *testing.T) {
 		t.Fatal(err)
 	}
 	live = append(live, "log-level")
+	// A setting whose help or default differs between the programs is listed under each.
+	shared := func(name string) bool {
+		a, b := flags["gateway"].Lookup(name), flags["node"].Lookup(name)
+		return a != nil && b != nil && a.Usage == b.Usage && a.DefValue == b.DefValue
+	}
 	var table strings.Builder
 	for _, part := range []struct {
 		title string
@@ -44,7 +49,7 @@ func TestConfiguration(t *testing.T) {
 	}{{"Both programs", []string{"gateway", "node"}}, {"gateway", []string{"gateway"}}, {"node", []string{"node"}}} {
 		fmt.Fprintf(&table, "\n## %s\n\n| setting | default | |\n|---|---|---|\n", part.title)
 		flags[part.of[0]].VisitAll(func(f *pflag.Flag) {
-			if f.Hidden || (flags["gateway"].Lookup(f.Name) != nil && flags["node"].Lookup(f.Name) != nil) != (len(part.of) == 2) {
+			if f.Hidden || shared(f.Name) != (len(part.of) == 2) {
 				return
 			}
 			kind, usage := pflag.UnquoteUsage(f)
