@@ -13,6 +13,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -218,10 +219,7 @@ func (target Target) over(ctx context.Context, open func(context.Context, dialli
 			} else if ctx.Err() == nil {
 				n.add(func(s *Seen) { s.Failed++ })
 			}
-			select {
-			case <-time.After(pause):
-			case <-ctx.Done():
-			}
+			retry.Sleep(ctx, pause)
 		}
 	})
 }

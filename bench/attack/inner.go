@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/peer/peerpb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -182,10 +183,7 @@ func (target Target) rogue(ctx context.Context, role string, methods []string) (
 			} else if ctx.Err() == nil {
 				n.add(func(s *Seen) { s.Failed++ })
 			}
-			select {
-			case <-time.After(pause):
-			case <-ctx.Done():
-			}
+			retry.Sleep(ctx, pause)
 		}
 	})
 }

@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku/gomokupb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -162,8 +163,5 @@ func OneCode(ctx context.Context, target Target) (Seen, error) {
 
 // rest keeps an attacker within the rate of a session, for an attack that is not about that.
 func (l *line) rest(d time.Duration) {
-	select {
-	case <-time.After(d):
-	case <-l.ctx.Done():
-	}
+	retry.Sleep(l.ctx, d)
 }

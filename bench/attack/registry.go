@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/consul/api"
+
+	"teahouse/pkg/retry"
 )
 
 // Registry lists the attacks on the registry, be it the embedded one or a Consul agent that lets everybody write.
@@ -141,9 +143,7 @@ func (target Target) drip(ctx context.Context, begins, rest string) (Seen, error
 			if !l.write([]byte{c}) {
 				break
 			}
-			select {
-			case <-time.After(100 * time.Millisecond):
-			case <-ctx.Done():
+			if !retry.Sleep(ctx, 100*time.Millisecond) {
 				return
 			}
 		}

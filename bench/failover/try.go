@@ -12,6 +12,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 // longPlay is the duration of a try's swarm; it is stopped long before.
@@ -253,14 +254,8 @@ func (f *Failover) healthy(ctx context.Context) error {
 }
 
 func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	retry.Sleep(ctx, d)
+	return ctx.Err()
 }
 
 // serves says whether a move at table, sent through gateway, needs the victim.

@@ -16,6 +16,7 @@ import (
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -103,12 +104,8 @@ func sitDown(ctx context.Context, c *client.Client) (*client.Table, error) {
 func (r *Watched) watch(ctx context.Context, c *fresh.Cluster, table game.TableID, clients int, d time.Duration) (map[string]float64, error) {
 	if clients == 0 {
 		return measured(ctx, c, func() error {
-			select {
-			case <-time.After(d):
-				return nil
-			case <-ctx.Done():
-				return context.Cause(ctx)
-			}
+			retry.Sleep(ctx, d)
+			return context.Cause(ctx)
 		})
 	}
 	type place struct{ hand, from uint32 }

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"teahouse/pkg/client"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -78,12 +79,8 @@ func (w *worker) close() {
 
 // calm is no load, to compare with.
 func (c Config) calm(ctx context.Context, _ *times) error {
-	select {
-	case <-time.After(c.Duration):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	retry.Sleep(ctx, c.Duration)
+	return ctx.Err()
 }
 
 // repeat has each worker take a step until the time is over, at least once.

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -173,9 +174,7 @@ func (r *rush) call(ctx context.Context, req *linkpb.Request, m, reply proto.Mes
 		r.mu.Lock()
 		r.sum.Resent++
 		r.mu.Unlock()
-		select {
-		case <-time.After(100 * time.Millisecond):
-		case <-ctx.Done():
+		if !retry.Sleep(ctx, 100*time.Millisecond) {
 			return wirepb.Code_OUTCOME_UNKNOWN
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/status"
 )
 
@@ -217,12 +218,8 @@ func watch(ctx context.Context, cfg Config, state cluster.State, s *swarm.Swarm)
 }
 
 func wait(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	retry.Sleep(ctx, d)
+	return ctx.Err()
 }
 
 // counted are sums over the processes of a role, since they began.

@@ -11,6 +11,7 @@ import (
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 // Kill is what the death of the coordinator's leader cost.
@@ -35,7 +36,7 @@ func (b *Bench) leader(ctx context.Context) (leader, error) {
 		if l, ok := leads(b.target.Look(ctx)); ok {
 			return l, nil
 		}
-		if sleep(ctx, pollEvery); ctx.Err() != nil {
+		if !retry.Sleep(ctx, pollEvery) {
 			return leader{}, fmt.Errorf("the coordinator has no leader: %w", ctx.Err())
 		}
 	}
@@ -89,14 +90,14 @@ func (b *Bench) kill(ctx context.Context) (*Kill, error) {
 	}
 	next, err := b.leader(ctx)
 	for err == nil && next.name == victim.name { // what the dying one said; another one may have taken over before
-		if sleep(ctx, pollEvery); ctx.Err() != nil {
+		if !retry.Sleep(ctx, pollEvery) {
 			err = ctx.Err()
 			break
 		}
 		next, err = b.leader(ctx)
 	}
 	k.LeaderMS = float64(max(0, next.at-began.UnixMicro())) / 1000
-	sleep(ctx, calm)
+	retry.Sleep(ctx, calm)
 	// Whatever went wrong: leave no missing process behind.
 	err = errors.Join(err, b.cluster.Start(context.WithoutCancel(ctx), victim.name))
 	return k, errors.Join(err, b.cluster.AwaitHealthy(ctx))

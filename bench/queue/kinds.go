@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -53,7 +54,7 @@ func (b *Bench) offered(ctx context.Context) error {
 		if len(free) >= b.cfg.Queues {
 			break
 		}
-		sleep(ctx, listEvery)
+		retry.Sleep(ctx, listEvery)
 	}
 	if len(free) < b.cfg.Queues {
 		return fmt.Errorf("queue %q has %d table types with no waiting players, but %d are needed: lower --queues", queueName, len(free), b.cfg.Queues)

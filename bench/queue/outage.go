@@ -8,6 +8,7 @@ import (
 	"teahouse/bench/outage"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -79,7 +80,7 @@ func (p *player) turn(open context.Context) (due time.Time, ok bool) {
 		return due, true
 	}
 	due = p.b.rate.Take(time.Now())
-	sleep(open, time.Until(due))
+	retry.Sleep(open, time.Until(due))
 	return due, open.Err() == nil
 }
 

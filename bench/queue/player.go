@@ -14,6 +14,7 @@ import (
 	"teahouse/bench/outage"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -147,7 +148,7 @@ func (p *player) hangUp(ctx context.Context, away time.Duration) error {
 	p.away = true
 	p.mu.Unlock()
 	p.client.Close()
-	sleep(ctx, away)
+	retry.Sleep(ctx, away)
 	back := p.b.now()
 	p.note(history.Op{Kind: history.Away, Call: from, Return: back})
 	p.mu.Lock()

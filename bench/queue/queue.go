@@ -30,6 +30,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/retry"
 )
 
 // Config is what a run does. Only State or Addr must be set.
@@ -191,7 +192,7 @@ func (b *Bench) login(ctx context.Context, s *Summary) error {
 	defer cancel()
 	err := b.each(func(p *player) error {
 		if b.cfg.SpawnRate > 0 {
-			sleep(ctx, time.Until(began.Add(time.Duration(float64(p.index)/b.cfg.SpawnRate*float64(time.Second)))))
+			retry.Sleep(ctx, time.Until(began.Add(time.Duration(float64(p.index)/b.cfg.SpawnRate*float64(time.Second)))))
 		}
 		return p.login(ctx)
 	})
@@ -232,9 +233,9 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 	killed := make(chan error, 1)
 	go func() {
 		if b.cfg.Kill {
-			sleep(open, b.cfg.Duration/2)
+			retry.Sleep(open, b.cfg.Duration/2)
 		} else {
-			sleep(open, b.cfg.Duration+tail)
+			retry.Sleep(open, b.cfg.Duration+tail)
 		}
 		s.LeaderCPU = load()
 		if b.rate != nil {
@@ -289,15 +290,6 @@ func (b *Bench) closeAll() {
 		}
 		return nil
 	})
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }
 
 // now is the time of the history.

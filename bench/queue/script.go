@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"teahouse/bench/history"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -29,7 +30,7 @@ const (
 // any more, and ctx bounds what is under way.
 func (p *player) run(ctx, open context.Context) {
 	if p.b.rate == nil {
-		sleep(open, time.Duration(p.rand.Float64()*float64(p.b.cfg.Duration)))
+		retry.Sleep(open, time.Duration(p.rand.Float64()*float64(p.b.cfg.Duration)))
 	}
 	var old uint64 // a ticket that was cancelled
 	for again := true; again && open.Err() == nil; again = again && p.chance(joinsAgain) {

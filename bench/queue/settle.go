@@ -9,6 +9,7 @@ import (
 
 	"teahouse/bench/history"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -39,7 +40,7 @@ func (b *Bench) settle(ctx context.Context) (stuck int, err error) {
 			return 0, nil
 		}
 		before = now
-		sleep(ctx, settleEvery)
+		retry.Sleep(ctx, settleEvery)
 		if ctx.Err() != nil {
 			return stuck, nil
 		}

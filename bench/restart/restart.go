@@ -20,6 +20,7 @@ import (
 	"teahouse/bench/echo"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/status"
 )
 
@@ -159,12 +160,8 @@ func (cfg Config) exchange(ctx context.Context, crowds []*echo.Crowd, during fun
 const forever = 24 * time.Hour
 
 func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	retry.Sleep(ctx, d)
+	return ctx.Err()
 }
 
 // look asks a gateway what it uses.

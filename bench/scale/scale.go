@@ -24,6 +24,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/bench/target"
 	"teahouse/deploy/cluster"
+	"teahouse/pkg/retry"
 )
 
 // Config says what to do. State and Plan must be set.
@@ -218,12 +219,6 @@ func (s *Scale) stopped() bool {
 }
 
 func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	retry.Sleep(ctx, d)
+	return ctx.Err()
 }

@@ -12,6 +12,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/report"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -92,7 +93,7 @@ func (b *book) start(ctx context.Context, auditors int) *sync.WaitGroup {
 			defer stop()
 			for c := b.next(ctx); c != nil; c = b.next(ctx) {
 				if !b.audit(ctx, c) {
-					sleep(ctx, attemptPause)
+					retry.Sleep(ctx, attemptPause)
 				}
 			}
 		})

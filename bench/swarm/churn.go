@@ -10,6 +10,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/pkg/client"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -70,7 +71,7 @@ func (p *player) vanish(ctx, queueing context.Context) error {
 	p.sitting.rise()
 	p.sitting, p.readySince = nil, time.Time{}
 	p.s.meter.vanished.Add(1)
-	sleep(queueing, time.Duration(p.rand.Int64N(int64(maxAbsence))))
+	retry.Sleep(queueing, time.Duration(p.rand.Int64N(int64(maxAbsence))))
 	if err := p.connect(ctx, p.client.Token()); err != nil {
 		p.client = nil // its figures are in earlier
 		return err
@@ -170,7 +171,7 @@ func (l *ledger) takeHands(ctx context.Context, table game.TableID, wanted []uin
 			}
 		}
 		if len(hands) < len(wanted) {
-			sleep(ctx, settlePoll)
+			retry.Sleep(ctx, settlePoll)
 		}
 	}
 	for number, hand := range hands {

@@ -19,6 +19,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/rawio"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -263,7 +264,7 @@ func (p *player) run(ctx, queueing context.Context) (ended bool) {
 			if p.client == nil || closed(p.client.Done()) { // superseded, or the like
 				return true
 			}
-			sleep(ctx, p.backOff())
+			retry.Sleep(ctx, p.backOff())
 		}
 		if p.s.over() {
 			p.endWait()
@@ -279,7 +280,7 @@ func (p *player) round(ctx, queueing context.Context) error {
 			p.s.warnBacklog.Do(func() {
 				p.s.cfg.Logger.Warn("the audit is behind; players pause between rounds, which lowers the load")
 			})
-			sleep(ctx, retryPause)
+			retry.Sleep(ctx, retryPause)
 			return nil
 		}
 		p.beginWait()
@@ -426,13 +427,4 @@ func (p *player) think(ctx context.Context, limit time.Duration) (due time.Time)
 		return time.Time{}
 	}
 	return due
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }

@@ -13,6 +13,7 @@ import (
 	"teahouse/bench/greet"
 	"teahouse/bench/outage"
 	"teahouse/bench/report"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -106,7 +107,7 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 		var due time.Time
 		if rate := cmp.Or(s.cfg.ArrivalRate, s.cfg.SpawnRate); rate > 0 {
 			due = began.Add(time.Duration(float64(i+1) / rate * float64(time.Second)))
-			sleep(ctx, time.Until(due))
+			retry.Sleep(ctx, time.Until(due))
 		}
 		if free <- struct{}{}; ctx.Err() != nil {
 			break
@@ -147,7 +148,7 @@ func whileGrowing(ctx context.Context, count *atomic.Int64, timeout time.Duratio
 	go func() {
 		defer cancel()
 		for seen, since := count.Load(), time.Now(); ctx.Err() == nil && time.Since(since) < timeout; {
-			sleep(ctx, timeout/20)
+			retry.Sleep(ctx, timeout/20)
 			if now := count.Load(); now != seen {
 				seen, since = now, time.Now()
 			}

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -93,7 +94,7 @@ func (l *ledger) follow(ctx context.Context) {
 		later, _ := l.store.Settlements(ctx, l.cluster, uint64(id), 1)
 		return len(later) == 0
 	}))
-	for after := newest; ctx.Err() == nil; sleep(ctx, shelveEvery) {
+	for after := newest; ctx.Err() == nil; retry.Sleep(ctx, shelveEvery) {
 		for _, table := range l.shelf.takeJoined() {
 			earlier, _ := l.store.TableSettlements(ctx, l.cluster, table)
 			l.shelve(ctx, earlier)

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"teahouse/pkg/httpcall"
+	"teahouse/pkg/retry"
 )
 
 // control serves the supervisor's address. Every request carries the token of
@@ -297,12 +298,7 @@ func (c *Client) doWhileAlive(ctx context.Context, path string, form url.Values)
 	defer checking.Wait()
 	defer cancel(nil)
 	checking.Go(func() {
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(readyTimeout):
-			}
+		for retry.Sleep(ctx, readyTimeout) {
 			if _, err := c.State(ctx); err != nil {
 				cancel(err)
 			}

@@ -24,6 +24,7 @@ import (
 	"golang.org/x/net/idna"
 
 	"teahouse/pkg/keyfile"
+	"teahouse/pkg/retry"
 )
 
 // How an authority finds out that a domain leads to this gateway: it asks at port 443 by TLS, or at port 80 by HTTP.
@@ -228,11 +229,7 @@ func (o *orders) order(ctx context.Context, name string) {
 		}
 		o.failed(name, err)
 		o.cfg.Logger.Error("no certificate for a domain", "domain", name, "err", err)
-		timer := time.NewTimer(orderAgain)
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			timer.Stop()
+		if !retry.Sleep(ctx, orderAgain) {
 			return
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"teahouse/gateway/limit"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -169,12 +170,10 @@ func (d *Door) Run(ctx context.Context) {
 			return
 		case err != nil:
 			d.cfg.Logger.Error("accept failed", "err", err)
-			select {
-			case <-time.After(acceptPause): // so as not to spin
-				continue
-			case <-ctx.Done():
+			if !retry.Sleep(ctx, acceptPause) { // so as not to spin
 				return
 			}
+			continue
 		}
 		visit, why := d.enter(conn.RemoteAddr())
 		if why != limit.Welcome {

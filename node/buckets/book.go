@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 )
 
 // fresh is how long a node uses the buckets and keys that it has read, unless the database is down. A change is acknowledged only
@@ -85,9 +86,4 @@ func (s *Server) readBook() {
 }
 
 // awaitCaches waits until no node uses a cache from before the call.
-func (s *Server) awaitCaches(ctx context.Context) {
-	select {
-	case <-time.After(s.book.fresh):
-	case <-ctx.Done():
-	}
-}
+func (s *Server) awaitCaches(ctx context.Context) { retry.Sleep(ctx, s.book.fresh) }

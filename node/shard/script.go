@@ -14,6 +14,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -314,10 +315,7 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 		case waited >= abandonAfter:
 			return &tablepb.Outcome{Abandoned: true}, err
 		}
-		select {
-		case <-sc.ctx.Done():
-		case <-time.After(workerRetry):
-		}
+		retry.Sleep(sc.ctx, workerRetry)
 	}
 	return nil, sc.ctx.Err()
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -77,10 +78,8 @@ func (p *Provider) Run(ctx context.Context) {
 		if p.refresh(ctx, false) != nil {
 			pause = 5 * retryAfter
 		}
-		select {
-		case <-ctx.Done():
+		if !retry.Sleep(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/keyfile"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/retry"
 	"teahouse/registry"
 )
 
@@ -116,10 +117,7 @@ func (n *Node) awaitAdmission(ctx context.Context, own string) error {
 			if round == 8 {
 				n.log.Warn("not registering yet: no running node accepts a link from this one; see the preceding link errors")
 			}
-			select {
-			case <-probing.Done():
-			case <-time.After(probeEvery):
-			}
+			retry.Sleep(probing, probeEvery)
 		}
 	})
 	tick := time.NewTicker(linkedEvery)

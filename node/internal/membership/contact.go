@@ -9,6 +9,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -36,12 +37,7 @@ func (c *contact) recent() bool {
 // leadInContact transfers the leadership of this node's shards while it is cut off from the coordinator's leader and another voter
 // is not. That leader creates tables and replaces replicas only through a shard's leader.
 func (n *Node) leadInContact(ctx context.Context) error {
-	for checks := 0; ; {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(contactEvery):
-		}
+	for checks := 0; retry.Sleep(ctx, contactEvery); {
 		var peers []string
 		if !n.contact.recent() {
 			peers = n.peersInContact(ctx)
@@ -57,6 +53,7 @@ func (n *Node) leadInContact(ctx context.Context) error {
 			}
 		}
 	}
+	return nil
 }
 
 // peersInContact returns the nodes that share a shard with this one and have contact with the coordinator's leader.

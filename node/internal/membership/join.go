@@ -16,6 +16,7 @@ import (
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
+	"teahouse/pkg/retry"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
@@ -56,10 +57,7 @@ func (n *Node) join(ctx context.Context, fresh bool) error {
 	}
 	switch game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_SUPERSEDED:
-		select {
-		case <-ctx.Done(): // awaitReplaced has ended the node
-		case <-time.After(verdictWithin):
-		}
+		retry.Sleep(ctx, verdictWithin) // ctx ends when awaitReplaced has ended the node
 		if rejoin {
 			return fmt.Errorf("host: %s: %w", n.server, errNameTaken)
 		}

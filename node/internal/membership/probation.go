@@ -9,6 +9,7 @@ import (
 
 	"teahouse/node/placement"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/retry"
 )
 
 const (
@@ -74,12 +75,7 @@ func (n *Node) wantsLeadership() bool {
 
 // shedLeadership transfers the leaderships that this node has, or wins in an election, while it is on probation.
 func (n *Node) shedLeadership(ctx context.Context) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(shedEvery):
-		}
+	for retry.Sleep(ctx, shedEvery) {
 		if !n.onProbation(n.name) || n.leaving.Load() {
 			continue
 		}
@@ -92,6 +88,7 @@ func (n *Node) shedLeadership(ctx context.Context) error {
 			}
 		}
 	}
+	return nil
 }
 
 func truth(b bool) int {

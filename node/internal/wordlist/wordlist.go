@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"teahouse/pkg/chat"
+	"teahouse/pkg/retry"
 )
 
 // List is safe for concurrent use. The zero value has no file and no words.
@@ -55,12 +56,7 @@ func (l *List) read() error {
 
 // Run reads the file again whenever it changes, until ctx ends. An invalid file changes nothing.
 func (l *List) Run(ctx context.Context) error {
-	for l.path != "" {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(2 * time.Second):
-		}
+	for l.path != "" && retry.Sleep(ctx, 2*time.Second) {
 		info, err := os.Stat(l.path)
 		if err != nil || os.SameFile(info, l.seen) && info.Size() == l.seen.Size() && info.ModTime().Equal(l.seen.ModTime()) {
 			continue // it may be about to be replaced
