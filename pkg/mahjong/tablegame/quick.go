@@ -89,7 +89,7 @@ func appendDraw(b []byte, e *mahjong.Event, seen mahjong.Tile, wall int) []byte 
 	return b
 }
 
-// promptBytes encodes encodePrompt's message.
+// promptBytes encodes a mahjongpb.Prompt.
 func promptBytes(p *mahjong.Prompt, previews []mahjong.Preview) []byte {
 	b := make([]byte, 0, 32)
 	b = appendNumber(b, fieldPromptKind, int(p.Kind))
