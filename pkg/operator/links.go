@@ -139,9 +139,20 @@ func (l *Links) Mute(ctx context.Context, player game.PlayerID, lasts time.Durat
 	return l.Ask(ctx, link.MethodBan, &linkpb.Ban{Player: uint64(player), What: linkpb.Ban_MUTE, LastsMs: uint64(lasts.Milliseconds())}, new(linkpb.BanReply))
 }
 
-// Revoke makes a certificate worthless for all processes. serial is hexadecimal; until is its own end, for so long it is remembered.
+// Revoke revokes a certificate across the cluster. serial is hexadecimal; the revocation is kept until the certificate expires at until.
 func (l *Links) Revoke(ctx context.Context, serial string, until time.Time) error {
-	return l.Ask(ctx, link.MethodDistrust, &linkpb.Distrust{Certificate: &linkpb.Certificate{Serial: serial, UntilS: until.Unix()}}, new(linkpb.DistrustReply))
+	req := &linkpb.Distrust{Certificate: &linkpb.Certificate{Serial: serial, UntilS: until.Unix()}}
+	err := l.Ask(ctx, link.MethodDistrust, req, new(linkpb.DistrustReply))
+	if !errors.Is(err, game.ErrOutcomeUnknown) {
+		return err
+	}
+	// A revocation closes the links that use the certificate, perhaps the one that awaits its answer. A new link confirms it:
+	// either it has a renewed certificate, or the node refuses it as revoked.
+	again := l.askOnce(ctx, link.MethodDistrust, req, new(linkpb.DistrustReply))
+	if again == nil || strings.Contains(again.Error(), fmt.Sprintf("%s of %s is revoked", serial, l.Transport.Self())) {
+		return nil
+	}
+	return err
 }
 
 // Announce tells all players something, and returns its number.

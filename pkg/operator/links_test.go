@@ -3,6 +3,7 @@ package operator
 import (
 	"context"
 	"errors"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -83,4 +84,56 @@ func TestALostAnswerIsOutcomeUnknown(t *testing.T) {
 			t.Errorf("%s: repeated %d times: %v", name, n, err)
 		}
 	}
+}
+
+// The node closes the links of a revoked certificate before it answers.
+func TestRevokingTheCertificateOfTheLink(t *testing.T) {
+	ca := must(peer.NewAuthority("test"))
+	issue := func(role, dir string) *peer.Credentials {
+		dir = filepath.Join(dir, role)
+		if err := must(ca.Issue(role, role+"-1", time.Hour)).Write(dir); err != nil {
+			t.Fatal(err)
+		}
+		return must(peer.Load(dir, nil))
+	}
+	for _, outcome := range []string{"renewed", "locked out", "not applied"} {
+		own := issue(peer.RoleAdmin, t.TempDir())
+		l := &Links{Transport: must(peer.New(peer.Config{Credentials: own}))}
+		renewed := must(peer.New(peer.Config{Credentials: issue(peer.RoleAdmin, t.TempDir())}))
+		node := must(peer.New(peer.Config{Credentials: issue(peer.RoleNode, t.TempDir())}))
+		port, served := peertest.Port(t, node, "127.0.0.1:0"), make(chan error, 1)
+		var requests atomic.Int32
+		go func() {
+			served <- link.Serve(t.Context(), port, link.Config{Transport: node}, link.Handler{Request: func(c *link.Conn, req *linkpb.Request) {
+				switch {
+				case outcome == "not applied":
+					go c.Close()
+				case requests.Add(1) == 1:
+					go node.Revoke([]string{own.Serial()})
+				default:
+					c.Respond(req.Id, new(linkpb.Response))
+				}
+			}})
+		}()
+		t.Cleanup(func() { <-served })
+		l.Addresses = func() map[string]string {
+			if outcome == "renewed" && requests.Load() > 0 {
+				l.Transport = renewed
+			}
+			return map[string]string{"node-1": port.Addr().String()}
+		}
+		stop := l.Share()
+		err := l.Revoke(t.Context(), own.Serial(), own.Until())
+		stop()
+		if unknown := outcome == "not applied"; (err != nil) != unknown || errors.Is(err, game.ErrOutcomeUnknown) != unknown {
+			t.Errorf("%s: %v", outcome, err)
+		}
+	}
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
 }
