@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -280,15 +281,23 @@ func (c Client) send(ctx context.Context, method, path string, body []byte) (*ht
 	if errors.Is(classify(err), game.ErrOutcomeUnknown) {
 		return nil, inDoubt(method, err)
 	}
-	if err != nil || resp.StatusCode == http.StatusOK {
-		return resp, err
+	if err != nil {
+		return nil, err
+	}
+	contentType := resp.Header.Get("Content-Type")
+	if resp.StatusCode == http.StatusOK && !strings.HasPrefix(contentType, "text/html") {
+		return resp, nil
 	}
 	defer resp.Body.Close()
+	isProblem := strings.HasPrefix(contentType, "application/problem+json")
+	if !isProblem && slices.Contains([]int{http.StatusOK, http.StatusNotFound, http.StatusMethodNotAllowed}, resp.StatusCode) {
+		return nil, fmt.Errorf("%s does not serve this command: it is not a gateway's admin listener (gateway --admin), or the gateway runs an older release", c.Addr)
+	}
 	text, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	if err != nil {
 		return nil, inDoubt(method, err)
 	}
-	if resp.StatusCode >= http.StatusInternalServerError && !strings.HasPrefix(resp.Header.Get("Content-Type"), "application/problem+json") { // from a proxy
+	if resp.StatusCode >= http.StatusInternalServerError && !isProblem { // from a proxy
 		return nil, inDoubt(method, c.refusal(resp.Status, text))
 	}
 	return nil, c.refusal(resp.Status, text)

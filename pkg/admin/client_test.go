@@ -53,3 +53,22 @@ func TestALostAnswerIsOutcomeUnknown(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherServerIsNamed(t *testing.T) {
+	for name, answer := range map[string]http.HandlerFunc{
+		"the game's page":  func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "<!doctype html>") },
+		"no such route":    http.NotFound,
+		"only GET is open": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusMethodNotAllowed) },
+	} {
+		server := httptest.NewServer(answer)
+		c := Client{Addr: server.URL}
+		_, members := c.Nodes(t.Context(), nil)
+		_, queues := c.Queues(t.Context(), nil, false)
+		for _, err := range []error{members, queues, c.Rebuild(t.Context()), c.Bundle(t.Context(), io.Discard)} {
+			if err == nil || !strings.Contains(err.Error(), "admin listener") {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+		server.Close()
+	}
+}

@@ -60,6 +60,10 @@ func printLevel(w io.Writer, l operator.Level) error {
 			return err
 		}
 	}
+	if len(l.Gateways) == 0 {
+		_, err := fmt.Fprintln(w, "gateways are not listed: none is linked, or --server or the coordinator's leader runs release 0.5.0 or earlier")
+		return err
+	}
 	for _, name := range slices.Sorted(maps.Keys(l.Gateways)) {
 		supports := "runs release 0.5.0 or earlier"
 		if level := l.Gateways[name]; level != 0 {
