@@ -1,6 +1,8 @@
 package coordinator
 
 import (
+	"fmt"
+
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
@@ -32,6 +34,10 @@ func (c call) readWithdrawChallenges(f *linkpb.ChallengeFilter) (*coordpb.Comman
 	return &coordpb.Command{Body: &coordpb.Command_WithdrawChallenges{WithdrawChallenges: order}}, nil
 }
 
-func (c *Coordinator) withdrawChallengesReply(_ request, r state.Result) *linkpb.Response {
+func (c *Coordinator) withdrawChallengesReply(to request, r state.Result) *linkpb.Response {
+	id := to.command.GetWithdrawChallenges().GetFilter().GetId()
+	if r.Code == wirepb.Code_OK && id != 0 && r.Withdrawn() == 0 {
+		return &linkpb.Response{Code: wirepb.Code_NOT_FOUND, Detail: fmt.Sprint("found no waiting challenge ", id)}
+	}
 	return c.result(r.Code, &linkpb.WithdrawChallengesReply{Withdrawn: r.Withdrawn()})
 }

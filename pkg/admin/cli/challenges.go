@@ -33,25 +33,24 @@ func challengesCommand(t *target) *cobra.Command {
 }
 
 func withdrawCommand(t *target, filter *linkpb.ChallengeFilter, request func([]string) (proto.Message, error)) *cobra.Command {
-	var missed bool // stays false with --json, whose output has the count
-	return calling(t, &cobra.Command{
+	var dryRun bool
+	cmd := &cobra.Command{
 		Use: "withdraw [ID]", Short: "Withdraw a challenge, or all of a player or a network", Args: cobra.MaximumNArgs(1),
-		PreRunE: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 && filter.Challenger == 0 && filter.Network == 0 {
+		RunE: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case len(args) == 0 && filter.Challenger == 0 && filter.Network == 0:
 				return errors.New("name a challenge, or use --from or --network")
+			case dryRun:
+				return runCall(t, link.MethodChallenges, request, printChallenges)(cmd, args)
 			}
-			return nil
+			return runCall(t, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
+				fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
+			})(cmd, args)
 		},
-		PostRunE: func(*cobra.Command, []string) error {
-			if filter.Id != 0 && missed {
-				return fmt.Errorf("found no waiting challenge %d", filter.Id)
-			}
-			return nil
-		},
-	}, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
-		missed = r.Withdrawn == 0
-		fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
-	})
+	}
+	jsonFlag(cmd, new(bool))
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "only list the challenges that would be withdrawn")
+	return cmd
 }
 
 func printChallenges(w io.Writer, r *linkpb.ChallengesReply) {

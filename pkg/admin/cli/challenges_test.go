@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
 	"strings"
 	"testing"
 
@@ -13,26 +12,35 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// oneChallenge is a cluster in which only challenge 1 waits.
-type oneChallenge struct{ admin.Cluster }
+// askedMethod is a cluster that records the last call.
+type askedMethod struct {
+	admin.Cluster
+	call string
+}
 
-func (oneChallenge) Ask(_ context.Context, _ string, req, reply proto.Message) error {
-	if req.(*linkpb.ChallengeFilter).Id == 1 {
-		reply.(*linkpb.WithdrawChallengesReply).Withdrawn = 1
-	}
+func (c *askedMethod) Ask(_ context.Context, method string, req, _ proto.Message) error {
+	f := req.(*linkpb.ChallengeFilter)
+	c.call = fmt.Sprint(method, " ", f.Id, f.Challenger, f.Network)
 	return nil
 }
 
 func TestWithdrawChallenges(t *testing.T) {
 	for args, want := range map[string]string{
-		"1": "<nil>", "--from 7": "<nil>", "--network 7": "<nil>",
-		"999": "found no waiting challenge 999", "": "name a challenge, or use --from or --network",
+		"1":                         "cluster.withdraw-challenges 1 0 0: challenges withdrawn: 0",
+		"--from 7":                  "cluster.withdraw-challenges 0 7 0",
+		"--network 7":               "cluster.withdraw-challenges 0 0 7",
+		"1 --dry-run":               "cluster.challenges 1 0 0: no challenges",
+		"--from 7 --dry-run --json": "cluster.challenges 0 7 0: {",
+		"":                          ": Error: name a challenge, or use --from or --network",
 	} {
-		cmd := New(func(context.Context) (admin.Cluster, error) { return oneChallenge{}, nil })
+		var cluster askedMethod
+		var out strings.Builder
+		cmd := New(func(context.Context) (admin.Cluster, error) { return &cluster, nil })
 		cmd.SetArgs(strings.Fields("challenges withdraw " + args))
-		cmd.SetOut(io.Discard)
-		cmd.SetErr(io.Discard)
-		if got := fmt.Sprint(cmd.ExecuteContext(t.Context())); got != want {
+		cmd.SetOut(&out)
+		cmd.SetErr(&out)
+		cmd.ExecuteContext(t.Context())
+		if got := cluster.call + ": " + out.String(); !strings.HasPrefix(got, want) {
 			t.Errorf("%q: %s, want %s", args, got, want)
 		}
 	}

@@ -28,9 +28,14 @@ func moderationCommands(t *target) []*cobra.Command {
 
 // calling makes cmd call a published method with the request that its arguments give, and print the reply as text or JSON.
 func calling[R proto.Message](t *target, cmd *cobra.Command, method string, request func(args []string) (proto.Message, error), show func(io.Writer, R)) *cobra.Command {
-	var asJSON bool
-	jsonFlag(cmd, &asJSON)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+	jsonFlag(cmd, new(bool))
+	cmd.RunE = runCall(t, method, request, show)
+	return cmd
+}
+
+// runCall returns the RunE of calling.
+func runCall[R proto.Message](t *target, method string, request func(args []string) (proto.Message, error), show func(io.Writer, R)) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
 		req, err := request(args)
 		if err != nil {
 			return err
@@ -48,7 +53,7 @@ func calling[R proto.Message](t *target, cmd *cobra.Command, method string, requ
 		if err := asker.Ask(cmd.Context(), method, req, reply); err != nil {
 			return err
 		}
-		if asJSON {
+		if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
 			text, err := protojson.MarshalOptions{UseProtoNames: true, EmitDefaultValues: true, Indent: "  "}.Marshal(reply)
 			if err == nil {
 				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s\n", text)
@@ -59,7 +64,6 @@ func calling[R proto.Message](t *target, cmd *cobra.Command, method string, requ
 		show(w, reply)
 		return w.Flush()
 	}
-	return cmd
 }
 
 // inert keeps a player's text from moving the cursor, starting a line or reversing the output.
