@@ -36,9 +36,6 @@ func (s *Service) addProviders() error {
 		return err
 	}
 	for _, i := range issuers {
-		if _, err := idp.ReadSecret(i.SecretFile); err != nil {
-			return fmt.Errorf("--oidc-client-secret-file: %w", err)
-		}
 		calls, err := home.New(home.Config{Pool: make(slots, maxFlowCalls), Timeout: flowWithin, Logger: s.node.Logger})
 		if err != nil {
 			return err
@@ -47,6 +44,22 @@ func (s *Service) addProviders() error {
 		s.providers = append(s.providers, provider{i, idp.New(i.Config), calls})
 	}
 	return nil
+}
+
+// CheckSecrets verifies that the files with secrets are usable.
+func (c Config) CheckSecrets() error {
+	if c.SecretFile != "" {
+		if _, err := webhook.LoadSecrets(c.SecretFile, slog.New(slog.DiscardHandler)); err != nil {
+			return fmt.Errorf("--backend-secret-file: %w", err)
+		}
+	}
+	issuers, err := c.issuers()
+	for _, i := range issuers {
+		if _, err := idp.ReadSecret(i.SecretFile); err != nil {
+			return fmt.Errorf("--oidc-client-secret-file: %w", err)
+		}
+	}
+	return err
 }
 
 // CheckIssuers refuses settings in which an issuer without accounts replaces one with accounts, unless the operator

@@ -13,8 +13,11 @@ import (
 
 	"teahouse/node/app"
 	"teahouse/node/backend"
+	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/address"
+	"teahouse/node/internal/workers"
 	"teahouse/node/login"
+	"teahouse/node/retention"
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
@@ -157,20 +160,34 @@ type Machine struct {
 	Logs    vfs.FS // see store.Config.FS
 }
 
-func (c Config) withDefaults() (Config, error) {
+// Check validates the values of the settings. It reads no files, and accepts that required settings are missing.
+func (c Config) Check() error {
+	_, err := c.withDefaults()
+	return err
+}
+
+func (c Config) checkRequired() error {
 	for _, required := range []struct{ name, flag, value string }{
 		{"Certs", "certs", c.Certs}, {"Registry", "registry", c.Registry.Addr}, {"Database", "db", c.Database},
 		{"Data", "data", c.Data}, {"TokenKeyFile", "token-key-file", c.TokenKeyFile},
 	} {
 		if required.value == "" {
-			return c, fmt.Errorf("host: %s (--%s) is missing; --help describes the required settings", required.name, required.flag)
+			return fmt.Errorf("host: %s (--%s) is missing; --help describes the required settings", required.name, required.flag)
 		}
 	}
+	return nil
+}
+
+func (c Config) withDefaults() (Config, error) {
+	c.Archive = cmp.Or(c.Archive, inRing)
 	if err := cmp.Or(CheckTableLimits(c.MaxTables, c.MaxShardTables), c.MatchLimits.Validate()); err != nil {
 		return c, fmt.Errorf("host: %w", err)
 	}
-	if err := checkFeatures(c.Disable); err != nil {
+	if err := cmp.Or(checkFeatures(c.Disable), checkArchive(c.Archive), retention.CheckKeep(c.Keep), workers.Check(c.Workers), c.PasswordCost.Check()); err != nil {
 		return c, err
+	}
+	if len(c.Zone) > state.MaxServer {
+		return c, fmt.Errorf("host: --zone: must have at most %d bytes", state.MaxServer)
 	}
 	if err := c.Backend.Validate(); err != nil {
 		return c, fmt.Errorf("host: %w", err)
@@ -222,9 +239,6 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.WatchDelay == 0 {
 		c.WatchDelay = 3 * time.Minute
-	}
-	if c.Archive == "" {
-		c.Archive = inRing
 	}
 	if c.DesertedAfter == 0 {
 		c.DesertedAfter = shard.People().Deserted

@@ -1,11 +1,23 @@
 package host
 
 import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/spf13/pflag"
+
 	"teahouse/node/shard"
 	"teahouse/pkg/game"
+	"teahouse/pkg/peer"
+	"teahouse/pkg/token"
 	"teahouse/registry/connect"
 )
 
@@ -49,5 +61,59 @@ func TestMinFree(t *testing.T) {
 	c.MinFree = -1
 	if _, err := c.withDefaults(); err == nil {
 		t.Error("less than nothing is accepted")
+	}
+}
+
+func TestWrongSettingsLeaveTheDatabaseAlone(t *testing.T) {
+	t.Chdir(t.TempDir())
+	ca, err := peer.NewAuthority("test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	certificate, err := ca.Issue(peer.RoleNode, "node-1", time.Hour)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(certificate.Write("certs"), token.GenerateKeyFiles(".")); err != nil {
+		t.Fatal(err)
+	}
+	service := httptest.NewServer(http.NotFoundHandler())
+	defer service.Close()
+	const oidc = "--oidc-issuer https://ADDR --oidc-audience a --oidc-client-id a "
+	for wrong, want := range map[string]string{
+		"--keep chats=3":                       `"chats"`,
+		"--keep days=100,guests=200":           "at least as long",
+		"--workers login=3":                    "--workers",
+		"--password-memory 1":                  "--password-memory",
+		"--zone " + strings.Repeat("z", 300):   "--zone",
+		"--archive disk":                       "--archive",
+		"--archive folder:":                    "--archive",
+		"--archive ring:?quota=much":           "quota",
+		"--archive s3://b?endpoint=x":          "endpoint",
+		"--archive folder:session.key":         "--archive",
+		"--hidden-words none":                  "--hidden-words",
+		"--redis ADDR":                         "--redis",
+		"--redis-user u":                       "--redis",
+		"--registry teahouse://ADDR":           "--registry-token-file",
+		"--traces ADDR":                        "--traces",
+		"--backend-secret-file none":           "--backend-secret-file",
+		oidc + "--oidc-client-secret-file nil": "--oidc-client-secret-file",
+	} {
+		data := t.TempDir()
+		database := filepath.Join(data, "teahouse.db")
+		var c Config
+		flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+		c.AddFlags(flags)
+		args := strings.ReplaceAll("--certs certs --token-key-file session.key --registry ADDR "+wrong, "ADDR", service.Listener.Addr().String())
+		if err := flags.Parse(strings.Fields(args)); err != nil {
+			t.Fatal(err)
+		}
+		c.Data, c.Database, c.Machine.Logs = filepath.Join(data, "node"), "sqlite:"+database, vfs.NewMem()
+		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second) // a node that accepts the settings runs until then
+		err := Run(ctx, c)
+		cancel()
+		if _, absent := os.Stat(database); err == nil || !strings.Contains(err.Error(), want) || absent == nil {
+			t.Errorf("%.50s: %v; the database exists: %t", wrong, err, absent == nil)
+		}
 	}
 }

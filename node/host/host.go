@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -133,6 +134,9 @@ var ErrRemoved = membership.ErrRemoved
 // Run runs a node. When ctx ends, the node transfers its leaderships and leaves, within five seconds. When
 // Run returns, everything is closed; the error says why the node could not go on.
 func Run(ctx context.Context, cfg Config) error {
+	if err := cfg.checkRequired(); err != nil {
+		return err
+	}
 	cfg, err := cfg.withDefaults()
 	if err != nil {
 		return err
@@ -223,6 +227,35 @@ func run(ctx context.Context, settings *Config) (err error) {
 	defer n.page.serve(ctx, n.source(), n.member.WithClock)() // it ends before what it speaks of is closed
 	n.log.Info("listening", "link", links.address, "status", n.page.Addr(), "data", cfg.Data)
 
+	// Whatever a wrong setting can break is opened before the database, so that such a start migrates nothing.
+	if err := cmp.Or(cfg.Backend.CheckSecrets(), prepareFolder(cfg.Archive, address.Loopback(links.address))); err != nil {
+		return err
+	}
+	if err := n.words.Open(cfg.HiddenWords, n.log); err != nil {
+		return fmt.Errorf("host: --hidden-words: %w", err)
+	}
+	redis, err := cfg.openRedis(who.Cluster)
+	if err != nil {
+		return err
+	}
+	if redis != nil {
+		n.tries, n.redis = redis, redis
+		closers = append(closers, redis.Close)
+	}
+	cfg.Registry.Credentials, cfg.Registry.Insecure, cfg.Registry.Logger = creds, cfg.InsecurePeers, cfg.Logger
+	cfg.Registry.Known, cfg.Registry.Connect = filepath.Join(cfg.Data, knownFile), cfg.Machine.Connect
+	reg, err := connect.Open(cfg.Registry)
+	if err != nil {
+		return err
+	}
+	n.proposals = reg.Stats
+	closers = append(closers, reg.Close)
+	cfg.Traces.Role, cfg.Traces.Name, cfg.Traces.Logger = peer.RoleNode, who.Name, cfg.Logger
+	if n.tracer, err = tracing.Open(cfg.Traces); err != nil {
+		return fmt.Errorf("host: --traces: %w", err)
+	}
+	closers = append(closers, func() error { n.tracer.Close(); return nil })
+
 	if n.store, err = n.openStore(ctx); err != nil {
 		return err
 	}
@@ -233,7 +266,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err := n.migrate(ctx); err != nil {
 		return err
 	}
-	archives, err := n.openObjects(ctx, who.Cluster, address.Loopback(links.address))
+	archives, err := n.openObjects(ctx, who.Cluster)
 	if err != nil {
 		return err
 	}
@@ -249,22 +282,10 @@ func run(ctx context.Context, settings *Config) (err error) {
 	closers = append(closers, n.pools.Close)
 	n.pool, n.lookup, n.logins, n.talks, n.asked = n.pools["tables"], n.pools["lookups"], n.pools["logins"], n.pools["talks"], n.pools["objects"]
 
-	if err := n.words.Open(cfg.HiddenWords, n.log); err != nil {
-		return fmt.Errorf("host: --hidden-words: %w", err)
-	}
-
 	if n.cached, err = newCached(n); err != nil {
 		return err
 	}
 	closers = append(closers, n.cached.known.Close)
-	redis, err := cfg.openRedis(who.Cluster)
-	if err != nil {
-		return err
-	}
-	if redis != nil {
-		n.tries, n.redis = redis, redis
-		closers = append(closers, redis.Close)
-	}
 
 	n.old, err = retention.New(retention.Config{
 		Store: n.store, Leads: n.member.LeadsCoordinator, Keep: cfg.Keep, Logger: n.log,
@@ -279,14 +300,6 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	// Find the other nodes, and start the cluster with them unless it has started before.
 	n.page.waits("waiting for the nodes that start the cluster")
-	cfg.Registry.Credentials, cfg.Registry.Insecure, cfg.Registry.Logger = creds, cfg.InsecurePeers, cfg.Logger
-	cfg.Registry.Known, cfg.Registry.Connect = filepath.Join(cfg.Data, knownFile), cfg.Machine.Connect
-	reg, err := connect.Open(cfg.Registry)
-	if err != nil {
-		return err
-	}
-	n.proposals = reg.Stats
-	closers = append(closers, reg.Close)
 	self := registry.Instance{
 		// The id is the name, so that a node that comes back on another disk replaces the entry that
 		// the killed process has left.
@@ -304,12 +317,6 @@ func run(ctx context.Context, settings *Config) (err error) {
 	if err := n.loadCarryover(ctx); err != nil {
 		return err
 	}
-
-	cfg.Traces.Role, cfg.Traces.Name, cfg.Traces.Logger = peer.RoleNode, who.Name, cfg.Logger
-	if n.tracer, err = tracing.Open(cfg.Traces); err != nil {
-		return fmt.Errorf("host: --traces: %w", err)
-	}
-	closers = append(closers, func() error { n.tracer.Close(); return nil })
 
 	// Links in both directions, then the groups that use them.
 	n.page.waits("opening its log")

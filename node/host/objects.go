@@ -31,8 +31,37 @@ const (
 	inRing     = "ring:"
 )
 
-// openObjects opens the cluster's part of the store that Config.Archive names; nil = there is none. loopback is set if the node advertises a loopback address.
-func (n *node) openObjects(ctx context.Context, cluster string, loopback bool) (blobstore.Store, error) {
+// checkArchive validates Config.Archive without reaching the store.
+func checkArchive(address string) (err error) {
+	switch kind, rest, _ := strings.Cut(address, ":"); {
+	case address == inDatabase, kind == "folder" && rest != "":
+	case kind == "ring":
+		_, err = parseRing(address)
+	case kind == "s3":
+		_, err = s3.Open(address, "")
+	default:
+		err = fmt.Errorf("host: --archive %q: use ring:, folder:DIR, s3://BUCKET or %s", address, inDatabase)
+	}
+	return err
+}
+
+// prepareFolder creates the directory of a folder: archive. loopback is set if the node advertises a loopback address.
+func prepareFolder(archive string, loopback bool) error {
+	dir, isFolder := strings.CutPrefix(archive, "folder:")
+	if !isFolder {
+		return nil
+	}
+	if !loopback {
+		return errors.New("host: ARCHIVE_NOT_SHARED: a folder: archive works on one machine only, but this node advertises a non-loopback address; use --archive ring: or s3://…")
+	}
+	if err := keyfile.Folder(dir); err != nil {
+		return fmt.Errorf("host: --archive: %w", err)
+	}
+	return nil
+}
+
+// openObjects opens the cluster's part of the store that Config.Archive names; nil = there is none.
+func (n *node) openObjects(ctx context.Context, cluster string) (blobstore.Store, error) {
 	c := n.cfg
 	earlier := adopt.Config{Data: c.Data, Cluster: cluster, Logger: n.log, Places: func(ctx context.Context) ([]string, error) {
 		return awaitDatabase(ctx, n.log, func() ([]string, error) { return n.store.ArchivePlaces(ctx) })
@@ -49,16 +78,8 @@ func (n *node) openObjects(ctx context.Context, cluster string, loopback bool) (
 		return n.openRing(ctx, quota, earlier)
 	case kind == "s3":
 		return s3.Open(c.Archive, cluster)
-	case kind == "folder" && rest != "":
-		if !loopback {
-			return nil, errors.New("host: ARCHIVE_NOT_SHARED: a folder: archive works on one machine only, but this node advertises a non-loopback address; use --archive ring: or s3://…")
-		}
-		if err := keyfile.Folder(rest); err != nil {
-			return nil, fmt.Errorf("host: --archive: %w", err)
-		}
-		return adopt.Open(ctx, folder.Config{Dir: filepath.Join(rest, cluster), MinFree: uint64(c.MinFree)}, earlier)
 	}
-	return nil, fmt.Errorf("host: --archive %q: use ring:, folder:DIR, s3://BUCKET or %s", c.Archive, inDatabase)
+	return adopt.Open(ctx, folder.Config{Dir: filepath.Join(rest, cluster), MinFree: uint64(c.MinFree)}, earlier)
 }
 
 // parseRing reads ring:?quota=50GB.

@@ -27,6 +27,12 @@ const (
 	mostPasses        = 64
 )
 
+// Check validates the cost.
+func (c Cost) Check() error {
+	_, err := c.params()
+	return err
+}
+
 func (c Cost) params() (argon2id.Params, error) {
 	c.MiB, c.Passes = cmp.Or(c.MiB, 19), cmp.Or(c.Passes, 2)
 	if c.MiB < leastMiB || c.MiB > mostMiB || c.Passes < 1 || c.Passes > mostPasses {

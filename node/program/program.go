@@ -65,6 +65,8 @@ and rereads --config.`,
 				}
 				return err
 			},
+			// For --print-config, which replaces RunE: it first shows where a wrong value comes from, and then fails.
+			PostRunE: func(*cobra.Command, []string) error { return cfg.Check() },
 		}
 		cfg.AddFlags(cmd.Flags())
 		async.AddFlags(cmd.Flags())

@@ -121,12 +121,23 @@ func New(cfg Config) (*Keeper, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	k := &Keeper{cfg: cfg, stats: Stats{Gone: make(map[string]int64)}}
-	left := maps.Clone(cfg.Keep)
+	if err := k.configure(cfg.Keep); err != nil {
+		return nil, err
+	}
+	return k, nil
+}
+
+// CheckKeep validates Config.Keep.
+func CheckKeep(keep map[string]int) error { return new(Keeper).configure(keep) }
+
+// configure selects the kinds of data that expire, and sets their days.
+func (k *Keeper) configure(keep map[string]int) error {
+	left := maps.Clone(keep)
 	for _, one := range kinds() {
 		days, set := left[one.what]
 		if delete(left, one.what); set {
 			if one.usual == 0 || days != 0 && days < one.least {
-				return nil, fmt.Errorf("retention: %s for %d days: want %s", one.what, days, one.wants())
+				return fmt.Errorf("retention: %s for %d days: want %s", one.what, days, one.wants())
 			}
 			one.usual = days
 			if days == 0 {
@@ -136,7 +147,7 @@ func New(cfg Config) (*Keeper, error) {
 		k.kinds = append(k.kinds, one)
 	}
 	if days := k.Days(game.OldDays); days != 0 && days < k.Days(game.OldGuests) {
-		return nil, fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", game.OldDays, game.OldGuests)
+		return fmt.Errorf("retention: %s must be kept at least as long as %s, because they record who played", game.OldDays, game.OldGuests)
 	}
 	if len(left) > 0 {
 		var known []string
@@ -145,9 +156,9 @@ func New(cfg Config) (*Keeper, error) {
 				known = append(known, one.what)
 			}
 		}
-		return nil, fmt.Errorf("retention: unknown data kind %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
+		return fmt.Errorf("retention: unknown data kind %q: want one of %s", slices.Sorted(maps.Keys(left))[0], strings.Join(known, ", "))
 	}
-	return k, nil
+	return nil
 }
 
 func (k kind) wants() string {

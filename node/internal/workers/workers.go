@@ -154,14 +154,11 @@ type Pools map[string]*Pool
 
 // New takes sizes as Config.Workers has them.
 func New(sizes map[string]int, log *slog.Logger) (Pools, error) {
-	usual := usualWorkers()
-	for name, size := range sizes {
-		if usual[name] == 0 || size < 1 {
-			return nil, fmt.Errorf("host: --workers %s=%d: the size must be positive and the pool one of %s", name, size, strings.Join(slices.Sorted(maps.Keys(usual)), ", "))
-		}
+	if err := Check(sizes); err != nil {
+		return nil, err
 	}
 	all := make(Pools)
-	for name, size := range usual {
+	for name, size := range usualWorkers() {
 		p, err := ants.NewPool(cmp.Or(sizes[name], size))
 		if err != nil {
 			all.Close()
@@ -197,4 +194,15 @@ func (p Pools) Status() (all []Status) {
 		all = append(all, Status{name, w.pool.Cap(), w.pool.Running(), w.accepted.Load(), w.refused.Load(), queued})
 	}
 	return all
+}
+
+// Check validates the sizes for New.
+func Check(sizes map[string]int) error {
+	usual := usualWorkers()
+	for name, size := range sizes {
+		if usual[name] == 0 || size < 1 {
+			return fmt.Errorf("host: --workers %s=%d: the size must be positive and the pool one of %s", name, size, strings.Join(slices.Sorted(maps.Keys(usual)), ", "))
+		}
+	}
+	return nil
 }
