@@ -31,6 +31,9 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 
 ` + described(),
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if err := report.CheckMeasurable(files.thresholds, "overlap due_p99"); err != nil {
+				return err
+			}
 			run := report.Begin()
 			status, again, err := netlab.Enter()
 			if err != nil {

@@ -17,6 +17,7 @@ type result struct {
 	raw     any // as JSON; nil = it is in a file already
 	page    page.Page
 	figures map[string]float64
+	load    report.Load
 }
 
 // outputs are the files that a result goes to, and what it has to hold.

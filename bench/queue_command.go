@@ -18,6 +18,13 @@ func queueCommand(p *process.Process) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "queue", Short: "Load-test the queues and audit every ticket", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			unmeasured := "overlap recovery hand_wait_p99 generator_lag elections cpu_gateways cpu_nodes"
+			if cfg.Rate == 0 {
+				unmeasured += " due_p99"
+			}
+			if err := report.CheckMeasurable(out.thresholds, unmeasured); err != nil {
+				return err
+			}
 			run := report.Begin()
 			view := live.New(fmt.Sprintf("%d players in %d queues", cfg.Players, cfg.Queues))
 			view.Call(live.Words{Rate: "asked/s", Done: "tables matched", Over: "checking tickets"})

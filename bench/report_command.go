@@ -61,7 +61,7 @@ Figures for --threshold, which applies to the ratio to the first file:
 					return err
 				}
 				name := strings.TrimSuffix(filepath.Base(file), ".json")
-				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings})
+				all = append(all, report.Measured{Name: name, Figures: r.figures, Failure: r.page.Failure(), Warnings: r.page.Warnings, Load: r.load})
 			}
 			return report.Compare(cmd.OutOrStdout(), all, thresholds)
 		},

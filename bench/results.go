@@ -84,7 +84,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 }
 
 func swarmResult(s report.Summary) result {
-	return result{raw: s, page: page.Swarm(s), figures: s.Measured()}
+	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // queueResult has the figures of a swarm that a queue has too. A command counts as a move, a table as a hand.
@@ -119,7 +119,7 @@ func queueResult(s queue.Summary) result {
 		refused.Rows = append(refused.Rows, []string{what, fmt.Sprint(s.Refusals[what])})
 	}
 	p.Tables = []page.Table{tickets, refused}
-	return result{raw: s, page: p, figures: all.Measured()}
+	return result{raw: s, page: p, figures: all.Measured(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // chaosResult is a swarm's, with what became of each step of the plan.
@@ -152,7 +152,7 @@ func chaosResult(r chaos.Result) result {
 		})
 	}
 	p.Tables = append([]page.Table{steps}, p.Tables...)
-	return result{raw: r, page: p, figures: r.Summary.Measured()}
+	return result{raw: r, page: p, figures: r.Summary.Measured(), load: report.Load{Players: r.Summary.Players, Seconds: r.Summary.DurationS}}
 }
 
 // failoverResult has the figures of all tries together.
@@ -192,7 +192,14 @@ func failoverResult(r failover.Result) result {
 	for _, unknown := range []string{"match_wait_p50", "match_wait_p99", "moves_per_second", "refused"} {
 		delete(figures, unknown)
 	}
-	return result{raw: r, page: p, figures: figures}
+	var load report.Load
+	if r.Timeline != nil {
+		for _, point := range r.Timeline.Points {
+			load.Players = max(load.Players, point.Players)
+			load.Seconds += point.Length
+		}
+	}
+	return result{raw: r, page: p, figures: figures, load: load}
 }
 
 func optional(ms *float64) string {

@@ -31,6 +31,16 @@ func swarmCommand(p *process.Process) *cobra.Command {
 		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetGatewayMemory() // a swarm's heap is mostly connections too
+			unmeasured := "overlap recovery"
+			if cfg.Rate == 0 {
+				unmeasured += " due_p99"
+			}
+			if cfg.State == "" && len(cfg.Status) == 0 {
+				unmeasured += " elections cpu_gateways cpu_nodes memory_gateways memory_nodes"
+			}
+			if err := report.CheckMeasurable(out.thresholds, unmeasured); err != nil {
+				return err
+			}
 			run := report.Begin()
 			if !cmd.Flags().Changed("grace") {
 				cfg.Grace = 0 // the default, which the wind-down may extend

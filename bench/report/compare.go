@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"text/tabwriter"
 )
 
@@ -13,6 +14,17 @@ type Measured struct {
 	Figures  map[string]float64
 	Failure  string   // why the run failed its own checks; "" = it passed
 	Warnings []string // why its figures may mislead
+	Load     Load
+}
+
+// Load is what a run's counts and rates depend on.
+type Load struct {
+	Players int
+	Seconds float64
+}
+
+func (l Load) matches(other Load) bool {
+	return l.Players == other.Players && math.Abs(ratio(l.Seconds, other.Seconds)-1) <= notable
 }
 
 // notable is from where on a difference has a word of its own: less is mostly noise.
@@ -41,12 +53,20 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 				continue
 			}
 			r := ratio(a, b)
-			fmt.Fprintf(w, "\t%s\t%s\t%s", f.show(b), Number(r), f.verdict(r))
+			verdict := f.verdict(r)
+			if f.Unit == "" && !first.Load.matches(m.Load) {
+				verdict = ""
+			}
+			fmt.Fprintf(w, "\t%s\t%s\t%s", f.show(b), Number(r), verdict)
 		}
 		fmt.Fprintln(w)
 	}
 	broken := w.Flush()
 	for _, m := range all {
+		if !first.Load.matches(m.Load) {
+			fmt.Fprintf(out, "warning: %s: %d players for %.0f s, but %s had %d for %.0f s, so counts and rates are not comparable\n",
+				m.Name, m.Load.Players, m.Load.Seconds, first.Name, first.Load.Players, first.Load.Seconds)
+		}
 		for _, warning := range m.Warnings {
 			fmt.Fprintf(out, "warning: %s: %s\n", m.Name, warning)
 		}

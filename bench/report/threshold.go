@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 )
 
 // Threshold is a condition on a figure, such as p99<50ms.
@@ -58,6 +60,16 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 		all = append(all, t)
 	}
 	return all, nil
+}
+
+// CheckMeasurable refuses a threshold on one of the figures that a run will not measure, whose names are separated by spaces.
+func CheckMeasurable(all []Threshold, unmeasured string) error {
+	for _, t := range all {
+		if slices.Contains(strings.Fields(unmeasured), t.figure.Name) {
+			return fmt.Errorf("threshold %q: with these flags, this command does not measure %s (%s)", t.text, t.figure.Name, t.figure.About)
+		}
+	}
+	return nil
 }
 
 func (t Threshold) holds(v float64) bool {

@@ -76,3 +76,25 @@ func TestCompare(t *testing.T) {
 		}
 	}
 }
+
+func TestThresholdsOnUnmeasuredFigures(t *testing.T) {
+	all, _ := ParseThresholds([]string{"p99<1s", "overlap>=90"}, false)
+	if err := CheckMeasurable(all, "recovery due_p99"); err != nil {
+		t.Error(err)
+	}
+	if err := CheckMeasurable(all, "recovery overlap"); err == nil || !strings.Contains(err.Error(), "overlap>=90") {
+		t.Errorf("overlap is not measured: %v", err)
+	}
+}
+
+func TestCompareJudgesCountsOnlyUnderOneLoad(t *testing.T) {
+	first := Measured{Name: "a", Figures: map[string]float64{"p99": 1, "moves": 100}, Load: Load{Players: 12, Seconds: 30}}
+	for load, same := range map[Load]bool{{12, 31}: true, {11, 30}: false, {12, 60}: false, {12, 15}: false} {
+		var out strings.Builder
+		err := Compare(&out, []Measured{first, {Name: "b", Figures: map[string]float64{"p99": 2, "moves": 200}, Load: load}}, nil)
+		has := func(text string) bool { return strings.Contains(out.String(), text) }
+		if err != nil || !has("worse") || has("better") != same || has("warning: b") == same {
+			t.Errorf("%+v: %v\n%s", load, err, &out)
+		}
+	}
+}

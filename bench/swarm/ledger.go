@@ -40,7 +40,7 @@ func openLedger(ctx context.Context, t target.Target, dsn string, download downl
 
 func openStore(ctx context.Context, dsn string) (*gormstore.Store, error) {
 	return gormstore.Open(ctx, gormstore.Config{
-		DSN: dsn, Pool: gormstore.Pool{Timeout: askTimeout},
+		DSN: dsn, Existing: true, Pool: gormstore.Pool{Timeout: askTimeout},
 		Packed: func(context.Context, game.Pack, game.InPack) ([]byte, error) { return nil, errPacked },
 	})
 }

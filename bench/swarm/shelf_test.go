@@ -3,7 +3,6 @@ package swarm
 import (
 	"context"
 	"errors"
-	"path/filepath"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -17,7 +16,7 @@ import (
 func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
-		store, err := openStore(ctx, "sqlite:"+filepath.Join(t.TempDir(), "t.db"))
+		store, err := openStore(ctx, emptyDatabase(t))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -108,9 +108,26 @@ func TestCPUMeter(t *testing.T) {
 	}
 }
 
+// emptyDatabase returns the DSN of a SQLite file without tables.
+func emptyDatabase(t *testing.T) string {
+	file := filepath.Join(t.TempDir(), "t.db")
+	if err := os.WriteFile(file, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return "sqlite:" + file
+}
+
+func TestTheAuditCreatesNoDatabase(t *testing.T) {
+	dir := t.TempDir()
+	_, err := openLedger(t.Context(), target.Target{}, "sqlite:"+filepath.Join(dir, "t.db"), nil)
+	if files, _ := os.ReadDir(dir); !errors.Is(err, os.ErrNotExist) || len(files) > 0 {
+		t.Errorf("%v; created %v", err, files)
+	}
+}
+
 func TestLedger(t *testing.T) {
 	ctx := t.Context()
-	store, err := openStore(ctx, "sqlite:"+filepath.Join(t.TempDir(), "t.db"))
+	store, err := openStore(ctx, emptyDatabase(t))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -230,7 +230,7 @@ func (s *Supervisor) bornAs() (string, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), bornTimeout)
 	defer cancel()
-	store, err := gormstore.Open(ctx, gormstore.Config{DSN: s.dsn()})
+	store, err := gormstore.Open(ctx, gormstore.Config{DSN: s.dsn(), Existing: true})
 	if err == nil {
 		defer store.Close()
 		var birth game.Birth
