@@ -1,4 +1,14 @@
 # Raises the cluster level to the highest that the nodes support. After that, the previous release cannot run.
+- name: Check the inventory
+  hosts: localhost
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Refuse an inventory without machines
+      ansible.builtin.fail:
+        msg: The level was not changed. The group "teahouse" has no machine; check -i FILE, and any warnings above.
+      when: groups.teahouse | default([]) | length == 0
+
 - name: Raise the cluster level
   hosts: teahouse
   gather_facts: false
@@ -7,8 +17,8 @@
   tasks:
     - name: Raise it from the first machine
       vars:
-        leaving: "{{ groups.teahouse | map('extract', hostvars, 'teahouse_remove') | map('default', false) | map('ternary', true, false) }}"
-      when: inventory_hostname == groups.teahouse[leaving.index(false)]
+        leaving: "{{ ansible_play_hosts_all | map('extract', hostvars, 'teahouse_remove') | map('default', false) | map('ternary', true, false) }}"
+      when: inventory_hostname == ansible_play_hosts_all[leaving.index(false)]
       block:
         - name: Read the settings
           teahouse_state:

@@ -176,6 +176,11 @@ class WrongInventory(Case):
             with self.subTest(own=own), mock.patch.dict(self.hosts["node-3"], own):
                 self.refused(text)
 
+    def test_no_machine_of_a_first_install_is_dead(self):
+        self.add(2, 3)
+        self.hosts["node-3"]["inspection"] = {"msg": "No route"}
+        self.refused("No route. Check its ansible_host")
+
     def test_names(self):
         for name in ("operator", "10.0.0.1"):
             self.hosts = {name: next(iter(self.hosts.values()))}
@@ -329,6 +334,13 @@ class InstalledCluster(Case):
         self.refused("set teahouse_remove: dead")
         self.hosts["node-4"]["teahouse_remove"] = "dead"
         self.assertTrue(self.changes()["machines"]["node-4"]["drain"])
+
+    def test_only_a_member_can_be_dead(self):
+        self.add(5)
+        self.hosts["node-5"]["inspection"] = {"msg": "No route"}
+        self.refused("No route. Check its ansible_host")
+        del self.hosts["node-1"]["member_list"]  # without a list, it may be a member
+        self.refused("set teahouse_remove: dead")
 
     def test_registry_and_accounts_are_kept(self):
         with mock.patch.dict(self.shared, registry="127.0.0.1:8500"):

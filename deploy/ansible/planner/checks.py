@@ -214,7 +214,9 @@ def unreachable(cluster: Cluster, machine: Machine) -> Problems:
     is_gone = cluster.members is not None and machine.name not in cluster.members
     if machine.variables.get("remove") == "dead" or (machine.leaving and is_gone):
         return
-    advice = f"If it is lost for good, set {PREFIX}remove: dead"
+    advice = "Check its ansible_host, its ansible_user and your SSH access"
+    if not is_gone and any(m.installed for m in cluster.machines):
+        advice = f"If it is lost for good, set {PREFIX}remove: dead"
     yield f"cannot inspect {machine.name}: {machine.error.rstrip('.')}. {advice}"
 
 
