@@ -9,7 +9,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -202,6 +201,7 @@ func (c Client) Objects(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
+	isObject := strings.HasPrefix(r.URL.Path, "/objects/") && !r.URL.Query().Has("list-type") // it may be HTML
 	ctx, classify := httpcall.Track(r.Context())
 	r = r.Clone(ctx)
 	u := *base
@@ -211,6 +211,10 @@ func (c Client) Objects(r *http.Request) (*http.Response, error) {
 	resp, err := http.DefaultTransport.RoundTrip(r)
 	if errors.Is(classify(err), game.ErrOutcomeUnknown) {
 		return nil, inDoubt(r.Method, err)
+	}
+	if err == nil && !isObject && isPage(resp) {
+		resp.Body.Close()
+		return nil, c.wrongServer()
 	}
 	return resp, err
 }
@@ -284,14 +288,14 @@ func (c Client) send(ctx context.Context, method, path string, body []byte) (*ht
 	if err != nil {
 		return nil, err
 	}
-	contentType := resp.Header.Get("Content-Type")
-	if resp.StatusCode == http.StatusOK && !strings.HasPrefix(contentType, "text/html") {
+	if resp.StatusCode == http.StatusOK && !isPage(resp) {
 		return resp, nil
 	}
 	defer resp.Body.Close()
-	isProblem := strings.HasPrefix(contentType, "application/problem+json")
-	if !isProblem && slices.Contains([]int{http.StatusOK, http.StatusNotFound, http.StatusMethodNotAllowed}, resp.StatusCode) {
-		return nil, fmt.Errorf("%s does not serve this command: it is not a gateway's admin listener (gateway --admin), or the gateway runs an older release", c.Addr)
+	isProblem := strings.HasPrefix(resp.Header.Get("Content-Type"), "application/problem+json")
+	noRoute := resp.StatusCode == http.StatusNotFound && !isProblem
+	if noRoute || isPage(resp) || resp.StatusCode == http.StatusMethodNotAllowed {
+		return nil, c.wrongServer()
 	}
 	text, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	if err != nil {
@@ -301,6 +305,15 @@ func (c Client) send(ctx context.Context, method, path string, body []byte) (*ht
 		return nil, inDoubt(method, c.refusal(resp.Status, text))
 	}
 	return nil, c.refusal(resp.Status, text)
+}
+
+// isPage reports whether a response is a web page, such as the client port serves at any path.
+func isPage(resp *http.Response) bool {
+	return resp.StatusCode == http.StatusOK && strings.HasPrefix(resp.Header.Get("Content-Type"), "text/html")
+}
+
+func (c Client) wrongServer() error {
+	return fmt.Errorf("%s does not serve this command: it is not a gateway's admin listener (gateway --admin), or the gateway runs an older release", c.Addr)
 }
 
 func (c Client) refusal(status string, text []byte) error {

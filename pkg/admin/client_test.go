@@ -58,7 +58,7 @@ func TestAnotherServerIsNamed(t *testing.T) {
 	for name, answer := range map[string]http.HandlerFunc{
 		"the game's page":  func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "<!doctype html>") },
 		"no such route":    http.NotFound,
-		"only GET is open": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusMethodNotAllowed) },
+		"only GET is open": func(w http.ResponseWriter, _ *http.Request) { problem{Status: http.StatusMethodNotAllowed}.write(w) },
 	} {
 		server := httptest.NewServer(answer)
 		c := Client{Addr: server.URL}
@@ -70,5 +70,19 @@ func TestAnotherServerIsNamed(t *testing.T) {
 			}
 		}
 		server.Close()
+	}
+}
+
+func TestOnlyAnObjectMayBeAPage(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "<html></html>") }))
+	defer server.Close()
+	for path, accepted := range map[string]bool{"/objects/films/index.html": true, "/objects/films?list-type=2": false, "/manage/buckets": false} {
+		resp, err := Client{Addr: server.URL}.Objects(httptest.NewRequest(http.MethodGet, path, nil))
+		if (err == nil) != accepted {
+			t.Errorf("%s: %v", path, err)
+		}
+		if err == nil {
+			resp.Body.Close()
+		}
 	}
 }
