@@ -16,8 +16,9 @@ import (
 
 	"teahouse/deploy/internal/checkout"
 	"teahouse/gateway/edge"
-	"teahouse/node/host"
+	"teahouse/node/program"
 	"teahouse/pkg/logging"
+	"teahouse/pkg/process"
 )
 
 var update = flag.Bool("update", false, "write what is generated")
@@ -25,10 +26,10 @@ var update = flag.Bool("update", false, "write what is generated")
 // The table of settings says what the programs' flags say.
 func TestConfiguration(t *testing.T) {
 	var gateway edge.Flags
-	var node host.Config
-	flags := map[string]*pflag.FlagSet{"gateway": pflag.NewFlagSet("", pflag.ContinueOnError), "node": pflag.NewFlagSet("", pflag.ContinueOnError)}
+	node := program.Command()(new(process.Process)).Flags()
+	node.Lookup("async-teardown").DefValue = "true" // as on Linux with amd64
+	flags := map[string]*pflag.FlagSet{"gateway": pflag.NewFlagSet("", pflag.ContinueOnError), "node": node}
 	gateway.Add(flags["gateway"])
-	node.AddFlags(flags["node"])
 	for _, f := range flags {
 		new(logging.Config).AddFlags(f)
 	}
