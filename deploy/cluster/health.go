@@ -73,14 +73,18 @@ func (s State) Unhealthy(ctx context.Context) string {
 	return unhealthy(statuses)
 }
 
+// needsOtherBuild is the remedy for a node that does not start or has a halted group.
+const needsOtherBuild = "; upgrade to a binary and scripts that support the cluster's level and its open tables"
+
 // defect says what is wrong with a node that only another binary can fix, or returns "".
 func defect(name string, status host.Status) string {
 	for _, g := range status.Replicas {
 		if g.Halted != "" {
-			return fmt.Sprintf("group %d on %s is halted: %s", g.Group, name, g.Halted)
+			return fmt.Sprintf("group %d on %s is halted: %s", g.Group, name, g.Halted) + needsOtherBuild
 		}
 		if g.Incompatible > 0 && !g.CatchingUp { // the rest of the log may end these tables
-			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release",
+			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release. "+
+				"If this build is the right one, void the tables that a wrong one started with admin end-table (admin games and the node's log name them), and upgrade again",
 				g.Group, name, g.Incompatible, g.IncompatibleGames)
 		}
 	}

@@ -15,3 +15,10 @@ func TestPausedMatchesWarnAndStopNoRollout(t *testing.T) {
 		t.Errorf("warnings %q, defect %q", got, defect("a", leader))
 	}
 }
+
+func TestIncompatibleTablesNameBothRemedies(t *testing.T) {
+	got := defect("a", host.Status{Replicas: []host.GroupStatus{{Group: 1, Incompatible: 1}}})
+	if !strings.Contains(got, "roll back") || !strings.Contains(got, "admin end-table") {
+		t.Error(got)
+	}
+}

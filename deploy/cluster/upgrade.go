@@ -142,7 +142,7 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 	broken, statuses := make(map[string]string), s.Statuses(ctx)
 	for _, p := range s.Processes {
 		if p.Role == roleNode && p.PID == 0 {
-			broken[p.Name] = p.Name + " is down"
+			broken[p.Name] = p.Name + " is down" + needsOtherBuild
 		} else if what := defect(p.Name, statuses[p.Name]); what != "" {
 			broken[p.Name] = what
 		}
@@ -154,7 +154,7 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 func (c *Client) awaitRecovery(ctx context.Context, say func(string)) error {
 	return c.awaitStep(ctx, say, func(ctx context.Context, state State) (string, error) {
 		if broken := state.brokenNodes(ctx); len(broken) > 0 {
-			return "", fmt.Errorf("%s; to recover, upgrade again, with a binary and scripts that support the cluster's level and its open tables", strings.Join(slices.Sorted(maps.Values(broken)), "; "))
+			return "", errors.New(strings.Join(slices.Sorted(maps.Values(broken)), "; "))
 		}
 		return state.Unhealthy(ctx), nil
 	})

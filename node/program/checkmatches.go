@@ -23,7 +23,7 @@ a deploy. It fails if the build cannot continue one. The cluster may keep runnin
 		Example: "  node check-matches --db file:service.dsn --game \"node quiz.js\"",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if dsn == "" {
-				return errors.New("--db is required: name the database, such as file:service.dsn")
+				return errors.New("--db is required: name the database, such as file:service.dsn or sqlite:DATA/teahouse.db")
 			}
 			if err := scripts.Check(); err != nil {
 				return err

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"os"
 	"regexp"
 	"strings"
+	"syscall"
 
 	mysqldriver "github.com/go-sql-driver/mysql"
 
@@ -16,7 +18,26 @@ import (
 // maxDSN bounds a file with a DSN, in bytes.
 const maxDSN = 4096
 
-func readDSN(file string) (string, error) { return keyfile.ReadSecret(file, maxDSN) }
+func readDSN(file string) (string, error) {
+	dsn, err := keyfile.ReadSecret(file, maxDSN)
+	if err != nil && isSQLite(file) {
+		return "", fmt.Errorf("file: names a text file that holds a DSN, but this is a SQLite database; write sqlite:%s", file)
+	}
+	return dsn, err
+}
+
+// isSQLite reports whether a file begins as a SQLite database does.
+func isSQLite(file string) bool {
+	const header = "SQLite format 3\x00"
+	f, err := os.OpenFile(file, os.O_RDONLY|syscall.O_NONBLOCK, 0) // a named pipe must not block
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	start := make([]byte, len(header))
+	_, err = f.ReadAt(start, 0)
+	return err == nil && string(start) == header
+}
 
 // errDSN quotes nothing of the DSN, since any part of a malformed one may be its password.
 var errDSN = errors.New("invalid MySQL DSN: write mysql://USER:PASSWORD@HOST:PORT/DATABASE (with %25 for a % in the password) or mysql:USER:PASSWORD@tcp(HOST:PORT)/DATABASE")

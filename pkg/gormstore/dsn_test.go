@@ -4,6 +4,8 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -55,6 +57,24 @@ func FuzzParseMySQL(f *testing.F) {
 			t.Errorf("%+v, %v", c, err)
 		}
 	})
+}
+
+func TestDatabaseIsNoDSNFile(t *testing.T) {
+	for _, size := range []int{maxDSN, 2 * maxDSN} {
+		file := filepath.Join(t.TempDir(), "teahouse.db")
+		if err := os.WriteFile(file, append([]byte("SQLite format 3"), make([]byte, size-15)...), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := readDSN(file); err == nil || !strings.Contains(err.Error(), "sqlite:"+file) {
+			t.Errorf("%d bytes: %v", size, err)
+		}
+		if err := os.WriteFile(file, make([]byte, size), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := readDSN(file); err == nil || strings.Contains(err.Error(), "SQLite") {
+			t.Errorf("%d zeros: %v", size, err)
+		}
+	}
 }
 
 func TestTransient(t *testing.T) {

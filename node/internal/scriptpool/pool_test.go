@@ -412,8 +412,8 @@ func TestReload(t *testing.T) {
 	second := f.Describe().Build
 	for text, notice := range map[string]string{
 		"SyntaxError": "    SyntaxError",
-		strings.Replace(described, ":1}", ":2}", 1):         "game's seats, so restart",
-		strings.Replace(described, "}", `,"version":2}`, 1): "game's version, so restart",
+		strings.Replace(described, ":1}", ":2}", 1):             "game's seats, so restart",
+		strings.Replace(described, ":1}", `:2,"version":2}`, 1): "run local upgrade",
 	} {
 		f.save(text)
 		eventually(t, notice, func() bool { return f.said(notice) })

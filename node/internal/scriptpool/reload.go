@@ -3,6 +3,7 @@ package scriptpool
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -53,6 +54,9 @@ func (p *Pool) reload(ctx context.Context, build string) error {
 	}
 	if setting := fixedChange(p.Describe(), w.description); setting != "" {
 		p.discard(w)
+		if setting == "version" {
+			return errors.New("a node reports the game's version when it starts, so run local upgrade to apply this change")
+		}
 		return fmt.Errorf("queues depend on the game's %s, so restart the cluster to apply this change", setting)
 	}
 	p.adopt(ctx, w, build)
@@ -64,14 +68,14 @@ func fixedChange(a, b *script.Description) string {
 	switch {
 	case a.Name != b.Name:
 		return "name"
+	case max(a.Version, 1) != max(b.Version, 1): // before the settings that a new version may change
+		return "version"
 	case cmp.Or(a.MinSeats, a.MaxSeats) != cmp.Or(b.MinSeats, b.MaxSeats), cmp.Or(a.MaxSeats, a.MinSeats) != cmp.Or(b.MaxSeats, b.MinSeats):
 		return "seats"
 	case cmp.Or(a.Scoring, "points") != cmp.Or(b.Scoring, "points"):
 		return "scoring"
 	case !reflect.DeepEqual(a.Options, b.Options):
 		return "options"
-	case max(a.Version, 1) != max(b.Version, 1): // a node reports it at its start, and new tables get that one
-		return "version"
 	case (a.Moves || a.Bot) != (b.Moves || b.Bot):
 		return "bots"
 	case !reflect.DeepEqual(a.Teams, b.Teams):

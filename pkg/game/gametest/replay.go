@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -18,6 +19,9 @@ import (
 
 // resumedSteps is how far a hand is played from each snapshot but its first.
 const resumedSteps = 4
+
+// errFieldLost is a difference that no new version makes compatible.
+var errFieldLost = errors.New("the field is missing or has another type")
 
 // Replay checks that g plays the hands that Record wrote to dir as their versions did, both from the deal and from their
 // snapshots. Accepted moves, turns, the number of events, scores and carried values must be the same.
@@ -83,6 +87,9 @@ func (r recording) replay(g game.Game) error {
 	}
 	for n, hand := range r.Hands {
 		if err := guarded(func() error { return replayer{g, r.Version, hand}.replay() }); err != nil {
+			if errors.Is(err, errFieldLost) {
+				advice = "renaming, removing or retyping breaks running tables under any version: add a field instead, or delete this file if its version was never deployed"
+			}
 			return fmt.Errorf("hand %d (%d seats, rules %s): %w\n%s", n, hand.Seats, hand.Rules, err, advice)
 		}
 	}
@@ -191,7 +198,12 @@ func extends(path string, old, now any) error {
 	case map[string]any:
 		if now, ok := now.(map[string]any); ok {
 			for _, key := range slices.Sorted(maps.Keys(old)) {
-				if err := extends(path+"."+key, old[key], now[key]); err != nil {
+				value, has := now[key]
+				retyped := value != nil && reflect.TypeOf(value) != reflect.TypeOf(old[key])
+				if lost := !has || retyped; lost && old[key] != nil {
+					return fmt.Errorf("%s.%s: %w", path, key, errFieldLost)
+				}
+				if err := extends(path+"."+key, old[key], value); err != nil {
 					return err
 				}
 			}

@@ -1,6 +1,7 @@
 package typed_test
 
 import (
+	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
@@ -82,6 +83,22 @@ func TestRecordedHandsFindIncompatibleChanges(t *testing.T) {
 	} {
 		if err := gametest.Replay(release(c.version, c.change), dir); (err == nil) != (c.says == "") || err != nil && !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s: %v, want %q", name, err, c.says)
+		}
+	}
+	for name, snapshot := range map[string]string{"renamed": `{"Turn":0,"Total":0}`, "retyped": `{"Turn":0,"Sum":"0"}`} {
+		for version := range uint32(2) {
+			changed := typed.New(typed.Game[json.RawMessage, int, any]{
+				Name: "climb", MinSeats: 2, Version: version + 1,
+				Setup:  func(typed.Table) json.RawMessage { return []byte(snapshot) },
+				Active: func(_ *json.RawMessage, seat int) bool { return seat == 0 },
+				Moves:  func(*json.RawMessage, int) []int { return []int{1, 2} },
+				Move:   func(typed.Table, *json.RawMessage, int, int) error { return nil },
+				View:   func(*json.RawMessage, int) any { return map[string]int{"turn": 0} },
+				Result: func(*json.RawMessage) ([]int64, bool) { return nil, false },
+			})
+			if err := gametest.Replay(changed, dir); err == nil || !strings.Contains(err.Error(), "add a field instead") || strings.Contains(err.Error(), "raise") {
+				t.Errorf("a %s field in version %d: %v", name, version+1, err)
+			}
 		}
 	}
 	if err := os.Truncate(filepath.Join(dir, "climb.v1.json.gz"), 100); err != nil {
