@@ -194,7 +194,7 @@ type GroupStatus struct {
 	Matches int `json:"matches" help:"Correspondence matches in the shard. They do not count as tables."`
 	Paused  int `json:"paused_matches" help:"Correspondence matches that are paused because their game is failing or missing."`
 
-	Unchecked    int  `json:"unchecked_matches" help:"Scripted correspondence matches that this node's script has not checked yet, or cannot check because its worker library is too old."`
+	Unchecked    int  `json:"unchecked_matches" help:"Scripted correspondence matches that this node's script has not checked yet, or cannot check (an old library, or varying views)."`
 	ClocksPaused bool `json:"match_clocks_paused" help:"1 while admin matches pause is in effect."`
 
 	MatchBytes int64 `json:"match_bytes" metric:"gauge" help:"Estimated memory of the shard's correspondence matches on this replica; see --max-shard-match-bytes."`
