@@ -115,7 +115,7 @@ func (g *checkedGame) add(id game.TableID, err error) {
 		g.whyUnchecked = err
 	default:
 		if errors.Is(err, script.ErrViewFieldMissing) {
-			err = fmt.Errorf("%w; only a rollback may remove one, so a node will not stop this release", err)
+			err = fmt.Errorf("%w; only a rollback may remove one, and nodes do not check this", err)
 		}
 		g.failed++
 		if len(g.failures) < namedFailures {
