@@ -84,7 +84,7 @@ func defect(name string, status host.Status) string {
 		}
 		if g.Incompatible > 0 && !g.CatchingUp { // the rest of the log may end these tables
 			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release. "+
-				"If this build is the right one, void the tables that a wrong one started with admin end-table (admin games and the node's log name them), and upgrade again",
+				"If this build is the right one, void the tables that a wrong one started with admin end-table (the node's log names them, and admin games once they pause), and upgrade again",
 				g.Group, name, g.Incompatible, g.IncompatibleGames)
 		}
 	}

@@ -79,6 +79,8 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		}
 	}
 	if err := c.upgradeNodes(ctx, state, nodes, say); err != nil {
+		// The error advises voiding paused matches, so admin games must no longer list those that this release resumes.
+		_ = c.awaitResumed(ctx)
 		return err
 	}
 	for _, name := range gateways {
