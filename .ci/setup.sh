@@ -11,6 +11,7 @@ command -v mariadbd >/dev/null || missing+=(mariadb-server)    # the stores' con
 command -v redis-server >/dev/null || missing+=(redis-server)      # the boards' contract on a real server
 command -v npm >/dev/null || missing+=(nodejs npm)                # the browser client
 command -v "${CHROMIUM:-/usr/bin/chromium}" >/dev/null || missing+=(chromium fonts-noto-cjk)
+command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null || missing+=(chromium-headless-shell)
 command -v python3 >/dev/null || missing+=(python3)               # the Python example game
 command -v tmux >/dev/null || missing+=(tmux)                     # the game in a terminal
 for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy nginx:nginx prometheus:promtool rclone:rclone s3cmd:s3cmd \

@@ -1,6 +1,6 @@
 // A browser and what every test asks of a page: no error, no message of the content policy, nothing that axe finds.
 import axe from "axe-core";
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Browser, type Page } from "playwright-core";
@@ -31,8 +31,16 @@ export const named = ({ size, theme, language }: Look) => `${size}-${theme}-${la
 /** touch: a small screen is a phone's or a tablet's. */
 export const touch = ({ size }: Look) => Number(size.split("x")[0]) <= 1024;
 
-export const launch = (): Promise<Browser> =>
-  chromium.launch({ executablePath: process.env.CHROMIUM || "/usr/bin/chromium", args: ["--no-sandbox"] });
+const headlessShell = "/usr/bin/chromium-headless-shell";
+
+/**
+ * Starts Chromium's headless shell if it is installed: the same engine, without the browser window that costs seconds of CPU for each
+ * context. The shell has no notifications, so their test asks for the full browser, which .ci/long uses throughout.
+ */
+export function launch({ full = rounds > 0 } = {}): Promise<Browser> {
+  const installed = full || !existsSync(headlessShell) ? "/usr/bin/chromium" : headlessShell;
+  return chromium.launch({ executablePath: process.env.CHROMIUM || installed, args: ["--no-sandbox"] });
+}
 
 /** open gives a page of its own user, and the list that its errors go to. */
 export async function open(browser: Browser, look: Look): Promise<{ page: Page; errors: string[] }> {

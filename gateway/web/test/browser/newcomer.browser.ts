@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { launch } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
@@ -21,8 +22,10 @@ test("a newcomer sits at a table with two taps, on a phone with 1 Mbit/s and 300
   await player.page.context().close();
 });
 
-test("who looks elsewhere is told of his table, also where a page may show no notification itself", async () => {
-  const player = await Player.enter(on, { size: "390x844", theme: "night", language: "en", still: true }, async (page) => {
+test("who looks elsewhere is told of his table, also where a page may show no notification itself", async ({ onTestFinished }) => {
+  const browser = await launch({ full: true });
+  onTestFinished(() => browser.close());
+  const player = await Player.enter({ ...on, browser }, { size: "390x844", theme: "night", language: "en", still: true }, async (page) => {
     await page.context().grantPermissions(["notifications"]);
     await page.addInitScript(() => {
       window.Notification = new Proxy(Notification, {
