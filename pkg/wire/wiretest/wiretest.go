@@ -10,11 +10,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
+
+var methods = sync.OnceValue(wire.NewMethods)
 
 // Answered fails the test if the protocol's definition does not list code among the answers to method:
 // the (terms) in methods.proto, the (where) of the code. A node may also answer what its gateway keeps
@@ -24,7 +27,7 @@ func Answered(t testing.TB, method string, code wirepb.Code) {
 	if code == wirepb.Code_OK {
 		return
 	}
-	m, known := wire.NewMethods().Lookup(method)
+	m, known := methods().Lookup(method)
 	if !known || m.MayAnswer(code) || slices.Contains(wire.Wheres(code), wirepb.Where_BETWEEN_NODES) ||
 		code == wirepb.Code_SESSION_FORGOTTEN {
 		return
@@ -36,7 +39,7 @@ func Answered(t testing.TB, method string, code wirepb.Code) {
 // has a bound in its code tests it with this, so that the words stay true.
 func Bounded(t testing.TB, method string, bounds ...int64) {
 	t.Helper()
-	m, known := wire.NewMethods().Lookup(method)
+	m, known := methods().Lookup(method)
 	if !known {
 		t.Fatalf("no method is called %q", method)
 	}
