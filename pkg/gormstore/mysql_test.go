@@ -44,7 +44,13 @@ func TestMySQL(t *testing.T) {
 	defer t.Run("Abandoned", abandon(t, fresh(t), fresh(t)))
 	root := look(t, server.DSN(""))
 	recorded(t, root)
-	storetest.Run(t, func(t *testing.T) storetest.Opener { return opener(t, service(t)) })
+	// Creating the tables and accounts takes longer than most of the contract's tests, so those share them.
+	shared := fresh(t)
+	sharedService := accounts(t, shared)[gormstore.Service]
+	storetest.Run(t, func(t *testing.T) storetest.Opener {
+		empty(t, look(t, shared))
+		return opener(t, sharedService)
+	})
 	t.Run("Settlements", func(t *testing.T) { testSettlements(t, service(t)) })
 	t.Run("Points", func(t *testing.T) { testPoints(t, service(t)) })
 	t.Run("Enforcement", func(t *testing.T) { testEnforcement(t, service(t)) })

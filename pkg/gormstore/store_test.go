@@ -60,8 +60,23 @@ func sqliteDSN(t *testing.T) string {
 	return "sqlite:" + filepath.Join(t.TempDir(), "tea house?50%.db") // no character has a special meaning
 }
 
+// migratedSQLite runs the migrations once, and returns a function that gives a test its own copy of the result.
+func migratedSQLite(t *testing.T) func(*testing.T) string {
+	original := sqliteDSN(t)
+	s := open(t, original)
+	must(t, errors.Join(s.Migrate(t.Context()), s.Close()))
+	data, err := os.ReadFile(strings.TrimPrefix(original, "sqlite:"))
+	must(t, err)
+	return func(t *testing.T) string {
+		dsn := sqliteDSN(t)
+		must(t, os.WriteFile(strings.TrimPrefix(dsn, "sqlite:"), data, 0o600))
+		return dsn
+	}
+}
+
 func TestSQLite(t *testing.T) {
-	storetest.Run(t, func(t *testing.T) storetest.Opener { return opener(t, sqliteDSN(t)) })
+	migrated := migratedSQLite(t)
+	storetest.Run(t, func(t *testing.T) storetest.Opener { return opener(t, migrated(t)) })
 	t.Run("MigrateAtOnce", func(t *testing.T) { testMigrateAtOnce(t, sqliteDSN(t)) })
 	t.Run("Settlements", func(t *testing.T) { testSettlements(t, sqliteDSN(t)) })
 	t.Run("Existing", func(t *testing.T) {
