@@ -207,6 +207,22 @@ func TestOnlyAValueReplacesTheCarriedOne(t *testing.T) {
 	}
 }
 
+func TestTrialNamesTheEndingThatFails(t *testing.T) {
+	g := potting(func(d *potGame) {
+		d.DrawOffers = true
+		d.AfterHand = func(_ typed.Table, _ *pot, e game.Ending) typed.Outcome {
+			if e.Reason == game.ByDraw {
+				panic("no winner")
+			}
+			return typed.Outcome{}
+		}
+	})
+	err := newTrial(g).Endings(setupOf(t, g, gamecase.Case{Seats: 2}))
+	if want := `the ending {"reason":"draw","scores":[0,0],"totals":[0,0]}: panic: no winner`; !strings.Contains(fmt.Sprint(err), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
 func TestReseat(t *testing.T) {
 	g := potting(func(d *potGame) {
 		d.OpenSeats = true

@@ -193,9 +193,14 @@ func (t *Trial) changeGuests(r *Round, first []game.Player, turn int) error {
 
 // play plays and closes the current hand, whose style sets in at a step. It reports whether the round is over.
 func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
+	var asked game.Ending
 	defer func() {
 		if value := recover(); value != nil {
 			err = fmt.Errorf("panic: %v\n%s", value, debug.Stack())
+		}
+		if err != nil && asked.Reason != "" {
+			text, _ := json.Marshal(asked) // numbers and a constant
+			err = fmt.Errorf("after the ending %s: %w", text, err)
 		}
 	}()
 	binary.BigEndian.PutUint64(r.Setup.Seed[:], t.Rand.Uint64())
@@ -224,7 +229,7 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	o, err := r.End(h)
+	o, err := r.End(notingHand{h, &asked})
 	if err != nil {
 		return false, err
 	}
@@ -235,6 +240,17 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	t.notePlaces(r, &o)
 	continues, err := r.Close(h)
 	return !continues, err
+}
+
+// notingHand notes the ending that its rules are asked about.
+type notingHand struct {
+	game.Hand
+	asked *game.Ending
+}
+
+func (h notingHand) Conclude(e game.Ending) (game.Conclusion, error) {
+	*h.asked = e
+	return game.Conclude(h.Hand, e)
 }
 
 // notePlaces notes whether the rules let a seat overtake another that still plays by forfeiting.

@@ -133,6 +133,10 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 	}
 }
 
+// OutdatedLibrary is the warning for a worker that does not declare the check request, as no library up to release 0.5.0 does.
+const OutdatedLibrary = "the worker library is outdated: it ignores api and afterHand, and cannot check matches; " +
+	`to update it, create a project with "local new" and follow its README.md`
+
 // Function names a request as the author of a script knows it. afterHand is as in script.Description.
 func Function(op script.Op, afterHand bool) string {
 	switch {

@@ -102,7 +102,7 @@ func (p *player) playTable(s game.Setup, print func(string)) error {
 	print(p.Summary())
 	if ended {
 		print(fmt.Sprint("the rules ended a round after hand ", hands))
-	} else if game.TraitsOf(p.Game).Policy.EndsRound {
+	} else if game.TraitsOf(p.Game).Policy.EndsRound && !s.OpenSeats {
 		print(fmt.Sprintf("a round was not over after hand %d; --hands plays more", hands))
 	}
 	return nil

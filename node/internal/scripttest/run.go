@@ -102,6 +102,10 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 			return fmt.Errorf("%w\n%s", err, w.last())
 		}
 	}
+	if !g.Checks() {
+		print(g.Name() + ": warning: " + scriptpool.OutdatedLibrary)
+		advice.Add(1)
+	}
 	verdict := ": ok"
 	if p.warn(print) || advice.Load() > 0 {
 		verdict += ", but see the warnings above"
@@ -160,7 +164,11 @@ func (w *traced) Call(ctx context.Context, r *script.Request) (*script.Reply, er
 // last describes the last request, so that the author can repeat it.
 func (w *traced) last() string {
 	r := &w.request
-	text := fmt.Sprintf("the last call: %s for seat %d, options %s", scriptpool.Function(r.Op, w.Describe().AfterHand), r.Seat, r.Options)
+	text := "the last call: " + scriptpool.Function(r.Op, w.Describe().AfterHand)
+	if r.Op != script.Conclude {
+		text += fmt.Sprint(" for seat ", r.Seat)
+	}
+	text += fmt.Sprintf(", options %s", r.Options)
 	if r.Totals != nil {
 		text += fmt.Sprintf(", hand %d, totals %s", r.Hand, r.Totals)
 	}
