@@ -55,7 +55,11 @@ func (r *run) inRound(message proto.Message) {
 			r.inRound(body)
 		}
 	case *wirepb.Opened:
-		m.Hands = uint32(r.hands())
+		policy := game.TraitsOf(r.table.Game()).Policy
+		m.Hands, m.OpenEnded = uint32(r.hands()), r.setup.OpenSeats
+		if policy != nil && policy.EndsRound {
+			m.OpenEnded = true
+		}
 	case *wirepb.Seating:
 		if len(m.Totals) == r.setup.Seats {
 			m.Totals = r.totals()

@@ -27,11 +27,11 @@ type duelGame = typed.Game[duel, int64, duel]
 // duelling is the source of a game that any seat ends by naming its score. A negative total finishes a seat.
 type duelling struct {
 	edited
-	open bool
+	open, noAfterHand bool
 }
 
 func (d *duelling) Games(context.Context) ([]game.Game, error) {
-	return []game.Game{typed.New(duelGame{
+	def := duelGame{
 		Name: "duel", MinSeats: 2, MaxSeats: 4, OpenSeats: d.open,
 		Setup: func(t typed.Table) duel {
 			s := duel{Seen: string(t.Carried), Scores: make([]int64, t.Seats), Over: string(t.Data) == `"dealt"`}
@@ -52,7 +52,11 @@ func (d *duelling) Games(context.Context) ([]game.Game, error) {
 		AfterHand: func(t typed.Table, _ *duel, e game.Ending) typed.Outcome {
 			return typed.Outcome{Carry: fmt.Sprint(e.Reason, t.Totals)}
 		},
-	})}, nil
+	}
+	if d.noAfterHand {
+		def.AfterHand = nil
+	}
+	return []game.Game{typed.New(def)}, nil
 }
 
 func (a author) sees(want string) {
@@ -111,6 +115,15 @@ func TestPlayersComeAndGo(t *testing.T) {
 	a.sees(`result[0 0 8]\" 1@1=5 4@4=8"`)
 	if o := a.s.overview(); len(o.Guests) != 2 || o.Seats[1].Player != 4 || o.Seats[1].Name != "Player 3" {
 		t.Errorf("the page has %+v and %+v", o.Guests, o.Seats)
+	}
+}
+
+func TestFramesLearnThatHandsAreOnlyALimit(t *testing.T) {
+	for source, want := range map[*duelling]bool{{}: true, {open: true, noAfterHand: true}: true, {noAfterHand: true}: false} {
+		r := newAuthor(t, source, new(console)).s.run
+		if seat, public := r.view(0, 1).GetOpened(), r.publicView().GetOpened(); seat.GetOpenEnded() != want || public.GetOpenEnded() != want {
+			t.Errorf("the frames show %v and %v", seat, public)
+		}
 	}
 }
 

@@ -32,7 +32,7 @@
   const table = $derived(current.table!);
   const people = $derived(sitters(table));
   const own = $derived(table.seats[table.seat]);
-  const plays = $derived(!table.ended && !table.released && !own?.resigned && !own?.finished);
+  const plays = $derived(!table.ended && !table.released && !own?.resigned && !own?.left && !own?.finished);
   const question = $derived(table.question);
   const moves = $derived(question?.moves ?? []);
   // A prompt's own clock would mislead if the phase ends first.

@@ -70,7 +70,7 @@
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
       </a>
       <h1>{[playedAt(table), table.hand > 0 ? (table.openEnded ? handName(table.hand, table) : t("handOf", { hand: table.hand, hands: table.hands })) : ""].filter(Boolean).join(" · ")}</h1>
-      <p>{delay}</p>
+      {#if watching.delay > 0}<p>{delay}</p>{/if}
     </header>
     <Felt seats="">
       {#if table.gomoku}
