@@ -102,7 +102,7 @@ class Outcome:
     place. Those of the last hand stand, also for seats that have resigned.
     """
 
-    carry: Any = None  # private JSON, which the next hand gets as Table.carried
+    carry: Any = None  # private JSON for the next Table.carried; None keeps the earlier value
     round_over: bool = False  # this hand is the round's last
     places: Sequence[int] | None = None  # None: the totals and the resignations decide
 
