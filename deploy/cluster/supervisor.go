@@ -313,7 +313,7 @@ func (s *Supervisor) notice(text string) {
 	defer s.mu.Unlock()
 	if text != s.lastNotice || time.Since(s.noticedAt) > 5*time.Second {
 		s.lastNotice, s.noticedAt = text, time.Now()
-		fmt.Fprintln(s.cfg.Output, text)
+		fmt.Fprintln(s.cfg.Output, s.runnable(text))
 	}
 }
 

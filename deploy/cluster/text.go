@@ -62,6 +62,19 @@ func playURL(address string) string {
 	return "http://" + net.JoinHostPort(host, port)
 }
 
+// stateFlag returns what a command needs to find this cluster.
+func (s *Supervisor) stateFlag() string {
+	if usual, err := StateFile(); err != nil || usual != s.cfg.State {
+		return " --state " + s.cfg.State
+	}
+	return ""
+}
+
+// runnable completes the admin commands that a node's message has on indented lines of their own.
+func (s *Supervisor) runnable(text string) string {
+	return strings.ReplaceAll(text, "\n  admin ", "\n  "+invocation.Local()+s.stateFlag()+" admin ")
+}
+
 // explain prints which process listens where and what to type next.
 func (s *Supervisor) explain() {
 	state, out := s.State(), s.cfg.Output
@@ -78,10 +91,7 @@ func (s *Supervisor) explain() {
 	fmt.Fprintf(out, "Play: %s\n", playURL(state.Address))
 	fmt.Fprintf(out, "Dashboard: %s\n", state.Dashboard())
 	explainTLS(out, state)
-	flag := ""
-	if usual, err := StateFile(); err != nil || usual != s.cfg.State {
-		flag = " --state " + s.cfg.State
-	}
+	flag := s.stateFlag()
 	play, local := invocation.Bench()+" swarm"+flag, invocation.Local()
 	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // somebody else's games, and his module
 		play = "connect your client to " + state.Address

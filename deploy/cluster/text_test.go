@@ -1,6 +1,20 @@
 package cluster
 
-import "testing"
+import (
+	"strings"
+	"testing"
+
+	"teahouse/pkg/invocation"
+)
+
+func TestNoticesHaveRunnableCommands(t *testing.T) {
+	var out strings.Builder
+	s := &Supervisor{cfg: Config{State: "own.json", Output: &out}}
+	s.notice("An admin can raise it:\n  admin level raise")
+	if want := "An admin can raise it:\n  " + invocation.Local() + " --state own.json admin level raise\n"; out.String() != want {
+		t.Errorf("got %q, want %q", &out, want)
+	}
+}
 
 func TestPlayURL(t *testing.T) {
 	for address, want := range map[string]string{

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/catalog"
 	"teahouse/node/internal/guard"
+	"teahouse/node/internal/scriptpool"
 	"teahouse/pkg/game"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/link/linkpb"
@@ -85,4 +87,30 @@ func (n *node) warnUnqueued() {
 				"A cluster keeps the queues of its first start: add one with \"admin queues set\", or use a new --data directory.", name))
 		}
 	}
+}
+
+// adviseOnStart tells a local cluster's console, once, of outdated worker libraries and of what the cluster has kept from an earlier
+// start. It waits until this node leads the coordinator, because other replicas may be behind.
+func (n *node) adviseOnStart(ctx context.Context) error {
+	tick := time.NewTicker(100 * time.Millisecond)
+	defer tick.Stop()
+	for known := false; !known || !n.member.ServesCoordinator(); {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-tick.C:
+			_, known = n.coord.Unqueued(nil)
+		}
+	}
+	for _, pool := range n.scripts {
+		if d := pool.Describe(); !d.Checks {
+			n.cfg.Scripts.Notice(d.Name + ": warning: " + scriptpool.OutdatedLibrary)
+		}
+	}
+	queues, _ := n.coord.QueuesFile() // the games have checked the rules, which are JSON
+	start := catalog.Start{Level: n.cfg.levels().Max, File: n.cfg.Queues, Queues: n.queues, Own: n.ownGames()}
+	for _, text := range start.Differences(n.clusterLevel(), queues) {
+		n.cfg.Scripts.Notice(text)
+	}
+	return nil
 }

@@ -26,6 +26,9 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 			n.cfg.Ready(map[string]string{"link": self.LinkAddr, "status": n.page.Addr()})
 		},
 	}
+	if n.cfg.Scripts.Notice != nil {
+		tasks.Services = append(tasks.Services, n.adviseOnStart)
+	}
 	for _, s := range n.services.Running {
 		if s.Run != nil {
 			tasks.Services = append(tasks.Services, s.Run)
