@@ -626,7 +626,11 @@ function queueStageOf({ joining, ticket, bound, table, match }: ClientState): Qu
   return bound !== 0n && !table && match === undefined ? "matched" : undefined;
 }
 
-const autoPlays = ({ table }: ClientState): boolean => !!table && !table.ended && !table.released && !!table.seats[table.seat]?.autoPlay;
+function autoPlays({ table }: ClientState): boolean {
+  const seat = table?.seats[table.seat];
+  const gone = table?.ended || table?.released || seat?.resigned || seat?.left;
+  return !gone && !!seat?.autoPlay;
+}
 
 const standbyOf = ({ standby }: ClientState): Standby | undefined => standby && { reason: standby.reason, turns: standby.turns };
 

@@ -116,6 +116,17 @@ test("matches open one after another, and a reconnect returns to the open one on
   expect([...new Set(views)]).toEqual([5, 10, 20]);
 });
 
+test.each([{ resigned: [true, false] }, { statuses: [{ seat: 0, left: true }] }])("a player who has gone is not on auto-play: %j", async (gone) => {
+  const c = await Cluster.online(live);
+  const view = { opened: { game: "quiz", json: true, seats: [{ player: 1n }, { player: 2n }] }, hand: 1, game: json(5), autoPlay: [true, false] };
+  c.push(Push_Kind.SNAPSHOT, live, 4n, TableViewSchema, view);
+  await pass();
+  expect(c.client.autoPlay).toBe(true);
+  c.push(Push_Kind.SNAPSHOT, live, 5n, TableViewSchema, { ...view, ...gone });
+  await pass();
+  expect(c.client.autoPlay).toBe(false);
+});
+
 test("closing a match detaches, and its move in doubt is still resent", async () => {
   const c = await Cluster.online();
   await c.client.openMatch(10n);

@@ -75,7 +75,7 @@ export interface Ending {
 
 /** What the end of a hand means for its round. */
 export interface Outcome {
-  /** Private JSON, which the next hand gets as Table.carried. */
+  /** Private JSON, which the next hand gets as Table.carried. If it is absent or null, the earlier value stays. */
   carry?: unknown;
   /** This hand is the round's last. */
   roundOver?: boolean;

@@ -13103,7 +13103,10 @@ function queueStageOf({ joining, ticket, bound, table, match }) {
 	if (ticket) return "waiting";
 	return bound !== 0n && !table && match === void 0 ? "matched" : void 0;
 }
-var autoPlays = ({ table }) => !!table && !table.ended && !table.released && !!table.seats[table.seat]?.autoPlay;
+function autoPlays({ table }) {
+	const seat = table?.seats[table.seat];
+	return !(table?.ended || table?.released || seat?.resigned || seat?.left) && !!seat?.autoPlay;
+}
 var standbyOf = ({ standby }) => standby && {
 	reason: standby.reason,
 	turns: standby.turns

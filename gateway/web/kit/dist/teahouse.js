@@ -9035,7 +9035,11 @@ function nd({ name: e, stakes: t, hands: n, untimed: r, modes: i, turnMs: a, rat
 function rd({ joining: e, ticket: t, bound: n, table: r, match: i }) {
 	return e ? "joining" : t ? "waiting" : n !== 0n && !r && i === void 0 ? "matched" : void 0;
 }
-var id = ({ table: e }) => !!e && !e.ended && !e.released && !!e.seats[e.seat]?.autoPlay, ad = ({ standby: e }) => e && {
+function id({ table: e }) {
+	let t = e?.seats[e.seat];
+	return !(e?.ended || e?.released || t?.resigned || t?.left) && !!t?.autoPlay;
+}
+var ad = ({ standby: e }) => e && {
 	reason: e.reason,
 	turns: e.turns
 }, od = {
