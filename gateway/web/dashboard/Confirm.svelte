@@ -37,7 +37,7 @@
   {#if field?.choices}
     <label class="stack">{field.label} <select class="field" bind:value>{#each field.choices as [choice, label] (choice)}<option value={choice}>{label}</option>{/each}</select></label>
   {:else if field}
-    <label class="stack">{field.label} <input class="field" bind:value maxlength="500" /></label>
+    <label class="stack">{field.label} <input class="field" bind:value maxlength={field.maxLength} /></label>
   {/if}
   {#if secret}<p role="status"><code>{secret}</code></p>{/if}
   {#if done}<p role="status">{done}</p>{/if}

@@ -10,7 +10,7 @@
     desk.confirm({
       title: t("titled", { what: t("endTable"), name: place(id) }),
       says: t("endTableSays"),
-      field: { label: t("endTableReason") },
+      field: { label: t("endTableReason"), maxLength: 200 },
       act: (reason) => live.post("rpc/end-table", { table: id, reason }).then(ended),
     });
   }

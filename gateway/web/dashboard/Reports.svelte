@@ -20,7 +20,7 @@
     });
   });
 
-  const resolve = (r: Report) => desk.confirm({ title: t("resolve"), says: t("resolveSays"), field: { label: t("note") }, act: (note) => live.post("rpc/resolve", { id: r.id, note }) });
+  const resolve = (r: Report) => desk.confirm({ title: t("resolve"), says: t("resolveSays"), field: { label: t("note"), maxLength: 500 }, act: (note) => live.post("rpc/resolve", { id: r.id, note }) });
   const reopen = (r: Report) => desk.confirm({ title: t("reopen"), says: t("reopenSays"), act: () => live.post("rpc/resolve", { id: r.id, reopen: true }) });
   function takeDown(r: Report) {
     const line = r.lines.find((l) => l.reported)!;

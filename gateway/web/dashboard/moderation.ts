@@ -43,7 +43,7 @@ export interface Clip { id: string; player: string; name: string; title: string;
 export interface Question {
   title: string;
   says: string;
-  field?: { label: string; choices?: readonly (readonly [value: string, label: string])[] };
+  field?: { label: string; maxLength?: number; choices?: readonly (readonly [value: string, label: string])[] };
   act: (value: string) => Promise<unknown>;
   reveal?: (result: unknown) => string;
   /** Describes the result. The dialog stays open unless that is empty. */

@@ -20,7 +20,7 @@ import { offers } from "./lobby/offers";
   import { keep, settings, type Wish } from "./settings.svelte";
   import { needsSession } from "./standby/needs";
   import { isOptional, isPractice, vacate } from "./table/leave";
-  import { count, explain, gameSettings, moment, t } from "./texts";
+  import { count, explain, gameSettings, t } from "./texts";
   import { follow } from "./theme.svelte";
   import { toast } from "./toasts.svelte";
   import Toasts from "./Toasts.svelte";
@@ -81,7 +81,6 @@ import { offers } from "./lobby/offers";
   $effect(() => {
     if (page === "table" && !seated && !standby && (online || met)) untrack(() => route.go($client.room ? "room" : "lobby"));
   });
-  $effect(() => (bound !== 0n && !seat?.ended ? attention.wake() : undefined));
   $effect(() => ((player && page !== "table" && !inMatch) || page === "rules" ? client.watchQueues() : undefined));
   $effect.pre(() => void (offered.queues = [...$client.queues, ...($client.correspondence ?? [])]));
 
@@ -227,9 +226,7 @@ import { offers } from "./lobby/offers";
         </section>
       {/if}
       {#if $client.maintenance !== undefined}
-        <p class="card soon" role="status">
-          {$client.maintenance > Date.now() ? t("maintenanceAt", { time: moment($client.maintenance) }) : t("maintenanceNow")}
-        </p>
+        <Later quiet part={() => import("./queue/Maintenance.svelte")} props={{ starts: $client.maintenance }} />
       {/if}
       {#if page === "profile"}
         <Later part={() => import("./profile/Profile.svelte")} props={{ client, player }} />
@@ -282,11 +279,6 @@ import { offers } from "./lobby/offers";
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s3) var(--s4);
-    max-width: 1240px;
-    margin: 0 auto var(--s4);
-    padding-block: var(--s3);
-  }
-  .soon {
     max-width: 1240px;
     margin: 0 auto var(--s4);
     padding-block: var(--s3);

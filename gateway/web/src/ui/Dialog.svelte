@@ -49,7 +49,7 @@
     color: var(--text);
     box-shadow: var(--shadow);
     width: min(560px, calc(100vw - 2 * var(--s4)));
-    max-height: calc(100dvh - 2 * var(--s4));
+    max-height: max(40dvh, 100dvh - 2 * var(--toasts, var(--s4))); /* see Toasts */
     overscroll-behavior: contain;
   }
   dialog::backdrop {

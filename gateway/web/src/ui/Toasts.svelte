@@ -19,9 +19,20 @@
     return () => void modals.splice(modals.indexOf(self), 1);
   });
   $effect(dropStale);
+
+  /** Dialogs read --toasts, and keep that much of the window free above and below them. Only one that is too high for the rest changes. */
+  function reserve(box: HTMLElement) {
+    if (!modal || !topmost || !toasts.at(-1)) return;
+    const { style } = document.documentElement;
+    const frame = requestAnimationFrame(() => style.setProperty("--toasts", `${box.getBoundingClientRect().bottom}px`));
+    return () => {
+      cancelAnimationFrame(frame);
+      style.removeProperty("--toasts");
+    };
+  }
 </script>
 
-<div class="toasts" aria-live="polite">
+<div class="toasts" aria-live="polite" {@attach reserve}>
   {#each topmost ? toasts : [] as toast (toast.id)}
     <div class="toast">
       <span>{toast.text}</span>
@@ -54,15 +65,15 @@
     max-width: calc(100vw - 2 * var(--s4));
     pointer-events: none;
   }
-  /* Toasts start below what heads the screen: a table's header, a page's title, a table's header with its strip, a dialog's title. */
+  /* Toasts start below what heads the screen: a table's header, a page's title, a table's header with its strip. */
   :global(body:has(.frame)) .toasts {
     --header: 76px;
   }
   :global(body:has(.strip)) .toasts {
     --header: 104px;
   }
-  :global(dialog) .toasts {
-    --header: 84px;
+  :global(body dialog[open]) .toasts {
+    --header: 4px;
   }
   .toast {
     display: flex;

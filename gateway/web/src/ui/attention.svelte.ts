@@ -1,4 +1,4 @@
-// How the page gets somebody back who looks elsewhere, and keeps the screen on while he plays.
+// How the page gets the attention of a player who is looking elsewhere.
 interface Ways {
   sound: number;
   notify: boolean;
@@ -63,27 +63,5 @@ export class Attention {
       tone.start();
       tone.stop(audio.currentTime + 1.3);
     }
-  }
-
-  /** wake keeps the screen on until the function that it returns is called. The lock ends whenever the page is hidden. */
-  wake(): () => void {
-    let lock: WakeLockSentinel | undefined;
-    let over = false;
-    const take = async () => {
-      if (document.hidden || over) return;
-      try {
-        lock = await navigator.wakeLock?.request("screen");
-        if (over) void lock?.release();
-      } catch {
-        // The battery is low, or the browser does not want to: one can play all the same.
-      }
-    };
-    void take();
-    document.addEventListener("visibilitychange", take);
-    return () => {
-      over = true;
-      document.removeEventListener("visibilitychange", take);
-      void lock?.release();
-    };
   }
 }

@@ -30,6 +30,9 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await ann.page.locator("nav a").first().press("?"); // a toast must work over a modal dialog
   await ann.page.locator("dialog").waitFor();
   await bob.tap(".button:has-text('Add friend')");
+  await ann.page.locator("dialog .toast").first().waitFor();
+  const edge = (selector: string, side: "top" | "bottom") => ann.page.locator(selector).last().evaluate((e, at) => e.getBoundingClientRect()[at], side);
+  await expect.poll(async () => (await edge("dialog", "top")) - (await edge("dialog .toast", "bottom")), { timeout: 5000 }).toBeGreaterThan(-1);
   await ann.tap("dialog .toast:has-text('Bob sent you a friend request') .button");
   await ann.tap("dialog header button");
   await bob.page.locator(".toast", { hasText: "now friends" }).waitFor();

@@ -125,7 +125,7 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
   });
 });
 
-test.for(["1366x768", "1920x1080", "360x640"])("the gomoku grid has all its lines at %s", async (size, { expect }) => {
+test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lines, room for wide names, and Resign off turn at %s", async (size, { expect }) => {
   const { page } = await open(browser, { size, theme: "night", language: "en" });
   await page.goto(`${base}?state=gomoku`);
   const board = (await page.locator(".board").screenshot()).toString("base64");
@@ -139,6 +139,17 @@ test.for(["1366x768", "1920x1080", "360x640"])("the gomoku grid has all its line
     return [crossed(canvas.getImageData(margin, between, length, 1)), crossed(canvas.getImageData(between, margin, 1, length))];
   }, board);
   expect(lines).toEqual([15, 15]);
+
+  const change = (fields: string) => page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, ${fields} } }))`);
+  await change(`chairs: 2, question: undefined, gomoku: { ...s.table.gomoku, turn: 1 }, seats: s.table.seats.map((seat) => ({ ...seat, name: "W".repeat(32) }))`);
+  const right = (selector: string) => page.locator(selector).evaluateAll((all) => Math.max(...all.map((e) => e.getBoundingClientRect().right)));
+  expect(await right(".side :is(.plate, .time, .ask, .ask b)")).toBeLessThanOrEqual(await right(".side"));
+  await page.click("[data-call=quit]");
+  await page.click("[data-call=resign]");
+  await page.getByText("when your turn comes").waitFor();
+  expect(await page.evaluate("client.asked")).not.toContainEqual(["place"]);
+  await change("question: { number: 9n, gomoku: true, askedAt: 0, deadline: 0, reserveUntil: 0 }");
+  await expect.poll(() => page.evaluate("client.asked")).toContainEqual(["place"]);
   await page.context().close();
 });
 

@@ -104,6 +104,9 @@ test("two gomoku players agree to a draw", async () => {
     await p.tap(".hero .choices > :last-child label:has([value='1'])"); // one hand
   }
   await Promise.all([ann, bob].map((p) => p.tap(".hero .main")));
+  await ann.page.locator("[data-call=offerDraw]").waitFor();
+  await ann.page.addInitScript(() => localStorage.clear()); // like a device that has not joined the queue
+  await ann.page.reload();
   await ann.tap("[data-call=offerDraw]");
   await bob.page.locator("[data-call=acceptDraw]").waitFor();
   await bob.check("draw-offered");
@@ -114,5 +117,8 @@ test("two gomoku players agree to a draw", async () => {
   await ann.tap("[data-call=acceptDraw]");
   await shown(ann, "[data-ending=draw]", "Draw by agreement");
   expect(await ann.page.locator("dialog .place").allInnerTexts()).toEqual(["=", "="]);
+  await shown(ann, "dialog footer .last", "New game");
+  await ann.tap("dialog footer > .button");
+  await shown(ann, "tbody small", "Draw"); // in Recent hands
   expect([ann.wrong, bob.wrong]).toEqual([{}, {}]);
 });

@@ -114,7 +114,7 @@
         {#if drawStatus(table)}<p role="status">{drawStatus(table)}</p>{/if}
         {#if question && chosen?.prompt === question.number}
           {@const { move } = chosen}
-          <p class="sure" role="status">{common("confirmPlay", { move: label(move) })}</p>
+          <p role="status">{common("confirmPlay", { move: label(move) })}</p>
           <div class="row">
             <!-- The focus goes to the harmless button, so that a repeated key sends nothing. -->
             <button class="button" onclick={() => (chosen = undefined)} {@attach (button) => button.focus()}>{site("cancel")}</button>
@@ -207,7 +207,8 @@
     white-space: normal;
     overflow-wrap: anywhere;
   }
-  .sure {
+  h2,
+  p {
     overflow-wrap: anywhere;
   }
   summary {

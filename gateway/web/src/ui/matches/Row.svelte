@@ -54,7 +54,7 @@
       {#if facts}<span class="quiet">{facts}</span>{/if}
       {#if deadline > 0}
         <span class="quiet" data-deadline>
-          <b class:bad={match.yourTurn && deadline - now < longTime}>{t("left", { time: roughly(deadline - now) })}</b> ·
+          <b class:bad={match.yourTurn && deadline - now < longTime}>{t(deadline - now < 60_000 ? "lastMinute" : "left", { time: roughly(deadline - now) })}</b> ·
           <time datetime={new Date(deadline).toISOString()}>{t("until", { time: moment(deadline) })}</time>
         </span>
       {/if}

@@ -16,8 +16,13 @@ export const isYourTurn = (m: Match): boolean => m.state === Match_State.OPEN &&
 export const names = (m: Match, seats = m.seats.map((_, seat) => seat)): string =>
   seats.filter((seat) => seat !== m.seat).map((seat) => playerName(m.seats[seat]?.name)).join(common("listed"));
 
-/** A game's name for players. The built-in games have translated ones. */
-export const gameName = (game: string, title: string): string => (!["gomoku", "mahjong"].includes(game) && title) || nameOf(game);
+const builtIn = [{ id: "gomoku", title: "Gomoku" }, { id: "mahjong", title: "Sichuan mahjong" }];
+
+/** A game's name for players. The built-in games have translated ones. A notice may have only the title, and then game is "". */
+export function gameName(game: string, title: string): string {
+  const known = builtIn.find((g) => (game ? g.id === game : g.title === title));
+  return known ? nameOf(known.id) : title || nameOf(game);
+}
 
 export function titleOf(m: Match): string {
   if (!m.game) return t("unknownGame", { id: String(m.id) });

@@ -10,6 +10,7 @@ export const en = {
   newGame: "New game",
   against: "{game} with {names}",
   left: "{time} left",
+  lastMinute: "Less than a minute left",
   until: "until {time}",
   waitsFor: "Waiting for {names}",
   handOf: "Hand {hand} of {hands}",

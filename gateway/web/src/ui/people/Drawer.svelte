@@ -127,7 +127,7 @@
     }}
   >
     <Emotes disabled={busy} say={(emote) => say({ emote })} />
-    <input class="field" bind:this={field} bind:value={text} maxlength="400" autocomplete="off" aria-label={t("write")} placeholder={t("write")} />
+    <input class="field" bind:this={field} bind:value={text} maxlength="200" autocomplete="off" aria-label={t("write")} placeholder={t("write")} />
     <button class="button" disabled={busy || !text.trim()}>{t("send")}</button>
   </form>
 </aside>

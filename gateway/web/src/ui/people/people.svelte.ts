@@ -94,11 +94,11 @@ export class People {
   }
 
   /** Does something that may be refused, and says why. */
-  async #try<T>(work: Promise<T>, call?: Call): Promise<T | undefined> {
+  async #try<T>(work: Promise<T>, call?: Call, about?: string): Promise<T | undefined> {
     try {
       return await work;
     } catch (err) {
-      toast(this.refusal(err, call));
+      toast(this.refusal(err, call), { about });
       return undefined;
     }
   }
@@ -383,7 +383,7 @@ export class People {
     this.at = undefined;
   }
 
-  /** Says something where the drawer is open; false = it was refused, and the player knows why. */
+  /** Sends a message to the drawer's conversation; false = it was rejected, and a toast says why. */
   async say(what: { text?: string; emote?: ChatLine_Emote }): Promise<boolean> {
     const { at } = this;
     if (at === undefined) return false;
@@ -392,7 +392,10 @@ export class People {
       near(at)
         ? this.#talk(at, { key, ...what })
         : this.#ask("chat.say", SayRequestSchema, { to: at, key, ...what }, SayReplySchema),
+      calls.chat,
+      "rejected message",
     );
+    if (said) retract("rejected message");
     if (said?.line && this.at === at) this.#hear(said.line);
     return said !== undefined;
   }

@@ -1,10 +1,13 @@
 import { create, type DescMessage, type MessageInitShape } from "@bufbuild/protobuf";
 import { beforeEach, expect, test } from "vitest";
+import { Refused } from "../../engine/outcome";
 import type { Client, Told } from "../../net/client";
 import { starting } from "../../net/late";
 import {
-  BlockedReplySchema, ChatLineSchema, EnterChatReplySchema, Friend_State, FriendSchema, FriendsReplySchema, NewsReplySchema, SaidSchema, TalksReplySchema, type Said,
+  BlockedReplySchema, ChatLineSchema, EnterChatReplySchema, Friend_State, FriendSchema, FriendsReplySchema, NewsReplySchema, SaidSchema, SayReplySchema, TalksReplySchema,
+  type Said,
 } from "../../proto/people";
+import { Code } from "../../proto/wire";
 import { fake } from "../../states/fake";
 import { clear, toasts } from "../toasts.svelte";
 import { peopleOf } from "./people.svelte";
@@ -73,4 +76,15 @@ test("nobody hears at the table whom he has blocked, also before he has opened t
   o.says(4n, 2n, { case: "table", value: 5n });
   await new Promise((done) => setTimeout(done));
   expect(toasts.map((toast) => toast.text)).toEqual(["player 4: !"]);
+});
+
+test("a message that is sent removes the toast about a rejected one", async () => {
+  const o = online();
+  o.people.at = 2n;
+  const rejected = o.people.say({ text: "\u200b" });
+  o.next("chat.say").refused(new Refused(Code.BAD_REQUEST));
+  expect([await rejected, toasts.length]).toEqual([false, 1]);
+  const sent = o.people.say({ text: "hi" });
+  await o.answer("chat.say", SayReplySchema, {});
+  expect([await sent, toasts.length]).toEqual([true, 0]);
 });

@@ -1,8 +1,10 @@
 <script lang="ts">
-  import { nameOf } from "../lobby/names.svelte";
+  import { nameOf, offered } from "../lobby/names.svelte";
   import { isReachable } from "../people/reach";
   import { address } from "../route.svelte";
+  import { t as seats } from "../seats/words";
   import { count, moment, playerName, t as common } from "../texts";
+  import { placeShown } from "./place";
   import { t } from "./words";
 
   interface Line {
@@ -26,6 +28,12 @@
     if (!game) return where;
     return [queue, nameOf(game)].includes(where) ? nameOf(game) : `${nameOf(game)} · ${where}`;
   }
+
+  /** Whether a hand's queue plays its game only at open tables. */
+  function isOpen({ game, queue }: Line): boolean {
+    const modes = offered.queues.find(({ name }) => name === queue)?.modes.filter((mode) => mode.game === game) ?? [];
+    return modes.length > 0 && modes.every((mode) => mode.openSeats);
+  }
 </script>
 
 <table>
@@ -34,10 +42,11 @@
   </thead>
   <tbody>
     {#each hands as line (line.id)}
+      {@const place = placeShown(line, hands)}
       <tr>
         <td>{moment(Number(line.finishedUnixMs))}</td>
         <td>
-          {played(line)}{line.hand ? ` · ${common("hand", { n: line.hand })}` : ""}
+          {played(line)}{isOpen(line) ? ` · ${seats("openTable")}` : ""}{line.hand ? ` · ${common("hand", { n: line.hand })}` : ""}
           {#if line.opponents?.length}
             <span data-opponents>
               {t("against")}
@@ -48,7 +57,7 @@
           {#if line.table}<a href={address("replay", `${line.table}.${line.hand}`)}>{common("replay")}</a>{/if}
         </td>
         <td class={line.score < 0n ? "bad" : line.score > 0n ? "good" : ""}>{line.queue === "uploaded" ? "" : count(line.score, true)}
-          {#if line.place}<small>{t("placed", { place: line.place })}</small>{/if}
+          {#if place}<small>{place === "draw" ? seats("draw") : t("placed", { place })}</small>{/if}
           {#if line.ratingChange !== undefined}<small>{t("ratingChange", { change: count(line.ratingChange, true) })}</small>{/if}
         </td>
       </tr>

@@ -25,6 +25,9 @@
   let there = true;
   $effect(() => () => (there = false));
 
+  /** Only mahjong has an expert bot. Some stores do not report a hand's game. */
+  const mayJudge = ({ game, queue }: HandLine): boolean => ["mahjong", ""].includes(game) && queue !== "uploaded";
+
   const page = 50;
   async function look() {
     const done = new Set(judged.map((j) => j.id));
@@ -34,7 +37,7 @@
       lines = [...lines, ...next];
       more = next.length === page && Number(next.at(-1)!.finishedUnixMs) > since;
     }
-    left = lines.filter((l) => l.queue !== "uploaded" && Number(l.finishedUnixMs) > since && !done.has(idOf(l)));
+    left = lines.filter((l) => mayJudge(l) && Number(l.finishedUnixMs) > since && !done.has(idOf(l)));
   }
   void look().catch(() => {}); // what is known is shown all the same
 

@@ -6,4 +6,6 @@ export const en = {
   botsIn: "bots join in {time}",
   botsNow: "bots are joining",
   seats: "{n} of {seats} seats filled",
+  maintenanceAt: "Maintenance starts {time}. No new games can start after that; rounds in progress will finish.",
+  maintenanceNow: "Under maintenance. No new games can start; rounds in progress will finish.",
 };

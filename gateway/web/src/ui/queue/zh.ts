@@ -6,4 +6,6 @@ export const zh = {
   botsIn: "{time}后机器人补位",
   botsNow: "机器人正在加入",
   seats: "已就位 {n}/{seats}",
+  maintenanceAt: "服务器将于 {time} 开始维护，届时无法开始新对局，进行中的对局不受影响。",
+  maintenanceNow: "服务器维护中，暂时无法开始新对局，进行中的对局不受影响。",
 };

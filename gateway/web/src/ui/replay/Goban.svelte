@@ -37,6 +37,7 @@
   }
   .people {
     display: grid;
+    grid-template-columns: minmax(0, 192px);
     gap: 16px;
   }
   svg {
@@ -71,7 +72,7 @@
       padding: 8px;
     }
     .people {
-      grid-template-columns: 1fr 1fr;
+      grid-template-columns: repeat(2, minmax(0, 192px));
     }
     svg {
       height: calc(100cqh - 90px);

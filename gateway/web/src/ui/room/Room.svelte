@@ -111,7 +111,9 @@
   }
   const now = $derived.by(() => {
     if (playing) return t("roundOn");
-    if (lacks.length > 0) return t("waitsFor", { names: lacks.map((m) => playerName(m.name)).join(t("listed")) });
+    const others = lacks.filter((m) => m !== own);
+    if (others.length > 0) return t("waitsFor", { names: others.map((m) => playerName(m.name)).join(t("listed")) });
+    if (lacks.length > 0) return t("waitsForYou");
     if (room?.ticket) return t("searching");
     if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
     if (gap) return t("seatGap");

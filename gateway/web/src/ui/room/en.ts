@@ -72,6 +72,7 @@ export const en = {
   notYet: "Cancel ready",
   leave: "Leave room",
   waitsFor: "Waiting for {names}.",
+  waitsForYou: "Waiting for you to get ready.",
   seatsEmpty: "Invite more players, or fill empty seats with bots.",
   seatGap: "No seat before a chosen one may stay empty. Choose an earlier seat, or invite more players.",
   hostStarts: "The host can start when everyone is ready.",

@@ -75,6 +75,7 @@ export const zh: Record<keyof typeof en, Text> = {
   notYet: "取消准备",
   leave: "退出房间",
   waitsFor: "等待：{names}。",
+  waitsForYou: "等待你准备。",
   seatsEmpty: "还有空位，请邀请好友或开启机器人补位。",
   seatGap: "已选座位之前不能留有空位，请改选靠前的座位或邀请更多玩家。",
   hostStarts: "全员准备后，由房主开始。",

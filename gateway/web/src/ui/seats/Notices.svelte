@@ -1,4 +1,4 @@
-<!-- Announces what happened while the player was elsewhere or offline, and shows a rematch. -->
+<!-- Announces what happened while the player was elsewhere or offline, shows a rematch, and keeps the screen on during a game. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
@@ -7,6 +7,7 @@
   import { retract, toast } from "../toasts.svelte";
   import { announcement } from "./outcome";
   import { unseated } from "./status";
+  import { keepAwake } from "./wake";
   import { t } from "./words";
 
   let { client }: { client: Client } = $props();
@@ -14,6 +15,7 @@
   const result = $derived($client.roundResult);
   const lostChair = $derived($client.unseated && (unseated[$client.unseated.reason] ?? "youLostSeat"));
   const moves = $derived($client.tableMoves);
+  const playing = $derived($client.bound !== 0n && !$client.table?.ended);
 
   /** When the player's return has last ended auto-play. A page that is reloaded receives earlier returns again, but as late events. */
   const returned = $derived.by(() => {
@@ -23,6 +25,7 @@
     return !own.what.on && own.what.why === AutoPlayChanged_Reason.AWAY ? own.at : undefined;
   });
 
+  $effect(() => (playing ? keepAwake() : undefined));
   $effect(() => {
     if (!result) return;
     untrack(() => {

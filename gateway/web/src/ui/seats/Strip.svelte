@@ -15,7 +15,7 @@
   const own = $derived(table.seats[table.seat]);
   const present = $derived(!!table.chairs && !table.ended && !table.released);
   const out = $derived(sitsOut(table, player));
-  const givesUpHand = $derived(present && !!own && !own.finished && !table.between);
+  const inHand = $derived(present && !!own && !own.finished && !table.between);
 
   let dialog: "roster" | "leave" | "change" | undefined = $state();
   let busy = $state(false);
@@ -38,7 +38,7 @@
       {t(out ? "sitIn" : "sitOut")}
     </button>
   {/if}
-  <button class="button small" class:accent={!present} data-call="leave" disabled={busy} onclick={() => (givesUpHand ? (dialog = "leave") : leave())}>{t("leave")}</button>
+  <button class="button small" class:accent={!present} data-call="leave" disabled={busy} onclick={() => (inHand ? (dialog = "leave") : leave())}>{t("leave")}</button>
 </section>
 {#if dialog === "roster"}
   <Dialog title={t("playersTitle")} close={() => (dialog = undefined)}><Roster {client} {table} /></Dialog>
@@ -52,7 +52,8 @@
   </Dialog>
 {:else if dialog === "leave"}
   <Dialog title={t("leaveSure")} close={() => (dialog = undefined)}>
-    <p>{t("leaveSays")}</p>
+    <!-- Only a JSON game can react to a departure, and the table does not say whether it does. -->
+    <p>{t(table.json ? "leaveByRulesSays" : "leaveSays")}</p>
     <div class="choices">
       <button class="button" onclick={() => (dialog = undefined)}>{t("stay")}</button>
       <button class="button accent" data-call="leaveNow" onclick={leave}>{t("leave")}</button>

@@ -12,7 +12,8 @@ export const en = {
   sitIn: "Sit in",
   leave: "Leave",
   leaveSure: "Leave during this hand?",
-  leaveSays: "You give up this hand, and keep your score so far.",
+  leaveSays: "Auto-play finishes this hand for you. What it wins or loses counts toward your score.",
+  leaveByRulesSays: "Depending on the game's rules, you give up this hand or auto-play finishes it for you. The result counts toward your score.",
   stay: "Keep playing",
 
   tooFew: "Waiting for more players",

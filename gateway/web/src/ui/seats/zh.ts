@@ -12,7 +12,8 @@ export const zh = {
   sitIn: "回座",
   leave: "离桌",
   leaveSure: "本局还没结束，确定离桌？",
-  leaveSays: "本局视为放弃，此前的得分保留。",
+  leaveSays: "本局将由托管替你打完，输赢计入你的得分。",
+  leaveByRulesSays: "按游戏规则，本局或视为放弃，或由托管替你打完，输赢都计入你的得分。",
   stay: "继续玩",
 
   tooFew: "等待更多玩家",

@@ -73,6 +73,7 @@
   header div {
     min-width: 0;
     line-height: 1.3;
+    overflow-wrap: anywhere;
   }
   header b,
   header span {

@@ -12,7 +12,7 @@
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
-  import { boardResult } from "./result";
+  import { awaitsDeal, boardResult } from "./result";
   import RoundEnd from "./RoundEnd.svelte";
   import { sitters } from "./seat";
   import SeatTime from "./SeatTime.svelte";
@@ -83,18 +83,29 @@
 
   let resigning: "hand" | "round" | undefined = $state();
   const exit = exitOf();
-  const mayResign = $derived(!!question || (own >= 0 && !table.chairs));
-  /** Giving up a hand is a move, so off turn only the round can be given up. With one hand, they are the same. */
+  const mayResign = $derived(own >= 0 && !table.released);
+  let conceded: number | undefined = $state(); // the hand that the player resigns at the next prompt
+  /**
+   * Giving up a hand is a move, so off turn only the round can be given up. With one hand, they are the same. An open table has no
+   * round to give up, so there the move waits for the player's turn.
+   */
   function resign(): void {
     if (exit.resign && (table.hands === 1 || !question)) exit.resign();
-    else resigning = question ? "hand" : "round";
+    else resigning = question || table.chairs ? "hand" : "round";
   }
   function giveUp(): void {
-    void (resigning === "hand" ? client.place() : client.act("resign"));
+    if (resigning === "round") void client.act("resign");
+    else conceded = table.hand;
     resigning = undefined;
   }
   $effect(() => {
-    if (table.between || (resigning === "hand" && !table.question)) resigning = undefined;
+    if (!question || conceded !== table.hand) return;
+    conceded = undefined;
+    untrack(() => void client.place());
+  });
+  $effect(() => {
+    const missedTurn = resigning === "hand" && !table.question && !table.chairs;
+    if (table.between || missedTurn) resigning = undefined;
   });
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
@@ -133,7 +144,7 @@
             <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{t("back")}</button>
           </Ask>
         {:else if table.between && view}
-          <Ask title={result || t("sitting")} now={clock.now} calm>
+          <Ask title={result || t(awaitsDeal(table))} now={clock.now} calm>
             <button class="button accent" data-call="next" disabled={own < 0 || table.tooFew || table.seats[own]?.ready} onclick={() => void client.ready()}>
               {t("nextHand")}
             </button>
@@ -141,7 +152,11 @@
         {:else if table.paused || table.waiting || table.moving}
           <Ask title={t(table.paused ? "paused" : "noLeader")} now={clock.now} calm />
         {:else if !view}
-          <Ask title={t("sitting")} now={clock.now} calm />
+          <Ask title={t(awaitsDeal(table))} now={clock.now} calm />
+        {:else if conceded === table.hand}
+          <Ask title={t("resignsNext")} now={clock.now}>
+            <button class="button" data-does="keepPlaying" onclick={() => (conceded = undefined)}>{t("keepPlaying")}</button>
+          </Ask>
         {:else if resigning}
           <Ask title={t(table.hands === 1 ? "resignSure" : resigning === "hand" ? "resignHandSure" : "resignMatchSure")} {question} now={clock.now}>
             <button class="button" onclick={() => (resigning = undefined)}>{t("keepPlaying")}</button>
@@ -213,6 +228,7 @@
   }
   .side {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 14px;
     width: 260px;
   }
@@ -229,6 +245,9 @@
     display: flex;
     align-items: center;
     gap: 10px;
+  }
+  .who > :global(.plate) {
+    min-width: 0;
   }
   .who > i {
     flex: none;
@@ -311,7 +330,7 @@
     padding: 8px;
   }
   .portrait .side {
-    grid-template-columns: 1fr 1fr;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
     width: 100%;
   }
   .portrait .time {

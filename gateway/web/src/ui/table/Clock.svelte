@@ -12,7 +12,7 @@
   const leftMs = $derived(Math.max(0, (inLimit ? question.deadline : question.reserveUntil) - at));
   const left = $derived(Math.ceil(leftMs / 1000));
   const reserve = $derived(Math.round((question.reserveUntil - question.deadline) / 1000));
-  const shown = (seconds: number) => (seconds < 100 ? seconds : countdown(seconds * 1000));
+  const shown = (seconds: number) => (seconds < 60 ? seconds : countdown(seconds * 1000));
   const long = $derived(leftMs >= longTime);
   // Every second would drown all else that is spoken.
   const spoken = $derived([10, 5, 3].includes(left) ? t("timeLeft", { n: left }) : "");

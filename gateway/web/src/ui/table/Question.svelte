@@ -7,6 +7,7 @@
   import Call from "./Call.svelte";
   import type { Play } from "./play.svelte";
   import { askedTile, asks } from "./question";
+  import { awaitsDeal } from "./result";
   import type { Sitter } from "./seat";
   import VoidBadge from "./VoidBadge.svelte";
   import { suitName, suitOf, t, tileName } from "./words";
@@ -44,7 +45,7 @@
     if (table.between || !view) {
       if (table.seats[table.seat]?.ready) return { title: t("readyDone") };
       if (table.committed) return { title: t("shuffling"), says: t("committedSays") };
-      return { title: t("sitting") };
+      return { title: t(awaitsDeal(table)) };
     }
     if (view.phase === View_Phase.SWAP && view.given.length > 0) return { title: t("othersChoose") };
     if (view.phase === View_Phase.VOID && view.void !== undefined) return { title: t("othersChoose") };

@@ -22,6 +22,7 @@
   import { t as seats } from "../seats/words";
   import { settings } from "../settings.svelte";
   import { count } from "../texts";
+  import { rememberJoin } from "./again";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
   import { roundResult } from "./result";
@@ -60,9 +61,18 @@
       busy = false;
     }
   }
+  /** The room may be a rematch's, which only the browser that has asked for it knows. */
+  async function leaveRoom(): Promise<void> {
+    busy = true;
+    await client.room("leave", {});
+    await leave(false);
+  }
   const repeatable = $derived(!table.match && !table.chairs && (table.aborted || !table.voided));
 
   const exit = exitOf();
+  onMount(() => {
+    if (!table.match && !exit.local && !room) rememberJoin(client, table).catch(() => undefined); // the lobby still offers the game
+  });
   const challenge = $derived(table.match && rematchOf(client, table.match));
   onMount(() => void (table.match && peopleOf(client).loadBlocked()));
   async function playMatchAgain(match: bigint): Promise<void> {
@@ -132,6 +142,7 @@
       {/if}
       <button class="button accent last" disabled={busy} onclick={() => leave(false)}>{t("toMatches")}</button>
     {:else}
+      {#if room}<button class="button" data-does="leaveRoom" disabled={busy || !table.released} onclick={leaveRoom}>{t("leaveRoom")}</button>{/if}
       <button class="button {room ? 'accent last' : ''}" disabled={busy} onclick={() => leave(false)}>{t(room ? "toRoom" : "toLobby")}</button>
       {#if settings.wish && !room}
         <button class="button accent last" disabled={busy || !table.released} onclick={() => leave(true)}>

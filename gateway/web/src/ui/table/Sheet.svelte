@@ -53,7 +53,7 @@
     flex-direction: column;
     width: min(1240px, 100vw - 24px);
     max-width: none;
-    max-height: min(100dvh - 16px, 900px);
+    max-height: min(max(60dvh, 100dvh - 2 * var(--toasts, 8px)), 900px); /* see Toasts */
     padding: 22px 28px 18px;
     border: 1px solid var(--line);
     border-radius: var(--r4);

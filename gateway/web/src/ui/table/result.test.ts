@@ -7,7 +7,7 @@ import { nowhere, sitDown } from "../../model/table";
 import { EventSchema, Over_Reason, ViewSchema } from "../../proto/gomoku";
 import { Match_State, MatchSchema } from "../../proto/matches";
 import { Ending, Out, RoundResultSchema } from "../../proto/wire";
-import { resultOf, titleOf } from "../matches/describe";
+import { gameName, resultOf, titleOf } from "../matches/describe";
 import { told } from "../replay/told";
 import { announcement, voidReason } from "../seats/outcome";
 import { settings } from "../settings.svelte";
@@ -156,4 +156,11 @@ test.each([
 test("an operator's reason is shown as written, and an abort needs none", () => {
   expect(voidReason({ reason: "Wrong pairing" })).toBe("Wrong pairing");
   expect(voidReason({ reason: "A player aborted the round before moving.", aborted: true })).toBe("");
+});
+
+test("a notice that has only a game's title names a built-in game in the page's language", () => {
+  expect(both(() => gameName("", "Gomoku"))).toEqual(["Gomoku", "五子棋"]);
+  expect(both(() => gameName("", "Sichuan mahjong"))).toEqual(both(() => gameName("mahjong", "")));
+  expect(both(() => gameName("", "Hearts"))).toEqual(["Hearts", "Hearts"]);
+  expect(both(() => gameName("renju", "Gomoku"))).toEqual(["Gomoku", "Gomoku"]);
 });

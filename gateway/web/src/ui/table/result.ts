@@ -26,6 +26,9 @@ export function boardResult(table: TableState): string {
   return over ? gomokuResult(over, sitters(table)) : "";
 }
 
+/** What a table without a hand to show waits for. */
+export const awaitsDeal = ({ hand, tooFew }: TableState): "sitting" | "nextHandSoon" => (hand === 0 || tooFew ? "sitting" : "nextHandSoon");
+
 /** Who has won a round, and what has ended it early; nothing for a voided round. */
 export function roundResult(table: TableState): string[] {
   if (table.voided) return [];

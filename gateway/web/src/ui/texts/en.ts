@@ -212,8 +212,6 @@ export const en = {
   NOT_OVER: "The round is still in progress.",
   MAINTENANCE: "Under maintenance. New games will be available soon.",
   BARRED: "You left several rounds early. Please wait a few minutes before playing again.",
-  maintenanceAt: "Maintenance starts {time}. No new games can start after that; rounds in progress will finish.",
-  maintenanceNow: "Under maintenance. No new games can start; rounds in progress will finish.",
   ROOM_UNKNOWN: "Room not found. Check the code.",
   TABLE_FULL: "That table is full.",
   ROOM_FULL: "That room is full.",

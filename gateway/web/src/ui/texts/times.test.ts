@@ -11,4 +11,5 @@ test("long times read as days and hours, and never promise more than is left", (
   expect([14 * day, 36 * hour].map(exact)).toEqual(["14 days", "36 h"]);
   settings.language = "zh";
   expect(roughly(3 * day - 1)).toBe("2天23小时");
+  expect([3 * day, hour, 60_000, 30_000].map(exact)).toEqual(["3天", "1小时", "1分钟", "30秒"]);
 });

@@ -11,6 +11,9 @@ export const longTime = 3 * units.hour;
 
 const amount = (n: number, unit: keyof typeof units, unitDisplay: "long" | "narrow"): string => number(n, speaks(), { style: "unit", unit, unitDisplay });
 
+/** In Chinese it has no space, like amount. */
+const abbreviated = (unit: "hours" | "minutes" | "seconds", n: number): string => (speaks() === "zh" ? t(unit, { n }).replace(" ", "") : t(unit, { n }));
+
 /** roughly writes a duration in its two largest units, rounded down: "2 days 23 hours", or narrow "2d 23h". */
 export function roughly(ms: number, display: "long" | "narrow" = "long"): string {
   const [large, small] = ms >= units.day ? (["day", "hour"] as const) : (["hour", "minute"] as const);
@@ -21,8 +24,8 @@ export function roughly(ms: number, display: "long" | "narrow" = "long"): string
 /** exact writes a duration without rounding, in the largest unit that divides it. */
 export function exact(ms: number): string {
   if (ms > 0 && ms % units.day === 0) return amount(ms / units.day, "day", "long");
-  if (ms > 0 && ms % 3_600_000 === 0) return t("hours", { n: ms / 3_600_000 });
-  return ms > 0 && ms % 60_000 === 0 ? t("minutes", { n: ms / 60_000 }) : t("seconds", { n: ms / 1000 });
+  if (ms > 0 && ms % units.hour === 0) return abbreviated("hours", ms / units.hour);
+  return ms > 0 && ms % units.minute === 0 ? abbreviated("minutes", ms / units.minute) : abbreviated("seconds", ms / 1000);
 }
 
 /** countdown is clock for time that is left: it shows 0:00 only when there is none. */

@@ -202,8 +202,6 @@ export const zh: Record<keyof typeof en, Text> = {
   NOT_OVER: "本场尚未结束。",
   MAINTENANCE: "服务器维护中，暂时无法开始新对局。",
   BARRED: "你多次中途离开对局，请几分钟后再试。",
-  maintenanceAt: "服务器将于 {time} 开始维护，届时无法开始新对局，进行中的对局不受影响。",
-  maintenanceNow: "服务器维护中，暂时无法开始新对局，进行中的对局不受影响。",
   ROOM_UNKNOWN: "房间不存在，请检查房间号。",
   TABLE_FULL: "这一桌已坐满。",
   ROOM_FULL: "房间已满。",
