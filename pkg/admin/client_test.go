@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"teahouse/pkg/operator"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // The server's idle timeout and a request can cross on the network. This server always loses that race.
@@ -84,5 +85,14 @@ func TestOnlyAnObjectMayBeAPage(t *testing.T) {
 		if err == nil {
 			resp.Body.Close()
 		}
+	}
+}
+
+func TestTheClustersNotFoundIsKept(t *testing.T) {
+	want := operator.Refusal{Code: wirepb.Code_NOT_FOUND, Detail: "no such player"}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { answer(w, nil, want) }))
+	defer server.Close()
+	if _, err := (Client{Addr: server.URL}).Why(t.Context(), 1); err != error(want) {
+		t.Errorf("got %v, want %v", err, want)
 	}
 }
