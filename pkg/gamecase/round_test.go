@@ -221,6 +221,10 @@ func TestTrialNamesTheEndingThatFails(t *testing.T) {
 	if want := `the ending {"reason":"draw","scores":[0,0],"totals":[0,0]}: panic: no winner`; !strings.Contains(fmt.Sprint(err), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
+	g = potting(func(d *potGame) { d.Move = func(typed.Table, *pot, int, int64) error { panic("no ending yet") } })
+	if err := newTrial(g).Hand(setupOf(t, g, gamecase.Case{Seats: 2}), 0); !strings.HasPrefix(fmt.Sprint(err), "panic: no ending yet") {
+		t.Errorf("got %v", err)
+	}
 }
 
 func TestReseat(t *testing.T) {

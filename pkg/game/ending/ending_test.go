@@ -85,6 +85,8 @@ func TestEnd(t *testing.T) {
 		{three, scored(2, -1, -1), Cause{}, `result []: [2 -1 -1], totals [2 -1 -1], places [1 2 2], dealer 0, carries ""`},
 		{three, hand{result: game.Result{Scores: []int64{1, 1, -2}, TimedOut: true, Forfeited: []int{2}, Carry: []byte("1")}}, Cause{},
 			`forfeit [2]: [1 1 -2], totals [1 1 -2], places [1 1 3], dealer 0, carries "1", reused`},
+		{three, hand{result: game.Result{Scores: []int64{1, 1, -2}, TimedOut: true, Forfeited: []int{2}, Carry: []byte("2")}}, Cause{},
+			`forfeit [2]: [1 1 -2], totals [1 1 -2], places [1 1 3], dealer 0, carries "2"`},
 		{three, hand{}, Cause{Reason: game.ByDraw}, `draw []: [0 0 0], totals [0 0 0], places [1 1 1], dealer 1, carries "1", cut, reused`},
 		{with(func(r *Round) { r.Scoring, r.Dealer = game.Ranks, 2 }), hand{conclusion: rules}, Cause{Reason: game.ByDraw},
 			`draw []: [1 1 1], totals [0 0 0], places [2 1 2], dealer 0, carries "2", cut, ranked, over`},

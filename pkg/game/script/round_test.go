@@ -96,15 +96,18 @@ func TestCarriedValueReachesNeitherArchivesNorBots(t *testing.T) {
 
 // A released carry erases the value by returning nothing. An afterHand that replaces it while the table runs keeps the value.
 func TestNoCarryAtATableWithoutAfterHand(t *testing.T) {
-	for afterHand, want := range map[bool]string{false: "", true: "7"} {
+	for _, c := range []struct {
+		afterHand   bool
+		carry, want string
+	}{{false, "null", ""}, {true, "null", "7"}, {true, "8", "8"}} {
 		w, g := remembering(t)
 		h := dealOf(t, g, game.Setup{Hand: 2, Carried: []byte("7")})
 		w = &canned{d: w.d}
-		w.d.AfterHand = afterHand
+		w.d.AfterHand = c.afterHand
 		w.play(t, h, Action{Op: Setup}, firstPosition)
-		w.play(t, h, Action{Op: Move}, `{"state":3,"public":{},"result":[1,0],"carry":null}`)
-		if r, _ := h.Result(); string(r.Carry) != want {
-			t.Errorf("afterHand %t: the hand carries %q, want %q", afterHand, r.Carry, want)
+		w.play(t, h, Action{Op: Move}, `{"state":3,"public":{},"result":[1,0],"carry":`+c.carry+`}`)
+		if r, _ := h.Result(); string(r.Carry) != c.want {
+			t.Errorf("%+v: the hand carries %q", c, r.Carry)
 		}
 	}
 }
