@@ -8,6 +8,7 @@
   import Icon from "../Icon.svelte";
   import { peopleOf } from "../people/people.svelte";
   import { mayRematch } from "../people/reach";
+  import { openEndedHands } from "../room/games";
   import { address } from "../route.svelte";
   import { voidReason } from "../seats/outcome";
   import { count, moment, playerName, t as common } from "../texts";
@@ -26,7 +27,8 @@
     if (match.state === Match_State.PAUSED) return [t("paused")];
     if (match.state !== Match_State.OPEN) return [t("unreachable")];
     const awaited = match.yourTurn ? "" : names(match, match.turn);
-    return [awaited && t("waitsFor", { names: awaited }), match.hands > 1 && match.hand > 0 && t("handOf", { hand: match.hand, hands: match.hands })];
+    const counted = match.hands > 1 && match.hands < openEndedHands && match.hand > 0;
+    return [awaited && t("waitsFor", { names: awaited }), counted && t("handOf", { hand: match.hand, hands: match.hands })];
   });
   const facts = $derived([scoreOf(match), ratingsOf(match), match.game && !isFinished(match) && common(match.rated ? "rated" : "unrated")].filter(Boolean).join(" · "));
 
