@@ -17,25 +17,35 @@ import (
 
 // saveCarryover has the coordinator's leader copy to the database what a restore must keep. It returns when ctx ends.
 func (n *node) saveCarryover(ctx context.Context) error {
-	var saved gormstore.Carryover
+	saver := carryoverSaver{write: n.store.SaveCarryover}
 	return duty.Poll{
 		Every: storeEvery, Leads: n.member.ServesCoordinator,
-		Idle: func() { saved = gormstore.Carryover{} }, // another leader may overwrite it
+		Idle: func() { saver.saved = gormstore.Carryover{} }, // another leader may overwrite it
 		Step: func(ctx context.Context) error {
-			current := carryoverOf(n.coord.View())
-			if reflect.DeepEqual(current, saved) {
-				return nil
-			}
-			err := n.store.SaveCarryover(ctx, current)
-			if err == nil {
-				saved = current
-			}
-			return err
+			return saver.save(ctx, carryoverOf(n.coord.View()), n.watermark.Behind())
 		},
 		Failed: func(err error) {
 			n.log.Warn("cannot save revoked certificates and settings to the database; retrying", "error", err)
 		},
 	}.Run(ctx)
+}
+
+// carryoverSaver writes a carryover only if the database may lack it.
+type carryoverSaver struct {
+	write  func(context.Context, gormstore.Carryover) error
+	saved  gormstore.Carryover
+	behind string // what the watermark reported then; a change means that the database has lost writes, or is another one
+}
+
+func (s *carryoverSaver) save(ctx context.Context, current gormstore.Carryover, behind string) error {
+	if behind == s.behind && reflect.DeepEqual(current, s.saved) {
+		return nil
+	}
+	if err := s.write(ctx, current); err != nil {
+		return err
+	}
+	s.saved, s.behind = current, behind
+	return nil
 }
 
 func carryoverOf(v coordinator.View) gormstore.Carryover {

@@ -65,8 +65,8 @@ func testRollCall(t *testing.T, dsn string) {
 	}
 	wantRenewed := func(why string, birth game.Birth, want bool) {
 		t.Helper()
-		if renewed, err := node.Attend(ctx, birth.Log); renewed != want || err != nil {
-			t.Fatalf("%s: renewed %t, %v", why, renewed, err)
+		if log, err := node.Attend(ctx); log < birth.Log || (log > birth.Log) != want || err != nil {
+			t.Fatalf("%s: log %d after %d, %v", why, log, birth.Log, err)
 		}
 	}
 	bear := func() game.Birth {
@@ -86,7 +86,7 @@ func testRollCall(t *testing.T, dsn string) {
 	go func() {
 		defer close(stopped)
 		for ; running.Err() == nil; time.Sleep(10 * time.Millisecond) {
-			node.Attend(ctx, old.Log)
+			node.Attend(ctx)
 		}
 	}()
 	answered, err := operator.RollCall(ctx, time.Minute)
@@ -103,7 +103,26 @@ func testRollCall(t *testing.T, dsn string) {
 	next := bear()
 	wantRenewed("an old node", old, true)
 	wantRenewed("a new node", next, false)
-	wantRenewed("an older database", game.Birth{Log: next.Log + 1}, false)
+}
+
+func TestABusyNodeAnswersInADumpOfTheLastRelease(t *testing.T) {
+	ctx, node := t.Context(), newTimeline(t, time.Now())
+	must(t, node.MigrateTo(ctx, 29))
+	operator := open(t, "sqlite:"+node.file)
+	if answered, err := operator.RollCall(ctx, time.Millisecond); answered || err != nil {
+		t.Fatalf("answered %t, %v", answered, err)
+	}
+	wantCall := func(want int64) {
+		t.Helper()
+		if got, err := operator.Mark(ctx, "roll_call"); got != want || err != nil {
+			t.Fatalf("the roll call's mark is %d, %v; want %d", got, err, want)
+		}
+	}
+	wantCall(1)
+	node.Overload(t)
+	_, err := node.Attend(ctx)
+	must(t, err)
+	wantCall(0)
 }
 
 func TestNoRollCallInAnOldDump(t *testing.T) {

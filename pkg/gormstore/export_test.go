@@ -2,6 +2,7 @@ package gormstore
 
 import (
 	"errors"
+	"testing"
 
 	"gorm.io/gorm"
 )
@@ -38,3 +39,14 @@ func (s *Store) AfterStatement(f func(query string, args []any)) error {
 
 // LaterTables lists the tables that each migration after the first release creates.
 var LaterTables = laterTables
+
+// Overload takes every place for clients' queries until the test ends.
+func (s *Store) Overload(t *testing.T) {
+	for range cap(s.visitors) {
+		leave, err := s.enter(t.Context(), s.visitors, s.cfg.Pool.Wait)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(leave)
+	}
+}

@@ -2,7 +2,6 @@ package gormstore
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -15,8 +14,8 @@ import (
 const (
 	// rollCallMark is set to 1 by RollCall, and back to 0 by a running node. No content of a dump can look like that answer.
 	rollCallMark = "roll_call"
-	// rollCallSchema is the first schema whose nodes answer.
-	rollCallSchema = 30
+	// rollCallSchema is the first schema that has marks.
+	rollCallSchema = 27
 	rollCallPoll   = 100 * time.Millisecond
 )
 
@@ -33,29 +32,41 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 	}
 	for end := time.Now().Add(wait); time.Now().Before(end); {
 		retry.Sleep(ctx, rollCallPoll) // the read fails once ctx has ended
-		var open int64
+		var open bool
 		// A transaction runs on the primary. A replica that lags would look like an answer.
-		err := s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {
-			return tx.Model(&mark{}).Where("name = ?", rollCallMark).Select("reached").Scan(&open).Error
+		err := s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) (err error) {
+			open, err = rollCallOpen(tx)
+			return err
 		})
-		if err != nil || open == 0 {
+		if err != nil || !open {
 			return err == nil, err
 		}
 	}
 	return false, nil
 }
 
-// Attend answers a roll call, if there is one. It reports whether the database has been renewed since the bootstrap whose
-// game.Birth has this Log.
-func (s *Store) Attend(ctx context.Context, log uint64) (renewed bool, err error) {
+// Attend answers a roll call, if there is one, and returns the Log of the database's game.Birth. Like Stamp, it runs on the primary
+// and does not wait behind clients' queries.
+func (s *Store) Attend(ctx context.Context) (log uint64, err error) {
 	var row birth
-	read := s.read(ctx, func(db *gorm.DB) error { return ignoreNone(db.Select("log_ms").Take(&row).Error) })
-	open, err := s.Mark(ctx, rollCallMark)
-	if open != 0 {
-		err = s.setMarks(ctx, mark{rollCallMark, 0})
+	err = s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {
+		if err := ignoreNone(tx.Select("log_ms").Take(&row).Error); err != nil {
+			return err
+		}
+		open, err := rollCallOpen(tx)
+		if err != nil || !open {
+			return err
+		}
+		return tx.Model(&mark{Name: rollCallMark}).Update("reached", 0).Error
+	})
+	if err != nil {
+		return 0, fmt.Errorf("gormstore: roll call: %w", err)
 	}
-	if err := errors.Join(read, err); err != nil {
-		return false, fmt.Errorf("gormstore: roll call: %w", err)
-	}
-	return row.LogMs > log, nil
+	return row.LogMs, nil
+}
+
+func rollCallOpen(tx *gorm.DB) (bool, error) {
+	call := mark{Name: rollCallMark}
+	err := ignoreNone(tx.Take(&call).Error)
+	return call.Reached != 0, err
 }

@@ -38,12 +38,14 @@ const (
 	AnswersWithin = 2*stampEvery + time.Second
 
 	renewedProblem = "the database was renewed while this node was running; stop all old nodes, and start new ones with empty data directories"
+	// formerProblem cannot be accepted, because no node starts on such a database.
+	formerProblem = "the database is from before the cluster's last restore: go back to the newer database; only if that is gone, restore the cluster with `database renew`"
 )
 
 // Store is the database; see gormstore.Store.
 type Store interface {
 	Stamp(ctx context.Context, name string, last int64, now time.Time) (held int64, err error)
-	Attend(ctx context.Context, log uint64) (renewed bool, err error)
+	Attend(ctx context.Context) (log uint64, err error)
 	Location() string
 	Shared() bool
 }
@@ -125,11 +127,7 @@ func (w *Watermark) Run(ctx context.Context) error {
 
 // check updates Behind. An outage changes nothing, and the store reports it.
 func (w *Watermark) check(ctx context.Context) {
-	renewed, err := w.cfg.Store.Attend(ctx, w.cfg.Log)
-	problem := renewedProblem
-	if err == nil && !renewed {
-		problem, err = w.stamp(ctx)
-	}
+	problem, err := w.inspect(ctx)
 	if err != nil || problem == w.Behind() {
 		return
 	}
@@ -142,6 +140,20 @@ func (w *Watermark) check(ctx context.Context) {
 	default:
 		w.cfg.Logger.Error("the database has lost writes of this node", "problem", problem)
 	}
+}
+
+// inspect answers a roll call, and stamps the database if it belongs to the same bootstrap as the node.
+func (w *Watermark) inspect(ctx context.Context) (problem string, err error) {
+	log, err := w.cfg.Store.Attend(ctx)
+	switch {
+	case err != nil:
+		return "", err
+	case log > w.cfg.Log:
+		return renewedProblem, nil
+	case log < w.cfg.Log:
+		return formerProblem, nil
+	}
+	return w.stamp(ctx)
 }
 
 // stamp stamps the database and saves the record, unless the database is behind.

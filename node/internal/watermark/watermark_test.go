@@ -21,7 +21,7 @@ type database struct {
 	err      error
 }
 
-func (d *database) Attend(_ context.Context, log uint64) (bool, error) { return d.log > log, d.err }
+func (d *database) Attend(context.Context) (uint64, error) { return d.log, d.err }
 
 func (d *database) Location() string { return d.location }
 func (d *database) Shared() bool     { return strings.HasPrefix(d.location, "mysql") }
@@ -141,6 +141,18 @@ func TestUnwritableDirectory(t *testing.T) {
 	w.check(t.Context())
 	if strings.Count(log.String(), "level=WARN") != 1 || w.Behind() != "" {
 		t.Errorf("Behind is %q, and the log has:\n%s", w.Behind(), log)
+	}
+}
+
+func TestADatabaseFromBeforeTheLastRestoreCannotBeAccepted(t *testing.T) {
+	accepted := &database{log: 4, held: time.Now().UnixMilli()}
+	w, err := Open(t.Context(), Config{Store: accepted, Data: t.TempDir(), Disk: "a", Log: 5, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.check(t.Context())
+	if !strings.Contains(w.Behind(), "before the cluster's last restore") {
+		t.Errorf("Behind is %q", w.Behind())
 	}
 }
 
