@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-D3t8e2ou.js";
