@@ -99,3 +99,16 @@ func TestUntimedRoomsAreTimedBelowTheirLevel(t *testing.T) {
 		})
 	}
 }
+
+func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
+	bubble(t, 1, withQuiz(state.LevelWide-1), func(t *testing.T, cl *cluster) {
+		for _, want := range []wirepb.Code{wirepb.Code_NOT_LEADER, wirepb.Code_LEVEL_LOW} {
+			_, err := cl.nodes[0].c.OpenTable(t.Context(), &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
+			if game.CodeOf(err, wirepb.Code_OK) != want {
+				t.Errorf("%v, want %v", err, want)
+			}
+			cl.log.lead(cl.nodes[0])
+			synctest.Wait()
+		}
+	})
+}

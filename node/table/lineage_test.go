@@ -116,6 +116,22 @@ func TestBuildChecksAStoredHand(t *testing.T) {
 	}
 }
 
+// The operator learns whether a game is at fault for its own snapshot, or a release for that of another build.
+func TestUnreadableStateNamesItsCause(t *testing.T) {
+	for from, want := range map[table.Lineage]string{table.SameBuild: "the game's own snapshot", table.OtherBuild: "a change to a field's type"} {
+		p := pinnedMatch(t, firstBuild(nil))
+		m := p.table.Message()
+		m.Play = []byte("no snapshot")
+		tb, err := table.Stored{Head: m, From: from}.Table(func(string) (game.Game, bool) { return p.g, true })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if fault := tb.TakeFault(); fault == nil || !strings.Contains(fault.Why, want) {
+			t.Errorf("the fault is %+v, want %q", fault, want)
+		}
+	}
+}
+
 func TestCheckpointIsCheckedBeforeADeploy(t *testing.T) {
 	stored := pinnedMatch(t, firstBuild(nil)).table
 	refuses := firstBuild(func(g *typed.Game[counted, int, counted]) {

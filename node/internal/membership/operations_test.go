@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/placement"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -199,6 +200,32 @@ func TestOperatorReplacesANode(t *testing.T) {
 		}
 		if !slices.Equal(weights, []string{"node-1:1", "node-2:1", "node-4:2"}) {
 			c.Errorf("the members are %v", weights)
+		}
+	})
+}
+
+// Below level 9, a node learns the placement only from its own replica of the coordinator.
+func TestNodeJoinsAnOldCluster(t *testing.T) {
+	withCluster(t, 3, versions.Voters.Level()-1, func(c *cluster) {
+		c.start("node-4")
+		c.await("node-4 leads a shard", func() bool { return c.ledBy("node-4") != nil })
+	})
+}
+
+func TestSurplusShardIsAnnouncedOnlyIfThePlannerCanRetireIt(t *testing.T) {
+	withCluster(t, 1, newestLevel, func(c *cluster) {
+		surplus := placement.Cluster{Led: 1, Members: make([]placement.Member, 1), Shards: []placement.Shard{{Matches: 1}, {}}}
+		members := c.view().Members
+		for out, want := range map[*linkpb.NodesReply]string{
+			{Members: members}:                                             "choosing the shards to retire",
+			{Members: members, Next: "opening shard 3"}:                    "opening shard 3",
+			{Members: members, Hold: true}:                                 "",
+			{Members: members, Silent: []string{"node-2"}}:                 "",
+			{Members: &linkpb.Members{Level: versions.Growth.Level() - 1}}: "",
+		} {
+			if c.machines["node-1"].reportTransfers(out, surplus); out.Next != want {
+				c.Errorf("the operator reads %v, want %q", out, want)
+			}
 		}
 	})
 }

@@ -137,3 +137,11 @@ func TestOnlyAMatchFollowsOrders(t *testing.T) {
 		t.Errorf("tables %v lag", r.Lagging())
 	}
 }
+
+func TestCreationOfAnotherTableUsesNoNumber(t *testing.T) {
+	r, confused := mixedReplica(), createCommand(3, "")
+	confused.GetCreate().Spec.Table++
+	if reply := r.do(confused); reply.Code != wirepb.Code_BAD_REQUEST || r.Created() != 2 {
+		t.Errorf("%+v, and the last number is %d", reply, r.Created())
+	}
+}
