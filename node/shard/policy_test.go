@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/game/typed"
 	"teahouse/pkg/gomoku"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
@@ -62,5 +63,21 @@ func TestGameWithoutSpectators(t *testing.T) {
 	declared, admitted := cfg.timing(&linkpb.CreateTable{Game: "g"}), cfg.timing(&linkpb.CreateTable{Game: "g", Timers: &linkpb.Timers{Spectators: new(true)}})
 	if !declared.Unwatched || admitted.Unwatched {
 		t.Errorf("unwatched is %t as declared, and %t with the override", declared.Unwatched, admitted.Unwatched)
+	}
+}
+
+func TestGameWithoutALimitPerMoveHasAChessClock(t *testing.T) {
+	for limit, want := range map[time.Duration]bool{0: true, time.Second: false} {
+		g := typed.New(typed.Game[int, int, struct{}]{
+			Name: "g", MinSeats: 2, Limit: limit, Reserve: time.Minute, Increment: time.Second,
+			Setup:  func(typed.Table) int { return 0 },
+			Active: func(*int, int) bool { return true },
+			Move:   func(typed.Table, *int, int, int) error { return nil },
+			View:   func(*int, int) struct{} { return struct{}{} },
+			Result: func(*int) ([]int64, bool) { return nil, false },
+		})
+		if got := describeGame(g).ChessClock; got != want {
+			t.Errorf("with a limit of %v: %t", limit, got)
+		}
 	}
 }
