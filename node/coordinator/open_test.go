@@ -101,7 +101,10 @@ func TestUntimedRoomsAreTimedBelowTheirLevel(t *testing.T) {
 }
 
 func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
-	bubble(t, 1, withQuiz(state.LevelWide-1), func(t *testing.T, cl *cluster) {
+	bubble(t, 1, func(c *Config) {
+		withQuiz(state.LevelWide - 1)(c)
+		c.Play, c.Traits = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }, nil // a room could play it
+	}, func(t *testing.T, cl *cluster) {
 		for _, want := range []wirepb.Code{wirepb.Code_NOT_LEADER, wirepb.Code_LEVEL_LOW} {
 			_, err := cl.nodes[0].c.OpenTable(t.Context(), &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
 			if game.CodeOf(err, wirepb.Code_OK) != want {
