@@ -106,7 +106,9 @@ func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
 		c.Play, c.Traits = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }, nil // a room could play it
 	}, func(t *testing.T, cl *cluster) {
 		for _, want := range []wirepb.Code{wirepb.Code_NOT_LEADER, wirepb.Code_LEVEL_LOW} {
-			_, err := cl.nodes[0].c.OpenTable(t.Context(), &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			_, err := cl.nodes[0].c.OpenTable(ctx, &linkpb.OpenTable{Key: "k", Game: "quiz"}, []uint64{1, 2})
+			cancel()
 			if game.CodeOf(err, wirepb.Code_OK) != want {
 				t.Errorf("%v, want %v", err, want)
 			}
