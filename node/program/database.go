@@ -114,7 +114,7 @@ as for a new cluster.`,
 			return with(cmd, true, func(ctx context.Context, store *gormstore.Store) error {
 				running, err := store.RollCall(ctx, watermark.AnswersWithin)
 				if err != nil {
-					return err
+					return fmt.Errorf("%s was not renewed: %w", store.Location(), err)
 				}
 				if running {
 					return fmt.Errorf("a node is still running on %s, so it was not renewed; stop all nodes first", store.Location())

@@ -323,6 +323,10 @@ func (c Client) refusal(status string, text []byte) error {
 	}
 	switch code, known := wirepb.Code_value[p.Code]; {
 	case p.Code == wirepb.Code_NOT_LEADER.String():
+		// The rest says why each node did not answer, such as a revoked certificate.
+		if reasons, ok := strings.CutPrefix(p.Detail, operator.ErrNoLeader.Error()+"\n"); ok {
+			return errors.Join(operator.ErrNoLeader, errors.New(reasons))
+		}
 		return operator.ErrNoLeader
 	case known:
 		return operator.Refusal{Code: wirepb.Code(code), Detail: p.Detail}

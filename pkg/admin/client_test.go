@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net"
 	"net/http"
@@ -94,5 +95,16 @@ func TestTheClustersNotFoundIsKept(t *testing.T) {
 	defer server.Close()
 	if _, err := (Client{Addr: server.URL}).Why(t.Context(), 1); err != error(want) {
 		t.Errorf("got %v, want %v", err, want)
+	}
+}
+
+func TestNoLeaderKeepsItsReasons(t *testing.T) {
+	for _, sent := range []error{operator.ErrNoLeader, errors.Join(operator.ErrNoLeader, errors.New("node-1: the certificate is revoked"))} {
+		answer := httptest.NewRecorder()
+		problemOf(sent).write(answer)
+		got := Client{}.refusal("503", answer.Body.Bytes())
+		if !errors.Is(got, operator.ErrNoLeader) || got.Error() != sent.Error() {
+			t.Errorf("sent %q, got %q", sent, got)
+		}
 	}
 }

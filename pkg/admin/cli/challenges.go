@@ -41,7 +41,10 @@ func withdrawCommand(t *target, filter *linkpb.ChallengeFilter, request func([]s
 			case len(args) == 0 && filter.Challenger == 0 && filter.Network == 0:
 				return errors.New("name a challenge, or use --from or --network")
 			case dryRun:
-				return runCall(t, link.MethodChallenges, request, printChallenges)(cmd, args)
+				return runCall(t, link.MethodChallenges, request, func(w io.Writer, r *linkpb.ChallengesReply) {
+					fmt.Fprintf(w, "dry run: %d would be withdrawn\n", r.Total)
+					printChallenges(w, r)
+				})(cmd, args)
 			}
 			return runCall(t, link.MethodWithdrawChallenges, request, func(w io.Writer, r *linkpb.WithdrawChallengesReply) {
 				fmt.Fprintf(w, "challenges withdrawn: %d\n", r.Withdrawn)
