@@ -154,7 +154,7 @@
         {:else if !view}
           <Ask title={t(awaitsDeal(table))} now={clock.now} calm />
         {:else if conceded === table.hand}
-          <Ask title={t("resignsNext")} now={clock.now}>
+          <Ask title={t("resignsNext")} says={t("resignsNextSays")} now={clock.now}>
             <button class="button" data-does="keepPlaying" onclick={() => (conceded = undefined)}>{t("keepPlaying")}</button>
           </Ask>
         {:else if resigning}

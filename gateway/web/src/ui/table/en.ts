@@ -276,6 +276,7 @@ export const en = {
   resignSure: "Resign this game?",
   resignHandSure: "Resign only this hand?",
   resignsNext: "You resign this hand when your turn comes",
+  resignsNextSays: "Leaving or reloading cancels this.",
   resignMatchSure: "Resign the whole match?",
   keepPlaying: "Keep playing",
   wonRow: "Five in a row: {winner} won",

@@ -269,6 +269,7 @@ export const zh: Record<keyof typeof en, Text> = {
   resignSure: "确定认输吗？",
   resignHandSure: "只认输这一局吗？",
   resignsNext: "轮到你时将认输这一局",
+  resignsNextSays: "离开或刷新页面会取消认输。",
   resignMatchSure: "认输整场对局吗？",
   keepPlaying: "继续对局",
   wonRow: "五子连珠，{winner}获胜",
