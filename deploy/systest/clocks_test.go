@@ -21,7 +21,7 @@ var calendars = []string{
 	"node/chat/moderation.go", "node/internal/admin/bans.go", "node/internal/idp/claims.go", "node/login/revoke.go", "node/login/sanctions.go", "pkg/gormstore/ban.go",
 	"node/coordinator/matches.go", "node/table/listing.go", "pkg/gormstore/checkpoint.go", "pkg/gormstore/matchresult.go", "pkg/storetest/matches.go",
 	"node/internal/admin/banmatches.go", "node/internal/matches/talk.go", "node/table/missed.go",
-	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go",
+	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go", "node/host/carryover.go",
 	"node/internal/admin/moderation.go", "pkg/gormstore/cases.go", "pkg/gormstore/search.go",
 	"gateway/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/account/account.go", "node/archive/links.go", "node/buckets/content.go", "node/chat/chat.go", "node/coordinator/matches.go", "node/coordinator/members.go", "node/daily/daily.go", "node/coordinator/operate.go", "node/internal/admin/audit.go", "node/internal/admin/data.go", "node/host/connect.go",
