@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Look } from "./browser.ts";
+import { rounds, type Look } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 import { shown } from "./scenario.ts";
@@ -7,6 +7,8 @@ import { shown } from "./scenario.ts";
 // What only a long evening shows.
 const on = stage("--nodes", "1", ...swift);
 const desktop: Look = { size: "1440x900", theme: "night", language: "en" };
+const allReloads = 10 * rounds;
+const allHands = 20 * rounds;
 
 async function practise(look: Look, hands: number) {
   const p = await Player.enter(on, look);
@@ -37,10 +39,10 @@ test("what a frame costs", async () => {
   await p.page.context().close();
 });
 
-test("after each of 100 reloads the table is as it was", { timeout: 1_800_000 }, async () => {
+test(`after each of ${allReloads} reloads the table is as it was`, { timeout: 1_800_000 }, async () => {
   const { p } = await practise({ ...desktop, still: true }, 8);
   const turn = ".table:has([data-discard]) [role=option].live:not([aria-disabled=true])";
-  for (let reloads = 0; reloads < 100; ) {
+  for (let reloads = 0; reloads < allReloads; ) {
     await p.until(`${turn}, dialog .place`);
     if (await p.page.locator("dialog .place").isVisible()) {
       await again(p);
@@ -63,12 +65,12 @@ async function again(p: Player) {
   await p.page.locator(".mine [role=option]").first().waitFor();
 }
 
-test("200 hands leave nothing behind", { timeout: 7_200_000 }, async () => {
+test(`${allHands} hands leave nothing behind`, { timeout: 7_200_000 }, async () => {
   await on.cluster.hasten();
   const { p, tools, metric } = await practise({ ...desktop, size: "390x844", still: true }, 8);
   const megabytes: number[] = [];
   await p.hurry();
-  for (let hands = 8; hands <= 200; hands += 8) {
+  for (let hands = 8; hands <= allHands; hands += 8) {
     await p.page.locator("dialog .place").first().waitFor({ timeout: 0 });
     await p.page.locator("dialog p.good").waitFor(); // the seal
     await again(p);
