@@ -29,7 +29,7 @@ func TestWithdrawChallenges(t *testing.T) {
 		"1":                         "cluster.withdraw-challenges 1 0 0: challenges withdrawn: 0",
 		"--from 7":                  "cluster.withdraw-challenges 0 7 0",
 		"--network 7":               "cluster.withdraw-challenges 0 0 7",
-		"1 --dry-run":               "cluster.challenges 1 0 0: dry run: 0 would be withdrawn",
+		"1 --dry-run":               "cluster.challenges 1 0 0: dry run: 0 would be withdrawn\nno challenges",
 		"--from 7 --dry-run --json": "cluster.challenges 0 7 0: {",
 		"":                          ": Error: name a challenge, or use --from or --network",
 	} {
