@@ -78,6 +78,9 @@ browsers() {
   (cd gateway/web && npx vitest run --config test/browser/vitest.config.ts "$@")
 }
 
+# SQLite's translated C code is not instrumented: that is slow, and only one connection at a time uses its memory.
+race_flags=(-race '-gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false -d=checkptr=0')
+
 # targets lists the fuzz targets: folder and name.
 targets() {
   git grep -n '^func Fuzz' -- '*_test.go' | sed -E 's#^(.*)/[^/]+:[0-9]+:func (Fuzz[A-Za-z0-9_]+).*#\1 \2#'
