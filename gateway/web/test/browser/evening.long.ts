@@ -8,7 +8,7 @@ import { shown } from "./scenario.ts";
 const on = stage("--nodes", "1", ...swift);
 const desktop: Look = { size: "1440x900", theme: "night", language: "en" };
 const allReloads = 10 * rounds;
-const allHands = 20 * rounds;
+const allHands = 8 * Math.floor((20 * rounds) / 8); // whole rounds of eight hands
 
 async function practise(look: Look, hands: number) {
   const p = await Player.enter(on, look);
