@@ -79,10 +79,10 @@ func AppendFrame(dst []byte, m proto.Message) ([]byte, error) {
 
 // AppendEnvelope is AppendFrame for messages between client and gateway.
 func AppendEnvelope(dst []byte, e *wirepb.Envelope) ([]byte, error) {
-	if p := e.GetPing(); p != nil {
+	if p := e.GetPing(); p != nil && allKnown(e, p) {
 		return appendHeartbeat(dst, envelopePing, p.Nonce, 0), nil
 	}
-	if p := e.GetPong(); p != nil {
+	if p := e.GetPong(); p != nil && allKnown(e, p) {
 		return appendHeartbeat(dst, envelopePong, p.Nonce, p.TimeMs), nil
 	}
 	return AppendFrame(dst, e)

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/wire/flat"
 	"teahouse/pkg/wire/wirepb"
@@ -41,6 +42,11 @@ func parseHeartbeat(body []byte) *wirepb.Envelope {
 		return &all.envelope
 	}
 	return nil
+}
+
+// allKnown reports whether an envelope and its heartbeat have no field of a later release, which appendHeartbeat would drop.
+func allKnown(e *wirepb.Envelope, heartbeat proto.Message) bool {
+	return len(e.ProtoReflect().GetUnknown()) == 0 && len(heartbeat.ProtoReflect().GetUnknown()) == 0
 }
 
 // appendHeartbeat appends the frame of a Ping or Pong; field is its number in the Envelope.
