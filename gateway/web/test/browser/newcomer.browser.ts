@@ -22,7 +22,7 @@ test("a newcomer sits at a table with two taps, on a phone with 1 Mbit/s and 300
   await player.page.context().close();
 });
 
-test("who looks elsewhere is told of his table, also where a page may show no notification itself", async ({ onTestFinished }) => {
+test("a player on another tab is notified of the table, even if the page itself may show no notification", async ({ onTestFinished }) => {
   const browser = await launch({ full: true });
   onTestFinished(() => browser.close());
   const player = await Player.enter({ ...on, browser }, { size: "390x844", theme: "night", language: "en", still: true }, async (page) => {
