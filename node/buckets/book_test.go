@@ -12,6 +12,7 @@ import (
 
 	"teahouse/pkg/blobstore"
 	"teahouse/pkg/game"
+	"teahouse/pkg/passage"
 )
 
 // DisableCache spares other tests the wait after each change.
@@ -73,4 +74,27 @@ func TestAcknowledgedChangesApplyOnEveryNode(t *testing.T) {
 			}
 		})
 	}
+}
+
+func (n *slowNames) Objects(context.Context, uint64, string, string, int) ([]game.Object, error) {
+	return nil, nil
+}
+
+// The first request of a player creates the bucket of clips, in which a moderator may look next.
+func TestClipsBucketExistsOnEveryNodeAfterItsFirstUse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		cfg := Config{Names: &slowNames{}, Objects: struct{ blobstore.Store }{}, Leads: func() (uint64, bool) { return 0, false }}
+		asked, _ := New(cfg)
+		other, _ := New(cfg)
+		other.look(t.Context(), "", game.ClipsBucket)
+		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", game.ClipsPath, nil)
+		r.Header.Set(passage.Asker, "7")
+		asked.Serve(false).ServeHTTP(w, r)
+		time.Sleep(time.Nanosecond)
+		for i, node := range []*Server{asked, other} {
+			if _, _, _, exists, err := node.look(t.Context(), "", game.ClipsBucket); w.Code != 200 || !exists {
+				t.Errorf("status %d, node %d: bucket exists %v, %v", w.Code, i, exists, err)
+			}
+		}
+	})
 }

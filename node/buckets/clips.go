@@ -72,7 +72,7 @@ func forPlayer(r *http.Request) (game.PlayerID, bool) {
 	return game.PlayerID(player), err == nil && strings.HasPrefix(r.URL.Path, game.ClipsPath)
 }
 
-// clips answers a player. A clip's name begins with his id and cannot be guessed: whoever is told it may watch.
+// clips answers a player's request. A clip's name begins with its owner's ID and cannot be guessed, so any player that knows it may watch.
 func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
 	a.name = strings.TrimPrefix(a.r.URL.Path, game.ClipsPath)
 	if _, _, a.in, _, err = s.look(a.r.Context(), "", game.ClipsBucket); err != nil {
@@ -82,6 +82,7 @@ func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
 		if a.in, err = s.clipsBucket(a.r.Context()); err != nil {
 			return err
 		}
+		s.awaitCaches(a.r.Context()) // moderators and S3 clients find the bucket only in a node's cache
 	}
 	reads := a.r.Method == http.MethodGet || a.r.Method == http.MethodHead
 	switch {
