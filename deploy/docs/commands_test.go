@@ -23,7 +23,7 @@ func TestCommands(t *testing.T) {
 	const top = "../.."
 	bin := t.TempDir()
 	for _, program := range []string{"bench", "deploy/local", "node", "gateway"} {
-		if out, err := exec.Command("go", "build", "-o", bin, filepath.Join("teahouse", program)).CombinedOutput(); err != nil {
+		if out, err := exec.Command("go", "build", "-o", bin, filepath.Join(top, program)).CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 	}

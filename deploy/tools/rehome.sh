@@ -8,13 +8,13 @@ cd "$(dirname "$0")/../.."
 [ -z "$(git status --porcelain)" ] || { echo "the tree has changes: commit them first" >&2; exit 1; }
 old=$(sed -n 's/^module //p' go.mod) new=$1
 export old new
-git ls-files -z '*.go' '*.mod' '*.proto' '*.yaml' '*.md' '*.sh' | xargs -0 perl -pi -e '
+git ls-files -z '*.go' '*.mod' '*.proto' '*.yaml' '*.md' '*.sh' '*.browser.ts' | xargs -0 perl -pi -e '
   s{(?<![\w./-])\Q$ENV{old}\E(?=/(?:gateway|node|registry|pkg|bench|deploy)(?![\w-]))}{$ENV{new}}g;
   s{^((?:module|require|replace|\t)\s*)\Q$ENV{old}\E(?=\s)}{$1$ENV{new}} if $ARGV =~ /\.mod$/;
 '
 perl -pi -e 's{\bmodule=\Q$ENV{old}\E\b}{module=$ENV{new}}' deploy/tools/buf.gen.yaml
-perl -pi -e 's{#\^#\Q$ENV{old}\E/#}{#^#$ENV{new}/#}' .ci/setup.sh
-perl -pi -e 's{^(const module = ")\Q$ENV{old}\E}{$1$ENV{new}}' deploy/systest/layout_test.go
+# These files join the module path and a directory at run time.
+perl -pi -e 's{(?<![\w./-])\Q$ENV{old}\E(?=/[#"%])}{$ENV{new}}g' .ci/{setup.sh,run,long} deploy/systest/layout_test.go pkg/invocation/invocation.go
 gofmt -w $(git ls-files '*.go')
 bash deploy/tools/generate.sh
 go vet ./...

@@ -223,7 +223,7 @@ func TestGoProgramSurvivesItsFaults(t *testing.T) {
 	for _, fault := range []struct {
 		bid  int
 		want string
-	}{{5, "did not answer"}, {6, "exit status 3"}, {4, "panic: four is unlucky\nteahouse/deploy/internal/playground.bidding"}} {
+	}{{5, "did not answer"}, {6, "exit status 3"}, {4, "panic: four is unlucky\n" + "teahouse/deploy/internal/playground.bidding"}} {
 		if fault.bid == 5 {
 			p.process.timeout = 50 * time.Millisecond // not of the next process
 		}
