@@ -9360,7 +9360,7 @@ var ANSWER_MS = 150;
 var PRESENCE_MS = 3e3;
 var ROLL_CALL_MS = 3e3;
 var GIVE_WAY_MS = 5e3;
-var LIST_EVERY_MS = 15e3;
+var READ_EVERY_MS = 15e3;
 var sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 var Sharing = class {
 	tab;
@@ -9544,19 +9544,25 @@ var Sharing = class {
 		await sleep(ANSWER_MS);
 		return this.reports !== reports;
 	}
-	/** Notices a crashed tab, and keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
+	/** Notices a crashed tab. */
 	async rollCall() {
+		if (!this.sibling) return;
+		if (await this.askTabs()) await this.updateReason();
+		else this.abandoned();
+	}
+	/** Keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
+	async updateReason() {
 		const { timers } = this;
-		if (this.sibling && !await this.askTabs()) return this.abandoned();
 		if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
-		const holder = this.sibling ?? await this.askCluster();
+		const holder = this.sibling ?? await this.askCluster("unknown");
 		if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
 	}
-	askCluster() {
-		const asked = read$2(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(({ friend }) => holders[friend?.presence ?? Friend_Presence.AWAY] ?? "live", (err) => {
+	/** Reads the player's presence. Release 0.5.0 reports none, which counts as `unreported`: by default, the page connects. */
+	askCluster(unreported = "nobody") {
+		const asked = read$2(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(({ friend }) => friend ? holders[friend.presence] ?? "live" : unreported, (err) => {
 			const code = codeOf(err);
 			if (isNobody(code)) this.owner.identify();
-			return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? "nobody" : "unknown";
+			return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? unreported : "unknown";
 		});
 		return new Promise((done) => {
 			const timer = setTimeout(() => done("unknown"), PRESENCE_MS);
@@ -9572,7 +9578,7 @@ var Sharing = class {
 		};
 		this.owner.show(this.standby);
 		if (!first) return;
-		this.timers = [setInterval(() => void this.list(), LIST_EVERY_MS), setInterval(() => void this.rollCall(), ROLL_CALL_MS)];
+		this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), READ_EVERY_MS), setInterval(() => void this.rollCall(), ROLL_CALL_MS)];
 		this.list();
 	}
 	/** Reads the player's matches, and reports what the session's notices would have. */

@@ -6238,20 +6238,22 @@ var Zs = 150, Qs = 3e3, $s = 3e3, ec = 5e3, tc = 15e3, nc = (e) => new Promise((
 		return this.announce("who"), await nc(Zs), this.reports !== e;
 	}
 	async rollCall() {
+		this.sibling && (await this.askTabs() ? await this.updateReason() : this.abandoned());
+	}
+	async updateReason() {
 		let { timers: e } = this;
-		if (this.sibling && !await this.askTabs()) return this.abandoned();
 		if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
-		let t = this.sibling ?? await this.askCluster();
+		let t = this.sibling ?? await this.askCluster("unknown");
 		this.standby && e === this.timers && this.standby.reason !== ac[t] && this.show(t);
 	}
-	askCluster() {
-		let e = hs(this.api, "player.profile", Ys, { player: this.player }, Xs).then(({ friend: e }) => ic[e?.presence ?? Ui.AWAY] ?? "live", (e) => {
-			let t = R(e);
-			return ro(t) && this.owner.identify(), t === r.NOT_FOUND || t === r.UNKNOWN_METHOD ? "nobody" : "unknown";
+	askCluster(e = "nobody") {
+		let t = hs(this.api, "player.profile", Ys, { player: this.player }, Xs).then(({ friend: t }) => t ? ic[t.presence] ?? "live" : e, (t) => {
+			let n = R(t);
+			return ro(n) && this.owner.identify(), n === r.NOT_FOUND || n === r.UNKNOWN_METHOD ? e : "unknown";
 		});
-		return new Promise((t) => {
-			let n = setTimeout(() => t("unknown"), Qs);
-			e.then(t).finally(() => clearTimeout(n));
+		return new Promise((e) => {
+			let n = setTimeout(() => e("unknown"), Qs);
+			t.then(e).finally(() => clearTimeout(n));
 		});
 	}
 	show(e) {
@@ -6260,7 +6262,7 @@ var Zs = 150, Qs = 3e3, $s = 3e3, ec = 5e3, tc = 15e3, nc = (e) => new Promise((
 			turns: 0,
 			...this.standby,
 			reason: ac[e]
-		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void this.list(), tc), setInterval(() => void this.rollCall(), $s)], this.list());
+		}, this.owner.show(this.standby), t && (this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), tc), setInterval(() => void this.rollCall(), $s)], this.list());
 	}
 	async list() {
 		let { timers: e } = this, t;

@@ -14,13 +14,13 @@ afterEach(() => void vi.useRealTimers());
 /** The tabs of one browser, and the cluster as they read it over HTTP. */
 class Browser {
   pages: Page[] = [];
-  presence: Friend_Presence | Code[] = Friend_Presence.AWAY; // or the code of a refusal
+  presence: Friend_Presence | Code[] | undefined = Friend_Presence.AWAY; // or the code of a refusal; release 0.5.0 reports none
   matches: { id: bigint; state: Match_State; yourTurn?: boolean }[] = [];
 
   read = async (path: string): Promise<Uint8Array> => {
     if (path === "me/matches") return toBinary(MatchListReplySchema, create(MatchListReplySchema, { matches: this.matches }));
     if (Array.isArray(this.presence)) throw new Refused(this.presence[0]!);
-    return toBinary(PersonReplySchema, create(PersonReplySchema, { friend: { presence: this.presence } }));
+    return toBinary(PersonReplySchema, create(PersonReplySchema, this.presence === undefined ? {} : { friend: { presence: this.presence } }));
   };
 
   async open(as: Partial<Page> = {}): Promise<Page> {
@@ -190,9 +190,26 @@ test("a page on standby follows what another device does, and takes no session b
   await vi.advanceTimersByTimeAsync(10_000);
   for (const [presence, reason] of [[Friend_Presence.ONLINE, "elsewhere"], [Friend_Presence.AWAY, "closed"], [Friend_Presence.WAITING, "playing"]] as const) {
     browser.presence = presence;
-    await vi.advanceTimersByTimeAsync(3500);
+    await vi.advanceTimersByTimeAsync(15_000);
     expect([page.standby?.reason, page.starts, hidden.standby?.reason]).toEqual([reason, 0, "playing"]);
   }
+});
+
+test("a page on standby reads the player's profile four times a minute", async () => {
+  const browser = Object.assign(new Browser(), { presence: Friend_Presence.PLAYING });
+  await browser.open();
+  await vi.advanceTimersByTimeAsync(20_000);
+  const reads = vi.spyOn(browser, "read");
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(reads.mock.calls.filter(([path]) => path !== "me/matches")).toHaveLength(4);
+});
+
+test("a node that reports no presence lets a page connect, but does not say that the other device has gone", async () => {
+  const page = await Object.assign(new Browser(), { presence: undefined }).open({ visible: false }); // a page that the player has seen would resume once
+  page.visible = true;
+  page.sharing.superseded("live", false);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect([page.standby?.reason, page.starts]).toEqual(["unknown", 1]);
 });
 
 test("a page on standby learns that the other tab's game is over", async () => {

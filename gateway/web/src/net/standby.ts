@@ -48,7 +48,7 @@ const ANSWER_MS = 150; // for another tab to answer "who"
 const PRESENCE_MS = 3000; // for the cluster to report the player's presence
 const ROLL_CALL_MS = 3000; // a tab that crashes sends no "closed"
 const GIVE_WAY_MS = 5000; // for a page to notice that a login has superseded it, resume, and be reported as present
-const LIST_EVERY_MS = 15_000;
+const READ_EVERY_MS = 15_000; // the matches and the presence, which cost database queries
 
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
@@ -242,22 +242,29 @@ export class Sharing {
     return this.reports !== reports;
   }
 
-  /** Notices a crashed tab, and keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
+  /** Notices a crashed tab. */
   private async rollCall(): Promise<void> {
+    if (!this.sibling) return;
+    if (await this.askTabs()) await this.updateReason();
+    else this.abandoned();
+  }
+
+  /** Keeps the standby's reason current. A device that is gone may be reconnecting, so it keeps its seat. */
+  private async updateReason(): Promise<void> {
     const { timers } = this;
-    if (this.sibling && !(await this.askTabs())) return this.abandoned();
     if (!this.tab.visible() || Date.now() < this.givesWayUntil) return;
-    const holder = this.sibling ?? (await this.askCluster());
+    const holder = this.sibling ?? (await this.askCluster("unknown"));
     if (this.standby && timers === this.timers && this.standby.reason !== reasons[holder]) this.show(holder);
   }
 
-  private askCluster(): Promise<Holder> {
+  /** Reads the player's presence. Release 0.5.0 reports none, which counts as `unreported`: by default, the page connects. */
+  private askCluster(unreported: Holder = "nobody"): Promise<Holder> {
     const asked = read(this.api, "player.profile", PersonRequestSchema, { player: this.player }, PersonReplySchema).then(
-      ({ friend }): Holder => holders[friend?.presence ?? Friend_Presence.AWAY] ?? "live", // release 0.5.0 reports none, so the page connects
+      ({ friend }): Holder => (friend ? (holders[friend.presence] ?? "live") : unreported),
       (err: unknown): Holder => {
         const code = codeOf(err);
         if (isNobody(code)) this.owner.identify();
-        return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? "nobody" : "unknown";
+        return code === Code.NOT_FOUND || code === Code.UNKNOWN_METHOD ? unreported : "unknown";
       });
     return new Promise((done) => {
       const timer = setTimeout(() => done("unknown"), PRESENCE_MS);
@@ -270,7 +277,7 @@ export class Sharing {
     this.standby = { turns: 0, ...this.standby, reason: reasons[holder] };
     this.owner.show(this.standby);
     if (!first) return;
-    this.timers = [setInterval(() => void this.list(), LIST_EVERY_MS), setInterval(() => void this.rollCall(), ROLL_CALL_MS)];
+    this.timers = [setInterval(() => void Promise.all([this.list(), this.updateReason()]), READ_EVERY_MS), setInterval(() => void this.rollCall(), ROLL_CALL_MS)];
     void this.list();
   }
 

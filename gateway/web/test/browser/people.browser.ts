@@ -23,6 +23,10 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   };
   await say(ann, "Is <b>anybody</b> there?");
   await log(bob, "Is <b>anybody</b> there?"); // entered later, or heard it
+  const field = bob.page.locator("aside input");
+  await field.fill("🀄".repeat(201));
+  await field.pressSequentially("x");
+  expect(await field.inputValue()).toBe("🀄".repeat(200));
   await say(bob, "I am.");
   await log(ann, "I am.");
 
@@ -30,9 +34,10 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await ann.page.locator("nav a").first().press("?"); // a toast must work over a modal dialog
   await ann.page.locator("dialog").waitFor();
   await bob.tap(".button:has-text('Add friend')");
-  await ann.page.locator("dialog .toast").first().waitFor();
-  const edge = (selector: string, side: "top" | "bottom") => ann.page.locator(selector).last().evaluate((e, at) => e.getBoundingClientRect()[at], side);
-  await expect.poll(async () => (await edge("dialog", "top")) - (await edge("dialog .toast", "bottom")), { timeout: 5000 }).toBeGreaterThan(-1);
+  await ann.page.waitForFunction(() => { // in the page, because the toast expires
+    const box = (selector: string) => [...document.querySelectorAll(selector)].at(-1)?.getBoundingClientRect();
+    return (box("dialog .toast")?.bottom ?? Infinity) < (box("dialog")?.top ?? 0) + 1;
+  });
   await ann.tap("dialog .toast:has-text('Bob sent you a friend request') .button");
   await ann.tap("dialog header button");
   await bob.page.locator(".toast", { hasText: "now friends" }).waitFor();

@@ -13,6 +13,7 @@ export interface Mode {
   name: string;
   game: string;
   seats: number;
+  minSeats?: number; // the smallest table, where seats is the largest; 0 = every table has seats
   waiting: number;
   playing: number;
   forming: Forming[];

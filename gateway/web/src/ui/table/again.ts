@@ -6,14 +6,21 @@ import { offered } from "../lobby/names.svelte";
 import { wished, type Mode, type Queue } from "../lobby/offers";
 import { settings, type Wish } from "../settings.svelte";
 
-function isPlayedAt(table: TableState, { game, rules }: Mode): boolean {
-  const given = (JSON.parse(new TextDecoder().decode(rules) || "{}") ?? {}) as Record<string, unknown>;
-  return game === table.game && Object.entries(given).every(([name, value]) => JSON.stringify(value) === JSON.stringify(table.rules[name]));
+function hasSeatsOf(table: TableState, { openSeats = false, minSeats, seats }: Mode): boolean {
+  if (table.chairs) return openSeats;
+  return !openSeats && table.seats.length >= (minSeats || seats) && table.seats.length <= seats;
 }
 
-/** The join that leads to a table like this one in a queue. */
-export function wishOf(table: TableState, queue: Queue): Wish | undefined {
-  const mode = queue.modes.find((m) => isPlayedAt(table, m));
+function isPlayedAt(table: TableState, mode: Mode): boolean {
+  const given = (JSON.parse(new TextDecoder().decode(mode.rules) || "{}") ?? {}) as Record<string, unknown>;
+  const sameRules = Object.entries(given).every(([name, value]) => JSON.stringify(value) === JSON.stringify(table.rules[name]));
+  return mode.game === table.game && sameRules && hasSeatsOf(table, mode);
+}
+
+/** The join that leads to a table like this one in a queue. Among modes that fit, the preferred one wins. */
+export function wishOf(table: TableState, queue: Queue, preferred?: string): Wish | undefined {
+  const modes = queue.modes.filter((m) => isPlayedAt(table, m));
+  const mode = modes.find(({ name }) => name === preferred) ?? modes[0];
   return mode && wished({ queue, mode }, { stake: table.stake, hands: table.hands });
 }
 
@@ -21,8 +28,9 @@ export function wishOf(table: TableState, queue: Queue): Wish | undefined {
 export async function rememberJoin(client: Client, table: TableState): Promise<void> {
   const { wish } = settings;
   const mode = offered.queues.find(({ name }) => name === wish?.queue)?.modes.find(({ name }) => name === wish?.mode);
-  if (mode && isPlayedAt(table, mode)) return;
+  const sameTerms = wish?.stake === table.stake && wish.hands === table.hands;
+  if (mode && sameTerms && isPlayedAt(table, mode)) return;
   const [[last], { queues }] = await Promise.all([client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
   const queue = queues.find(({ name }) => last?.table === table.id && name === last.queue);
-  settings.wish = (queue && wishOf(table, queue)) ?? settings.wish;
+  settings.wish = (queue && wishOf(table, queue, wish?.mode)) ?? settings.wish;
 }
