@@ -59,7 +59,8 @@ func TestNodesPingEachOtherSlowly(t *testing.T) {
 		close(stopped)
 		quiet := time.Now()
 		<-one.Done()
-		if took := time.Since(quiet); took < time.Second || took > 1600*time.Millisecond || !errors.Is(one.Err(), ErrSilent) {
+		// The 1200 ms count from the last ping, which may be 400 ms old when the writer stalls.
+		if took := time.Since(quiet); took < 800*time.Millisecond || took > 1600*time.Millisecond || !errors.Is(one.Err(), ErrSilent) {
 			t.Errorf("silence ended the link after %v: %v", took, one.Err())
 		}
 		two.Close()
@@ -153,7 +154,8 @@ func TestSilentPeerIsDead(t *testing.T) {
 		if err := <-failed; !errors.Is(err, ErrBroken) || !strings.Contains(err.Error(), ErrSilent.Error()) {
 			t.Errorf("open call: %v", err)
 		}
-		if took := time.Since(begin); took < 250*time.Millisecond || took > 400*time.Millisecond {
+		// The 300 ms count from the last ping, which may be 100 ms old when the writer stalls.
+		if took := time.Since(begin); took < 200*time.Millisecond || took > 400*time.Millisecond {
 			t.Errorf("the dead peer was noticed after %v", took)
 		}
 		<-g.Done()
