@@ -25,8 +25,8 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await log(bob, "Is <b>anybody</b> there?"); // entered later, or heard it
   const field = bob.page.locator("aside input");
   await field.fill("🀄".repeat(201));
-  await field.pressSequentially("x");
-  expect(await field.inputValue()).toBe("🀄".repeat(200));
+  await field.press("Enter");
+  expect(await field.evaluate((e: HTMLInputElement) => [e.value, e.validationMessage])).toEqual(["🀄".repeat(201), "This message is too long. Shorten it to send it."]);
   await say(bob, "I am.");
   await log(ann, "I am.");
 

@@ -9,7 +9,7 @@
   import { address } from "../route.svelte";
   import { moment, playerName } from "../texts";
   import Emotes from "./Emotes.svelte";
-  import { fitMessage } from "./length";
+  import { checkLength } from "./length";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
   import { inWords, t } from "./words";
 
@@ -128,7 +128,7 @@
     }}
   >
     <Emotes disabled={busy} say={(emote) => say({ emote })} />
-    <input class="field" bind:this={field} bind:value={() => text, (typed) => (text = fitMessage(typed))} autocomplete="off" aria-label={t("write")} placeholder={t("write")} />
+    <input class="field" bind:this={field} bind:value={text} {@attach (input) => checkLength(input, text)} autocomplete="off" aria-label={t("write")} placeholder={t("write")} />
     <button class="button" disabled={busy || !text.trim()}>{t("send")}</button>
   </form>
 </aside>

@@ -16,6 +16,7 @@ export const en = {
   befriend: "Add friend",
   unfriend: "Remove friend",
   takeBack: "Cancel request",
+  tooLong: "This message is too long. Shorten it to send it.",
   wantsToBe: "{name} sent you a friend request.",
   friendsNow: "You and {name} are now friends.",
   invite: "Invite",

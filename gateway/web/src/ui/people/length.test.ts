@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import { fitMessage } from "./length";
+import { fitsMessage } from "./length";
 
-test.each(["a", "胡", "🀄", "🇨🇳", "ที่"])("a message holds 200 of %s", (character) => {
-  expect(fitMessage(character.repeat(200))).toBe(character.repeat(200));
-  expect(fitMessage(character.repeat(201))).toBe(character.repeat(200));
+test.each([["a", 200], ["胡", 200], ["🀄", 200], ["🇨🇳", 200], ["ที่", 200], ["🏳️‍🌈", 200], ["👨‍👩‍👧‍👦", 114]])("a message holds %s %d times", (character, most) => {
+  expect([fitsMessage(character.repeat(most)), fitsMessage(character.repeat(most + 1))]).toEqual([true, false]);
 });

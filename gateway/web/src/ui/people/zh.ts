@@ -18,6 +18,7 @@ export const zh: Record<keyof typeof en, string> = {
   befriend: "加好友",
   unfriend: "删除好友",
   takeBack: "撤回申请",
+  tooLong: "消息太长，请删减后再发送。",
   wantsToBe: "{name} 请求加你为好友。",
   friendsNow: "你和 {name} 已成为好友。",
   invite: "邀请",

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Client } from "../../net/client";
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
-  import { fitMessage } from "../people/length";
+  import { checkLength } from "../people/length";
   import { peopleOf } from "../people/people.svelte";
   import { playerName } from "../texts";
   import { toast } from "../toasts.svelte";
@@ -39,7 +39,7 @@
     {/each}
   </div>
   <form onsubmit={(e) => (e.preventDefault(), text.trim() && void say())}>
-    <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={() => text, (typed) => (text = fitMessage(typed))} />
+    <input class="field" autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={text} {@attach (input) => checkLength(input, text)} />
     <button class="button" disabled={text.trim() === ""}>{t("send")}</button>
   </form>
 </section>

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-DO2WzZ8T.js";

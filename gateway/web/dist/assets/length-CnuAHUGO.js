@@ -1,1 +1,0 @@
-function e(e){if(!Intl.Segmenter)return e;let t=[...new Intl.Segmenter().segment(e)][200];return e.slice(0,t?.index)}export{e as t};
