@@ -76,6 +76,9 @@ const (
 	// Returns are the rules for players that leave and return: idle chairs, moves between open tables, the end of auto-play and of
 	// draw offers, and aborts that gain nothing.
 	Returns Feature = Continuity
+
+	// Resilience is every replicated format that release 0.6.0 cannot read.
+	Resilience Feature = 14
 )
 
 const (
@@ -93,4 +96,4 @@ func (f Feature) At(level uint32) bool { return level >= uint32(f) }
 func (f Feature) Level() uint32 { return uint32(f) }
 
 // Levels returns the cluster levels at which this build can run.
-func Levels() Range { return Range{FirstLevel, Continuity.Level()} }
+func Levels() Range { return Range{FirstLevel, Resilience.Level()} }
