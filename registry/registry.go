@@ -66,4 +66,7 @@ type Snapshot struct {
 	Index uint64
 	// Instances is sorted by ID. It is empty, not nil, when there are none.
 	Instances []Instance
+	// Unlisted has the last entries of nodes that the registry no longer lists, including those from before this process
+	// started. Only package signed sets it. A reader uses those that may still be members.
+	Unlisted []Instance
 }

@@ -106,7 +106,8 @@ type Upstream struct {
 	mu         sync.Mutex
 	dispatcher *Dispatcher               // guarded by mu
 	shown      map[string]string         // guarded by mu; link addresses by node, as the registry shows them
-	known      map[string]string         // guarded by mu; the same plus members that it does not show
+	unlisted   map[string]string         // guarded by mu; the last addresses of nodes that it no longer shows
+	known      map[string]string         // guarded by mu; shown, plus the members that it lacks
 	changes    uint64                    // guarded by mu; of members and links
 	lost       uint64                    // guarded by mu; links that have ended
 	attempts   map[attempt]*tracing.Span // guarded by mu; of traced calls, until they are answered or forgotten
@@ -180,24 +181,29 @@ func (u *Upstream) Run(ctx context.Context) error {
 	}
 }
 
-// targets takes in what the registry shows.
+// targets applies a snapshot of the registry.
 func (u *Upstream) targets(s registry.Snapshot) {
-	shown := make(map[string]string)
-	for _, i := range s.Instances {
-		if i.LinkAddr != "" {
-			shown[i.Name] = i.LinkAddr
-		}
-	}
 	u.mu.Lock()
 	defer u.unlock()
-	u.shown = shown
+	u.shown = linkAddresses(s.Instances)
+	u.unlisted = linkAddresses(s.Unlisted)
 	u.linkLocked()
 }
 
-// linkLocked keeps links to the nodes that the registry shows, and to members that it showed
-// before. The registry proposes and takes nothing away: a missing node may just have been slow with
-// its heartbeat, or the registry may have restarted and not know all nodes again yet. mu is held.
+func linkAddresses(nodes []registry.Instance) map[string]string {
+	addresses := make(map[string]string)
+	for _, i := range nodes {
+		if i.LinkAddr != "" {
+			addresses[i.Name] = i.LinkAddr
+		}
+	}
+	return addresses
+}
+
+// linkLocked keeps links to the nodes that the registry lists, and to members that it listed before. A missing node may be healthy:
+// its heartbeat may be late, its Consul agent down, or the registry restarted. The caller holds mu.
 func (u *Upstream) linkLocked() {
+	maps.Copy(u.known, u.unlisted)
 	maps.Copy(u.known, u.shown)
 	maps.DeleteFunc(u.known, func(name, _ string) bool {
 		_, shown := u.shown[name]
@@ -367,6 +373,9 @@ func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 	if changed {
 		u.changes++
 		u.linkLocked()
+		if cache, ok := u.cfg.Registry.(interface{ SetMembers(names []string) }); ok {
+			cache.SetMembers(u.dispatcher.snapshot.Names())
+		}
 	}
 	u.unlock()
 	if err != nil {

@@ -5,6 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
+	"log/slog"
+	"slices"
+	"sync"
 	"time"
 
 	"teahouse/pkg/durable"
@@ -12,45 +15,121 @@ import (
 	"teahouse/registry"
 )
 
-// A process that starts while the registry is away would find nobody. So the nodes that were proven last are kept in a file, and proposed where
-// the registry says nothing. Some may have moved since: who answers at an address proves who he is.
-
 const (
-	// knownAfter is how long the registry has to answer before that.
+	// knownAfter is how long a starting process waits for the registry before it uses the cache.
 	knownAfter = 300 * time.Millisecond
-	// maxKnown bounds the file, in bytes: a thousand nodes.
+	// maxKnown limits the file, in bytes.
 	maxKnown = 1 << 20
+	// maxKnownNodes is about as many nodes as fit into the file.
+	maxKnownNodes = 1000
 )
 
-// known returns what the file holds, or nil.
-func (r *Registry) known(role string) (instances []registry.Instance) {
-	if r.file == "" || role != registry.RoleNode {
-		return nil
-	}
-	text, err := keyfile.ReadPrivate(r.file, maxKnown)
-	if err == nil {
-		err = json.Unmarshal(text, &instances)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		r.log.Warn("cannot read the cached node addresses; starting without them", "error", err)
-		return nil
-	}
-	return instances
+// nodeCache keeps each node's last verified entry in a file, so that a restarted process finds the members while the registry is down
+// or omits some. A stale address is safe, because the process that answers there must authenticate.
+type nodeCache struct {
+	file    string // "" = none
+	log     *slog.Logger
+	changed chan struct{} // asks the watch to save; capacity 1
+
+	mu      sync.Mutex
+	nodes   []cachedNode // the most recently listed first
+	members []string     // empty until the process has a member list
 }
 
-// keep writes the file if its content changes. An empty list says only that the registry has forgotten everybody.
-func (r *Registry) keep(role string, instances []registry.Instance) {
-	if r.file == "" || role != registry.RoleNode || len(instances) == 0 {
+type cachedNode struct {
+	registry.Instance
+	Unlisted bool `json:",omitempty"` // the registry's last list of nodes omitted it
+}
+
+func openNodeCache(file string, log *slog.Logger) *nodeCache {
+	c := &nodeCache{file: file, log: log, changed: make(chan struct{}, 1)}
+	if file == "" {
+		return c
+	}
+	text, err := keyfile.ReadPrivate(file, maxKnown)
+	if err == nil {
+		err = json.Unmarshal(text, &c.nodes)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		log.Warn("cannot read the cached node addresses; starting without them", "error", err)
+		c.nodes = nil
+	}
+	return c
+}
+
+// SetMembers names the cluster's members. An unlisted node that is not among them leaves the file of Config.Known.
+// The call does not wait for the disk.
+func (r *Registry) SetMembers(names []string) {
+	c := r.cache
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.members = names
+	select {
+	case c.changed <- struct{}{}:
+	default:
+	}
+}
+
+// snapshot returns the cached nodes, without an index.
+func (c *nodeCache) snapshot() (s registry.Snapshot) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, n := range c.nodes {
+		if n.Unlisted {
+			s.Unlisted = append(s.Unlisted, n.Instance)
+		} else {
+			s.Instances = append(s.Instances, n.Instance)
+		}
+	}
+	return s
+}
+
+// update records the registry's list, and returns the cached nodes that it omits.
+func (c *nodeCache) update(listed []registry.Instance) (unlisted []registry.Instance) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var nodes []cachedNode
+	names := make(map[string]bool)
+	for _, i := range listed {
+		names[i.Name] = true
+		nodes = append(nodes, cachedNode{Instance: i})
+	}
+	for _, n := range c.nodes {
+		if !names[n.Name] && len(nodes) < maxKnownNodes {
+			nodes = append(nodes, cachedNode{Instance: n.Instance, Unlisted: true})
+			unlisted = append(unlisted, n.Instance)
+		}
+	}
+	if len(listed) > 0 { // an empty list may only mean that the registry has restarted
+		c.nodes = nodes
+	}
+	return unlisted
+}
+
+// current returns the nodes that are listed or may be members. The others stay in memory, because a member list from a lagging
+// node lacks the newest members.
+func (c *nodeCache) current() []cachedNode {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(c.nodes), func(n cachedNode) bool {
+		return n.Unlisted && len(c.members) > 0 && !slices.Contains(c.members, n.Name)
+	})
+}
+
+// save writes the file if its content has changed.
+func (c *nodeCache) save() {
+	nodes := c.current()
+	if c.file == "" || len(nodes) == 0 {
 		return
 	}
-	text, err := json.Marshal(instances)
+	text, err := json.Marshal(nodes)
 	if err != nil {
-		return // strings and numbers can be written
+		return // not possible with strings and numbers
 	}
-	if now, err := keyfile.ReadPrivate(r.file, maxKnown); err == nil && bytes.Equal(now, text) {
+	if stored, err := keyfile.ReadPrivate(c.file, maxKnown); err == nil && bytes.Equal(stored, text) {
 		return
 	}
-	if err := durable.Replace(r.file, text, 0o600); err != nil {
-		r.log.Debug("cannot save the nodes' last known addresses", "error", err) // the folder may be read-only
+	if err := durable.Replace(c.file, text, 0o600); err != nil {
+		c.log.Debug("cannot save the nodes' last known addresses", "error", err) // the directory may be read-only
 	}
 }

@@ -3,6 +3,7 @@ package signed_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -72,4 +73,51 @@ func TestStartWithoutTheRegistry(t *testing.T) {
 	if info, err := os.Stat(file); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("%v, %v", info, err)
 	}
+}
+
+// Each step is one run of a process.
+func TestCacheKeepsUnlistedMembers(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "known")
+	synctest.Test(t, func(t *testing.T) {
+		ids := new(registrytest.Identities)
+		for n, step := range []struct {
+			listed, unlisted string
+			memberLists      []string
+		}{
+			{listed: "a b c"},
+			{listed: "a", unlisted: "b c"},
+			{listed: "a", unlisted: "b c", memberLists: []string{"a", "a b"}}, // the first list is from a lagging node
+			{listed: "", unlisted: "b"},                                       // the registry is down
+			{listed: "d", unlisted: "a b", memberLists: []string{"a b"}},      // d is about to join
+			{listed: "b", unlisted: "d a"},
+		} {
+			b := newBoard()
+			r, err := signed.New(signed.Config{Registry: b, Credentials: ids.Of(t, who("ours", "gateway", "gateway-1")), Known: file})
+			if err != nil {
+				t.Fatal(err)
+			}
+			snapshots, err := r.Watch(t.Context(), registry.RoleNode)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for name := range strings.FieldsSeq(step.listed) {
+				b.pin(name, entryOf(t, ids.Of(t, who("ours", "node", name)), node(name)))
+			}
+			synctest.Wait()
+			var unlisted []string
+			for _, i := range (<-snapshots).Unlisted {
+				unlisted = append(unlisted, i.Name)
+			}
+			if got := strings.Join(unlisted, " "); got != step.unlisted {
+				t.Errorf("step %d: unlisted %q, want %q", n, got, step.unlisted)
+			}
+			for _, members := range step.memberLists {
+				r.SetMembers(strings.Fields(members))
+				synctest.Wait()
+			}
+			if err := r.Close(); err != nil {
+				t.Fatal(err)
+			}
+		}
+	})
 }

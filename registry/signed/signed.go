@@ -33,7 +33,7 @@ type Config struct {
 	Registry registry.Registry
 	// Credentials sign this process's entries and check those of others. Required.
 	Credentials *peer.Credentials
-	// Known is a file that keeps the nodes that were proven last, for a start while the registry is away; "" = none.
+	// Known is a file that caches the nodes' addresses, for a start while the registry is down or omits a member; "" = none.
 	Known string
 	// Logger gets a line when the registry lists what proves nothing. Default: no logging.
 	Logger *slog.Logger
@@ -45,7 +45,7 @@ type Registry struct {
 	registry.Registry // the next one
 	creds             *peer.Credentials
 	log               *slog.Logger
-	file              string        // Config.Known
+	cache             *nodeCache
 	ended             chan struct{} // closed by Close
 
 	turn     chan struct{}            // held while an entry is written, so that no older one replaces it
@@ -72,8 +72,8 @@ func New(cfg Config) (*Registry, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	return &Registry{
-		Registry: cfg.Registry, creds: cfg.Credentials, log: cfg.Logger, file: cfg.Known, ended: make(chan struct{}), turn: make(chan struct{}, 1),
-		kept: make(map[string]*registration), seen: seen{newest: make(map[string]order)},
+		Registry: cfg.Registry, creds: cfg.Credentials, log: cfg.Logger, ended: make(chan struct{}), turn: make(chan struct{}, 1),
+		kept: make(map[string]*registration), seen: seen{newest: make(map[string]order)}, cache: openNodeCache(cfg.Known, cfg.Logger),
 	}, nil
 }
 

@@ -17,8 +17,8 @@ type Stats struct {
 	Expired  uint64 `json:"expired"`  // or by a clock that differs too much
 	Outdated uint64 `json:"outdated"` // older than one that was seen before
 
-	Degraded bool   `json:"degraded" help:"1 while the registry is unreachable, denies this process access or hides instances from it, else 0."`
-	Problem  string `json:"problem,omitempty"` // connecting, unreachable, denied or hidden
+	Degraded bool   `json:"degraded" help:"1 while the registry is unreachable, denies this process access, omits it or hides instances from it, else 0."`
+	Problem  string `json:"problem,omitempty"` // connecting, unreachable, denied, hidden, unhealthy or maintenance
 }
 
 // Stats returns the counters, and the health of the underlying registry if that reports it.
@@ -75,7 +75,7 @@ type watch struct {
 	last    []registry.Instance // of the newest snapshot
 }
 
-// run passes on what is proven, until the next registry ends the watch.
+// run forwards the verified entries and maintains the node cache, until the underlying registry ends the watch.
 func (w *watch) run() {
 	defer close(w.out)
 	var newest registry.Snapshot
@@ -84,8 +84,16 @@ func (w *watch) run() {
 	expiry.Stop() // nothing to wait for yet
 	silence := time.NewTimer(knownAfter)
 	defer silence.Stop()
+	cache := w.registry.cache
+	var membersChanged <-chan struct{}
+	if w.role == registry.RoleNode {
+		membersChanged = cache.changed
+	}
 	for {
 		select {
+		case <-membersChanged:
+			cache.save()
+			continue
 		case <-silence.C:
 			w.begin()
 			continue
@@ -107,22 +115,27 @@ func (w *watch) run() {
 		if len(instances) == 0 && w.begin() { // a registry that has just started knows nobody
 			continue
 		}
-		w.registry.keep(w.role, instances)
-		w.pass(registry.Snapshot{Index: newest.Index, Instances: instances})
+		snapshot := registry.Snapshot{Index: newest.Index, Instances: instances}
+		if w.role == registry.RoleNode {
+			snapshot.Unlisted = cache.update(instances)
+			cache.save()
+		}
+		w.pass(snapshot)
 	}
 }
 
-// begin proposes the nodes that were there last, if the reader has got nothing yet.
+// begin sends the cached nodes if the reader has received nothing yet, and reports whether it has sent any.
 func (w *watch) begin() bool {
-	if w.sent {
+	if w.sent || w.role != registry.RoleNode {
 		return false
 	}
-	known := w.registry.known(w.role)
-	if len(known) > 0 {
-		w.registry.log.Warn("the registry lists no nodes or is unreachable; starting with the cached node addresses", "nodes", len(known))
-		w.pass(registry.Snapshot{Instances: known})
+	cached := w.registry.cache.snapshot()
+	if len(cached.Instances) == 0 {
+		return false
 	}
-	return len(known) > 0
+	w.registry.log.Warn("the registry lists no nodes or is unreachable; starting with the cached node addresses", "nodes", len(cached.Instances)+len(cached.Unlisted))
+	w.pass(cached)
+	return true
 }
 
 // pass gives the reader a snapshot.
