@@ -31,6 +31,10 @@ class Case(unittest.TestCase):
     def setUp(self):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.enterContext(mock.patch.object(checks, "parse_with", lambda *_: []))
+        self.dns = {"play.example.org": ["10.0.0.1"]}
+        self.enterContext(
+            mock.patch.object(inventory, "resolve", lambda h: frozenset(self.dns.get(h, [h])))
+        )
         for name in [*(f"bin/teahouse-{p}" for p in files.PROGRAMS), "consul"]:
             self.write(name, STOCK)
         self.write("admin.dsn", b"mysql://boss:tea@10.0.0.9/teahouse\n")
@@ -86,7 +90,8 @@ class Case(unittest.TestCase):
                     digest = hashlib.sha256(file.content()).hexdigest()
                     state["files"][file.path] = [digest, file.owner, file.mode]
                     state["texts"][file.path] = file.content().decode(errors="replace")
-            del state["files"][plan.PENDING_FILE], state["texts"][plan.PENDING_FILE]
+            state["files"].pop(plan.PENDING_FILE, None)
+            state["texts"].pop(plan.PENDING_FILE, None)
             state["active"] = state["enabled"] = work["rollout"]["enable"] + (
                 [files.TIMER] if work["setup"]["starts_timer"] else []
             )
@@ -352,10 +357,6 @@ class InstalledCluster(Case):
         (self.home / "accounts/service.dsn").unlink()
         self.refused("accounts are missing")
 
-    def test_domain_stays_reachable(self):
-        self.hosts["node-1"]["teahouse_remove"] = True
-        self.refused("node-1 serves play.example.org")
-
     def test_names_stay_with_their_machines(self):
         two, three = self.hosts["node-2"], self.hosts["node-3"]
         self.hosts |= {"node-2": three, "node-3": two}
@@ -363,16 +364,68 @@ class InstalledCluster(Case):
         self.add(2, 3)
         self.refused("node-2 already runs on another machine")
 
-    def test_only_the_domain_is_public(self):
-        machines = self.changes()["machines"]
-        self.assertEqual([work["firewall"]["port"] for work in machines.values()], [443, 0, 0, 0])
-        self.shared["settings"] = {"gateway": {"acme-email": "a@example.org"}}
-        self.assertEqual(self.changes()["order"], ["node-1"])
-
     def test_secrets_stay_with_their_roles(self):
         paths = self.state(2)["files"]
         private = [p for p in paths if p.endswith(("session.key", ".dsn", "authority.pem"))]
         self.assertEqual(private, ["/etc/teahouse/node/session.key", "/etc/teahouse/node/db.dsn"])
+
+
+class Domain(Case):
+    def setUp(self):
+        super().setUp()
+        self.add(2, 3, 4)
+
+    def public_ports(self):
+        return [work["firewall"]["port"] for work in self.changes()["machines"].values()]
+
+    def install_on_first(self):
+        """Leave the machines as release 0.6.0's playbook does."""
+        self.hosts["node-1"]["teahouse_domain"] = "play.example.org"
+        self.install()
+        self.shared["domain"] = self.hosts["node-1"].pop("teahouse_domain")
+
+    def test_every_gateway_of_a_new_cluster_serves_it(self):
+        self.shared["domain"] = "play.example.org"
+        self.install()
+        served = [m.served_domains for m in self.cluster().machines]
+        self.assertEqual(served, [["play.example.org"]] * 4)
+        self.assertEqual(self.public_ports(), [443] * 4)
+
+    def test_first_domain_reaches_every_gateway(self):
+        self.install()
+        self.shared["domain"] = "play.example.org"
+        self.assertEqual(self.public_ports(), [443] * 4)
+
+    def test_private_gateways_keep_their_port(self):
+        self.install_on_first()
+        self.assertEqual(self.changes()["order"], [])
+        self.assertIn("node-4: does not serve play.example.org", self.changes()["summary"][-1])
+        self.shared["settings"] = {"gateway": {"acme-email": "a@example.org"}}
+        self.assertEqual(self.changes()["order"], ["node-1"])
+        self.shared["domain"] = "new.example.org"
+        self.assertEqual(self.public_ports(), [443, 0, 0, 0])
+
+    def test_record_or_port_opens_a_private_gateway_for_good(self):
+        self.install_on_first()
+        self.dns["play.example.org"] += ["10.0.0.2", "192.0.2.3"]
+        self.hosts["node-2"] |= {"ansible_host": "192.0.2.2", "teahouse_address": "10.0.0.2"}
+        self.hosts["node-3"] |= {"ansible_host": "192.0.2.3", "teahouse_address": "10.0.0.3"}
+        self.assertEqual(self.public_ports(), [443, 443, 443, 0])
+        self.hosts["node-4"]["teahouse_port"] = 443
+        self.install()
+        self.dns["play.example.org"] = []
+        self.assertEqual(self.public_ports(), [443] * 4)
+
+    def test_removal_leaves_it_reachable(self):
+        self.install_on_first()
+        with mock.patch.dict(self.hosts["node-1"], teahouse_remove=True):
+            self.refused("only node-1 serves play.example.org")
+        self.dns["play.example.org"].append("10.0.0.2")
+        self.install()
+        self.hosts["node-1"]["teahouse_remove"] = True
+        self.refused("play.example.org leads to node-1")
+        self.dns["play.example.org"].remove("10.0.0.1")
+        self.assertEqual(self.changes()["machines"]["node-1"]["stage"], "remove")
 
 
 class NodeValidation(unittest.TestCase):

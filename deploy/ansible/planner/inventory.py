@@ -1,9 +1,10 @@
 """The inventory, and what library/teahouse_state.py found on its machines."""
 
 import re
+import socket
 from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +15,7 @@ DEPLOY = Path(__file__).resolve().parents[2]
 SETTINGS_FILE = "/etc/teahouse/teahouse.yaml"
 HEADER = "# Written by Teahouse's playbook. Change the inventory instead."
 ROLES = ("node", "gateway")
+HTTPS_PORT = 443
 
 # The variables without their prefix, and their types. Shared ones are the same on every machine.
 Types = dict[str, tuple[type, ...]]
@@ -66,6 +68,15 @@ def parse_settings(text: str) -> Settings:
     return by_role(sections)
 
 
+@cache
+def resolve(host: str) -> frozenset[str]:
+    """Return a host's IP addresses, or none if the operator's computer cannot look them up."""
+    try:
+        return frozenset(str(found[4][0]) for found in socket.getaddrinfo(host, None))
+    except (OSError, UnicodeError):
+        return frozenset()
+
+
 @dataclass(eq=False)
 class Machine:
     """A line of the inventory. Its name is the name of its node."""
@@ -113,6 +124,21 @@ class Machine:
     def standalone(self) -> bool:
         """Whether it has the layout of one server."""
         return self.current["node"].get("certs") == "/etc/teahouse/node-1"
+
+    @property
+    def named_domains(self) -> list[str]:
+        """The domains that the inventory gives it."""
+        return as_list(self.variables.get("domain"))
+
+    @property
+    def served_domains(self) -> list[str]:
+        """The domains that its gateway has now."""
+        return as_list(self.current["gateway"].get("domain"))
+
+    def has_record(self, domain: str) -> bool:
+        """Whether the domain resolves to the machine's SSH host or to one of its interfaces."""
+        own = resolve(self.host).union(self.state.get("addresses", []))
+        return not own.isdisjoint(resolve(domain))
 
     def has(self, path: str) -> bool:
         return path in self.state.get("files", {})
@@ -197,13 +223,19 @@ class Cluster:
         return max(self.staying, key=lambda m: "teahouse-backup.timer" in m.state["enabled"])
 
     def domains(self, machine: Machine) -> list[str]:
-        """A domain that several machines name goes to the one that has it, or else to the first."""
+        """Return the domains that a machine is to serve."""
+        return [d for d in machine.named_domains if not self.withholds(d, machine)]
 
-        def holder(domain: str) -> Machine:
-            naming = [m for m in self.staying if domain in as_list(m.variables.get("domain"))]
-            return max(naming, key=lambda m: domain in as_list(m.current["gateway"].get("domain")))
+    def withholds(self, domain: str, machine: Machine) -> bool:
+        """Whether an installed gateway stays without a domain that another one serves.
 
-        return [d for d in as_list(machine.variables.get("domain")) if holder(d) is machine]
+        The domain would close its plaintext port, which a backend or a load balancer may use.
+        """
+        if not machine.installed or machine.served_domains:
+            return False
+        if not any(m.served_domains and domain in m.named_domains for m in self.staying):
+            return False
+        return machine.variables.get("port") != HTTPS_PORT and not machine.has_record(domain)
 
     @property
     def members(self) -> dict[str, Any] | None:

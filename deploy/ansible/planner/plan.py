@@ -255,6 +255,12 @@ def changes(cluster: Cluster) -> Plan:
         return [name for stage in stages for name in plans if plans[name]["stage"] == stage]
 
     summary = [line for name, plan in plans.items() for line in describe(name, plan)]
+    withheld = [
+        f"{m.name}: does not serve {domain}; add its address record, or set teahouse_port: 443"
+        for m in cluster.staying
+        for domain in m.named_domains
+        if cluster.withholds(domain, m)
+    ]
     unlisted = [
         f"{name}: a member without a line in the inventory, which keeps running. "
         "To remove it, restore its line with teahouse_remove: true, and run site.yml again."
@@ -265,7 +271,7 @@ def changes(cluster: Cluster) -> Plan:
     programs = [f for m in cluster.staying for f in plans[m.name]["rollout"]["files"]["programs"]]
     return {
         "machines": plans,
-        "summary": summary or ["no files or processes change"],
+        "summary": (summary or ["no files or processes change"]) + withheld,
         "unlisted": unlisted,
         # An interrupted machine would block the others' checks, and a new one can only help them.
         "order": at("resume", "add", "update"),

@@ -5,7 +5,17 @@ import re
 from typing import Any
 
 from . import game
-from .inventory import DEPLOY, HEADER, ROLES, Cluster, Machine, Settings, by_role, parse_settings
+from .inventory import (
+    DEPLOY,
+    HEADER,
+    HTTPS_PORT,
+    ROLES,
+    Cluster,
+    Machine,
+    Settings,
+    by_role,
+    parse_settings,
+)
 
 # The playbook decides these, and the inventory may not.
 FIXED = {
@@ -36,7 +46,8 @@ def directories(cluster: Cluster) -> dict[str, str]:
 
 def port(cluster: Cluster, machine: Machine) -> int:
     """Return the port for players."""
-    return int(machine.variables.get("port", 443 if cluster.domains(machine) else DEFAULT_PORT))
+    default = HTTPS_PORT if cluster.domains(machine) else DEFAULT_PORT
+    return int(machine.variables.get("port", default))
 
 
 def has_socket(cluster: Cluster, machine: Machine) -> bool:

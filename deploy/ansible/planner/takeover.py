@@ -104,9 +104,13 @@ def removals(cluster: Cluster) -> Problems:
             continue
         if cluster.hosts_registry(machine):
             yield f"{machine.name} runs the registry, and cannot be removed"
-        for domain in as_list(machine.variables.get("domain")):
-            if domain in as_list(machine.current["gateway"].get("domain")):
-                yield f"{machine.name} serves {domain}; first move {PREFIX}domain to another line"
+        for domain in machine.named_domains:
+            if domain not in machine.served_domains:
+                continue
+            if not any(domain in m.served_domains for m in cluster.staying):
+                yield f"only {machine.name} serves {domain}; first let another machine serve it"
+            elif machine.has_record(domain):
+                yield f"{domain} leads to {machine.name}; first delete that address record"
 
 
 def losses(cluster: Cluster) -> Problems:

@@ -138,11 +138,11 @@ scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an 
   sql -e 'CREATE DATABASE restored'
   on 1 'cat /var/lib/teahouse-backup/[1-7].sql' | sql restored
   [ "$(sql -e 'SELECT count(*) FROM restored.accounts')" = 2 ]
-  quietly players after 10.0.0.3:7700 http://10.0.0.3:7700 "$box/players.json"
+  quietly players after wss://play.example.org https://play.example.org "$box/players.json"
   inventory "Three machines"
   check_restore
   check_secrets 1 2 3
-  [ "$(grep -c 'Added order' "$log/pebble")" = 1 ]
+  [ "$(grep -c 'Issued certificate' "$log/pebble")" = 5 ] # one for each machine
 }
 
 # check_failed_upgrade tries release 0.5.0's node, which cannot run at the raised level.
@@ -161,13 +161,13 @@ check_restore() {
   local keys
   admin 1 objects bucket set notes --owner us >/dev/null
   keys=$(admin 1 objects key make us 2>/dev/null | sed -n 's/^AWS_[A-Z_]*KEY[A-Z_]*=//p' | paste -sd:)
-  s3() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$keys" -H x-amz-content-sha256:UNSIGNED-PAYLOAD "$@" http://10.0.0.3:7700/objects/notes/page; }
+  s3() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$keys" -H x-amz-content-sha256:UNSIGNED-PAYLOAD "$@" --connect-to ::10.0.0.3: https://play.example.org/objects/notes/page; }
   eventually s3 -T $guide
   type_here "Back up and restore" 1
   type_here "Back up and restore" 2
   eventually s3 -o "$box/page"
   cmp "$box/page" $guide
-  quietly bin/teahouse-bench swarm --addr 10.0.0.3:7700 --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s
+  quietly bin/teahouse-bench swarm --addr wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s
 }
 
 # type_previous PAGE FIRST LAST runs blocks of one of release 0.5.0's guides in one shell.
