@@ -18,7 +18,7 @@ import (
 type Config struct {
 	// Addr is the gateway's host:port, or a URL: tcp://host:port, tls://host:port, ws://host:port or wss://host,
 	// the latter with ?ca=FILE if the system does not know who signed the gateway's certificate. Several are separated by
-	// commas; each attempt takes the next one.
+	// commas; each attempt takes the next one. The IP addresses of a name take turns too.
 	Addr string
 	// Name is a new guest's visible name, or that of an account; empty = made up by the cluster.
 	Name string

@@ -19,7 +19,7 @@ for (const [entry, name] of [["index.ts", "teahouse.js"], ["node.ts", "node.js"]
     build: {
       target: "es2022", outDir: dist, emptyOutDir: false, minify: name === "teahouse.js",
       lib: { entry, formats: ["es"], fileName: () => name },
-      rolldownOptions: { experimental, external: ["ws"], output: { codeSplitting: false } },
+      rolldownOptions: { experimental, external: ["ws", /^node:/], output: { codeSplitting: false } },
     },
   });
 }

@@ -20,6 +20,7 @@ import (
 	"net/url"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"teahouse/pkg/textfile"
 	"teahouse/pkg/wire"
@@ -33,10 +34,11 @@ type Config struct {
 	First uint32
 }
 
-// Dialer connects to the addresses in turns. Its methods may be called from any goroutine.
+// Dialer connects to the addresses in turns, and likewise to the IP addresses of a name. Its methods may be called from any goroutine.
 type Dialer struct {
 	// immutable
 	tcp       func(ctx context.Context, addr string) (net.Conn, error)
+	lookup    func(ctx context.Context, host string) ([]string, error)
 	addresses []address
 
 	next atomic.Uint32
@@ -45,6 +47,7 @@ type Dialer struct {
 type address struct {
 	*url.URL
 	tls *tls.Config // nil = without
+	ips *rotation
 }
 
 // ports are those of a URL without one.
@@ -53,12 +56,13 @@ var ports = map[string]string{"tcp": "7700", "tls": "7700", "ws": "80", "wss": "
 // New reads addresses, separated by commas: host:port, or URLs of the schemes tcp, tls, ws and wss. A site's http or https URL
 // stands for its WebSocket.
 func New(addrs string, cfg Config) (*Dialer, error) {
-	d := &Dialer{tcp: cfg.TCP}
+	d := &Dialer{tcp: cfg.TCP, lookup: net.DefaultResolver.LookupHost}
 	for text := range strings.SplitSeq(addrs, ",") {
 		a, err := parse(strings.TrimSpace(text))
 		if err != nil {
 			return nil, err
 		}
+		a.ips = new(rotation)
 		d.addresses = append(d.addresses, a)
 	}
 	if d.tcp == nil {
@@ -117,20 +121,29 @@ func parse(text string) (a address, err error) {
 	return a, nil
 }
 
+// handshakeWithin bounds the TLS handshake and the WebSocket upgrade together. The kernel of a frozen gateway still accepts connections.
+const handshakeWithin = 5 * time.Second
+
 // Dial connects to the next address. ctx bounds that only.
-func (d *Dialer) Dial(ctx context.Context) (_ net.Conn, err error) {
+func (d *Dialer) Dial(ctx context.Context) (net.Conn, error) {
 	a := d.addresses[(d.next.Add(1)-1)%uint32(len(d.addresses))]
-	conn, err := d.reach(ctx, a.Host)
+	tcp, err := d.reach(ctx, a)
 	if err != nil {
 		return nil, err
 	}
-	defer context.AfterFunc(ctx, func() { conn.Close() })()
-	defer func() {
-		if err != nil {
-			conn.Close()
-			err = errors.Join(fmt.Errorf("%s: %w", a, err), ctx.Err())
-		}
-	}()
+	defer context.AfterFunc(ctx, func() { tcp.Close() })()
+	tcp.SetDeadline(time.Now().Add(handshakeWithin))
+	conn, err := a.open(ctx, tcp)
+	if err != nil {
+		tcp.Close()
+		return nil, errors.Join(fmt.Errorf("%s: %w", a, err), ctx.Err())
+	}
+	tcp.SetDeadline(time.Time{})
+	return conn, nil
+}
+
+// open starts the address's transport on a TCP connection.
+func (a address) open(ctx context.Context, conn net.Conn) (net.Conn, error) {
 	if a.tls != nil {
 		secure, err := handshake(ctx, conn, a.tls)
 		if err != nil {

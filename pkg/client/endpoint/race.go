@@ -17,26 +17,34 @@ const (
 
 type dialed struct {
 	net.Conn
+	ip  string
 	err error
 }
 
-// reach connects to whichever address of a name answers first.
-func (d *Dialer) reach(ctx context.Context, addr string) (net.Conn, error) {
+// reach connects to whichever IP address of a name answers first. The least recently used has a head start.
+func (d *Dialer) reach(ctx context.Context, a address) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, silent)
 	defer cancel()
-	host, port, err := net.SplitHostPort(addr)
+	host, port, err := net.SplitHostPort(a.Host)
 	if err != nil || net.ParseIP(host) != nil {
-		return d.tcp(ctx, addr)
+		return d.tcp(ctx, a.Host)
 	}
-	all, err := net.DefaultResolver.LookupHost(ctx, host)
+	all, err := d.lookup(ctx, host)
 	if err != nil || len(all) < 2 {
-		return d.tcp(ctx, addr) // which knows better what is wrong
+		return d.tcp(ctx, a.Host) // which knows better what is wrong
 	}
-	return d.race(ctx, all[:min(len(all), maxAddresses)], port)
+	a.ips.order(all)
+	a.ips.use(all[0]) // even if it does not answer
+	won, err := d.race(ctx, all[:min(len(all), maxAddresses)], port)
+	if err != nil {
+		return nil, err
+	}
+	a.ips.use(won.ip)
+	return won.Conn, nil
 }
 
 // race connects to the first of these machines that answers.
-func (d *Dialer) race(ctx context.Context, all []string, port string) (_ net.Conn, err error) {
+func (d *Dialer) race(ctx context.Context, all []string, port string) (_ dialed, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	results := make(chan dialed, len(all))
@@ -47,11 +55,11 @@ func (d *Dialer) race(ctx context.Context, all []string, port string) (_ net.Con
 		select {
 		case <-timer.C:
 			if begun < len(all) {
-				at := net.JoinHostPort(all[begun], port)
+				ip := all[begun]
 				begun++
 				go func() { // ends with ctx at the latest
-					conn, err := d.tcp(ctx, at)
-					results <- dialed{conn, err}
+					conn, err := d.tcp(ctx, net.JoinHostPort(ip, port))
+					results <- dialed{conn, ip, err}
 				}()
 				timer.Reset(headStart)
 			}
@@ -59,13 +67,13 @@ func (d *Dialer) race(ctx context.Context, all []string, port string) (_ net.Con
 			ended++
 			if r.err == nil {
 				go closeOthers(results, begun-ended)
-				return r.Conn, nil
+				return r, nil
 			}
 			err = r.err
 			timer.Reset(0) // the next one need not wait
 		}
 	}
-	return nil, err
+	return dialed{}, err
 }
 
 // closeOthers closes connections that came too late. They end at once, because their context has ended.

@@ -1,4 +1,5 @@
 import WebSocket$1 from "ws";
+import dns from "node:dns";
 var __defProp = Object.defineProperty;
 var __esmMin = (fn, res, err) => () => {
 	if (err) throw err[0];
@@ -9633,7 +9634,7 @@ function changes(before, after) {
 }
 var subprotocol = "teahouse.v1";
 /** Opens sockets at an address such as wss://teahouse.example/ws. */
-function webSocket(url, make = (u, p) => new WebSocket(u, p)) {
+function webSocket$1(url, make = (u, p) => new WebSocket(u, p)) {
 	return (ears) => {
 		const ws = make(url, subprotocol);
 		ws.binaryType = "arraybuffer";
@@ -11328,7 +11329,7 @@ var Playing = class {
 			idToken: login?.idToken,
 			token: login ? "" : token,
 			cookie: !this.options.socket,
-			open: this.options.socket ?? diagnosed(this.options.url, webSocket(`${this.options.url.replace(/^http/, "ws")}/ws`)),
+			open: this.options.socket ?? diagnosed(this.options.url, webSocket$1(`${this.options.url.replace(/^http/, "ws")}/ws`)),
 			changed: () => {
 				if (this.session) this.changed();
 			},
@@ -13177,7 +13178,7 @@ async function connect$1(url, options = {}) {
 	const inPage = typeof location !== "undefined";
 	const cookie = options.cookie ?? (inPage && !token);
 	const Socket = options.WebSocket ?? WebSocket;
-	const open = webSocket(`${url.replace(/^http/, "ws")}/ws`, (u, protocol) => new Socket(u, protocol));
+	const open = webSocket$1(`${url.replace(/^http/, "ws")}/ws`, (u, protocol) => new Socket(u, protocol));
 	let lastFailure = "";
 	const socket = cookie ? void 0 : (ears) => open({
 		...ears,
@@ -13227,12 +13228,51 @@ async function connect$1(url, options = {}) {
 	}
 	return new GameClient(core);
 }
+/** Milliseconds for a TCP connection before the next address is tried. Node.js then abandons it, so this must exceed any round trip. */
+var connectWithin = 1e3;
+/**
+* Returns a WebSocket class for one client, whose connections start with the least recently used address. A client connects again
+* only after a failure, and a gateway that is frozen, full or cut off still accepts TCP connections. TLS verifies the URL's name.
+*/
+function rotatingWebSocket() {
+	let used = [];
+	const use = (address) => {
+		used = [...used.filter((other) => other !== address), address].slice(-64);
+	};
+	const lookup = (host, wanted, done) => dns.lookup(host, {
+		...wanted,
+		all: true
+	}, (err, found) => {
+		if (err) return done(err, []);
+		const ordered = found.toSorted((a, b) => used.indexOf(a.address) - used.indexOf(b.address));
+		if (ordered[0]) use(ordered[0].address);
+		done(null, ordered);
+	});
+	const options = {
+		lookup,
+		autoSelectFamily: true,
+		autoSelectFamilyAttemptTimeout: connectWithin,
+		finishRequest(request) {
+			request.once("socket", (socket) => socket.once("connect", () => socket.remoteAddress && use(socket.remoteAddress)));
+			request.end();
+		}
+	};
+	return class extends WebSocket$1 {
+		constructor(url, protocol) {
+			super(url, protocol, options);
+		}
+	};
+}
 init_code();
 init_offers();
 function connect(url, options = {}) {
-	return connect$1(url, {
-		WebSocket: WebSocket$1,
-		...options
+	return connect$1(url, options.WebSocket !== void 0 && options.WebSocket !== WebSocket$1 ? options : {
+		...options,
+		WebSocket: rotatingWebSocket()
 	});
 }
+var webSocket = (url, make) => {
+	const Socket = rotatingWebSocket();
+	return webSocket$1(url, make ?? ((address, protocol) => new Socket(address, protocol)));
+};
 export { Code, GameClient, Refused, connect, mayAbort, mayAcceptDraw, mayLeave, mayOfferDraw, openClient, timeLeft, webSocket };
