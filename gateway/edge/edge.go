@@ -28,13 +28,13 @@ import (
 	"teahouse/gateway/front"
 	"teahouse/gateway/httpapi"
 	"teahouse/gateway/internal/admission"
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/session"
 	"teahouse/gateway/upstream"
 	"teahouse/gateway/web"
 	"teahouse/gateway/websocket"
 	"teahouse/pkg/admin"
 	"teahouse/pkg/bundle"
-	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/logging"
 	"teahouse/pkg/operator"
@@ -65,11 +65,12 @@ type Edge struct {
 	board   *dashboard.Board // what ops shows live
 	links   *operator.Links  // through which ops calls the nodes
 
-	most    int                 // clients, also of those whom another process passes on
-	asked   chan chan<- outcome // for restarts
-	leaving atomic.Bool         // no new clients are taken
+	most  int                 // clients, also of those whom another process passes on
+	asked chan chan<- outcome // for restarts
 
-	readiness readiness
+	readiness     readiness
+	flags         availability.Flags // the conditions that neither readiness nor door tracks
+	roomElsewhere atomic.Bool        // another gateway accepts new clients
 }
 
 // Stats counts what a gateway does.
@@ -96,6 +97,8 @@ type Status struct {
 	Peers    []link.Contact `json:"peers"`          // the nodes that links are kept to
 	TLS      *certs.Status  `json:"tls,omitempty"`  // for clients
 	Insecure bool           `json:"insecure_peers"` // no process proves to another who it is (--insecure-peers)
+
+	PublicCertificateUntil time.Time `json:"public_certificate_until,omitzero" help:"When the first of the gateway's TLS certificates for clients expires."`
 }
 
 // Run is New and Edge.Run.
@@ -202,7 +205,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		Serve: func(c net.Conn, from *front.Visit) { e.hub.Serve(c, from, session.Via{}) },
 		HTTP:  func(c net.Conn, from *front.Visit) { e.api.Serve(c, from) },
 		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, HTTPProxies: cfg.TrustedProxies, Handshake: cfg.Limits.Handshake,
-		Ready:  func() bool { return len(e.missing()) == 0 },
+		Availability: e.conditions, RoomElsewhere: e.roomElsewhere.Load,
 		Limits: cfg.Addresses, Trust: cfg.Trust, Memory: cfg.MaxUnread, Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -276,6 +279,7 @@ func (e *Edge) status() any {
 	if e.cfg.TLS != nil {
 		now := e.cfg.TLS.Status()
 		s.TLS = &now
+		s.PublicCertificateUntil = e.certificateExpiry()
 	}
 	if e.ops != nil {
 		now := e.ops.Stats()
@@ -292,25 +296,6 @@ func (e *Edge) report(context.Context) []bundle.File {
 	return bundle.Process{
 		Name: e.name, Version: process.Version(), Settings: e.cfg, Status: e.status(), LogFile: e.cfg.LogFile, KeyFiles: e.cfg.KeyFiles,
 	}.Files()
-}
-
-// missing says why /readyz fails, or returns nothing.
-func (e *Edge) missing() []string {
-	if e.leaving.Load() {
-		return []string{"leaving"}
-	}
-	why := e.readiness.check(e.up.Routes(), time.Now())
-	if why == "" {
-		return nil
-	}
-	return append(e.up.Missing(), why)
-}
-
-// divert implements reach.Config.Divert. Its regular calls also let a gateway finish starting while nothing probes /readyz.
-func (e *Edge) divert(groups []game.GroupID, newcomers bool) {
-	e.readiness.setSurpassed(newcomers)
-	e.readiness.check(e.up.Routes(), time.Now())
-	e.hub.Divert(groups, newcomers)
 }
 
 // linkedAddresses returns the addresses of the nodes with a working link, so that no client's request waits for a dead member.

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/route"
 	"teahouse/pkg/game"
 )
@@ -39,8 +40,8 @@ func coverage(routes *route.Snapshot) (reached, lacking []uint32) {
 	return reached, lacking
 }
 
-// check says why the gateway is not ready, or returns "".
-func (r *readiness) check(routes *route.Snapshot, now time.Time) string {
+// check returns the condition that makes the gateway unready, or 0.
+func (r *readiness) check(routes *route.Snapshot, now time.Time) availability.State {
 	reached, lacking := coverage(routes)
 	playable := len(reached) > 1 && reached[0] == uint32(game.Coordinator)
 	r.mu.Lock()
@@ -57,13 +58,13 @@ func (r *readiness) check(routes *route.Snapshot, now time.Time) string {
 	}
 	switch {
 	case r.surpassed:
-		return "another gateway reaches groups that this one does not"
+		return availability.Surpassed
 	case !r.started:
-		return "starting"
+		return availability.Starting
 	case len(reached) == 0:
-		return "no group is reachable"
+		return availability.Isolated
 	}
-	return ""
+	return 0
 }
 
 func (r *readiness) setSurpassed(surpassed bool) {
@@ -76,7 +77,7 @@ func (r *readiness) setSurpassed(surpassed bool) {
 // process named none, as up to release 0.4.0, this one must be ready by itself.
 func (r *readiness) succeeds(before []uint32, routes *route.Snapshot, now time.Time) bool {
 	if len(before) == 0 {
-		return r.check(routes, now) == ""
+		return r.check(routes, now) == 0
 	}
 	reached, lacking := coverage(routes)
 	if len(reached) == 0 || slices.ContainsFunc(lacking, func(group uint32) bool { return slices.Contains(before, group) }) {

@@ -52,8 +52,8 @@ func TestReadiness(t *testing.T) {
 		for i, s := range steps {
 			now = now.Add(s.after)
 			r.setSurpassed(s.surpassed)
-			if why := r.check(routesOf(t, s.led, s.stalled), now); (why == "") != s.ready {
-				t.Errorf("%s, step %d: %q, want ready: %v", name, i, why, s.ready)
+			if why := r.check(routesOf(t, s.led, s.stalled), now); (why == 0) != s.ready {
+				t.Errorf("%s, step %d: %q, want ready: %v", name, i, why.Reasons(), s.ready)
 			}
 		}
 	}
@@ -77,8 +77,8 @@ func TestSuccessorReachesWhatItsPredecessorDid(t *testing.T) {
 			t.Errorf("%s: takes over without a member list", name)
 		}
 		routes := routesOf(t, c.led, c.stalled)
-		if got := r.succeeds(c.before, routes, time.Now()); got != c.want || got != (r.check(routes, time.Now()) == "") {
-			t.Errorf("%s: takes over: %v, want %v; readiness: %q", name, got, c.want, r.check(routes, time.Now()))
+		if got := r.succeeds(c.before, routes, time.Now()); got != c.want || got != (r.check(routes, time.Now()) == 0) {
+			t.Errorf("%s: takes over: %v, want %v; readiness: %q", name, got, c.want, r.check(routes, time.Now()).Reasons())
 		}
 	}
 }

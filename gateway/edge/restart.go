@@ -58,7 +58,7 @@ func (p *pages) open() {
 	}
 	if page := p.e.page; page != nil {
 		serve(func(ctx context.Context) error {
-			return page.Serve(ctx, status.Source{Status: p.e.status, Missing: p.e.missing})
+			return page.Serve(ctx, status.Source{Status: p.e.status, Missing: p.e.missing, Probes: p.e.probes()})
 		})
 	}
 	if p.e.ops != nil {

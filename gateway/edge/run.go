@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"teahouse/gateway/handover"
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/reach"
 	"teahouse/pkg/game"
+	"teahouse/pkg/retry"
 	"teahouse/registry"
 )
 
@@ -44,7 +46,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		background.Go(func() { e.loop.Run(inner) })
 	}
 	background.Go(func() { e.api.Run(taking) })
-	defer context.AfterFunc(ctx, func() { e.leaving.Store(true) })()
+	defer context.AfterFunc(ctx, func() { e.flags.Set(availability.Leaving, true) })()
 	background.Go(func() { e.cfg.Verifier.Follow(inner, e.cfg.Logger) })
 	if e.cfg.TLS != nil {
 		background.Go(func() { e.cfg.TLS.Follow(inner, e.cfg.Logger, e.cfg.Reload) })
@@ -95,7 +97,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	}
 
 	registration, err := reach.Register(ctx, reach.Config{
-		Registry: e.cfg.Registry, Unreached: e.up.Unreached, Divert: e.divert, Logger: e.cfg.Logger,
+		Registry: e.cfg.Registry, Unreached: e.up.Unreached, Divert: e.divert, Meta: e.advertise, Peers: e.compare, Logger: e.cfg.Logger,
 		Stalled:  func(g game.GroupID) bool { return e.up.Routes().Stalled(g) },
 		Instance: registry.Instance{ID: e.name, Name: e.name, Role: registry.RoleGateway, Meta: map[string]string{"clients": e.Addr()}},
 	})
@@ -134,7 +136,11 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	defer runtime.KeepAlive(next) // which takes the end of their sockets for the end of this process
 	// Network first: no new clients, then the farewell, and the links last, because they carry the
 	// news of who has left to the tables.
-	e.ln.Close()
+	if next == nil && !e.cfg.ReusePort && e.door.Watched() {
+		background.Go(func() { e.closeWhenVacant(taking) })
+	} else {
+		e.ln.Close()
+	}
 	e.api.Part()
 	left := make(chan error, 1)
 	background.Go(func() {
@@ -157,6 +163,17 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		return fmt.Errorf("edge: %w", err)
 	}
 	return nil
+}
+
+// closeWhenVacant closes the listener once the last client has left or ctx ends. Until then the gateway answers health checks:
+// HAProxy would otherwise mark it as down and disconnect the clients that are still waiting for their turn to move.
+func (e *Edge) closeWhenVacant(ctx context.Context) {
+	defer e.ln.Close()
+	for e.door.Stats().Conns > 0 {
+		if !retry.Sleep(ctx, 50*time.Millisecond) {
+			return
+		}
+	}
 }
 
 // delay waits for load balancers, which send clients here until they have read that this gateway leaves. An error is one of failed.

@@ -35,10 +35,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	if proxy, ok := visit.Proxy(); err == nil && ok { // frames name no client, so the proxy's own address counts
 		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
-			if d.mayTell(conn) {
-				defer func() { <-d.told }()
-				tell(conn, speaks, bye)
-			}
+			d.refuse(ctx, raw, false, func(context.Context) { tell(conn, speaks, bye) })
 			return
 		}
 	}
@@ -52,7 +49,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	switch {
 	case errors.As(err, &why):
 		if why.secured && speaks == isHTTP {
-			finish(conn, d.answerClearText(conn))
+			finish(conn, d.answerClearText(conn, visit))
 			return
 		}
 		if why.counter != nil {
@@ -60,19 +57,10 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		}
 		tell(conn, speaks, why.bye)
 	case errors.As(err, &away):
-		if d.mayTell(raw) {
-			d.dismiss(ctx, conn, visit, limit.Refusal(away))
-		}
+		d.dismiss(ctx, raw, conn, visit, limit.Refusal(away))
 	default:
 		conn.Close()
 	}
-}
-
-// dismiss tells somebody in his protocol that there is no room for him. The caller has asked mayTell.
-func (d *Door) dismiss(ctx context.Context, raw net.Conn, visit *Visit, why limit.Refusal) {
-	defer func() { <-d.told }()
-	speaks, conn, _ := d.meet(ctx, raw, visit, telling)
-	tell(conn, speaks, refused(why))
 }
 
 // meet is identify within some time, which is over too when the door closes.

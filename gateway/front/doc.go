@@ -9,8 +9,8 @@
 // The first bytes of a connection decide who serves it, and he gets them too. Whoever speaks what nobody
 // here does is told so in his own protocol.
 //
-// The bounds of an address are those of package limit. Who is refused is told so if that costs nothing:
-// while fewer than 256 are being told. There is a counter for each reason and no log line for each case.
+// Package limit sets the limits of an address. Up to 256 refused connections at a time get a response (refusing.go), and each
+// reason has a counter. Health checks are answered on that path too (health.go), so they succeed when clients hold every slot.
 //
 // It knows nothing of sessions. Only gateway/edge may import it.
 //

@@ -14,13 +14,13 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/retry"
 )
 
 const (
-	// maxTold is how many may be told at the same time that they are refused; any more are closed
-	// without a message.
+	// maxTold limits the refused connections that are open for a response; see Door.refuse.
 	maxTold = 256
 	// acceptPause is the pause after an error of accept.
 	acceptPause = 20 * time.Millisecond
@@ -43,8 +43,12 @@ type Config struct {
 	// Authority returns what an authority is to read that asks in the clear whether a domain leads here, also with TLSOnly. nil = the request is
 	// of somebody else. Default: there are none.
 	Authority func(*http.Request) []byte
-	// Ready answers the health checks at /readyz that TLSOnly accepts in clear text. Default: they are redirected like other requests.
+	// Availability is the basis of health checks, which need no slot, and no TLS even with TLSOnly. Default: derived from Ready.
+	Availability func() availability.State
+	// Ready is a simpler form of Availability. Without either, the Door treats health checks like other requests.
 	Ready func() bool
+	// RoomElsewhere reports whether another gateway accepts clients. A full Door then asks clients to retry sooner. Default: never.
+	RoomElsewhere func() bool
 	// Proxies are the networks of proxies that begin each connection with a header of the PROXY protocol, version 1 or 2. The
 	// address in it is the one that counts for Limits and Trust. Nobody else may send one.
 	Proxies []netip.Prefix
@@ -70,12 +74,14 @@ type Config struct {
 // Door lets clients in.
 type Door struct {
 	// immutable
-	cfg  Config
-	told chan struct{} // a token for each who is being told to go
+	cfg Config
 	// places are for those who compute a TLS handshake: half of the processors, so that play goes on.
 	places places
 	window chan struct{}  // a token for each handshake that started a moment ago and is unfinished, see begin
 	inside sync.WaitGroup // visits, and goroutines
+
+	refusals refusals
+	reserve  reserve
 
 	mu           sync.Mutex
 	addresses    *limit.Addresses
@@ -84,6 +90,7 @@ type Door struct {
 	chosenLogins bool         // the operator has set Limits.Logins
 	stats        Stats
 	shared       sharedAddress
+	watchedUntil time.Time // see Watched
 }
 
 // Stats counts who came, and why who was refused. An address is that of one home, see package limit.
@@ -130,6 +137,12 @@ func New(cfg Config) (*Door, error) {
 	if cfg.Authority == nil {
 		cfg.Authority = func(*http.Request) []byte { return nil }
 	}
+	if cfg.Availability == nil && cfg.Ready != nil {
+		cfg.Availability = readyOnly(cfg.Ready)
+	}
+	if cfg.RoomElsewhere == nil {
+		cfg.RoomElsewhere = func() bool { return false }
+	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
@@ -140,7 +153,7 @@ func New(cfg Config) (*Door, error) {
 		return nil, errors.New("front: Listener, Serve and MaxConns are required, and no limit may be negative")
 	}
 	return &Door{
-		cfg: cfg, told: make(chan struct{}, maxTold), places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},
+		cfg: cfg, reserve: reserve{log: cfg.Logger}, places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},
 		window:    make(chan struct{}, max(minWindow, cfg.Memory/2/handshakeMemory)),
 		addresses: limit.NewAddresses(cfg.Limits, cfg.MaxConns, cfg.Memory), trust: cfg.Trust, chosenLogins: chosen,
 	}, nil
@@ -163,11 +176,22 @@ func (d *Door) SetLimits(l limit.Limits, trust []netip.Prefix) error {
 // Run accepts until ctx ends or the listener is closed, and waits until all connections are served.
 func (d *Door) Run(ctx context.Context) {
 	defer d.inside.Wait()
+	accepting, stop := context.WithCancel(ctx)
+	defer stop()
+	d.inside.Go(func() { d.reserve.run(accepting) })
 	for {
 		conn, err := d.cfg.Listener.Accept()
 		switch {
 		case errors.Is(err, net.ErrClosed):
 			return
+		case outOfDescriptors(err):
+			d.reserve.spend(err)
+			if !retry.Sleep(ctx, acceptPause) {
+				return
+			}
+			for d.dropOldestRefusal() { // these have had the pause to finish, and a health check may be waiting
+			}
+			continue
 		case err != nil:
 			d.cfg.Logger.Error("accept failed", "err", err)
 			if !retry.Sleep(ctx, acceptPause) { // so as not to spin
@@ -177,9 +201,7 @@ func (d *Door) Run(ctx context.Context) {
 		}
 		visit, why := d.enter(conn.RemoteAddr())
 		if why != limit.Welcome {
-			if d.mayTell(conn) {
-				d.inside.Go(func() { d.dismiss(ctx, conn, visit, why) })
-			}
+			d.dismiss(ctx, conn, conn, visit, why)
 			continue
 		}
 		d.inside.Add(1) // until Leave
@@ -200,6 +222,10 @@ func (d *Door) enter(from net.Addr) (*Visit, limit.Refusal) {
 	now := d.cfg.Now()
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	if d.reserve.spent.Load() {
+		d.stats.Full++
+		return v, limit.Full
+	}
 	if !v.proxy {
 		return v, v.enterLocked(addr, now)
 	}
@@ -213,21 +239,6 @@ func (d *Door) enter(from net.Addr) (*Visit, limit.Refusal) {
 
 func among(networks []netip.Prefix, addr netip.Addr) bool {
 	return slices.ContainsFunc(networks, func(p netip.Prefix) bool { return p.Contains(addr) })
-}
-
-// mayTell reports whether somebody who is refused can be told so at no cost. If not it closes the connection.
-func (d *Door) mayTell(conn net.Conn) bool {
-	select {
-	case d.told <- struct{}{}:
-		return true
-	default:
-	}
-	d.count(func(s *Stats) *uint64 { return &s.Untold })
-	if tcp, ok := conn.(*net.TCPConn); ok {
-		tcp.SetLinger(0) // nothing is kept of it, in the kernel neither
-	}
-	conn.Close()
-	return false
 }
 
 func (d *Door) count(what func(*Stats) *uint64) {
@@ -294,11 +305,11 @@ func (v *Visit) comesFrom(addr netip.Addr) limit.Refusal {
 	now := v.door.cfg.Now()
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
+	v.client = addr
 	if v.visit == nil {
-		return limit.Welcome // he is on his way out
+		return limit.Welcome // it is being refused already
 	}
 	v.visit.Leave(now)
-	v.client = addr
 	return v.enterLocked(addr, now)
 }
 

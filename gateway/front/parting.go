@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"time"
 
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -83,36 +84,34 @@ func finish(conn net.Conn, words []byte) {
 
 // answerClearText reads a request that reached a TLS-only listener in clear text. It answers health checks and ACME challenges, and
 // redirects other reads to HTTPS.
-func (d *Door) answerClearText(conn net.Conn) []byte {
+func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	conn.SetDeadline(time.Now().Add(telling))
 	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(conn, 8<<10)))
 	reads := err == nil && (r.Method == http.MethodGet || r.Method == http.MethodHead)
-	if reads && d.cfg.Ready != nil {
-		switch {
-		case r.URL.Path == "/livez":
-			return plainText(r, http.StatusOK, "live\n")
-		case r.URL.Path == "/readyz" && d.cfg.Ready():
-			return plainText(r, http.StatusOK, "ready\n")
-		case r.URL.Path == "/readyz":
-			return plainText(r, http.StatusServiceUnavailable, "not ready\n")
+	if reads && d.cfg.Availability != nil {
+		if check, ok := availability.Requested(r.Method, r.URL.Path); ok {
+			status, body := visit.Check(check)
+			return plainText(r.Method, status, body)
 		}
 	}
 	d.count(func(s *Stats) *uint64 { return &s.NotUnderstood })
 	if !reads || r.Host == "" {
 		return parting(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https."))
 	}
-	if challenge := d.cfg.Authority(r); challenge != nil {
-		return plainText(r, http.StatusOK, string(challenge))
+	challenge := d.cfg.Authority(r)
+	conn.SetDeadline(time.Now().Add(telling)) // Authority may have waited for the nodes
+	if challenge != nil {
+		return plainText(r.Method, http.StatusOK, string(challenge))
 	}
 	to := url.URL{Scheme: "https", Host: r.Host, Path: r.URL.Path, RawPath: r.URL.RawPath, RawQuery: r.URL.RawQuery}
 	return fmt.Appendf(nil, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", &to)
 }
 
 // plainText returns the last response of a connection.
-func plainText(r *http.Request, status int, body string) []byte {
+func plainText(method string, status int, body string) []byte {
 	head := fmt.Appendf(nil, "HTTP/1.1 %d %s\r\nContent-Type: text/plain\r\nCache-Control: no-store\r\nConnection: close\r\nContent-Length: %d\r\n\r\n",
 		status, http.StatusText(status), len(body))
-	if r.Method == http.MethodHead {
+	if method == http.MethodHead {
 		return head
 	}
 	return append(head, body...)

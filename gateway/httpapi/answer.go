@@ -86,6 +86,9 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Connection", "close")
 	}
 	err := panics.Try(func() error {
+		if a.balancerCheck() && a.answerCheck() {
+			return nil
+		}
 		if via, ok := a.from.from.(relay); ok {
 			if proxy, trusted := via.Proxy(); trusted {
 				s.relayed(a, via, proxy)

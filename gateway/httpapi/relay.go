@@ -32,6 +32,9 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 	}
 	refusal := via.Assign(client.addr, a.https, a.r.URL.Path == socketPath && names(a.r.Header, "Upgrade", "websocket"))
 	if refusal != nil {
+		if a.answerCheck() {
+			return
+		}
 		a.last()
 		a.w.Header().Set("Retry-After", "1")
 		if refusal.Code == wirepb.Code_TOO_OFTEN {

@@ -252,9 +252,12 @@ func (c *client) CloseWrite() error {
 func (s *Server) Serve(conn net.Conn, from Visitor) {
 	s.stats.accepted.Add(1)
 	if !from.Hold(connRoom) {
+		defer from.Leave()
+		if health, ok := from.(checker); ok && health.AnswerCheck(conn) {
+			return
+		}
 		s.stats.full.Add(1)
 		sendAway(conn)
-		from.Leave()
 		return
 	}
 	c := &client{Conn: conn, from: from, secure: from.Secure(), id: s.cfg.Logins.Number(), over: make(chan struct{})}

@@ -36,7 +36,7 @@ const (
 	none, all = "none", "all"
 )
 
-// Config configures Register. Only Stalled is optional.
+// Config configures Register. Stalled, Meta and Peers are optional.
 type Config struct {
 	Registry registry.Registry
 	Instance registry.Instance // this gateway
@@ -47,6 +47,10 @@ type Config struct {
 	Stalled func(game.GroupID) bool
 	// Divert is told again and again whose clients are better off elsewhere, and whether all who come anew are.
 	Divert func(groups []game.GroupID, newcomers bool)
+	// Meta returns further pairs for this gateway's entry. It is called twice a second, and each change is a write to the registry.
+	Meta func() map[string]string
+	// Peers receives the last known entries of the other gateways, twice a second. It must not modify them.
+	Peers  func([]registry.Instance)
 	Logger *slog.Logger
 }
 
@@ -76,9 +80,10 @@ type entry struct {
 	done chan struct{}
 
 	registration registry.Registration
-	told         string
-	others       []string // their words
-	lacks, alone streaks  // groups that this gateway does not reach; those of them that another one does
+	told         map[string]string
+	peers        []registry.Instance // the other gateways
+	others       []string            // their words
+	lacks, alone streaks             // groups that this gateway does not reach; those of them that another one does
 }
 
 func (e *entry) Close(ctx context.Context) error {
@@ -101,9 +106,10 @@ func (e *entry) run(ctx context.Context, snapshots <-chan registry.Snapshot) {
 			if !open {
 				return
 			}
-			e.others = nil
+			e.peers, e.others = nil, nil
 			for _, i := range s.Instances {
 				if i.Name != e.cfg.Instance.Name {
+					e.peers = append(e.peers, i)
 					e.others = append(e.others, i.Meta[metaKey])
 				}
 			}
@@ -112,6 +118,9 @@ func (e *entry) run(ctx context.Context, snapshots <-chan registry.Snapshot) {
 }
 
 func (e *entry) look(ctx context.Context) {
+	if e.cfg.Peers != nil {
+		e.cfg.Peers(e.peers)
+	}
 	unreached := e.cfg.Unreached()
 	e.lacks = e.lacks.next(unreached)
 	e.alone = e.alone.next(slices.DeleteFunc(unreached, func(g game.GroupID) bool {
@@ -143,15 +152,18 @@ func (e *entry) surpassedBy(word string, diverted []game.GroupID) bool {
 
 // tell writes the entry, if it has changed.
 func (e *entry) tell(ctx context.Context, unreached []game.GroupID) error {
-	i, now := e.cfg.Instance, word(unreached)
-	if now == e.told {
+	i := e.cfg.Instance
+	i.Meta = map[string]string{metaKey: word(unreached)}
+	maps.Copy(i.Meta, e.cfg.Instance.Meta)
+	if e.cfg.Meta != nil {
+		maps.Copy(i.Meta, e.cfg.Meta())
+	}
+	if maps.Equal(i.Meta, e.told) {
 		return nil
 	}
-	i.Meta = map[string]string{metaKey: now}
-	maps.Copy(i.Meta, e.cfg.Instance.Meta)
 	registration, err := e.cfg.Registry.Register(ctx, i)
 	if err == nil {
-		e.registration, e.told = registration, now
+		e.registration, e.told = registration, i.Meta
 	}
 	return err
 }

@@ -138,6 +138,8 @@ type Source struct {
 	// Starting says what the process waits for before it can tell anything else; "" or nil = it has started. Until then it is live
 	// and not ready, and nothing else of the Source is called.
 	Starting func() string
+	// Probes are further health checks, by http.ServeMux's patterns. They need no token.
+	Probes map[string]http.HandlerFunc
 	// More is for whoever has the token, by http.ServeMux's patterns.
 	More map[string]http.HandlerFunc
 }
@@ -165,6 +167,9 @@ func (p *Page) handler(s Source) http.Handler {
 	open, closed := http.NewServeMux(), http.NewServeMux()
 	open.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "live\n") })
 	open.HandleFunc("GET /readyz", s.started(func(w http.ResponseWriter, _ *http.Request) { ready(w, s.Missing) }))
+	for pattern, h := range s.Probes {
+		open.HandleFunc(pattern, s.started(h))
+	}
 	say := func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		json.NewEncoder(w).Encode(s.Status())

@@ -1,0 +1,101 @@
+package edge
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"teahouse/gateway/certs"
+	"teahouse/gateway/internal/availability"
+	"teahouse/pkg/game"
+	"teahouse/registry"
+)
+
+// Keys of a gateway's registry entry. Release 0.6.0 writes neither.
+const (
+	metaAccepting   = "accepting"   // "true" or "false"
+	metaCertificate = "certificate" // when the first public certificate expires, in Unix seconds
+)
+
+// conditions returns what impairs this gateway, except for what front.Door.Availability adds.
+func (e *Edge) conditions() availability.State {
+	return e.flags.Load() | e.readiness.check(e.up.Routes(), time.Now())
+}
+
+// missing says why /readyz fails, or returns nothing.
+func (e *Edge) missing() []string {
+	failures := availability.Ready.Failures(e.conditions())
+	switch {
+	case failures == 0:
+		return nil
+	case failures.Has(availability.Leaving):
+		return availability.Leaving.Reasons()
+	}
+	return append(e.up.Missing(), failures.Reasons()...)
+}
+
+// probes returns the health checks that a gateway adds to the status port, where a failure lists its reasons.
+func (e *Edge) probes() map[string]http.HandlerFunc {
+	probes := map[string]http.HandlerFunc{}
+	for _, check := range []availability.Check{availability.Serving, availability.Accepting} {
+		probes["GET "+check.Path] = func(w http.ResponseWriter, _ *http.Request) {
+			state := e.door.Availability()
+			status, body := check.Answer(state)
+			w.WriteHeader(status)
+			fmt.Fprint(w, body)
+			for _, reason := range check.Failures(state).Reasons() {
+				fmt.Fprintln(w, reason)
+			}
+		}
+	}
+	return probes
+}
+
+// divert implements reach.Config.Divert.
+func (e *Edge) divert(groups []game.GroupID, newcomers bool) {
+	e.readiness.setSurpassed(newcomers)
+	e.hub.Divert(groups, newcomers)
+}
+
+// advertise implements reach.Config.Meta. Its regular calls also let a gateway finish starting while nothing probes it.
+func (e *Edge) advertise() map[string]string {
+	// An election must not cause a write to the registry. Package reach reports the groups that stay unreachable.
+	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)
+	meta := map[string]string{metaAccepting: strconv.FormatBool(availability.Accepting.Failures(lasting) == 0)}
+	if until := e.certificateExpiry(); !until.IsZero() {
+		meta[metaCertificate] = strconv.FormatInt(until.Unix(), 10)
+	}
+	return meta
+}
+
+// compare implements reach.Config.Peers.
+func (e *Edge) compare(peers []registry.Instance) {
+	e.roomElsewhere.Store(slices.ContainsFunc(peers, func(p registry.Instance) bool { return p.Meta[metaAccepting] == "true" }))
+	expired := e.cfg.TLS != nil && expiredAlone(e.certificateExpiry(), peers, time.Now())
+	if e.flags.Set(availability.CertificateExpired, expired) && expired {
+		e.cfg.Logger.Warn("the public TLS certificate is expired or not yet issued; load balancers send new clients to other gateways until it is renewed")
+	}
+}
+
+// expiredAlone reports whether this gateway's certificate has expired and a peer's has not. If all have expired, all must stay in
+// service, or the CA could not validate a renewal. Peers publish a time, so a shared certificate expires for all at once.
+func expiredAlone(until time.Time, peers []registry.Instance, now time.Time) bool {
+	return now.After(until) && slices.ContainsFunc(peers, func(p registry.Instance) bool {
+		seconds, err := strconv.ParseInt(p.Meta[metaCertificate], 10, 64)
+		return err == nil && now.Before(time.Unix(seconds, 0))
+	})
+}
+
+// certificateExpiry returns when the first public certificate expires, or the zero time if there is none.
+func (e *Edge) certificateExpiry() time.Time {
+	if e.cfg.TLS == nil {
+		return time.Time{}
+	}
+	all := e.cfg.TLS.Status().Certificates
+	if len(all) == 0 {
+		return time.Time{}
+	}
+	return slices.MinFunc(all, func(a, b certs.Certificate) int { return a.Until.Compare(b.Until) }).Until
+}

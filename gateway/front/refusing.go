@@ -1,0 +1,116 @@
+package front
+
+import (
+	"container/list"
+	"context"
+	"net"
+	"sync"
+	"time"
+
+	"teahouse/gateway/limit"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// refusals are the connections that have no slot and stay open only for a response: at most maxTold.
+type refusals struct {
+	mu   sync.Mutex
+	open list.List // of *pendingRefusal, oldest first
+}
+
+type pendingRefusal struct {
+	conn   net.Conn
+	cancel context.CancelFunc
+	done   chan struct{}
+}
+
+// add returns nil if there is no room.
+func (r *refusals) add(p *pendingRefusal) *list.Element {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.open.Len() >= maxTold {
+		return nil
+	}
+	return r.open.PushBack(p)
+}
+
+func (r *refusals) remove(e *list.Element) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.open.Remove(e)
+}
+
+// takeOldest returns nil if there is none.
+func (r *refusals) takeOldest() *pendingRefusal {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.open.Len() == 0 {
+		return nil
+	}
+	return r.open.Remove(r.open.Front()).(*pendingRefusal)
+}
+
+// refuse runs respond, which closes the connection, on a new goroutine. If too many refusals are pending, a client that has exceeded
+// its own limits gets no response. On a full gateway the oldest refusal is dropped instead, because the newest may be a health check.
+func (d *Door) refuse(ctx context.Context, raw net.Conn, full bool, respond func(context.Context)) {
+	ctx, cancel := context.WithCancel(ctx)
+	pending := &pendingRefusal{conn: raw, cancel: cancel, done: make(chan struct{})}
+	place := d.refusals.add(pending)
+	for place == nil && full {
+		d.dropOldestRefusal()
+		place = d.refusals.add(pending)
+	}
+	if place == nil {
+		d.drop(pending)
+		return
+	}
+	d.inside.Go(func() {
+		defer close(pending.done)
+		defer cancel()
+		defer d.refusals.remove(place)
+		respond(ctx)
+	})
+}
+
+// dropOldestRefusal reports whether there was one. It waits briefly for that goroutine to end, so that the accept loop cannot
+// outrun the responses.
+func (d *Door) dropOldestRefusal() bool {
+	oldest := d.refusals.takeOldest()
+	if oldest == nil {
+		return false
+	}
+	d.drop(oldest)
+	select {
+	case <-oldest.done:
+	case <-time.After(acceptPause):
+	}
+	return true
+}
+
+// drop resets a connection, so that the kernel keeps no state for it either.
+func (d *Door) drop(p *pendingRefusal) {
+	d.count(func(s *Stats) *uint64 { return &s.Untold })
+	if tcp, ok := p.conn.(*net.TCPConn); ok {
+		tcp.SetLinger(0)
+	}
+	p.conn.Close()
+	p.cancel()
+}
+
+// dismiss responds to a connection that got no slot: to a health check as usual, and to a client with an error in its protocol.
+// conn is raw, or what follows its PROXY header.
+func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, why limit.Refusal) {
+	d.refuse(ctx, raw, why == limit.Full, func(ctx context.Context) {
+		speaks, conn, _ := d.meet(ctx, conn, visit, telling)
+		if speaks == isHTTP && visit.AnswerCheck(conn) {
+			return
+		}
+		bye := refused(why)
+		if why == limit.Full && d.cfg.RoomElsewhere() {
+			bye = later(wirepb.Code_SERVER_FULL, "try another gateway", retryElsewhere)
+		}
+		tell(conn, speaks, bye)
+	})
+}
+
+// retryElsewhere is the shortest wait for a refused client whose next attempt may reach a gateway with room, as on a shared port.
+const retryElsewhere = 50 * time.Millisecond
