@@ -69,6 +69,10 @@ func TestProjects(t *testing.T) {
 				}
 			}
 			dockerfile := written["Dockerfile"]
+			copiesData := written["data/README.md"] != "" && strings.Contains(dockerfile, " data /game/data\n")
+			if ships := copiesData || strings.Contains(dockerfile, "COPY . ."); !ships || !strings.Contains(dockerfile, "WORKDIR /game") {
+				t.Error("the game cannot read data/ in its image")
+			}
 			if strings.Count(dockerfile, "COPY --chown=65532") != strings.Count(dockerfile, "COPY ") && !strings.Contains(dockerfile, "chmod -R a+rX") {
 				t.Error("the image's user cannot read files that were made under umask 077")
 			}

@@ -5,4 +5,6 @@ FROM teahouse
 COPY --chown=65532:65532 mygame /bin/teahouse-node
 COPY --chown=65532:65532 queues.json /game/
 COPY --chown=65532:65532 web /game/web
+COPY --chown=65532:65532 data /game/data
+WORKDIR /game
 ENV TEAHOUSE_QUEUES=/game/queues.json TEAHOUSE_WEB=/game/web
