@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/raftgroup"
 	"teahouse/registry"
 )
@@ -183,6 +184,22 @@ func TestDirectoryRemembers(t *testing.T) {
 	d.learn(registry.Snapshot{})
 	if addr, ok := d.raft("a-disk"); !ok || addr != "a:1" {
 		t.Errorf("raft address %q, %v", addr, ok)
+	}
+}
+
+func TestDirectoryUsesUnlistedMembers(t *testing.T) {
+	d := newDirectory()
+	s := snapshot("a")
+	s.Unlisted = snapshot("b", "left").Instances
+	d.learn(s)
+	if addr, _ := d.raft("b-disk"); addr != "b:1" || d.shows("b") {
+		t.Errorf("b is at %q, listed: %v", addr, d.shows("b"))
+	}
+	a, b := &linkpb.Member{Name: "a", Server: "a-disk"}, &linkpb.Member{Name: "b", Server: "b-disk"}
+	d.keep(&linkpb.Members{Members: []*linkpb.Member{a}}) // from before b joined
+	d.keep(&linkpb.Members{Members: []*linkpb.Member{a, b}})
+	if links := d.addresses(); len(links) != 2 || links["b"] != "b:1" {
+		t.Errorf("links %v, want a and b", links)
 	}
 }
 

@@ -24,6 +24,9 @@ type directory struct {
 	links map[string]string             // node name → link address
 	rafts map[raftgroup.ServerID]string // server → the same address
 	shown map[string]bool               // nodes in the newest snapshot
+
+	unlisted []registry.Instance           // of the newest snapshot
+	members  map[string]raftgroup.ServerID // empty until there is a member list
 }
 
 func newDirectory() *directory {
@@ -40,21 +43,37 @@ func (d *directory) learn(s registry.Snapshot) {
 	d.shown = make(map[string]bool)
 	for _, i := range s.Instances {
 		d.shown[i.Name] = true
-		d.links[i.Name] = i.LinkAddr
-		d.rafts[raftgroup.ServerID(i.Server)] = i.LinkAddr
+		d.addLocked(i)
+	}
+	d.unlisted = s.Unlisted
+	d.addUnlistedLocked()
+}
+
+func (d *directory) addLocked(i registry.Instance) {
+	d.links[i.Name] = i.LinkAddr
+	d.rafts[raftgroup.ServerID(i.Server)] = i.LinkAddr
+}
+
+// addUnlistedLocked adds the last addresses of the unlisted nodes that may be members.
+func (d *directory) addUnlistedLocked() {
+	for _, i := range d.unlisted {
+		if len(d.members) == 0 || d.members[i.Name] != "" {
+			d.addLocked(i)
+		}
 	}
 }
 
-// keep forgets nodes that are no members, unless the registry shows them: they may be about to join.
+// keep applies a member list. It forgets every other node, unless the registry lists it: such a node may be about to join.
 func (d *directory) keep(members *linkpb.Members) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	ids := servers(members)
+	d.members = servers(members)
 	for name := range d.links {
-		if ids[name] == "" && !d.shown[name] {
+		if d.members[name] == "" && !d.shown[name] {
 			delete(d.links, name)
 		}
 	}
+	d.addUnlistedLocked()
 }
 
 // addresses returns the link addresses of all nodes, by name.

@@ -100,7 +100,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		err = n.startCoordinator()
 	}
 	if err == nil {
-		run(n.follow)
+		run(func(ctx context.Context) error { return n.follow(ctx, reg) })
 		run(n.roster.Run)
 		run(n.surveys)
 		run(n.declareStalls)
@@ -182,8 +182,8 @@ func (n *Node) OnView(v coordinator.View) {
 }
 
 // follow starts the replicas that the placement assigns to this node, and sends new member lists over the
-// links.
-func (n *Node) follow(ctx context.Context) error {
+// links and to the cache of node addresses.
+func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -209,6 +209,9 @@ func (n *Node) follow(ctx context.Context) error {
 			n.in.SetMembers(v.Members)
 			n.cfg.OnMembers(v.Members)
 			n.dial(func() { n.directory.keep(v.Members) })
+			if cache, ok := reg.(interface{ SetMembers(names []string) }); ok {
+				cache.SetMembers(slices.Collect(maps.Keys(servers(v.Members))))
+			}
 			n.transport.Revoke(link.Revoked(v.Members))
 			if v.KeptBy(n.name, false) { // else it runs since the start, for as long as the others need it
 				if err := n.startCoordinator(); err != nil {
