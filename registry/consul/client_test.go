@@ -322,9 +322,6 @@ func (s *script) answer(req *http.Request) (*http.Response, error) {
 	if got := req.URL.Query().Get("index"); got != step.asked {
 		s.t.Errorf("query %d asked from index %q, want %q", s.next, got, step.asked)
 	}
-	if !req.URL.Query().Has("passing") {
-		s.t.Errorf("query %d did not ask for healthy instances only", s.next)
-	}
 	if step.err != nil {
 		return nil, step.err
 	}

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/consul/api"
+
 	"teahouse/pkg/daemon"
 	"teahouse/pkg/peer"
 	"teahouse/registry"
@@ -22,6 +24,7 @@ func TestContractOnConsul(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(agent.Kill)
+	t.Run("omitted", func(t *testing.T) { testOmitted(t, agent.Addr()) })
 	registrytest.Run(t, func(t *testing.T, who peer.Identity) registry.Registry {
 		r, err := consul.New(consul.Config{Addr: agent.Addr(), Cluster: who.Cluster, TTL: time.Second})
 		if err != nil {
@@ -29,4 +32,53 @@ func TestContractOnConsul(t *testing.T) {
 		}
 		return r
 	})
+}
+
+// testOmitted checks that a process names each reason for which Consul omits it, and that it is listed again afterwards.
+func testOmitted(t *testing.T, addr string) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	operator, err := api.NewClient(&api.Config{Address: addr})
+	must(err)
+	agent := operator.Agent()
+	reg, err := consul.New(consul.Config{Addr: addr, Cluster: "omitted", TTL: time.Second, Wait: time.Second})
+	must(err)
+	defer reg.Close()
+	_, err = reg.Register(t.Context(), registry.Instance{ID: "n1", Name: "n1", Role: registry.RoleNode})
+	must(err)
+	snapshots, err := reg.Watch(t.Context(), registry.RoleNode)
+	must(err)
+	var last registry.Snapshot
+	await := func(problem string, instances int) {
+		t.Helper()
+		deadline := time.After(time.Minute)
+		for reg.Problem() != problem || len(last.Instances) != instances {
+			select {
+			case last = <-snapshots:
+			case <-time.After(10 * time.Millisecond):
+			case <-deadline:
+				t.Fatalf("problem %q with %d instances, want %q with %d", reg.Problem(), len(last.Instances), problem, instances)
+			}
+		}
+	}
+	await("", 1)
+
+	must(agent.EnableNodeMaintenance("new kernel"))
+	await("maintenance", 0)
+	must(agent.DisableNodeMaintenance())
+	await("", 1)
+
+	must(agent.EnableServiceMaintenance("omitted.n1", ""))
+	await("maintenance", 0)
+	must(agent.DisableServiceMaintenance("omitted.n1"))
+	await("", 1)
+
+	must(agent.CheckRegister(&api.AgentCheckRegistration{Name: "disk", AgentServiceCheck: api.AgentServiceCheck{TTL: "1h", Status: api.HealthWarning}}))
+	await("unhealthy", 0)
+	must(agent.CheckDeregister("disk"))
+	await("", 1)
 }

@@ -6,6 +6,8 @@ type problem int
 const (
 	healthy problem = iota
 	connecting
+	maintenance
+	failingCheck
 	filteredOut
 	unreachable
 	denied
@@ -33,7 +35,8 @@ func (r *Registry) report(task any, p problem) {
 }
 
 // Problem returns "" while all watches and registrations work. Otherwise it returns "denied" (status 403), "unreachable" (any other
-// failure), "hidden" (ACLs filter the instances) or "connecting" (no response yet).
+// failure), "hidden" (ACLs filter the instances), "unhealthy" (a Consul check of this process or its machine fails), "maintenance"
+// (`consul maint`) or "connecting" (no response yet).
 func (r *Registry) Problem() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -41,5 +44,7 @@ func (r *Registry) Problem() string {
 	for _, p := range r.problems {
 		worst = max(worst, p)
 	}
-	return [...]string{connecting: "connecting", filteredOut: "hidden", unreachable: "unreachable", denied: "denied"}[worst]
+	return [...]string{
+		connecting: "connecting", maintenance: "maintenance", failingCheck: "unhealthy", filteredOut: "hidden", unreachable: "unreachable", denied: "denied",
+	}[worst]
 }

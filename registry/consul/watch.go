@@ -35,7 +35,7 @@ type watch struct {
 	role     string
 	out      chan registry.Snapshot // holds the newest snapshot until it is read
 	outage   outage
-	hidden   bool // the log has been told that the list is incomplete
+	logged   problem // the last result of checkVisible
 
 	sent bool                // there was a snapshot already
 	last []registry.Instance // of the newest snapshot
@@ -72,7 +72,7 @@ func (w *watch) run(ctx context.Context) {
 		w.outage.recovered()
 		newIndex := max(meta.LastIndex, 1) // with an index of 0 the next query would return at once, forever
 		w.checkVisible(entries, meta.ResultsFilteredByACLs)
-		w.deliver(newIndex, entries)
+		w.deliver(newIndex, slices.DeleteFunc(entries, func(e *api.ServiceEntry) bool { return failing(e) != nil }))
 
 		// Nothing new, and not because the wait was over: a registry that does not block must not
 		// be asked in a tight loop.
@@ -90,51 +90,15 @@ func (w *watch) run(ctx context.Context) {
 	}
 }
 
-// query blocks until the registry's index differs from index; 0 does not block.
+// query blocks until the registry's index differs from index; 0 does not block. The result includes unhealthy instances, whose
+// checks say why Consul omits them.
 func (w *watch) query(ctx context.Context, index uint64) ([]*api.ServiceEntry, *api.QueryMeta, error) {
 	cfg := &w.registry.cfg
 	// A registry adds up to a sixteenth to the wait, to spread its answers.
 	ctx, cancel := context.WithTimeout(ctx, cfg.Wait+cfg.Wait/16+cfg.Timeout)
 	defer cancel()
 	opts := (&api.QueryOptions{WaitIndex: index, WaitTime: cfg.Wait}).WithContext(ctx)
-	return w.registry.client.Health().Service(w.registry.service(w.role), "", true, opts)
-}
-
-// checkVisible warns once if the list is incomplete. Consul answers 200 and omits what a token may not read, and it reports
-// the filtering only to requests that carry a token.
-func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
-	service := w.registry.service(w.role)
-	missing := w.registry.unlisted(service, entries)
-	hidden := filtered || missing != ""
-	switch {
-	case hidden == w.hidden:
-	case missing != "":
-		w.registry.log.Warn("this process cannot see its own registration, although the registry accepted it; on Consul, give the token service:read for this service and node:read for all nodes", "service", service, "instance", missing)
-	case filtered:
-		w.registry.log.Warn("Consul ACLs hide instances from this process; give the token service:read for this service and node:read for all nodes", "service", service)
-	default:
-		w.registry.log.Info("the registry no longer hides instances", "service", service)
-	}
-	if w.hidden = hidden; hidden {
-		w.registry.report(w, filteredOut)
-	} else {
-		w.registry.report(w, healthy)
-	}
-}
-
-// unlisted returns an instance of the service that this process has kept registered for two TTLs and that is not among the
-// entries, or "".
-func (r *Registry) unlisted(service string, entries []*api.ServiceEntry) string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for id, g := range r.kept {
-		since := g.accepted.Load()
-		if g.service.Name == service && since != nil && time.Since(*since) > 2*r.cfg.TTL &&
-			!slices.ContainsFunc(entries, func(e *api.ServiceEntry) bool { return e.Service != nil && e.Service.ID == g.service.ID }) {
-			return id
-		}
-	}
-	return ""
+	return w.registry.client.Health().Service(w.registry.service(w.role), "", false, opts)
 }
 
 // deliver puts a snapshot into the channel if it differs from the last one. A registry's index also
