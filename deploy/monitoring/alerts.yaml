@@ -47,6 +47,10 @@ groups:
         expr: teahouse_replicas_halted == 1
         labels: {severity: page}
         annotations: {summary: "{{ $labels.instance }} halted its replica of group {{ $labels.group }}: the log needs a newer release"}
+      - alert: SnapshotDamaged
+        expr: increase(teahouse_raft_damaged_snapshots_total[1h]) > 0
+        labels: {severity: ticket}
+        annotations: {summary: "A snapshot on {{ $labels.instance }} was missing or corrupt: check its disk"}
       - alert: SettlementConflict
         expr: increase(teahouse_replicas_settlement_conflicts_total[10m]) > 0
         labels: {severity: page}
@@ -106,7 +110,7 @@ groups:
         expr: teahouse_registry_degraded == 1
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "The registry is unreachable or denies access to {{ $labels.instance }}"}
+        annotations: {summary: "The registry is unreachable, or denies access to or omits {{ $labels.instance }}"}
       - alert: DatabaseDegraded
         expr: teahouse_database_degraded == 1
         for: 1m

@@ -91,6 +91,7 @@ var scenarios = []struct {
 	{set("node-2", `process_start_time_seconds{}`, "+60"), 3, ""},
 	{set("node-2", `process_start_time_seconds{}`, "+60"), 4, "ProcessRestarting@node-2"},
 	{set("node-1", `replicas_halted{group="1"}`, "1"), 1, "ReplicaHalted@node-1"},
+	{set("node-1", `raft_damaged_snapshots_total{}`, "0 1 1 1"), 3, "SnapshotDamaged@node-1"},
 	{set("node-2", `replicas_settlement_conflicts_total{group="1"}`, "+1"), 2, "SettlementConflict@node-2"},
 	{set("node-1", `revocations_unsaved{}`, "3"), 2, ""},
 	{set("node-1", `revocations_unsaved{}`, "3"), 7, "RevocationsUnsaved"},

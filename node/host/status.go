@@ -148,6 +148,8 @@ type Raft struct {
 	LeftBehind  uint64 `json:"left_behind"`
 	SilentLinks uint64 `json:"silent_links"`
 	LateTicks   uint64 `json:"late_ticks"`
+
+	DamagedSnapshots uint64 `json:"damaged_snapshots" help:"Attempts to replace a snapshot that was missing or corrupt when a follower needed it."`
 	// Synced is how long syncs took, Committed how long entries that this node had proposed took until it had applied them.
 	Synced    latency.Snapshot `json:"synced"`
 	Committed latency.Snapshot `json:"committed"`

@@ -20,6 +20,8 @@ type Counters struct {
 	LeftBehind  uint64 // times that entries were deleted which a follower was about to get, see Config.TrailingBytes
 	SilentLinks uint64 // closed because nothing came back
 	LateTicks   uint64 // times that this process did not run for a tenth of Timings.Heartbeat or longer, which is nobody's silence
+	// DamagedSnapshots counts the attempts to replace a snapshot that is missing or corrupt.
+	DamagedSnapshots uint64
 	// Synced is how long syncs took, Committed how long an entry of this server's groups was on its way until it was applied here.
 	Synced, Committed latency.Snapshot
 }
@@ -28,7 +30,7 @@ type Counters struct {
 func (h *Host) Counters() Counters {
 	d, n := h.cfg.Disk.Counters(), h.net.Counters()
 	return Counters{
-		Appends: n.Appends, Ahead: h.ahead.Load(), Heartbeats: n.Heartbeats, SentBytes: n.SentBytes,
+		Appends: n.Appends, Ahead: h.ahead.Load(), Heartbeats: n.Heartbeats, SentBytes: n.SentBytes, DamagedSnapshots: h.damagedSnapshots.Load(),
 		Snapshots: n.Snapshots, LeftBehind: h.leftBehind.Load(), SilentLinks: n.SilentLinks, LateTicks: n.LateTicks,
 		LogEntries: d.Entries, LogBytes: d.Bytes, Syncs: d.Syncs, Synced: d.Synced, Committed: h.committed.Snapshot(),
 	}

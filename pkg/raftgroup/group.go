@@ -38,7 +38,8 @@ type Group struct {
 	deferral deferral
 
 	reconfiguring sync.Mutex
-	snapshotting  atomic.Bool // see snapshotIfUrgent
+	snapshots     *checkedSnapshots
+	snapshotting  atomic.Bool // snapshotIfUrgent or replaceDamagedSnapshot is at work
 
 	halting halting
 	endRaft func() error // shuts raft down once and waits for it
@@ -118,6 +119,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	}
 	g.log, g.trailing = log, &trailingLog{Log: log, g: g, needs: make(map[ServerID]need)}
 	g.cache = &cachedLog{LogStore: leaderLog{g.trailing}}
+	g.snapshots = &checkedSnapshots{SnapshotStore: snaps, fsm: g.fsm}
 	g.deferral.init()
 	conf := g.raftConfig()
 	switch t, found, err := g.log.Tombstone(); {
@@ -131,7 +133,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 			return err
 		}
 	}
-	g.raft, err = raft.NewRaft(conf, g.fsm, g.cache, g.log, configSnapshots{snaps, g.fsm}, sender{g})
+	g.raft, err = raft.NewRaft(conf, g.fsm, g.cache, g.log, g.snapshots, sender{g})
 	if err != nil {
 		return fmt.Errorf("raftgroup: group %d: %w", g.id, err)
 	}

@@ -20,9 +20,10 @@ type Host struct {
 	detector *failover.Detector
 	pacer    *Pacer
 
-	leftBehind atomic.Uint64
-	ahead      atomic.Uint64
-	committed  latency.Histogram
+	leftBehind       atomic.Uint64
+	damagedSnapshots atomic.Uint64
+	ahead            atomic.Uint64
+	committed        latency.Histogram
 
 	level atomic.Uint32 // the cluster's, set by SetLevel; written under mu
 

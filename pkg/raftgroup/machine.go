@@ -80,20 +80,6 @@ func (f *fsm) noteConfig(index uint64) {
 	}
 }
 
-// configSnapshots tells fsm of the configuration in each snapshot that raft opens, also to restore it.
-type configSnapshots struct {
-	raft.SnapshotStore
-	fsm *fsm
-}
-
-func (s configSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	meta, r, err := s.SnapshotStore.Open(id)
-	if err == nil {
-		s.fsm.noteConfig(meta.ConfigurationIndex)
-	}
-	return meta, r, err
-}
-
 func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
 	out := make([]any, len(logs))
 	for i, l := range logs {

@@ -51,8 +51,8 @@ func (h *Host) tick(passed time.Duration) {
 	h.detector.Tick()
 }
 
-// adapt lets raft's timeouts follow the round trips, and its snapshots the log's bytes. It also keeps the voters connected, so that there are round trips, and
-// no handshake is left to do when the leader dies.
+// adapt sets Raft's timeouts from the round-trip times, and starts the snapshots that are due. It also keeps the voters connected, so
+// that round trips are measured and an election needs no handshake.
 func (g *Group) adapt() {
 	if g.buried.Load() != nil || g.halting.halted() {
 		return
@@ -74,6 +74,7 @@ func (g *Group) adapt() {
 	}); err != nil {
 		g.host.cfg.Logger.Error("cannot adapt Raft timeouts to the round-trip time", "group", g.id, "error", err)
 	}
+	g.replaceDamagedSnapshot()
 	g.snapshotIfUrgent()
 }
 
@@ -91,9 +92,12 @@ func (g *Group) otherVoters() (others []ServerID, voting bool) {
 	return others, voting
 }
 
-// Steady reports whether this replica would keep a leadership: for the last two seconds or so, its lines to a majority of the
-// voters have lost nothing. Who is not steady should not ask to lead.
+// Steady reports whether this replica would keep a leadership: its connections to a quorum have lost nothing for about two seconds,
+// and its snapshot is not known to be damaged. A replica that is not steady should not ask to lead.
 func (g *Group) Steady() bool {
+	if g.snapshots.problem() != nil {
+		return false
+	}
 	others, voting := g.otherVoters()
 	steady := 1
 	for _, id := range others {

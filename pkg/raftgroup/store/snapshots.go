@@ -45,6 +45,11 @@ func (s snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Con
 	return sink, nil
 }
 
+// Remove deletes a snapshot, even if its metadata is unreadable.
+func (s snapshots) Remove(id string) error {
+	return os.RemoveAll(filepath.Join(s.dir, id))
+}
+
 // newestReadable returns the index of the newest snapshot with a correct checksum, or 0.
 func (s snapshots) newestReadable() (uint64, error) {
 	metas, err := s.List()
