@@ -46,6 +46,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "membership", Methods: n.member.Methods()},
 		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
+		{Name: "connections", Methods: service.Methods{link.MethodConnections: service.Typed(n.listConnections)}},
 		{Name: "login", Methods: n.accounts.Handlers()},
 		{
 			Name:    "tokens",

@@ -32,6 +32,8 @@ const (
 	MethodSpare    = "cluster.spare"    // Spare, to the leader of Request.group
 	MethodSeat     = "cluster.seat"     // Seated, to the leader of the shard of Request.table
 
+	MethodConnections = "cluster.connections" // ListConnections, to any node, which relays it to the gateways
+
 	MethodReattach = "cluster.reattach" // Reattach, from a gateway to the leader of the shard of Request.table
 
 	MethodPresent = "cluster.present" // Present, from a gateway to any node
@@ -197,6 +199,7 @@ var methods = []Method{
 	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
 	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},
+	{Name: MethodConnections, Caller: peer.RoleAdmin, Target: ToNode},
 	{Name: MethodCollect, Caller: peer.RoleAdmin, Target: ToNode},
 	{Name: MethodVerbose, Caller: peer.RoleAdmin, Target: ToNode, Mutates: true, action: described(verboseAction)},
 }

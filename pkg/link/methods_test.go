@@ -88,7 +88,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"admin", link.ToCoordinator, "messages remove-messages remove-name announcements remove-announcement public-chat evidence"},
 		{"admin", link.ToGroup, "spare"},
 		{"admin", link.ToShard, "seat"},
-		{"admin", link.ToNode, "collect verbose"},
+		{"admin", link.ToNode, "collect verbose connections"},
 	} {
 		for name := range strings.FieldsSeq(c.names) {
 			if m, _ := link.LookupMethod("cluster." + name); m.Target != c.target || link.CallerOf(m.Name) != c.caller {

@@ -56,6 +56,8 @@ type Config struct {
 	Format string    // Text or JSON; default Text
 	File   string    // is appended to, made with mode 0600; empty = Out
 	Out    io.Writer // default: standard error
+	// Burst is the number of lines of up to 512 bytes that may wait to be written. Default and minimum: 4096.
+	Burst int
 }
 
 // AddFlags adds --log-level, --log-format and --log-file; what c holds is the default.
@@ -133,7 +135,7 @@ func Open(cfg Config) (*Log, error) {
 		to.close()
 		return nil, fmt.Errorf("logging: unknown format %q; use %s or %s", cfg.Format, Text, JSON)
 	}
-	q := newQueue(to, func(lost uint64) []byte {
+	q := newQueue(to, cfg.Burst, func(lost uint64) []byte {
 		var line bytes.Buffer
 		// Past the level: what is missing must be known even where only errors are wanted.
 		r := slog.NewRecord(time.Now(), slog.LevelWarn, "log lines were lost", 0)

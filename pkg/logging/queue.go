@@ -7,10 +7,11 @@ import (
 	"time"
 )
 
-// Bounds of what waits to be written.
+// Limits on what waits to be written. Config.Burst raises them, by burstLine bytes per line.
 const (
-	maxLines = 4096
-	maxBytes = 4 << 20
+	maxLines  = 4096
+	maxBytes  = 4 << 20
+	burstLine = 512
 )
 
 // reportEvery is the least time between two reports of lost lines, and how long a report
@@ -30,6 +31,7 @@ type queue struct {
 	to     target
 	report func(lost uint64) []byte // a line
 	lines  chan []byte
+	limit  int64         // of bytes
 	reopen chan struct{} // has room for one
 	ending chan struct{} // closed by close
 	done   chan struct{} // closed when run has ended
@@ -43,9 +45,9 @@ type queue struct {
 	earliest time.Time // of the next report
 }
 
-func newQueue(to target, report func(lost uint64) []byte) *queue {
+func newQueue(to target, burst int, report func(lost uint64) []byte) *queue {
 	q := &queue{
-		to: to, report: report, lines: make(chan []byte, maxLines),
+		to: to, report: report, lines: make(chan []byte, max(maxLines, burst)), limit: max(maxBytes, int64(burst)*burstLine),
 		reopen: make(chan struct{}, 1), ending: make(chan struct{}), done: make(chan struct{}),
 	}
 	go q.run() // ends with close, or with the write that it is blocked in then
@@ -61,7 +63,7 @@ func (q *queue) Write(line []byte) (int, error) {
 		return len(line), nil
 	default:
 	}
-	if q.bytes.Add(size) > maxBytes {
+	if q.bytes.Add(size) > q.limit {
 		q.bytes.Add(-size)
 		q.lost.Add(1)
 		return len(line), nil

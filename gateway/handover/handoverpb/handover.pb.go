@@ -14,6 +14,7 @@ import (
 	reflect "reflect"
 	sync "sync"
 	imagepb "teahouse/gateway/session/imagepb"
+	linkpb "teahouse/pkg/link/linkpb"
 	unsafe "unsafe"
 )
 
@@ -208,11 +209,12 @@ func (x *Group) GetClients() []*Client {
 }
 
 type Client struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Session       *imagepb.Session       `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
-	Home          []byte                 `protobuf:"bytes,2,opt,name=home,proto3" json:"home,omitempty"`        // the address that its limits count for; empty = it counts for none
-	Trusted       bool                   `protobuf:"varint,3,opt,name=trusted,proto3" json:"trusted,omitempty"` // it has no limits
-	Secure        bool                   `protobuf:"varint,4,opt,name=secure,proto3" json:"secure,omitempty"`   // nobody can read along
+	state         protoimpl.MessageState   `protogen:"open.v1"`
+	Session       *imagepb.Session         `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
+	Home          []byte                   `protobuf:"bytes,2,opt,name=home,proto3" json:"home,omitempty"`             // the address that its limits count for; empty = it counts for none
+	Trusted       bool                     `protobuf:"varint,3,opt,name=trusted,proto3" json:"trusted,omitempty"`      // it has no limits
+	Secure        bool                     `protobuf:"varint,4,opt,name=secure,proto3" json:"secure,omitempty"`        // nobody can read along
+	Connection    *linkpb.ClientConnection `protobuf:"bytes,5,opt,name=connection,proto3" json:"connection,omitempty"` // for the access log; absent from release 0.6.0 and earlier ones
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -275,11 +277,71 @@ func (x *Client) GetSecure() bool {
 	return false
 }
 
+func (x *Client) GetConnection() *linkpb.ClientConnection {
+	if x != nil {
+		return x.Connection
+	}
+	return nil
+}
+
+// History is the last message of the old process, sent when all its connections have ended. Release 0.6.0 discards it.
+type History struct {
+	state         protoimpl.MessageState     `protogen:"open.v1"`
+	Disconnects   []*linkpb.ClientConnection `protobuf:"bytes,1,rep,name=disconnects,proto3" json:"disconnects,omitempty"`
+	Unreported    map[string]uint64          `protobuf:"bytes,2,rep,name=unreported,proto3" json:"unreported,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // by close reason: connections that ended after the sender stopped serving metrics
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *History) Reset() {
+	*x = History{}
+	mi := &file_gateway_handover_handoverpb_handover_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *History) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*History) ProtoMessage() {}
+
+func (x *History) ProtoReflect() protoreflect.Message {
+	mi := &file_gateway_handover_handoverpb_handover_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use History.ProtoReflect.Descriptor instead.
+func (*History) Descriptor() ([]byte, []int) {
+	return file_gateway_handover_handoverpb_handover_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *History) GetDisconnects() []*linkpb.ClientConnection {
+	if x != nil {
+		return x.Disconnects
+	}
+	return nil
+}
+
+func (x *History) GetUnreported() map[string]uint64 {
+	if x != nil {
+		return x.Unreported
+	}
+	return nil
+}
+
 var File_gateway_handover_handoverpb_handover_proto protoreflect.FileDescriptor
 
 const file_gateway_handover_handoverpb_handover_proto_rawDesc = "" +
 	"\n" +
-	"*gateway/handover/handoverpb/handover.proto\x12\x14teahouse.handover.v1\x1a#gateway/session/imagepb/image.proto\"\x9f\x01\n" +
+	"*gateway/handover/handoverpb/handover.proto\x12\x14teahouse.handover.v1\x1a#gateway/session/imagepb/image.proto\x1a!pkg/link/linkpb/connections.proto\"\x9f\x01\n" +
 	"\x05Begin\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x06R\x03run\x12\x1c\n" +
 	"\tlisteners\x18\x02 \x03(\tR\tlisteners\x12\x14\n" +
@@ -291,12 +353,23 @@ const file_gateway_handover_handoverpb_handover_proto_rawDesc = "" +
 	"\x05image\x18\x01 \x01(\rR\x05image\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\tR\x06failed\"?\n" +
 	"\x05Group\x126\n" +
-	"\aclients\x18\x01 \x03(\v2\x1c.teahouse.handover.v1.ClientR\aclients\"\x86\x01\n" +
+	"\aclients\x18\x01 \x03(\v2\x1c.teahouse.handover.v1.ClientR\aclients\"\xca\x01\n" +
 	"\x06Client\x126\n" +
 	"\asession\x18\x01 \x01(\v2\x1c.teahouse.session.v1.SessionR\asession\x12\x12\n" +
 	"\x04home\x18\x02 \x01(\fR\x04home\x12\x18\n" +
 	"\atrusted\x18\x03 \x01(\bR\atrusted\x12\x16\n" +
-	"\x06secure\x18\x04 \x01(\bR\x06secureB1Z/teahouse/gateway/handover/handoverpb;handoverpbb\x06proto3"
+	"\x06secure\x18\x04 \x01(\bR\x06secure\x12B\n" +
+	"\n" +
+	"connection\x18\x05 \x01(\v2\".teahouse.link.v1.ClientConnectionR\n" +
+	"connection\"\xdd\x01\n" +
+	"\aHistory\x12D\n" +
+	"\vdisconnects\x18\x01 \x03(\v2\".teahouse.link.v1.ClientConnectionR\vdisconnects\x12M\n" +
+	"\n" +
+	"unreported\x18\x02 \x03(\v2-.teahouse.handover.v1.History.UnreportedEntryR\n" +
+	"unreported\x1a=\n" +
+	"\x0fUnreportedEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01B1Z/teahouse/gateway/handover/handoverpb;handoverpbb\x06proto3"
 
 var (
 	file_gateway_handover_handoverpb_handover_proto_rawDescOnce sync.Once
@@ -310,22 +383,28 @@ func file_gateway_handover_handoverpb_handover_proto_rawDescGZIP() []byte {
 	return file_gateway_handover_handoverpb_handover_proto_rawDescData
 }
 
-var file_gateway_handover_handoverpb_handover_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_gateway_handover_handoverpb_handover_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
 var file_gateway_handover_handoverpb_handover_proto_goTypes = []any{
-	(*Begin)(nil),           // 0: teahouse.handover.v1.Begin
-	(*Ready)(nil),           // 1: teahouse.handover.v1.Ready
-	(*Group)(nil),           // 2: teahouse.handover.v1.Group
-	(*Client)(nil),          // 3: teahouse.handover.v1.Client
-	(*imagepb.Session)(nil), // 4: teahouse.session.v1.Session
+	(*Begin)(nil),                   // 0: teahouse.handover.v1.Begin
+	(*Ready)(nil),                   // 1: teahouse.handover.v1.Ready
+	(*Group)(nil),                   // 2: teahouse.handover.v1.Group
+	(*Client)(nil),                  // 3: teahouse.handover.v1.Client
+	(*History)(nil),                 // 4: teahouse.handover.v1.History
+	nil,                             // 5: teahouse.handover.v1.History.UnreportedEntry
+	(*imagepb.Session)(nil),         // 6: teahouse.session.v1.Session
+	(*linkpb.ClientConnection)(nil), // 7: teahouse.link.v1.ClientConnection
 }
 var file_gateway_handover_handoverpb_handover_proto_depIdxs = []int32{
 	3, // 0: teahouse.handover.v1.Group.clients:type_name -> teahouse.handover.v1.Client
-	4, // 1: teahouse.handover.v1.Client.session:type_name -> teahouse.session.v1.Session
-	2, // [2:2] is the sub-list for method output_type
-	2, // [2:2] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	6, // 1: teahouse.handover.v1.Client.session:type_name -> teahouse.session.v1.Session
+	7, // 2: teahouse.handover.v1.Client.connection:type_name -> teahouse.link.v1.ClientConnection
+	7, // 3: teahouse.handover.v1.History.disconnects:type_name -> teahouse.link.v1.ClientConnection
+	5, // 4: teahouse.handover.v1.History.unreported:type_name -> teahouse.handover.v1.History.UnreportedEntry
+	5, // [5:5] is the sub-list for method output_type
+	5, // [5:5] is the sub-list for method input_type
+	5, // [5:5] is the sub-list for extension type_name
+	5, // [5:5] is the sub-list for extension extendee
+	0, // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_gateway_handover_handoverpb_handover_proto_init() }
@@ -339,7 +418,7 @@ func file_gateway_handover_handoverpb_handover_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_gateway_handover_handoverpb_handover_proto_rawDesc), len(file_gateway_handover_handoverpb_handover_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   6,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
