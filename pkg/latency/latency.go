@@ -55,3 +55,36 @@ func Bound(i int) time.Duration {
 	}
 	return time.Microsecond << (first + i)
 }
+
+// Since returns what was counted after an earlier snapshot.
+func (s Snapshot) Since(was Snapshot) Snapshot {
+	for i := range s.Counts {
+		s.Counts[i] -= was.Counts[i]
+	}
+	s.SumUS -= was.SumUS
+	return s
+}
+
+// Quantile estimates a quantile by interpolating within its bucket; 0 = nothing was counted.
+func (s Snapshot) Quantile(q float64) time.Duration {
+	all := uint64(0)
+	for _, n := range s.Counts {
+		all += n
+	}
+	want := q * float64(all)
+	for i, n := range s.Counts {
+		if n == 0 || want > float64(n) {
+			want -= float64(n)
+			continue
+		}
+		from, to := time.Duration(0), Bound(i)
+		if i > 0 {
+			from = Bound(i - 1)
+		}
+		if to == 0 {
+			return from
+		}
+		return from + time.Duration(want/float64(n)*float64(to-from))
+	}
+	return 0
+}

@@ -74,7 +74,7 @@ func (x ChallengeAct_Answer) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ChallengeAct_Answer.Descriptor instead.
 func (ChallengeAct_Answer) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19, 0}
 }
 
 type Challenge_Stage int32
@@ -136,7 +136,7 @@ func (x Challenge_Stage) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Challenge_Stage.Descriptor instead.
 func (Challenge_Stage) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24, 0}
 }
 
 type Shard_State int32
@@ -188,7 +188,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -285,6 +285,7 @@ type Command struct {
 	//	*Command_ChallengeUpkeep
 	//	*Command_Block
 	//	*Command_WithdrawChallenges
+	//	*Command_GatewayDrain
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -660,6 +661,15 @@ func (x *Command) GetWithdrawChallenges() *WithdrawChallenges {
 	return nil
 }
 
+func (x *Command) GetGatewayDrain() *GatewayDrain {
+	if x != nil {
+		if x, ok := x.Body.(*Command_GatewayDrain); ok {
+			return x.GatewayDrain
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -813,6 +823,10 @@ type Command_WithdrawChallenges struct {
 	WithdrawChallenges *WithdrawChallenges `protobuf:"bytes,181,opt,name=withdraw_challenges,json=withdrawChallenges,proto3,oneof"`
 }
 
+type Command_GatewayDrain struct {
+	GatewayDrain *GatewayDrain `protobuf:"bytes,220,opt,name=gateway_drain,json=gatewayDrain,proto3,oneof"` // from level 14 on
+}
+
 func (*Command_Birth) isCommand_Body() {}
 
 func (*Command_TookOver) isCommand_Body() {}
@@ -886,6 +900,8 @@ func (*Command_ChallengeUpkeep) isCommand_Body() {}
 func (*Command_Block) isCommand_Body() {}
 
 func (*Command_WithdrawChallenges) isCommand_Body() {}
+
+func (*Command_GatewayDrain) isCommand_Body() {}
 
 // Unseat has a player removed from an open table.
 type Unseat struct {
@@ -1180,6 +1196,75 @@ func (x *Lineup) GetAborted() bool {
 	return false
 }
 
+// GatewayDrain adds a gateway to Members.drained_gateways, or removes it.
+type GatewayDrain struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Undo          bool                   `protobuf:"varint,2,opt,name=undo,proto3" json:"undo,omitempty"`
+	Forced        bool                   `protobuf:"varint,3,opt,name=forced,proto3" json:"forced,omitempty"`
+	Members       uint64                 `protobuf:"varint,4,opt,name=members,proto3" json:"members,omitempty"` // number of the member list on which the leader has decided; BUSY if that has changed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GatewayDrain) Reset() {
+	*x = GatewayDrain{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GatewayDrain) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GatewayDrain) ProtoMessage() {}
+
+func (x *GatewayDrain) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GatewayDrain.ProtoReflect.Descriptor instead.
+func (*GatewayDrain) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *GatewayDrain) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *GatewayDrain) GetUndo() bool {
+	if x != nil {
+		return x.Undo
+	}
+	return false
+}
+
+func (x *GatewayDrain) GetForced() bool {
+	if x != nil {
+		return x.Forced
+	}
+	return false
+}
+
+func (x *GatewayDrain) GetMembers() uint64 {
+	if x != nil {
+		return x.Members
+	}
+	return 0
+}
+
 // Stalled replaces Members.stalled, and withdraws the unconfirmed creations of these shards.
 type Stalled struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1190,7 +1275,7 @@ type Stalled struct {
 
 func (x *Stalled) Reset() {
 	*x = Stalled{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1202,7 +1287,7 @@ func (x *Stalled) String() string {
 func (*Stalled) ProtoMessage() {}
 
 func (x *Stalled) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[6]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1215,7 +1300,7 @@ func (x *Stalled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Stalled.ProtoReflect.Descriptor instead.
 func (*Stalled) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{6}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Stalled) GetShards() []uint32 {
@@ -1242,7 +1327,7 @@ type MatchJoin struct {
 
 func (x *MatchJoin) Reset() {
 	*x = MatchJoin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1254,7 +1339,7 @@ func (x *MatchJoin) String() string {
 func (*MatchJoin) ProtoMessage() {}
 
 func (x *MatchJoin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[7]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1267,7 +1352,7 @@ func (x *MatchJoin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchJoin.ProtoReflect.Descriptor instead.
 func (*MatchJoin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{7}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *MatchJoin) GetPlayer() uint64 {
@@ -1338,7 +1423,7 @@ type MatchCancel struct {
 
 func (x *MatchCancel) Reset() {
 	*x = MatchCancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1350,7 +1435,7 @@ func (x *MatchCancel) String() string {
 func (*MatchCancel) ProtoMessage() {}
 
 func (x *MatchCancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[8]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1363,7 +1448,7 @@ func (x *MatchCancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCancel.ProtoReflect.Descriptor instead.
 func (*MatchCancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{8}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *MatchCancel) GetPlayer() uint64 {
@@ -1398,7 +1483,7 @@ type MatchTickets struct {
 
 func (x *MatchTickets) Reset() {
 	*x = MatchTickets{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1410,7 +1495,7 @@ func (x *MatchTickets) String() string {
 func (*MatchTickets) ProtoMessage() {}
 
 func (x *MatchTickets) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[9]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1423,7 +1508,7 @@ func (x *MatchTickets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchTickets.ProtoReflect.Descriptor instead.
 func (*MatchTickets) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{9}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *MatchTickets) GetSeed() []byte {
@@ -1455,7 +1540,7 @@ type RestoreMatch struct {
 
 func (x *RestoreMatch) Reset() {
 	*x = RestoreMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1467,7 +1552,7 @@ func (x *RestoreMatch) String() string {
 func (*RestoreMatch) ProtoMessage() {}
 
 func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[10]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1480,7 +1565,7 @@ func (x *RestoreMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestoreMatch.ProtoReflect.Descriptor instead.
 func (*RestoreMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{10}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *RestoreMatch) GetMatch() uint64 {
@@ -1534,7 +1619,7 @@ type TransferStep struct {
 
 func (x *TransferStep) Reset() {
 	*x = TransferStep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1546,7 +1631,7 @@ func (x *TransferStep) String() string {
 func (*TransferStep) ProtoMessage() {}
 
 func (x *TransferStep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[11]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1559,7 +1644,7 @@ func (x *TransferStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep.ProtoReflect.Descriptor instead.
 func (*TransferStep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TransferStep) GetNumber() uint64 {
@@ -1636,7 +1721,7 @@ type MatchMove struct {
 
 func (x *MatchMove) Reset() {
 	*x = MatchMove{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1648,7 +1733,7 @@ func (x *MatchMove) String() string {
 func (*MatchMove) ProtoMessage() {}
 
 func (x *MatchMove) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[12]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1661,7 +1746,7 @@ func (x *MatchMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchMove.ProtoReflect.Descriptor instead.
 func (*MatchMove) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *MatchMove) GetFrom() uint64 {
@@ -1694,7 +1779,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1706,7 +1791,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[13]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1719,7 +1804,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{13}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Transfer) GetNumber() uint64 {
@@ -1782,7 +1867,7 @@ type Transfers struct {
 
 func (x *Transfers) Reset() {
 	*x = Transfers{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1794,7 +1879,7 @@ func (x *Transfers) String() string {
 func (*Transfers) ProtoMessage() {}
 
 func (x *Transfers) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[14]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1807,7 +1892,7 @@ func (x *Transfers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfers.ProtoReflect.Descriptor instead.
 func (*Transfers) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{14}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Transfers) GetOpen() []*Transfer {
@@ -1851,7 +1936,7 @@ type OpenMatch struct {
 
 func (x *OpenMatch) Reset() {
 	*x = OpenMatch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1863,7 +1948,7 @@ func (x *OpenMatch) String() string {
 func (*OpenMatch) ProtoMessage() {}
 
 func (x *OpenMatch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[15]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1876,7 +1961,7 @@ func (x *OpenMatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenMatch.ProtoReflect.Descriptor instead.
 func (*OpenMatch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{15}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *OpenMatch) GetId() uint64 {
@@ -1963,7 +2048,7 @@ type MatchSeat struct {
 
 func (x *MatchSeat) Reset() {
 	*x = MatchSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1975,7 +2060,7 @@ func (x *MatchSeat) String() string {
 func (*MatchSeat) ProtoMessage() {}
 
 func (x *MatchSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[16]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1988,7 +2073,7 @@ func (x *MatchSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchSeat.ProtoReflect.Descriptor instead.
 func (*MatchSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{16}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *MatchSeat) GetPlayer() uint64 {
@@ -2038,7 +2123,7 @@ type MatchKey struct {
 
 func (x *MatchKey) Reset() {
 	*x = MatchKey{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2050,7 +2135,7 @@ func (x *MatchKey) String() string {
 func (*MatchKey) ProtoMessage() {}
 
 func (x *MatchKey) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[17]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2063,7 +2148,7 @@ func (x *MatchKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchKey.ProtoReflect.Descriptor instead.
 func (*MatchKey) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{17}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *MatchKey) GetKey() uint64 {
@@ -2106,7 +2191,7 @@ type ChallengeAct struct {
 
 func (x *ChallengeAct) Reset() {
 	*x = ChallengeAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2118,7 +2203,7 @@ func (x *ChallengeAct) String() string {
 func (*ChallengeAct) ProtoMessage() {}
 
 func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[18]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2131,7 +2216,7 @@ func (x *ChallengeAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeAct.ProtoReflect.Descriptor instead.
 func (*ChallengeAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{18}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ChallengeAct) GetPlayer() uint64 {
@@ -2214,7 +2299,7 @@ type ChallengeParty struct {
 
 func (x *ChallengeParty) Reset() {
 	*x = ChallengeParty{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2226,7 +2311,7 @@ func (x *ChallengeParty) String() string {
 func (*ChallengeParty) ProtoMessage() {}
 
 func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[19]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2239,7 +2324,7 @@ func (x *ChallengeParty) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeParty.ProtoReflect.Descriptor instead.
 func (*ChallengeParty) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{19}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ChallengeParty) GetPlayer() uint64 {
@@ -2310,7 +2395,7 @@ type Block struct {
 
 func (x *Block) Reset() {
 	*x = Block{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2322,7 +2407,7 @@ func (x *Block) String() string {
 func (*Block) ProtoMessage() {}
 
 func (x *Block) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[20]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2335,7 +2420,7 @@ func (x *Block) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Block.ProtoReflect.Descriptor instead.
 func (*Block) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{20}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Block) GetPlayer() uint64 {
@@ -2370,7 +2455,7 @@ type WithdrawChallenges struct {
 
 func (x *WithdrawChallenges) Reset() {
 	*x = WithdrawChallenges{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2382,7 +2467,7 @@ func (x *WithdrawChallenges) String() string {
 func (*WithdrawChallenges) ProtoMessage() {}
 
 func (x *WithdrawChallenges) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[21]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2395,7 +2480,7 @@ func (x *WithdrawChallenges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WithdrawChallenges.ProtoReflect.Descriptor instead.
 func (*WithdrawChallenges) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{21}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *WithdrawChallenges) GetFilter() *linkpb.ChallengeFilter {
@@ -2423,7 +2508,7 @@ type ChallengeUpkeep struct {
 
 func (x *ChallengeUpkeep) Reset() {
 	*x = ChallengeUpkeep{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2435,7 +2520,7 @@ func (x *ChallengeUpkeep) String() string {
 func (*ChallengeUpkeep) ProtoMessage() {}
 
 func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[22]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2448,7 +2533,7 @@ func (x *ChallengeUpkeep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeUpkeep.ProtoReflect.Descriptor instead.
 func (*ChallengeUpkeep) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{22}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ChallengeUpkeep) GetUnixMs() uint64 {
@@ -2488,7 +2573,7 @@ type Challenge struct {
 
 func (x *Challenge) Reset() {
 	*x = Challenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2500,7 +2585,7 @@ func (x *Challenge) String() string {
 func (*Challenge) ProtoMessage() {}
 
 func (x *Challenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[23]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2513,7 +2598,7 @@ func (x *Challenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenge.ProtoReflect.Descriptor instead.
 func (*Challenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{23}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Challenge) GetId() uint64 {
@@ -2632,7 +2717,7 @@ type ChallengeSeat struct {
 
 func (x *ChallengeSeat) Reset() {
 	*x = ChallengeSeat{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2644,7 +2729,7 @@ func (x *ChallengeSeat) String() string {
 func (*ChallengeSeat) ProtoMessage() {}
 
 func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[24]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2657,7 +2742,7 @@ func (x *ChallengeSeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeSeat.ProtoReflect.Descriptor instead.
 func (*ChallengeSeat) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{24}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ChallengeSeat) GetPlayer() uint64 {
@@ -2742,7 +2827,7 @@ type ChallengeEvent struct {
 
 func (x *ChallengeEvent) Reset() {
 	*x = ChallengeEvent{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2754,7 +2839,7 @@ func (x *ChallengeEvent) String() string {
 func (*ChallengeEvent) ProtoMessage() {}
 
 func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[25]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2767,7 +2852,7 @@ func (x *ChallengeEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChallengeEvent.ProtoReflect.Descriptor instead.
 func (*ChallengeEvent) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{25}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ChallengeEvent) GetNumber() uint64 {
@@ -2803,7 +2888,7 @@ type RatedChallenge struct {
 
 func (x *RatedChallenge) Reset() {
 	*x = RatedChallenge{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2815,7 +2900,7 @@ func (x *RatedChallenge) String() string {
 func (*RatedChallenge) ProtoMessage() {}
 
 func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[26]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2828,7 +2913,7 @@ func (x *RatedChallenge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatedChallenge.ProtoReflect.Descriptor instead.
 func (*RatedChallenge) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{26}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RatedChallenge) GetQueue() string {
@@ -2864,7 +2949,7 @@ type Challenges struct {
 
 func (x *Challenges) Reset() {
 	*x = Challenges{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2876,7 +2961,7 @@ func (x *Challenges) String() string {
 func (*Challenges) ProtoMessage() {}
 
 func (x *Challenges) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[27]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2889,7 +2974,7 @@ func (x *Challenges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Challenges.ProtoReflect.Descriptor instead.
 func (*Challenges) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{27}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Challenges) GetChallenges() []*Challenge {
@@ -2931,7 +3016,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2943,7 +3028,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[28]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2956,7 +3041,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{28}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Replicas) GetGroup() uint32 {
@@ -2988,7 +3073,7 @@ type Arrange struct {
 
 func (x *Arrange) Reset() {
 	*x = Arrange{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3000,7 +3085,7 @@ func (x *Arrange) String() string {
 func (*Arrange) ProtoMessage() {}
 
 func (x *Arrange) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[29]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3013,7 +3098,7 @@ func (x *Arrange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arrange.ProtoReflect.Descriptor instead.
 func (*Arrange) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{29}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Arrange) GetMembers() uint64 {
@@ -3069,7 +3154,7 @@ type Arranged struct {
 
 func (x *Arranged) Reset() {
 	*x = Arranged{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3081,7 +3166,7 @@ func (x *Arranged) String() string {
 func (*Arranged) ProtoMessage() {}
 
 func (x *Arranged) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[30]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3094,7 +3179,7 @@ func (x *Arranged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Arranged.ProtoReflect.Descriptor instead.
 func (*Arranged) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{30}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Arranged) GetGroup() uint32 {
@@ -3132,7 +3217,7 @@ type Tend struct {
 
 func (x *Tend) Reset() {
 	*x = Tend{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3144,7 +3229,7 @@ func (x *Tend) String() string {
 func (*Tend) ProtoMessage() {}
 
 func (x *Tend) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[31]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3157,7 +3242,7 @@ func (x *Tend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tend.ProtoReflect.Descriptor instead.
 func (*Tend) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{31}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Tend) GetNode() string {
@@ -3245,7 +3330,7 @@ type Birth struct {
 
 func (x *Birth) Reset() {
 	*x = Birth{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3257,7 +3342,7 @@ func (x *Birth) String() string {
 func (*Birth) ProtoMessage() {}
 
 func (x *Birth) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[32]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3270,7 +3355,7 @@ func (x *Birth) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Birth.ProtoReflect.Descriptor instead.
 func (*Birth) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{32}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Birth) GetCluster() string {
@@ -3327,7 +3412,7 @@ type TookOver struct {
 
 func (x *TookOver) Reset() {
 	*x = TookOver{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3339,7 +3424,7 @@ func (x *TookOver) String() string {
 func (*TookOver) ProtoMessage() {}
 
 func (x *TookOver) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[33]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3352,7 +3437,7 @@ func (x *TookOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TookOver.ProtoReflect.Descriptor instead.
 func (*TookOver) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{33}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *TookOver) GetNode() string {
@@ -3382,7 +3467,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3394,7 +3479,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[34]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3407,7 +3492,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{34}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Place) GetGateway() string {
@@ -3448,7 +3533,7 @@ type Guest struct {
 
 func (x *Guest) Reset() {
 	*x = Guest{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3460,7 +3545,7 @@ func (x *Guest) String() string {
 func (*Guest) ProtoMessage() {}
 
 func (x *Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[35]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3473,7 +3558,7 @@ func (x *Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Guest.ProtoReflect.Descriptor instead.
 func (*Guest) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{35}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Guest) GetName() string {
@@ -3505,7 +3590,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3517,7 +3602,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[36]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3530,7 +3615,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{36}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Resume) GetPlayer() uint64 {
@@ -3595,7 +3680,7 @@ type Rename struct {
 
 func (x *Rename) Reset() {
 	*x = Rename{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3607,7 +3692,7 @@ func (x *Rename) String() string {
 func (*Rename) ProtoMessage() {}
 
 func (x *Rename) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[37]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3620,7 +3705,7 @@ func (x *Rename) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rename.ProtoReflect.Descriptor instead.
 func (*Rename) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{37}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Rename) GetPlayer() uint64 {
@@ -3663,7 +3748,7 @@ type Maintenance struct {
 
 func (x *Maintenance) Reset() {
 	*x = Maintenance{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3675,7 +3760,7 @@ func (x *Maintenance) String() string {
 func (*Maintenance) ProtoMessage() {}
 
 func (x *Maintenance) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[38]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3688,7 +3773,7 @@ func (x *Maintenance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Maintenance.ProtoReflect.Descriptor instead.
 func (*Maintenance) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{38}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Maintenance) GetFromUnixMs() int64 {
@@ -3726,7 +3811,7 @@ type PlaceTogether struct {
 
 func (x *PlaceTogether) Reset() {
 	*x = PlaceTogether{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3738,7 +3823,7 @@ func (x *PlaceTogether) String() string {
 func (*PlaceTogether) ProtoMessage() {}
 
 func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[39]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3751,7 +3836,7 @@ func (x *PlaceTogether) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlaceTogether.ProtoReflect.Descriptor instead.
 func (*PlaceTogether) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{39}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *PlaceTogether) GetPlayers() []uint64 {
@@ -3801,7 +3886,7 @@ type OpenTable struct {
 
 func (x *OpenTable) Reset() {
 	*x = OpenTable{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3813,7 +3898,7 @@ func (x *OpenTable) String() string {
 func (*OpenTable) ProtoMessage() {}
 
 func (x *OpenTable) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[40]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3826,7 +3911,7 @@ func (x *OpenTable) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTable.ProtoReflect.Descriptor instead.
 func (*OpenTable) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{40}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *OpenTable) GetPlay() *RoomPlay {
@@ -3869,7 +3954,7 @@ type Order struct {
 
 func (x *Order) Reset() {
 	*x = Order{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3881,7 +3966,7 @@ func (x *Order) String() string {
 func (*Order) ProtoMessage() {}
 
 func (x *Order) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[41]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3894,7 +3979,7 @@ func (x *Order) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Order.ProtoReflect.Descriptor instead.
 func (*Order) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{41}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Order) GetKey() []byte {
@@ -3975,7 +4060,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3987,7 +4072,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[42]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4000,7 +4085,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{42}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Receipt) GetKey() []byte {
@@ -4079,7 +4164,7 @@ type RoomAct struct {
 
 func (x *RoomAct) Reset() {
 	*x = RoomAct{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4091,7 +4176,7 @@ func (x *RoomAct) String() string {
 func (*RoomAct) ProtoMessage() {}
 
 func (x *RoomAct) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[43]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4104,7 +4189,7 @@ func (x *RoomAct) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomAct.ProtoReflect.Descriptor instead.
 func (*RoomAct) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{43}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *RoomAct) GetPlayer() uint64 {
@@ -4347,7 +4432,7 @@ type SeatChoice struct {
 
 func (x *SeatChoice) Reset() {
 	*x = SeatChoice{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4359,7 +4444,7 @@ func (x *SeatChoice) String() string {
 func (*SeatChoice) ProtoMessage() {}
 
 func (x *SeatChoice) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[44]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4372,7 +4457,7 @@ func (x *SeatChoice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeatChoice.ProtoReflect.Descriptor instead.
 func (*SeatChoice) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{44}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SeatChoice) GetSeat() uint32 {
@@ -4412,7 +4497,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4424,7 +4509,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[45]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4437,7 +4522,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{45}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -4578,7 +4663,7 @@ type Purse struct {
 
 func (x *Purse) Reset() {
 	*x = Purse{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4590,7 +4675,7 @@ func (x *Purse) String() string {
 func (*Purse) ProtoMessage() {}
 
 func (x *Purse) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[46]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4603,7 +4688,7 @@ func (x *Purse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Purse.ProtoReflect.Descriptor instead.
 func (*Purse) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{46}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Purse) GetPlayer() uint64 {
@@ -4646,7 +4731,7 @@ type Revoke struct {
 
 func (x *Revoke) Reset() {
 	*x = Revoke{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4658,7 +4743,7 @@ func (x *Revoke) String() string {
 func (*Revoke) ProtoMessage() {}
 
 func (x *Revoke) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[47]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4671,7 +4756,7 @@ func (x *Revoke) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revoke.ProtoReflect.Descriptor instead.
 func (*Revoke) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{47}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Revoke) GetPlayer() uint64 {
@@ -4762,7 +4847,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4774,7 +4859,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[48]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4787,7 +4872,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{48}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Join) GetPlayer() uint64 {
@@ -4872,7 +4957,7 @@ type Cancel struct {
 
 func (x *Cancel) Reset() {
 	*x = Cancel{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4884,7 +4969,7 @@ func (x *Cancel) String() string {
 func (*Cancel) ProtoMessage() {}
 
 func (x *Cancel) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[49]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4897,7 +4982,7 @@ func (x *Cancel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cancel.ProtoReflect.Descriptor instead.
 func (*Cancel) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{49}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Cancel) GetPlayer() uint64 {
@@ -4938,7 +5023,7 @@ type Binding struct {
 
 func (x *Binding) Reset() {
 	*x = Binding{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4950,7 +5035,7 @@ func (x *Binding) String() string {
 func (*Binding) ProtoMessage() {}
 
 func (x *Binding) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[50]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4963,7 +5048,7 @@ func (x *Binding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Binding.ProtoReflect.Descriptor instead.
 func (*Binding) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{50}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Binding) GetPlayer() uint64 {
@@ -4994,7 +5079,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5006,7 +5091,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[51]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5019,7 +5104,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{51}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Presence) GetAway() []*Holder {
@@ -5062,7 +5147,7 @@ type Holder struct {
 
 func (x *Holder) Reset() {
 	*x = Holder{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5074,7 +5159,7 @@ func (x *Holder) String() string {
 func (*Holder) ProtoMessage() {}
 
 func (x *Holder) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[52]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5087,7 +5172,7 @@ func (x *Holder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holder.ProtoReflect.Descriptor instead.
 func (*Holder) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{52}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Holder) GetTicket() uint64 {
@@ -5121,7 +5206,7 @@ type Queues struct {
 
 func (x *Queues) Reset() {
 	*x = Queues{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5133,7 +5218,7 @@ func (x *Queues) String() string {
 func (*Queues) ProtoMessage() {}
 
 func (x *Queues) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[53]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5146,7 +5231,7 @@ func (x *Queues) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queues.ProtoReflect.Descriptor instead.
 func (*Queues) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{53}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Queues) GetQueues() []*Queue {
@@ -5167,7 +5252,7 @@ type Match struct {
 
 func (x *Match) Reset() {
 	*x = Match{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5179,7 +5264,7 @@ func (x *Match) String() string {
 func (*Match) ProtoMessage() {}
 
 func (x *Match) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[54]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5192,7 +5277,7 @@ func (x *Match) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Match.ProtoReflect.Descriptor instead.
 func (*Match) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{54}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Match) GetSeed() []byte {
@@ -5215,7 +5300,7 @@ type Created struct {
 
 func (x *Created) Reset() {
 	*x = Created{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5227,7 +5312,7 @@ func (x *Created) String() string {
 func (*Created) ProtoMessage() {}
 
 func (x *Created) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[55]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5240,7 +5325,7 @@ func (x *Created) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Created.ProtoReflect.Descriptor instead.
 func (*Created) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{55}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Created) GetTable() uint64 {
@@ -5290,7 +5375,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5302,7 +5387,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[56]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5315,7 +5400,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{56}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Ended) GetTable() uint64 {
@@ -5397,7 +5482,7 @@ type Replace struct {
 
 func (x *Replace) Reset() {
 	*x = Replace{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5409,7 +5494,7 @@ func (x *Replace) String() string {
 func (*Replace) ProtoMessage() {}
 
 func (x *Replace) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[57]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5422,7 +5507,7 @@ func (x *Replace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replace.ProtoReflect.Descriptor instead.
 func (*Replace) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{57}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Replace) GetName() string {
@@ -5471,7 +5556,7 @@ type Level struct {
 
 func (x *Level) Reset() {
 	*x = Level{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5483,7 +5568,7 @@ func (x *Level) String() string {
 func (*Level) ProtoMessage() {}
 
 func (x *Level) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[58]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5496,7 +5581,7 @@ func (x *Level) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Level.ProtoReflect.Descriptor instead.
 func (*Level) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{58}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Level) GetLevel() uint32 {
@@ -5524,7 +5609,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5536,7 +5621,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[59]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5549,7 +5634,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{59}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Replaced) GetServer() string {
@@ -5598,7 +5683,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5610,7 +5695,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[60]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5623,7 +5708,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{60}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Settings) GetQueues() []*Queue {
@@ -5782,7 +5867,7 @@ type Declaration struct {
 
 func (x *Declaration) Reset() {
 	*x = Declaration{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5794,7 +5879,7 @@ func (x *Declaration) String() string {
 func (*Declaration) ProtoMessage() {}
 
 func (x *Declaration) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[61]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5807,7 +5892,7 @@ func (x *Declaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Declaration.ProtoReflect.Descriptor instead.
 func (*Declaration) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{61}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Declaration) GetGame() string {
@@ -5886,13 +5971,14 @@ type Queue struct {
 	Timers          *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`
 	ZeroWindow      bool           `protobuf:"varint,22,opt,name=zero_window,json=zeroWindow,proto3" json:"zero_window,omitempty"`                 // a window of 0 is meant, not omitted; from level 11 on
 	RatedChallenges uint32         `protobuf:"varint,160,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // of one pair of players in a week; from level 12 on
+	Unrated         bool           `protobuf:"varint,190,opt,name=unrated,proto3" json:"unrated,omitempty"`                                        // as in CreateTable; from level 14 on
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Queue) Reset() {
 	*x = Queue{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5904,7 +5990,7 @@ func (x *Queue) String() string {
 func (*Queue) ProtoMessage() {}
 
 func (x *Queue) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[62]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5917,7 +6003,7 @@ func (x *Queue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queue.ProtoReflect.Descriptor instead.
 func (*Queue) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{62}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Queue) GetName() string {
@@ -6067,6 +6153,13 @@ func (x *Queue) GetRatedChallenges() uint32 {
 	return 0
 }
 
+func (x *Queue) GetUnrated() bool {
+	if x != nil {
+		return x.Unrated
+	}
+	return false
+}
+
 // Mode is one way to play in a queue.
 type Mode struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -6091,7 +6184,7 @@ type Mode struct {
 
 func (x *Mode) Reset() {
 	*x = Mode{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6103,7 +6196,7 @@ func (x *Mode) String() string {
 func (*Mode) ProtoMessage() {}
 
 func (x *Mode) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[63]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6116,7 +6209,7 @@ func (x *Mode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mode.ProtoReflect.Descriptor instead.
 func (*Mode) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{63}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Mode) GetName() string {
@@ -6255,7 +6348,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6267,7 +6360,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[64]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6280,7 +6373,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{64}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Snapshot) GetVersion() uint32 {
@@ -6536,7 +6629,7 @@ type Room struct {
 
 func (x *Room) Reset() {
 	*x = Room{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6548,7 +6641,7 @@ func (x *Room) String() string {
 func (*Room) ProtoMessage() {}
 
 func (x *Room) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[65]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6561,7 +6654,7 @@ func (x *Room) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Room.ProtoReflect.Descriptor instead.
 func (*Room) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{65}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Room) GetCode() uint32 {
@@ -6660,7 +6753,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6672,7 +6765,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[66]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6685,7 +6778,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{66}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -6733,7 +6826,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6745,7 +6838,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6758,7 +6851,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -6839,7 +6932,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6851,7 +6944,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6864,7 +6957,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -6963,7 +7056,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6975,7 +7068,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6988,7 +7081,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Replacement) GetName() string {
@@ -7024,7 +7117,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7036,7 +7129,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7049,7 +7142,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -7096,7 +7189,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7108,7 +7201,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7121,7 +7214,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -7240,7 +7333,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7252,7 +7345,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7265,7 +7358,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Table) GetId() uint64 {
@@ -7359,7 +7452,7 @@ type Player struct {
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7371,7 +7464,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7384,7 +7477,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Player) GetId() uint64 {
@@ -7572,7 +7665,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7584,7 +7677,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7597,7 +7690,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -7665,7 +7758,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7677,7 +7770,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7690,7 +7783,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -7762,7 +7855,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7774,7 +7867,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7787,7 +7880,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *View) GetCluster() string {
@@ -7873,7 +7966,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7885,7 +7978,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7898,7 +7991,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Fetch) GetServer() string {
@@ -7933,7 +8026,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7945,7 +8038,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7958,7 +8051,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -7992,7 +8085,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8004,7 +8097,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8017,7 +8110,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -8036,7 +8129,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8048,7 +8141,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8061,7 +8154,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -8082,7 +8175,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8094,7 +8187,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8107,7 +8200,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *KeptView) GetServer() string {
@@ -8136,7 +8229,7 @@ type AbortedRound struct {
 
 func (x *AbortedRound) Reset() {
 	*x = AbortedRound{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8148,7 +8241,7 @@ func (x *AbortedRound) String() string {
 func (*AbortedRound) ProtoMessage() {}
 
 func (x *AbortedRound) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8161,7 +8254,7 @@ func (x *AbortedRound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
 func (*AbortedRound) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *AbortedRound) GetQueue() string {
@@ -8196,7 +8289,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8208,7 +8301,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8221,7 +8314,7 @@ func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Begin.ProtoReflect.Descriptor instead.
 func (*TransferStep_Begin) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12, 0}
 }
 
 func (x *TransferStep_Begin) GetSource() uint32 {
@@ -8254,7 +8347,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8266,7 +8359,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8279,7 +8372,7 @@ func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferStep_Decide.ProtoReflect.Descriptor instead.
 func (*TransferStep_Decide) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{11, 1}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{12, 1}
 }
 
 func (x *TransferStep_Decide) GetMoves() []*MatchMove {
@@ -8300,7 +8393,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8312,7 +8405,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8325,7 +8418,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -8357,7 +8450,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
-	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\xcf\x12\n" +
+	"\bcommands\x18\x02 \x03(\v2 .teahouse.coordinator.v1.CommandR\bcommands\"\x9e\x13\n" +
 	"\aCommand\x126\n" +
 	"\x05birth\x18\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BirthH\x00R\x05birth\x12@\n" +
 	"\ttook_over\x18\x02 \x01(\v2!.teahouse.coordinator.v1.TookOverH\x00R\btookOver\x126\n" +
@@ -8397,7 +8490,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\tchallenge\x18\xa0\x01 \x01(\v2%.teahouse.coordinator.v1.ChallengeActH\x00R\tchallenge\x12V\n" +
 	"\x10challenge_upkeep\x18\xa1\x01 \x01(\v2(.teahouse.coordinator.v1.ChallengeUpkeepH\x00R\x0fchallengeUpkeep\x127\n" +
 	"\x05block\x18\xb4\x01 \x01(\v2\x1e.teahouse.coordinator.v1.BlockH\x00R\x05block\x12_\n" +
-	"\x13withdraw_challenges\x18\xb5\x01 \x01(\v2+.teahouse.coordinator.v1.WithdrawChallengesH\x00R\x12withdrawChallengesB\x06\n" +
+	"\x13withdraw_challenges\x18\xb5\x01 \x01(\v2+.teahouse.coordinator.v1.WithdrawChallengesH\x00R\x12withdrawChallenges\x12M\n" +
+	"\rgateway_drain\x18\xdc\x01 \x01(\v2%.teahouse.coordinator.v1.GatewayDrainH\x00R\fgatewayDrainB\x06\n" +
 	"\x04body\"6\n" +
 	"\x06Unseat\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
@@ -8422,7 +8516,12 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x16\n" +
 	"\x06dealer\x18\x03 \x01(\rR\x06dealer\x12\x12\n" +
 	"\x04room\x18\x04 \x01(\rR\x04room\x12\x19\n" +
-	"\aaborted\x18\xaa\x01 \x01(\bR\aaborted\"!\n" +
+	"\aaborted\x18\xaa\x01 \x01(\bR\aaborted\"h\n" +
+	"\fGatewayDrain\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
+	"\x04undo\x18\x02 \x01(\bR\x04undo\x12\x16\n" +
+	"\x06forced\x18\x03 \x01(\bR\x06forced\x12\x18\n" +
+	"\amembers\x18\x04 \x01(\x04R\amembers\"!\n" +
 	"\aStalled\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\"\xbc\x01\n" +
 	"\tMatchJoin\x12\x16\n" +
@@ -8849,7 +8948,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\runtimed_rooms\x18\x05 \x01(\bR\funtimedRooms\x12#\n" +
 	"\rno_spectators\x18\x06 \x01(\bR\fnoSpectators\x12\x1d\n" +
 	"\n" +
-	"takes_data\x18\a \x01(\bR\ttakesData\"\xd5\x05\n" +
+	"takes_data\x18\a \x01(\bR\ttakesData\"\xf0\x05\n" +
 	"\x05Queue\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x123\n" +
 	"\x05modes\x18\x02 \x03(\v2\x1d.teahouse.coordinator.v1.ModeR\x05modes\x12#\n" +
@@ -8876,7 +8975,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x06timers\x18\x15 \x01(\v2\x18.teahouse.link.v1.TimersR\x06timers\x12\x1f\n" +
 	"\vzero_window\x18\x16 \x01(\bR\n" +
 	"zeroWindow\x12*\n" +
-	"\x10rated_challenges\x18\xa0\x01 \x01(\rR\x0fratedChallengesB\n" +
+	"\x10rated_challenges\x18\xa0\x01 \x01(\rR\x0fratedChallenges\x12\x19\n" +
+	"\aunrated\x18\xbe\x01 \x01(\bR\aunratedB\n" +
 	"\n" +
 	"\b_conceal\"\xb9\x02\n" +
 	"\x04Mode\x12\x12\n" +
@@ -9114,7 +9214,7 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 86)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),       // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),           // 1: teahouse.coordinator.v1.Challenge.Stage
@@ -9125,231 +9225,233 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*Chairs)(nil),                 // 6: teahouse.coordinator.v1.Chairs
 	(*Stay)(nil),                   // 7: teahouse.coordinator.v1.Stay
 	(*Lineup)(nil),                 // 8: teahouse.coordinator.v1.Lineup
-	(*Stalled)(nil),                // 9: teahouse.coordinator.v1.Stalled
-	(*MatchJoin)(nil),              // 10: teahouse.coordinator.v1.MatchJoin
-	(*MatchCancel)(nil),            // 11: teahouse.coordinator.v1.MatchCancel
-	(*MatchTickets)(nil),           // 12: teahouse.coordinator.v1.MatchTickets
-	(*RestoreMatch)(nil),           // 13: teahouse.coordinator.v1.RestoreMatch
-	(*TransferStep)(nil),           // 14: teahouse.coordinator.v1.TransferStep
-	(*MatchMove)(nil),              // 15: teahouse.coordinator.v1.MatchMove
-	(*Transfer)(nil),               // 16: teahouse.coordinator.v1.Transfer
-	(*Transfers)(nil),              // 17: teahouse.coordinator.v1.Transfers
-	(*OpenMatch)(nil),              // 18: teahouse.coordinator.v1.OpenMatch
-	(*MatchSeat)(nil),              // 19: teahouse.coordinator.v1.MatchSeat
-	(*MatchKey)(nil),               // 20: teahouse.coordinator.v1.MatchKey
-	(*ChallengeAct)(nil),           // 21: teahouse.coordinator.v1.ChallengeAct
-	(*ChallengeParty)(nil),         // 22: teahouse.coordinator.v1.ChallengeParty
-	(*Block)(nil),                  // 23: teahouse.coordinator.v1.Block
-	(*WithdrawChallenges)(nil),     // 24: teahouse.coordinator.v1.WithdrawChallenges
-	(*ChallengeUpkeep)(nil),        // 25: teahouse.coordinator.v1.ChallengeUpkeep
-	(*Challenge)(nil),              // 26: teahouse.coordinator.v1.Challenge
-	(*ChallengeSeat)(nil),          // 27: teahouse.coordinator.v1.ChallengeSeat
-	(*ChallengeEvent)(nil),         // 28: teahouse.coordinator.v1.ChallengeEvent
-	(*RatedChallenge)(nil),         // 29: teahouse.coordinator.v1.RatedChallenge
-	(*Challenges)(nil),             // 30: teahouse.coordinator.v1.Challenges
-	(*Replicas)(nil),               // 31: teahouse.coordinator.v1.Replicas
-	(*Arrange)(nil),                // 32: teahouse.coordinator.v1.Arrange
-	(*Arranged)(nil),               // 33: teahouse.coordinator.v1.Arranged
-	(*Tend)(nil),                   // 34: teahouse.coordinator.v1.Tend
-	(*Birth)(nil),                  // 35: teahouse.coordinator.v1.Birth
-	(*TookOver)(nil),               // 36: teahouse.coordinator.v1.TookOver
-	(*Place)(nil),                  // 37: teahouse.coordinator.v1.Place
-	(*Guest)(nil),                  // 38: teahouse.coordinator.v1.Guest
-	(*Resume)(nil),                 // 39: teahouse.coordinator.v1.Resume
-	(*Rename)(nil),                 // 40: teahouse.coordinator.v1.Rename
-	(*Maintenance)(nil),            // 41: teahouse.coordinator.v1.Maintenance
-	(*PlaceTogether)(nil),          // 42: teahouse.coordinator.v1.PlaceTogether
-	(*OpenTable)(nil),              // 43: teahouse.coordinator.v1.OpenTable
-	(*Order)(nil),                  // 44: teahouse.coordinator.v1.Order
-	(*Receipt)(nil),                // 45: teahouse.coordinator.v1.Receipt
-	(*RoomAct)(nil),                // 46: teahouse.coordinator.v1.RoomAct
-	(*SeatChoice)(nil),             // 47: teahouse.coordinator.v1.SeatChoice
-	(*RoomPlay)(nil),               // 48: teahouse.coordinator.v1.RoomPlay
-	(*Purse)(nil),                  // 49: teahouse.coordinator.v1.Purse
-	(*Revoke)(nil),                 // 50: teahouse.coordinator.v1.Revoke
-	(*Join)(nil),                   // 51: teahouse.coordinator.v1.Join
-	(*Cancel)(nil),                 // 52: teahouse.coordinator.v1.Cancel
-	(*Binding)(nil),                // 53: teahouse.coordinator.v1.Binding
-	(*Presence)(nil),               // 54: teahouse.coordinator.v1.Presence
-	(*Holder)(nil),                 // 55: teahouse.coordinator.v1.Holder
-	(*Queues)(nil),                 // 56: teahouse.coordinator.v1.Queues
-	(*Match)(nil),                  // 57: teahouse.coordinator.v1.Match
-	(*Created)(nil),                // 58: teahouse.coordinator.v1.Created
-	(*Ended)(nil),                  // 59: teahouse.coordinator.v1.Ended
-	(*Replace)(nil),                // 60: teahouse.coordinator.v1.Replace
-	(*Level)(nil),                  // 61: teahouse.coordinator.v1.Level
-	(*Replaced)(nil),               // 62: teahouse.coordinator.v1.Replaced
-	(*Settings)(nil),               // 63: teahouse.coordinator.v1.Settings
-	(*Declaration)(nil),            // 64: teahouse.coordinator.v1.Declaration
-	(*Queue)(nil),                  // 65: teahouse.coordinator.v1.Queue
-	(*Mode)(nil),                   // 66: teahouse.coordinator.v1.Mode
-	(*Snapshot)(nil),               // 67: teahouse.coordinator.v1.Snapshot
-	(*Room)(nil),                   // 68: teahouse.coordinator.v1.Room
-	(*RoomMember)(nil),             // 69: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),             // 70: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),                  // 71: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),            // 72: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),                // 73: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),                 // 74: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),                  // 75: teahouse.coordinator.v1.Table
-	(*Player)(nil),                 // 76: teahouse.coordinator.v1.Player
-	(*Played)(nil),                 // 77: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                   // 78: teahouse.coordinator.v1.Pair
-	(*View)(nil),                   // 79: teahouse.coordinator.v1.View
-	(*Fetch)(nil),                  // 80: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),             // 81: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                    // 82: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),               // 83: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),               // 84: teahouse.coordinator.v1.KeptView
-	(*AbortedRound)(nil),           // 85: teahouse.coordinator.v1.AbortedRound
-	(*TransferStep_Begin)(nil),     // 86: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil),    // 87: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),        // 88: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),     // 89: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),     // 90: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),     // 91: teahouse.link.v1.CreateTable
-	(*linkpb.Attendance)(nil),      // 92: teahouse.link.v1.Attendance
-	(*linkpb.ChallengeFilter)(nil), // 93: teahouse.link.v1.ChallengeFilter
-	(*linkpb.Member)(nil),          // 94: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),          // 95: teahouse.link.v1.Timers
-	(*linkpb.Position)(nil),        // 96: teahouse.link.v1.Position
-	(*linkpb.Versions)(nil),        // 97: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),         // 98: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil),    // 99: teahouse.link.v1.RevokedReply
+	(*GatewayDrain)(nil),           // 9: teahouse.coordinator.v1.GatewayDrain
+	(*Stalled)(nil),                // 10: teahouse.coordinator.v1.Stalled
+	(*MatchJoin)(nil),              // 11: teahouse.coordinator.v1.MatchJoin
+	(*MatchCancel)(nil),            // 12: teahouse.coordinator.v1.MatchCancel
+	(*MatchTickets)(nil),           // 13: teahouse.coordinator.v1.MatchTickets
+	(*RestoreMatch)(nil),           // 14: teahouse.coordinator.v1.RestoreMatch
+	(*TransferStep)(nil),           // 15: teahouse.coordinator.v1.TransferStep
+	(*MatchMove)(nil),              // 16: teahouse.coordinator.v1.MatchMove
+	(*Transfer)(nil),               // 17: teahouse.coordinator.v1.Transfer
+	(*Transfers)(nil),              // 18: teahouse.coordinator.v1.Transfers
+	(*OpenMatch)(nil),              // 19: teahouse.coordinator.v1.OpenMatch
+	(*MatchSeat)(nil),              // 20: teahouse.coordinator.v1.MatchSeat
+	(*MatchKey)(nil),               // 21: teahouse.coordinator.v1.MatchKey
+	(*ChallengeAct)(nil),           // 22: teahouse.coordinator.v1.ChallengeAct
+	(*ChallengeParty)(nil),         // 23: teahouse.coordinator.v1.ChallengeParty
+	(*Block)(nil),                  // 24: teahouse.coordinator.v1.Block
+	(*WithdrawChallenges)(nil),     // 25: teahouse.coordinator.v1.WithdrawChallenges
+	(*ChallengeUpkeep)(nil),        // 26: teahouse.coordinator.v1.ChallengeUpkeep
+	(*Challenge)(nil),              // 27: teahouse.coordinator.v1.Challenge
+	(*ChallengeSeat)(nil),          // 28: teahouse.coordinator.v1.ChallengeSeat
+	(*ChallengeEvent)(nil),         // 29: teahouse.coordinator.v1.ChallengeEvent
+	(*RatedChallenge)(nil),         // 30: teahouse.coordinator.v1.RatedChallenge
+	(*Challenges)(nil),             // 31: teahouse.coordinator.v1.Challenges
+	(*Replicas)(nil),               // 32: teahouse.coordinator.v1.Replicas
+	(*Arrange)(nil),                // 33: teahouse.coordinator.v1.Arrange
+	(*Arranged)(nil),               // 34: teahouse.coordinator.v1.Arranged
+	(*Tend)(nil),                   // 35: teahouse.coordinator.v1.Tend
+	(*Birth)(nil),                  // 36: teahouse.coordinator.v1.Birth
+	(*TookOver)(nil),               // 37: teahouse.coordinator.v1.TookOver
+	(*Place)(nil),                  // 38: teahouse.coordinator.v1.Place
+	(*Guest)(nil),                  // 39: teahouse.coordinator.v1.Guest
+	(*Resume)(nil),                 // 40: teahouse.coordinator.v1.Resume
+	(*Rename)(nil),                 // 41: teahouse.coordinator.v1.Rename
+	(*Maintenance)(nil),            // 42: teahouse.coordinator.v1.Maintenance
+	(*PlaceTogether)(nil),          // 43: teahouse.coordinator.v1.PlaceTogether
+	(*OpenTable)(nil),              // 44: teahouse.coordinator.v1.OpenTable
+	(*Order)(nil),                  // 45: teahouse.coordinator.v1.Order
+	(*Receipt)(nil),                // 46: teahouse.coordinator.v1.Receipt
+	(*RoomAct)(nil),                // 47: teahouse.coordinator.v1.RoomAct
+	(*SeatChoice)(nil),             // 48: teahouse.coordinator.v1.SeatChoice
+	(*RoomPlay)(nil),               // 49: teahouse.coordinator.v1.RoomPlay
+	(*Purse)(nil),                  // 50: teahouse.coordinator.v1.Purse
+	(*Revoke)(nil),                 // 51: teahouse.coordinator.v1.Revoke
+	(*Join)(nil),                   // 52: teahouse.coordinator.v1.Join
+	(*Cancel)(nil),                 // 53: teahouse.coordinator.v1.Cancel
+	(*Binding)(nil),                // 54: teahouse.coordinator.v1.Binding
+	(*Presence)(nil),               // 55: teahouse.coordinator.v1.Presence
+	(*Holder)(nil),                 // 56: teahouse.coordinator.v1.Holder
+	(*Queues)(nil),                 // 57: teahouse.coordinator.v1.Queues
+	(*Match)(nil),                  // 58: teahouse.coordinator.v1.Match
+	(*Created)(nil),                // 59: teahouse.coordinator.v1.Created
+	(*Ended)(nil),                  // 60: teahouse.coordinator.v1.Ended
+	(*Replace)(nil),                // 61: teahouse.coordinator.v1.Replace
+	(*Level)(nil),                  // 62: teahouse.coordinator.v1.Level
+	(*Replaced)(nil),               // 63: teahouse.coordinator.v1.Replaced
+	(*Settings)(nil),               // 64: teahouse.coordinator.v1.Settings
+	(*Declaration)(nil),            // 65: teahouse.coordinator.v1.Declaration
+	(*Queue)(nil),                  // 66: teahouse.coordinator.v1.Queue
+	(*Mode)(nil),                   // 67: teahouse.coordinator.v1.Mode
+	(*Snapshot)(nil),               // 68: teahouse.coordinator.v1.Snapshot
+	(*Room)(nil),                   // 69: teahouse.coordinator.v1.Room
+	(*RoomMember)(nil),             // 70: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),             // 71: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),                  // 72: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),            // 73: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),                // 74: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),                 // 75: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),                  // 76: teahouse.coordinator.v1.Table
+	(*Player)(nil),                 // 77: teahouse.coordinator.v1.Player
+	(*Played)(nil),                 // 78: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                   // 79: teahouse.coordinator.v1.Pair
+	(*View)(nil),                   // 80: teahouse.coordinator.v1.View
+	(*Fetch)(nil),                  // 81: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),             // 82: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                    // 83: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),               // 84: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),               // 85: teahouse.coordinator.v1.KeptView
+	(*AbortedRound)(nil),           // 86: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),     // 87: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil),    // 88: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),        // 89: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),     // 90: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),     // 91: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),     // 92: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),      // 93: teahouse.link.v1.Attendance
+	(*linkpb.ChallengeFilter)(nil), // 94: teahouse.link.v1.ChallengeFilter
+	(*linkpb.Member)(nil),          // 95: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),          // 96: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),        // 97: teahouse.link.v1.Position
+	(*linkpb.Versions)(nil),        // 98: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),         // 99: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil),    // 100: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
-	35,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
-	36,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
-	38,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
-	39,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
-	51,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
-	52,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
-	53,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
-	57,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
-	58,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
-	59,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
-	60,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
-	62,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
-	61,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
-	54,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
-	56,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
-	50,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	89,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
-	32,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
-	33,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
-	34,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
-	40,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
-	46,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
-	41,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	42,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
-	43,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
-	10,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
-	11,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
-	12,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
-	13,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	90,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	14,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
-	9,   // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
+	36,  // 1: teahouse.coordinator.v1.Command.birth:type_name -> teahouse.coordinator.v1.Birth
+	37,  // 2: teahouse.coordinator.v1.Command.took_over:type_name -> teahouse.coordinator.v1.TookOver
+	39,  // 3: teahouse.coordinator.v1.Command.guest:type_name -> teahouse.coordinator.v1.Guest
+	40,  // 4: teahouse.coordinator.v1.Command.resume:type_name -> teahouse.coordinator.v1.Resume
+	52,  // 5: teahouse.coordinator.v1.Command.join:type_name -> teahouse.coordinator.v1.Join
+	53,  // 6: teahouse.coordinator.v1.Command.cancel:type_name -> teahouse.coordinator.v1.Cancel
+	54,  // 7: teahouse.coordinator.v1.Command.binding:type_name -> teahouse.coordinator.v1.Binding
+	58,  // 8: teahouse.coordinator.v1.Command.match:type_name -> teahouse.coordinator.v1.Match
+	59,  // 9: teahouse.coordinator.v1.Command.created:type_name -> teahouse.coordinator.v1.Created
+	60,  // 10: teahouse.coordinator.v1.Command.ended:type_name -> teahouse.coordinator.v1.Ended
+	61,  // 11: teahouse.coordinator.v1.Command.replace:type_name -> teahouse.coordinator.v1.Replace
+	63,  // 12: teahouse.coordinator.v1.Command.replaced:type_name -> teahouse.coordinator.v1.Replaced
+	62,  // 13: teahouse.coordinator.v1.Command.level:type_name -> teahouse.coordinator.v1.Level
+	55,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
+	57,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
+	51,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
+	90,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	33,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
+	34,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
+	35,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
+	41,  // 21: teahouse.coordinator.v1.Command.rename:type_name -> teahouse.coordinator.v1.Rename
+	47,  // 22: teahouse.coordinator.v1.Command.room:type_name -> teahouse.coordinator.v1.RoomAct
+	42,  // 23: teahouse.coordinator.v1.Command.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	43,  // 24: teahouse.coordinator.v1.Command.place:type_name -> teahouse.coordinator.v1.PlaceTogether
+	44,  // 25: teahouse.coordinator.v1.Command.open:type_name -> teahouse.coordinator.v1.OpenTable
+	11,  // 26: teahouse.coordinator.v1.Command.match_join:type_name -> teahouse.coordinator.v1.MatchJoin
+	12,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
+	13,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
+	14,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
+	91,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	15,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
+	10,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
 	5,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
-	21,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
-	25,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
-	23,  // 36: teahouse.coordinator.v1.Command.block:type_name -> teahouse.coordinator.v1.Block
-	24,  // 37: teahouse.coordinator.v1.Command.withdraw_challenges:type_name -> teahouse.coordinator.v1.WithdrawChallenges
-	91,  // 38: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
-	7,   // 39: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	92,  // 40: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	91,  // 41: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	86,  // 42: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	87,  // 43: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
-	15,  // 44: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	16,  // 45: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
-	19,  // 46: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	26,  // 47: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
-	0,   // 48: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
-	22,  // 49: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	93,  // 50: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
-	1,   // 51: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
-	27,  // 52: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
-	48,  // 53: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	26,  // 54: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
-	26,  // 55: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
-	29,  // 56: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
-	28,  // 57: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
-	31,  // 58: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	94,  // 59: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
-	63,  // 60: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
-	37,  // 61: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
-	37,  // 62: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
-	48,  // 63: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	49,  // 64: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
-	48,  // 65: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	49,  // 66: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
-	48,  // 67: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
-	48,  // 68: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
-	47,  // 69: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
-	49,  // 70: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	95,  // 71: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
-	44,  // 72: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
-	55,  // 73: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
-	55,  // 74: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
-	55,  // 75: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
-	55,  // 76: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
-	65,  // 77: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	92,  // 78: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	96,  // 79: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	97,  // 80: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	65,  // 81: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	64,  // 82: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	66,  // 83: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	95,  // 84: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	63,  // 85: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	98,  // 86: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	71,  // 87: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	76,  // 88: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	74,  // 89: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	75,  // 90: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	72,  // 91: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	70,  // 92: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	68,  // 93: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	41,  // 94: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	45,  // 95: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	18,  // 96: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	74,  // 97: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	90,  // 98: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	17,  // 99: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	30,  // 100: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	69,  // 101: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	48,  // 102: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	8,   // 103: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	73,  // 104: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 105: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	91,  // 106: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	74,  // 107: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	48,  // 108: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	19,  // 109: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	6,   // 110: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	37,  // 111: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	78,  // 112: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	77,  // 113: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	20,  // 114: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	85,  // 115: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	8,   // 116: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	98,  // 117: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	71,  // 118: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	72,  // 119: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	90,  // 120: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	79,  // 121: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	99,  // 122: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	88,  // 123: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	79,  // 124: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	96,  // 125: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	15,  // 126: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	127, // [127:127] is the sub-list for method output_type
-	127, // [127:127] is the sub-list for method input_type
-	127, // [127:127] is the sub-list for extension type_name
-	127, // [127:127] is the sub-list for extension extendee
-	0,   // [0:127] is the sub-list for field type_name
+	22,  // 34: teahouse.coordinator.v1.Command.challenge:type_name -> teahouse.coordinator.v1.ChallengeAct
+	26,  // 35: teahouse.coordinator.v1.Command.challenge_upkeep:type_name -> teahouse.coordinator.v1.ChallengeUpkeep
+	24,  // 36: teahouse.coordinator.v1.Command.block:type_name -> teahouse.coordinator.v1.Block
+	25,  // 37: teahouse.coordinator.v1.Command.withdraw_challenges:type_name -> teahouse.coordinator.v1.WithdrawChallenges
+	9,   // 38: teahouse.coordinator.v1.Command.gateway_drain:type_name -> teahouse.coordinator.v1.GatewayDrain
+	92,  // 39: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	7,   // 40: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
+	93,  // 41: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	92,  // 42: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	87,  // 43: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	88,  // 44: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	16,  // 45: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	17,  // 46: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
+	20,  // 47: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	27,  // 48: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
+	0,   // 49: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
+	23,  // 50: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
+	94,  // 51: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	1,   // 52: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
+	28,  // 53: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
+	49,  // 54: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	27,  // 55: teahouse.coordinator.v1.ChallengeEvent.challenge:type_name -> teahouse.coordinator.v1.Challenge
+	27,  // 56: teahouse.coordinator.v1.Challenges.challenges:type_name -> teahouse.coordinator.v1.Challenge
+	30,  // 57: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
+	29,  // 58: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
+	32,  // 59: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
+	95,  // 60: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	64,  // 61: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
+	38,  // 62: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
+	38,  // 63: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
+	49,  // 64: teahouse.coordinator.v1.PlaceTogether.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	50,  // 65: teahouse.coordinator.v1.PlaceTogether.purses:type_name -> teahouse.coordinator.v1.Purse
+	49,  // 66: teahouse.coordinator.v1.OpenTable.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	50,  // 67: teahouse.coordinator.v1.OpenTable.purses:type_name -> teahouse.coordinator.v1.Purse
+	49,  // 68: teahouse.coordinator.v1.RoomAct.create:type_name -> teahouse.coordinator.v1.RoomPlay
+	49,  // 69: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
+	48,  // 70: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
+	50,  // 71: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
+	96,  // 72: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	45,  // 73: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
+	56,  // 74: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
+	56,  // 75: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
+	56,  // 76: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
+	56,  // 77: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
+	66,  // 78: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
+	93,  // 79: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	97,  // 80: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	98,  // 81: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	66,  // 82: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	65,  // 83: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	67,  // 84: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	96,  // 85: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	64,  // 86: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	99,  // 87: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	72,  // 88: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	77,  // 89: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	75,  // 90: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	76,  // 91: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	73,  // 92: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	71,  // 93: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	69,  // 94: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	42,  // 95: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	46,  // 96: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	19,  // 97: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	75,  // 98: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	91,  // 99: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	18,  // 100: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	31,  // 101: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	70,  // 102: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	49,  // 103: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	8,   // 104: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	74,  // 105: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 106: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	92,  // 107: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	75,  // 108: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	49,  // 109: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	20,  // 110: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	6,   // 111: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	38,  // 112: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	79,  // 113: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	78,  // 114: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	21,  // 115: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	86,  // 116: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	8,   // 117: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	99,  // 118: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	72,  // 119: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	73,  // 120: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	91,  // 121: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	80,  // 122: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	100, // 123: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	89,  // 124: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	80,  // 125: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	97,  // 126: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	16,  // 127: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	128, // [128:128] is the sub-list for method output_type
+	128, // [128:128] is the sub-list for method input_type
+	128, // [128:128] is the sub-list for extension type_name
+	128, // [128:128] is the sub-list for extension extendee
+	0,   // [0:128] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -9395,14 +9497,15 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*Command_ChallengeUpkeep)(nil),
 		(*Command_Block)(nil),
 		(*Command_WithdrawChallenges)(nil),
+		(*Command_GatewayDrain)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[11].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[12].OneofWrappers = []any{
 		(*TransferStep_Begin_)(nil),
 		(*TransferStep_Decide_)(nil),
 		(*TransferStep_Finished)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[31].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[43].OneofWrappers = []any{
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[32].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[44].OneofWrappers = []any{
 		(*RoomAct_Create)(nil),
 		(*RoomAct_Enter)(nil),
 		(*RoomAct_Leave)(nil),
@@ -9414,16 +9517,16 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Seat)(nil),
 		(*RoomAct_Sit)(nil),
 	}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[45].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[48].OneofWrappers = []any{}
-	file_node_coordinator_coordpb_coordinator_proto_msgTypes[62].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[46].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[49].OneofWrappers = []any{}
+	file_node_coordinator_coordpb_coordinator_proto_msgTypes[63].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   86,
+			NumMessages:   87,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3467,26 +3467,28 @@ func (x *Nodes) GetAdmit() string {
 }
 
 type NodesReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Members       *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"` // the coordinator's leader's member list
-	Shards        []*Placement           `protobuf:"bytes,2,rep,name=shards,proto3" json:"shards,omitempty"`   // by id; group 0 is the coordinator, with its voters
-	Silent        []string               `protobuf:"bytes,3,rep,name=silent,proto3" json:"silent,omitempty"`   // names of the members that do not answer that leader
-	Hold          bool                   `protobuf:"varint,4,opt,name=hold,proto3" json:"hold,omitempty"`
-	Next          string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`      // what will be done next, or what it waits for; empty = nothing is to be done
-	Voters        uint32                 `protobuf:"varint,7,opt,name=voters,proto3" json:"voters,omitempty"` // as in Nodes, like manual
-	Manual        bool                   `protobuf:"varint,8,opt,name=manual,proto3" json:"manual,omitempty"`
-	Applicants    []*Applicant           `protobuf:"bytes,9,rep,name=applicants,proto3" json:"applicants,omitempty"`                                                                          // who wait to be let in, by name
-	Unheard       []string               `protobuf:"bytes,6,rep,name=unheard,proto3" json:"unheard,omitempty"`                                                                                // names of those that have not answered it for so short a time that it says nothing, as when it has just been elected
-	Stores        *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`                                                                                 // as that leader sees them
-	Halted        []string               `protobuf:"bytes,11,rep,name=halted,proto3" json:"halted,omitempty"`                                                                                 // names of the members on which a replica has halted
-	Behind        []string               `protobuf:"bytes,12,rep,name=behind,proto3" json:"behind,omitempty"`                                                                                 // names of those that have just started, or have a replica that is not in sync
-	Restoring     *Restoring             `protobuf:"bytes,80,opt,name=restoring,proto3" json:"restoring,omitempty"`                                                                           // absent = no correspondence match waits for a restore
-	Loss          *Loss                  `protobuf:"bytes,81,opt,name=loss,proto3" json:"loss,omitempty"`                                                                                     // with Nodes.lost and dry_run
-	Transfers     string                 `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                                                                          // the progress of moving correspondence matches between shards; empty = none are to move
-	Slow          []string               `protobuf:"bytes,20,rep,name=slow,proto3" json:"slow,omitempty"`                                                                                     // names of the members whose log has stalled in the last seconds
-	Probation     map[string]string      `protobuf:"bytes,21,rep,name=probation,proto3" json:"probation,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // why a member is on probation, by name
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Members        *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"` // the coordinator's leader's member list
+	Shards         []*Placement           `protobuf:"bytes,2,rep,name=shards,proto3" json:"shards,omitempty"`   // by id; group 0 is the coordinator, with its voters
+	Silent         []string               `protobuf:"bytes,3,rep,name=silent,proto3" json:"silent,omitempty"`   // names of the members that do not answer that leader
+	Hold           bool                   `protobuf:"varint,4,opt,name=hold,proto3" json:"hold,omitempty"`
+	Next           string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`      // what will be done next, or what it waits for; empty = nothing is to be done
+	Voters         uint32                 `protobuf:"varint,7,opt,name=voters,proto3" json:"voters,omitempty"` // as in Nodes, like manual
+	Manual         bool                   `protobuf:"varint,8,opt,name=manual,proto3" json:"manual,omitempty"`
+	Applicants     []*Applicant           `protobuf:"bytes,9,rep,name=applicants,proto3" json:"applicants,omitempty"`                                                                                                           // who wait to be let in, by name
+	Unheard        []string               `protobuf:"bytes,6,rep,name=unheard,proto3" json:"unheard,omitempty"`                                                                                                                 // names of those that have not answered it for so short a time that it says nothing, as when it has just been elected
+	Stores         *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`                                                                                                                  // as that leader sees them
+	Halted         []string               `protobuf:"bytes,11,rep,name=halted,proto3" json:"halted,omitempty"`                                                                                                                  // names of the members on which a replica has halted
+	Behind         []string               `protobuf:"bytes,12,rep,name=behind,proto3" json:"behind,omitempty"`                                                                                                                  // names of those that have just started, or have a replica that is not in sync
+	Restoring      *Restoring             `protobuf:"bytes,80,opt,name=restoring,proto3" json:"restoring,omitempty"`                                                                                                            // absent = no correspondence match waits for a restore
+	Loss           *Loss                  `protobuf:"bytes,81,opt,name=loss,proto3" json:"loss,omitempty"`                                                                                                                      // with Nodes.lost and dry_run
+	Transfers      string                 `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                                                                                                           // the progress of moving correspondence matches between shards; empty = none are to move
+	Slow           []string               `protobuf:"bytes,20,rep,name=slow,proto3" json:"slow,omitempty"`                                                                                                                      // names of the members whose log has stalled in the last seconds
+	Probation      map[string]string      `protobuf:"bytes,21,rep,name=probation,proto3" json:"probation,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`                                  // why a member is on probation, by name
+	Traffic        *Traffic               `protobuf:"bytes,200,opt,name=traffic,proto3" json:"traffic,omitempty"`                                                                                                               // as the gateways have reported it to that leader
+	DatabaseBehind map[string]string      `protobuf:"bytes,210,rep,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // as in Stores, by member
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *NodesReply) Reset() {
@@ -3634,6 +3636,20 @@ func (x *NodesReply) GetSlow() []string {
 func (x *NodesReply) GetProbation() map[string]string {
 	if x != nil {
 		return x.Probation
+	}
+	return nil
+}
+
+func (x *NodesReply) GetTraffic() *Traffic {
+	if x != nil {
+		return x.Traffic
+	}
+	return nil
+}
+
+func (x *NodesReply) GetDatabaseBehind() map[string]string {
+	if x != nil {
+		return x.DatabaseBehind
 	}
 	return nil
 }
@@ -3816,20 +3832,21 @@ func (x *Records) GetRecords() []*Records_Record {
 // ReplicasReply is a node's report on itself, for the planner and for the readiness of starting nodes.
 type ReplicasReply struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
-	Server         string                 `protobuf:"bytes,1,opt,name=server,proto3" json:"server,omitempty"`                                        // its Raft server id
-	Members        uint64                 `protobuf:"varint,2,opt,name=members,proto3" json:"members,omitempty"`                                     // number of its newest member list
-	InSync         []uint32               `protobuf:"varint,3,rep,packed,name=in_sync,json=inSync,proto3" json:"in_sync,omitempty"`                  // groups in which it is an up-to-date voter
-	CatchingUp     []uint32               `protobuf:"varint,4,rep,packed,name=catching_up,json=catchingUp,proto3" json:"catching_up,omitempty"`      // other groups in which it follows a leader
-	Halted         bool                   `protobuf:"varint,5,opt,name=halted,proto3" json:"halted,omitempty"`                                       // a replica has halted since the process started
-	Joining        bool                   `protobuf:"varint,6,opt,name=joining,proto3" json:"joining,omitempty"`                                     // it started on an empty disk and is not ready yet
-	CopyingObjects bool                   `protobuf:"varint,7,opt,name=copying_objects,json=copyingObjects,proto3" json:"copying_objects,omitempty"` // it may lack objects that it should hold
-	Rebalancing    string                 `protobuf:"bytes,8,opt,name=rebalancing,proto3" json:"rebalancing,omitempty"`                              // the coordinator's leader only: why replicas may be about to move; empty = none will
-	InContact      bool                   `protobuf:"varint,9,opt,name=in_contact,json=inContact,proto3" json:"in_contact,omitempty"`                // it and the coordinator's leader have reached each other within the last seconds
-	Slow           bool                   `protobuf:"varint,20,opt,name=slow,proto3" json:"slow,omitempty"`                                          // a write of its log has stalled in the last seconds
-	Run            uint64                 `protobuf:"varint,21,opt,name=run,proto3" json:"run,omitempty"`                                            // identifies its process
-	Graceful       bool                   `protobuf:"varint,22,opt,name=graceful,proto3" json:"graceful,omitempty"`                                  // the previous process shut down gracefully
-	Rejoined       bool                   `protobuf:"varint,23,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                                  // it has just joined again after an eviction
-	NowUnixMs      int64                  `protobuf:"varint,24,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`             // its clock
+	Server         string                 `protobuf:"bytes,1,opt,name=server,proto3" json:"server,omitempty"`                                         // its Raft server id
+	Members        uint64                 `protobuf:"varint,2,opt,name=members,proto3" json:"members,omitempty"`                                      // number of its newest member list
+	InSync         []uint32               `protobuf:"varint,3,rep,packed,name=in_sync,json=inSync,proto3" json:"in_sync,omitempty"`                   // groups in which it is an up-to-date voter
+	CatchingUp     []uint32               `protobuf:"varint,4,rep,packed,name=catching_up,json=catchingUp,proto3" json:"catching_up,omitempty"`       // other groups in which it follows a leader
+	Halted         bool                   `protobuf:"varint,5,opt,name=halted,proto3" json:"halted,omitempty"`                                        // a replica has halted since the process started
+	Joining        bool                   `protobuf:"varint,6,opt,name=joining,proto3" json:"joining,omitempty"`                                      // it started on an empty disk and is not ready yet
+	CopyingObjects bool                   `protobuf:"varint,7,opt,name=copying_objects,json=copyingObjects,proto3" json:"copying_objects,omitempty"`  // it may lack objects that it should hold
+	Rebalancing    string                 `protobuf:"bytes,8,opt,name=rebalancing,proto3" json:"rebalancing,omitempty"`                               // the coordinator's leader only: why replicas may be about to move; empty = none will
+	InContact      bool                   `protobuf:"varint,9,opt,name=in_contact,json=inContact,proto3" json:"in_contact,omitempty"`                 // it and the coordinator's leader have reached each other within the last seconds
+	Slow           bool                   `protobuf:"varint,20,opt,name=slow,proto3" json:"slow,omitempty"`                                           // a write of its log has stalled in the last seconds
+	Run            uint64                 `protobuf:"varint,21,opt,name=run,proto3" json:"run,omitempty"`                                             // identifies its process
+	Graceful       bool                   `protobuf:"varint,22,opt,name=graceful,proto3" json:"graceful,omitempty"`                                   // the previous process shut down gracefully
+	Rejoined       bool                   `protobuf:"varint,23,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                                   // it has just joined again after an eviction
+	NowUnixMs      int64                  `protobuf:"varint,24,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`              // its clock
+	DatabaseBehind string                 `protobuf:"bytes,210,opt,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty"` // as in Stores
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3960,6 +3977,13 @@ func (x *ReplicasReply) GetNowUnixMs() int64 {
 		return x.NowUnixMs
 	}
 	return 0
+}
+
+func (x *ReplicasReply) GetDatabaseBehind() string {
+	if x != nil {
+		return x.DatabaseBehind
+	}
+	return ""
 }
 
 // Applicant is a node that would be a member if an operator let it in.
@@ -5973,11 +5997,12 @@ func (x *LiveReply) GetStores() *Stores {
 
 // Stores says why a node cannot use the database or Redis, as /status does. Empty = no problem.
 type Stores struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Database      string                 `protobuf:"bytes,1,opt,name=database,proto3" json:"database,omitempty"`
-	Redis         string                 `protobuf:"bytes,2,opt,name=redis,proto3" json:"redis,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Database       string                 `protobuf:"bytes,1,opt,name=database,proto3" json:"database,omitempty"`
+	Redis          string                 `protobuf:"bytes,2,opt,name=redis,proto3" json:"redis,omitempty"`
+	DatabaseBehind string                 `protobuf:"bytes,3,opt,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty"` // which writes of the node the database lacks
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Stores) Reset() {
@@ -6020,6 +6045,13 @@ func (x *Stores) GetDatabase() string {
 func (x *Stores) GetRedis() string {
 	if x != nil {
 		return x.Redis
+	}
+	return ""
+}
+
+func (x *Stores) GetDatabaseBehind() string {
+	if x != nil {
+		return x.DatabaseBehind
 	}
 	return ""
 }
@@ -6635,7 +6667,7 @@ type Restoring_Failure struct {
 
 func (x *Restoring_Failure) Reset() {
 	*x = Restoring_Failure{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6647,7 +6679,7 @@ func (x *Restoring_Failure) String() string {
 func (*Restoring_Failure) ProtoMessage() {}
 
 func (x *Restoring_Failure) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[96]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6693,7 +6725,7 @@ type Records_Record struct {
 
 func (x *Records_Record) Reset() {
 	*x = Records_Record{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6705,7 +6737,7 @@ func (x *Records_Record) String() string {
 func (*Records_Record) ProtoMessage() {}
 
 func (x *Records_Record) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[97]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6781,7 +6813,7 @@ type ObjectReply_Listed struct {
 
 func (x *ObjectReply_Listed) Reset() {
 	*x = ObjectReply_Listed{}
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6793,7 +6825,7 @@ func (x *ObjectReply_Listed) String() string {
 func (*ObjectReply_Listed) ProtoMessage() {}
 
 func (x *ObjectReply_Listed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[98]
+	mi := &file_pkg_link_linkpb_cluster_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6834,7 +6866,7 @@ var File_pkg_link_linkpb_cluster_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"C\n" +
+	"\x1dpkg/link/linkpb/cluster.proto\x12\x10teahouse.link.v1\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\x1a\x1apkg/link/linkpb/load.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1bpkg/wire/wirepb/table.proto\"C\n" +
 	"\x05Watch\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\rR\x04from\x12\x12\n" +
@@ -7118,7 +7150,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04nameB\a\n" +
 	"\x05_holdB\t\n" +
 	"\a_votersB\t\n" +
-	"\a_manual\"\xc1\x05\n" +
+	"\a_manual\"\x96\a\n" +
 	"\n" +
 	"NodesReply\x123\n" +
 	"\amembers\x18\x01 \x01(\v2\x19.teahouse.link.v1.MembersR\amembers\x123\n" +
@@ -7140,8 +7172,13 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x04loss\x18Q \x01(\v2\x16.teahouse.link.v1.LossR\x04loss\x12\x1c\n" +
 	"\ttransfers\x18x \x01(\tR\ttransfers\x12\x12\n" +
 	"\x04slow\x18\x14 \x03(\tR\x04slow\x12I\n" +
-	"\tprobation\x18\x15 \x03(\v2+.teahouse.link.v1.NodesReply.ProbationEntryR\tprobation\x1a<\n" +
+	"\tprobation\x18\x15 \x03(\v2+.teahouse.link.v1.NodesReply.ProbationEntryR\tprobation\x124\n" +
+	"\atraffic\x18\xc8\x01 \x01(\v2\x19.teahouse.link.v1.TrafficR\atraffic\x12Z\n" +
+	"\x0fdatabase_behind\x18\xd2\x01 \x03(\v20.teahouse.link.v1.NodesReply.DatabaseBehindEntryR\x0edatabaseBehind\x1a<\n" +
 	"\x0eProbationEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aA\n" +
+	"\x13DatabaseBehindEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe9\x01\n" +
 	"\tRestoring\x12\x18\n" +
@@ -7168,7 +7205,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\toutage_ms\x18\x05 \x01(\x03R\boutageMs\x12\x1d\n" +
 	"\n" +
 	"healthy_ms\x18\x06 \x01(\x03R\thealthyMs\x12\x17\n" +
-	"\aterm_ms\x18\a \x01(\x03R\x06termMs\"\x95\x03\n" +
+	"\aterm_ms\x18\a \x01(\x03R\x06termMs\"\xbf\x03\n" +
 	"\rReplicasReply\x12\x16\n" +
 	"\x06server\x18\x01 \x01(\tR\x06server\x12\x18\n" +
 	"\amembers\x18\x02 \x01(\x04R\amembers\x12\x17\n" +
@@ -7185,7 +7222,8 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x03run\x18\x15 \x01(\x04R\x03run\x12\x1a\n" +
 	"\bgraceful\x18\x16 \x01(\bR\bgraceful\x12\x1a\n" +
 	"\brejoined\x18\x17 \x01(\bR\brejoined\x12\x1e\n" +
-	"\vnow_unix_ms\x18\x18 \x01(\x03R\tnowUnixMs\"K\n" +
+	"\vnow_unix_ms\x18\x18 \x01(\x03R\tnowUnixMs\x12(\n" +
+	"\x0fdatabase_behind\x18\xd2\x01 \x01(\tR\x0edatabaseBehind\"K\n" +
 	"\tApplicant\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x12\x12\n" +
@@ -7354,10 +7392,11 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"free_bytes\x18\t \x01(\x04R\tfreeBytes\x129\n" +
 	"\bgateways\x18\n" +
 	" \x03(\v2\x1d.teahouse.link.v1.LiveGatewayR\bgateways\x120\n" +
-	"\x06stores\x18\v \x01(\v2\x18.teahouse.link.v1.StoresR\x06stores\":\n" +
+	"\x06stores\x18\v \x01(\v2\x18.teahouse.link.v1.StoresR\x06stores\"c\n" +
 	"\x06Stores\x12\x1a\n" +
 	"\bdatabase\x18\x01 \x01(\tR\bdatabase\x12\x14\n" +
-	"\x05redis\x18\x02 \x01(\tR\x05redis\"L\n" +
+	"\x05redis\x18\x02 \x01(\tR\x05redis\x12'\n" +
+	"\x0fdatabase_behind\x18\x03 \x01(\tR\x0edatabaseBehind\"L\n" +
 	"\vLiveGateway\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\aclients\x18\x02 \x01(\rH\x00R\aclients\x88\x01\x01B\n" +
@@ -7408,7 +7447,7 @@ func file_pkg_link_linkpb_cluster_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_link_linkpb_cluster_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 99)
+var file_pkg_link_linkpb_cluster_proto_msgTypes = make([]protoimpl.MessageInfo, 100)
 var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(Doing)(0),                 // 0: teahouse.link.v1.Doing
 	(Ban_What)(0),              // 1: teahouse.link.v1.Ban.What
@@ -7510,16 +7549,18 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Nodes_Move)(nil),         // 97: teahouse.link.v1.Nodes.Move
 	(*Nodes_Zone)(nil),         // 98: teahouse.link.v1.Nodes.Zone
 	nil,                        // 99: teahouse.link.v1.NodesReply.ProbationEntry
-	(*Restoring_Failure)(nil),  // 100: teahouse.link.v1.Restoring.Failure
-	(*Records_Record)(nil),     // 101: teahouse.link.v1.Records.Record
-	(*ObjectReply_Listed)(nil), // 102: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 103: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 104: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 105: teahouse.link.v1.Members
-	(*wirepb.Progress)(nil),    // 106: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 107: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 108: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 109: teahouse.v1.Removed
+	nil,                        // 100: teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	(*Restoring_Failure)(nil),  // 101: teahouse.link.v1.Restoring.Failure
+	(*Records_Record)(nil),     // 102: teahouse.link.v1.Records.Record
+	(*ObjectReply_Listed)(nil), // 103: teahouse.link.v1.ObjectReply.Listed
+	(*Versions)(nil),           // 104: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 105: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 106: teahouse.link.v1.Members
+	(*Traffic)(nil),            // 107: teahouse.link.v1.Traffic
+	(*wirepb.Progress)(nil),    // 108: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 109: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 110: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 111: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	94,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
@@ -7531,9 +7572,9 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
 	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
 	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
-	103, // 9: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	104, // 10: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	105, // 11: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	104, // 9: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	105, // 10: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	106, // 11: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
 	95,  // 12: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
 	32,  // 13: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
 	32,  // 14: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
@@ -7542,39 +7583,41 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	96,  // 17: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
 	97,  // 18: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
 	98,  // 19: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	105, // 20: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	106, // 20: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
 	59,  // 21: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
 	58,  // 22: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
 	89,  // 23: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
 	54,  // 24: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
 	55,  // 25: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
 	99,  // 26: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	100, // 27: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	101, // 28: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	64,  // 29: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	106, // 30: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	107, // 31: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	108, // 32: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	77,  // 33: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	79,  // 34: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 35: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	81,  // 36: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	109, // 37: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	79,  // 38: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 39: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 40: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	102, // 41: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	91,  // 42: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	92,  // 43: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	53,  // 44: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	90,  // 45: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	89,  // 46: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	93,  // 47: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	48,  // [48:48] is the sub-list for method output_type
-	48,  // [48:48] is the sub-list for method input_type
-	48,  // [48:48] is the sub-list for extension type_name
-	48,  // [48:48] is the sub-list for extension extendee
-	0,   // [0:48] is the sub-list for field type_name
+	107, // 27: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
+	100, // 28: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	101, // 29: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	102, // 30: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	64,  // 31: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	108, // 32: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	109, // 33: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	110, // 34: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	77,  // 35: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	79,  // 36: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 37: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	81,  // 38: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	111, // 39: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	79,  // 40: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 41: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 42: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	103, // 43: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	91,  // 44: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	92,  // 45: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	53,  // 46: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	90,  // 47: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	89,  // 48: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	93,  // 49: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	50,  // [50:50] is the sub-list for method output_type
+	50,  // [50:50] is the sub-list for method input_type
+	50,  // [50:50] is the sub-list for extension type_name
+	50,  // [50:50] is the sub-list for extension extendee
+	0,   // [0:50] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }
@@ -7584,6 +7627,7 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 	}
 	file_pkg_link_linkpb_correspondence_proto_init()
 	file_pkg_link_linkpb_link_proto_init()
+	file_pkg_link_linkpb_load_proto_init()
 	file_pkg_link_linkpb_cluster_proto_msgTypes[3].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[7].OneofWrappers = []any{}
 	file_pkg_link_linkpb_cluster_proto_msgTypes[48].OneofWrappers = []any{}
@@ -7595,7 +7639,7 @@ func file_pkg_link_linkpb_cluster_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_cluster_proto_rawDesc), len(file_pkg_link_linkpb_cluster_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   99,
+			NumMessages:   100,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

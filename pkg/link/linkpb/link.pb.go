@@ -745,19 +745,20 @@ func (x *Announce) GetMoving() bool {
 
 // Members is the member list in the coordinator's log, with its number.
 type Members struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
-	Members       []*Member              `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
-	Shards        uint32                 `protobuf:"varint,3,opt,name=shards,proto3" json:"shards,omitempty"`          // highest shard id that was ever assigned
-	Retired       []string               `protobuf:"bytes,4,rep,name=retired,proto3" json:"retired,omitempty"`         // Raft server ids whose disk was replaced for good, oldest first
-	Level         uint32                 `protobuf:"varint,5,opt,name=level,proto3" json:"level,omitempty"`            // the cluster's level; 0 = 1
-	Revoked       []*Certificate         `protobuf:"bytes,6,rep,name=revoked,proto3" json:"revoked,omitempty"`         // oldest first; from level 3 on
-	Closed        []uint32               `protobuf:"varint,7,rep,packed,name=closed,proto3" json:"closed,omitempty"`   // shards that have ended, by id: no table of theirs is there any more; from level 4 on
-	Opening       []uint32               `protobuf:"varint,8,rep,packed,name=opening,proto3" json:"opening,omitempty"` // shards that nobody need lead yet: they have no tables; from level 4 on
-	Stalled       []uint32               `protobuf:"varint,9,rep,packed,name=stalled,proto3" json:"stalled,omitempty"` // shards that have had no leader for longer than an election, by id; from level 12 on
-	Evicted       []*Eviction            `protobuf:"bytes,20,rep,name=evicted,proto3" json:"evicted,omitempty"`        // nodes that may rejoin by themselves, oldest first; from level 12 on
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Number          uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Members         []*Member              `protobuf:"bytes,2,rep,name=members,proto3" json:"members,omitempty"`
+	Shards          uint32                 `protobuf:"varint,3,opt,name=shards,proto3" json:"shards,omitempty"`                                          // highest shard id that was ever assigned
+	Retired         []string               `protobuf:"bytes,4,rep,name=retired,proto3" json:"retired,omitempty"`                                         // Raft server ids whose disk was replaced for good, oldest first
+	Level           uint32                 `protobuf:"varint,5,opt,name=level,proto3" json:"level,omitempty"`                                            // the cluster's level; 0 = 1
+	Revoked         []*Certificate         `protobuf:"bytes,6,rep,name=revoked,proto3" json:"revoked,omitempty"`                                         // oldest first; from level 3 on
+	Closed          []uint32               `protobuf:"varint,7,rep,packed,name=closed,proto3" json:"closed,omitempty"`                                   // shards that have ended, by id: no table of theirs is there any more; from level 4 on
+	Opening         []uint32               `protobuf:"varint,8,rep,packed,name=opening,proto3" json:"opening,omitempty"`                                 // shards that nobody need lead yet: they have no tables; from level 4 on
+	Stalled         []uint32               `protobuf:"varint,9,rep,packed,name=stalled,proto3" json:"stalled,omitempty"`                                 // shards that have had no leader for longer than an election, by id; from level 12 on
+	Evicted         []*Eviction            `protobuf:"bytes,20,rep,name=evicted,proto3" json:"evicted,omitempty"`                                        // nodes that may rejoin by themselves, oldest first; from level 12 on
+	DrainedGateways []*DrainedGateway      `protobuf:"bytes,21,rep,name=drained_gateways,json=drainedGateways,proto3" json:"drained_gateways,omitempty"` // from level 14 on
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Members) Reset() {
@@ -860,6 +861,66 @@ func (x *Members) GetEvicted() []*Eviction {
 	return nil
 }
 
+func (x *Members) GetDrainedGateways() []*DrainedGateway {
+	if x != nil {
+		return x.DrainedGateways
+	}
+	return nil
+}
+
+// DrainedGateway is a gateway that an operator has taken out of service.
+type DrainedGateway struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Forced        bool                   `protobuf:"varint,2,opt,name=forced,proto3" json:"forced,omitempty"` // it stays out of service even if no other gateway has room
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DrainedGateway) Reset() {
+	*x = DrainedGateway{}
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DrainedGateway) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DrainedGateway) ProtoMessage() {}
+
+func (x *DrainedGateway) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DrainedGateway.ProtoReflect.Descriptor instead.
+func (*DrainedGateway) Descriptor() ([]byte, []int) {
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *DrainedGateway) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *DrainedGateway) GetForced() bool {
+	if x != nil {
+		return x.Forced
+	}
+	return false
+}
+
 // Certificate is one that no process may use any more.
 type Certificate struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -872,7 +933,7 @@ type Certificate struct {
 
 func (x *Certificate) Reset() {
 	*x = Certificate{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -884,7 +945,7 @@ func (x *Certificate) String() string {
 func (*Certificate) ProtoMessage() {}
 
 func (x *Certificate) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[8]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -897,7 +958,7 @@ func (x *Certificate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Certificate.ProtoReflect.Descriptor instead.
 func (*Certificate) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{8}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Certificate) GetSerial() string {
@@ -932,7 +993,7 @@ type Eviction struct {
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -944,7 +1005,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[9]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -957,7 +1018,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{9}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Eviction) GetName() string {
@@ -989,7 +1050,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1001,7 +1062,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[10]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1014,7 +1075,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{10}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Member) GetName() string {
@@ -1078,7 +1139,7 @@ type Versions struct {
 
 func (x *Versions) Reset() {
 	*x = Versions{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1090,7 +1151,7 @@ func (x *Versions) String() string {
 func (*Versions) ProtoMessage() {}
 
 func (x *Versions) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[11]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1103,7 +1164,7 @@ func (x *Versions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Versions.ProtoReflect.Descriptor instead.
 func (*Versions) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{11}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Versions) GetMinLevel() uint32 {
@@ -1137,7 +1198,7 @@ type GameVersion struct {
 
 func (x *GameVersion) Reset() {
 	*x = GameVersion{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1149,7 +1210,7 @@ func (x *GameVersion) String() string {
 func (*GameVersion) ProtoMessage() {}
 
 func (x *GameVersion) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[12]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1162,7 +1223,7 @@ func (x *GameVersion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GameVersion.ProtoReflect.Descriptor instead.
 func (*GameVersion) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{12}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *GameVersion) GetName() string {
@@ -1192,7 +1253,7 @@ type SessionClosed struct {
 
 func (x *SessionClosed) Reset() {
 	*x = SessionClosed{}
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1204,7 +1265,7 @@ func (x *SessionClosed) String() string {
 func (*SessionClosed) ProtoMessage() {}
 
 func (x *SessionClosed) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_link_linkpb_link_proto_msgTypes[13]
+	mi := &file_pkg_link_linkpb_link_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1217,7 +1278,7 @@ func (x *SessionClosed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionClosed.ProtoReflect.Descriptor instead.
 func (*SessionClosed) Descriptor() ([]byte, []int) {
-	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{13}
+	return file_pkg_link_linkpb_link_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SessionClosed) GetSession() uint64 {
@@ -1311,7 +1372,7 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x05group\x18\x01 \x01(\rR\x05group\x12\x12\n" +
 	"\x04term\x18\x02 \x01(\x04R\x04term\x12\x1c\n" +
 	"\twithdrawn\x18\x03 \x01(\bR\twithdrawn\x12\x16\n" +
-	"\x06moving\x18\x04 \x01(\bR\x06moving\"\xd8\x02\n" +
+	"\x06moving\x18\x04 \x01(\bR\x06moving\"\xa5\x03\n" +
 	"\aMembers\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x122\n" +
 	"\amembers\x18\x02 \x03(\v2\x18.teahouse.link.v1.MemberR\amembers\x12\x16\n" +
@@ -1322,7 +1383,11 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\x06closed\x18\a \x03(\rR\x06closed\x12\x18\n" +
 	"\aopening\x18\b \x03(\rR\aopening\x12\x18\n" +
 	"\astalled\x18\t \x03(\rR\astalled\x124\n" +
-	"\aevicted\x18\x14 \x03(\v2\x1a.teahouse.link.v1.EvictionR\aevicted\"S\n" +
+	"\aevicted\x18\x14 \x03(\v2\x1a.teahouse.link.v1.EvictionR\aevicted\x12K\n" +
+	"\x10drained_gateways\x18\x15 \x03(\v2 .teahouse.link.v1.DrainedGatewayR\x0fdrainedGateways\"<\n" +
+	"\x0eDrainedGateway\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06forced\x18\x02 \x01(\bR\x06forced\"S\n" +
 	"\vCertificate\x12\x16\n" +
 	"\x06serial\x18\x01 \x01(\tR\x06serial\x12\x17\n" +
 	"\auntil_s\x18\x02 \x01(\x03R\x06untilS\x12\x13\n" +
@@ -1363,24 +1428,25 @@ func file_pkg_link_linkpb_link_proto_rawDescGZIP() []byte {
 	return file_pkg_link_linkpb_link_proto_rawDescData
 }
 
-var file_pkg_link_linkpb_link_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
+var file_pkg_link_linkpb_link_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_pkg_link_linkpb_link_proto_goTypes = []any{
-	(*Frame)(nil),         // 0: teahouse.link.v1.Frame
-	(*Ping)(nil),          // 1: teahouse.link.v1.Ping
-	(*Request)(nil),       // 2: teahouse.link.v1.Request
-	(*Family)(nil),        // 3: teahouse.link.v1.Family
-	(*Response)(nil),      // 4: teahouse.link.v1.Response
-	(*Push)(nil),          // 5: teahouse.link.v1.Push
-	(*Announce)(nil),      // 6: teahouse.link.v1.Announce
-	(*Members)(nil),       // 7: teahouse.link.v1.Members
-	(*Certificate)(nil),   // 8: teahouse.link.v1.Certificate
-	(*Eviction)(nil),      // 9: teahouse.link.v1.Eviction
-	(*Member)(nil),        // 10: teahouse.link.v1.Member
-	(*Versions)(nil),      // 11: teahouse.link.v1.Versions
-	(*GameVersion)(nil),   // 12: teahouse.link.v1.GameVersion
-	(*SessionClosed)(nil), // 13: teahouse.link.v1.SessionClosed
-	(wirepb.Code)(0),      // 14: teahouse.v1.Code
-	(wirepb.Push_Kind)(0), // 15: teahouse.v1.Push.Kind
+	(*Frame)(nil),          // 0: teahouse.link.v1.Frame
+	(*Ping)(nil),           // 1: teahouse.link.v1.Ping
+	(*Request)(nil),        // 2: teahouse.link.v1.Request
+	(*Family)(nil),         // 3: teahouse.link.v1.Family
+	(*Response)(nil),       // 4: teahouse.link.v1.Response
+	(*Push)(nil),           // 5: teahouse.link.v1.Push
+	(*Announce)(nil),       // 6: teahouse.link.v1.Announce
+	(*Members)(nil),        // 7: teahouse.link.v1.Members
+	(*DrainedGateway)(nil), // 8: teahouse.link.v1.DrainedGateway
+	(*Certificate)(nil),    // 9: teahouse.link.v1.Certificate
+	(*Eviction)(nil),       // 10: teahouse.link.v1.Eviction
+	(*Member)(nil),         // 11: teahouse.link.v1.Member
+	(*Versions)(nil),       // 12: teahouse.link.v1.Versions
+	(*GameVersion)(nil),    // 13: teahouse.link.v1.GameVersion
+	(*SessionClosed)(nil),  // 14: teahouse.link.v1.SessionClosed
+	(wirepb.Code)(0),       // 15: teahouse.v1.Code
+	(wirepb.Push_Kind)(0),  // 16: teahouse.v1.Push.Kind
 }
 var file_pkg_link_linkpb_link_proto_depIdxs = []int32{
 	1,  // 0: teahouse.link.v1.Frame.ping:type_name -> teahouse.link.v1.Ping
@@ -1389,20 +1455,21 @@ var file_pkg_link_linkpb_link_proto_depIdxs = []int32{
 	5,  // 3: teahouse.link.v1.Frame.push:type_name -> teahouse.link.v1.Push
 	6,  // 4: teahouse.link.v1.Frame.announce:type_name -> teahouse.link.v1.Announce
 	7,  // 5: teahouse.link.v1.Frame.members:type_name -> teahouse.link.v1.Members
-	13, // 6: teahouse.link.v1.Frame.session_closed:type_name -> teahouse.link.v1.SessionClosed
+	14, // 6: teahouse.link.v1.Frame.session_closed:type_name -> teahouse.link.v1.SessionClosed
 	3,  // 7: teahouse.link.v1.Request.family:type_name -> teahouse.link.v1.Family
-	14, // 8: teahouse.link.v1.Response.code:type_name -> teahouse.v1.Code
-	15, // 9: teahouse.link.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
-	10, // 10: teahouse.link.v1.Members.members:type_name -> teahouse.link.v1.Member
-	8,  // 11: teahouse.link.v1.Members.revoked:type_name -> teahouse.link.v1.Certificate
-	9,  // 12: teahouse.link.v1.Members.evicted:type_name -> teahouse.link.v1.Eviction
-	11, // 13: teahouse.link.v1.Member.versions:type_name -> teahouse.link.v1.Versions
-	12, // 14: teahouse.link.v1.Versions.games:type_name -> teahouse.link.v1.GameVersion
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	15, // 8: teahouse.link.v1.Response.code:type_name -> teahouse.v1.Code
+	16, // 9: teahouse.link.v1.Push.kind:type_name -> teahouse.v1.Push.Kind
+	11, // 10: teahouse.link.v1.Members.members:type_name -> teahouse.link.v1.Member
+	9,  // 11: teahouse.link.v1.Members.revoked:type_name -> teahouse.link.v1.Certificate
+	10, // 12: teahouse.link.v1.Members.evicted:type_name -> teahouse.link.v1.Eviction
+	8,  // 13: teahouse.link.v1.Members.drained_gateways:type_name -> teahouse.link.v1.DrainedGateway
+	12, // 14: teahouse.link.v1.Member.versions:type_name -> teahouse.link.v1.Versions
+	13, // 15: teahouse.link.v1.Versions.games:type_name -> teahouse.link.v1.GameVersion
+	16, // [16:16] is the sub-list for method output_type
+	16, // [16:16] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_link_proto_init() }
@@ -1425,7 +1492,7 @@ func file_pkg_link_linkpb_link_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_link_linkpb_link_proto_rawDesc), len(file_pkg_link_linkpb_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   14,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
