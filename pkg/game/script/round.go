@@ -78,6 +78,10 @@ func (r *run) answerEnding() (Result, error) {
 	request := r.request
 	request.Totals, request.CutShort = encodeTotals(e.Totals), r.frame.Scores == nil
 	reply, err := r.call(request)
+	// Without afterHand, this is roundOver after a draw. A script written for release 0.5.0 may rely on a result there, so the round continues.
+	if errors.Is(err, ErrFailed) && !r.description.AfterHand {
+		reply, err = &Reply{}, nil
+	}
 	if err != nil {
 		return Result{}, err
 	}

@@ -20,10 +20,16 @@ func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
 	case h.g.policy.Concludes:
 		return h.g.engine.afterHand(t, h.State, e)
 	case h.AsksAfter(e):
-		c, err := h.g.engine.conclude(t, h.State, true)
-		return game.Conclusion{EndsRound: c.EndsRound}, err
+		return h.afterDraw(t)
 	}
 	return game.Conclusion{}, errors.ErrUnsupported
+}
+
+// afterDraw calls RoundOver. A game written for release 0.5.0 may rely on a result there, so after a panic the round continues.
+func (h *hand) afterDraw(t Table) (game.Conclusion, error) {
+	defer func() { _ = recover() }()
+	c, err := h.g.engine.conclude(t, h.State, true)
+	return game.Conclusion{EndsRound: c.EndsRound}, err
 }
 
 func (f functions[S, M, V]) afterHand(t Table, state json.RawMessage, e game.Ending) (game.Conclusion, error) {
