@@ -10,7 +10,6 @@ import (
 	"log/slog"
 	"maps"
 	"net"
-	"net/http"
 	"net/mail"
 	"net/netip"
 	"net/url"
@@ -61,10 +60,11 @@ type ACME struct {
 
 // orders are the certificates that an authority makes.
 type orders struct {
-	cfg    ACME
-	cache  *certmagic.Cache
-	magic  *certmagic.Config
-	issuer *certmagic.ACMEIssuer
+	cfg     ACME
+	storage *storage
+	cache   *certmagic.Cache
+	magic   *certmagic.Config
+	issuer  *certmagic.ACMEIssuer
 	// answers answers strangers, without a line in the log for each.
 	answers *certmagic.Config
 	quiet   *certmagic.ACMEIssuer // of answers
@@ -119,8 +119,9 @@ func newOrders(cfg ACME) (*orders, error) {
 		GetConfigForCert:   func(certmagic.Certificate) (*certmagic.Config, error) { return o.magic, nil },
 		RenewCheckInterval: cfg.Every, Logger: issuer.Logger,
 	})
+	o.storage = &storage{FileStorage: &certmagic.FileStorage{Path: cfg.Folder}}
 	template := certmagic.Config{
-		Storage: &certmagic.FileStorage{Path: cfg.Folder}, OCSP: certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt has none any more
+		Storage: o.storage, OCSP: certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt has none any more
 		OnEvent: o.happened, Logger: issuer.Logger,
 	}
 	o.magic = certmagic.New(o.cache, template)
@@ -291,7 +292,7 @@ func (o *orders) all() (all []made) {
 			}
 		}
 		if best != nil {
-			file := o.magic.Storage.(*certmagic.FileStorage).Filename(certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), name))
+			file := o.storage.Filename(certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), name))
 			all = append(all, made{file, best.Certificate})
 		}
 	}
@@ -301,38 +302,3 @@ func (o *orders) all() (all []made) {
 func sameMade(a, b []made) bool {
 	return slices.EqualFunc(a, b, func(a, b made) bool { return bytes.Equal(a.cert.Certificate[0], b.cert.Certificate[0]) })
 }
-
-// challenge is what an authority gets that asks by TLS; nil = the client is none. Who asks for a name that nothing was ordered for gets nothing.
-func (o *orders) challenge(hello *tls.ClientHelloInfo) *tls.Config {
-	if len(hello.SupportedProtos) != 1 || hello.SupportedProtos[0] != acmeALPN {
-		return nil
-	}
-	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{acmeALPN}, GetCertificate: func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if !slices.Contains(o.cfg.Domains, strings.ToLower(hello.ServerName)) {
-			return nil, errors.New("certs: no certificate was ordered for this name")
-		}
-		return o.answers.GetCertificate(hello)
-	}}
-}
-
-// answer is the same for HTTP: what an authority wants to read; nil = it is no such request.
-func (o *orders) answer(r *http.Request) []byte {
-	host, _, err := net.SplitHostPort(r.Host)
-	if err != nil {
-		host = r.Host
-	}
-	if o.issuer.DisableHTTPChallenge || !certmagic.LooksLikeHTTPChallenge(r) || !slices.Contains(o.cfg.Domains, strings.ToLower(host)) {
-		return nil
-	}
-	var w written
-	if !o.quiet.HandleHTTPChallenge(&w, r) {
-		return nil
-	}
-	return w.Bytes()
-}
-
-// written is an answer that somebody else sends.
-type written struct{ bytes.Buffer }
-
-func (*written) Header() http.Header { return http.Header{} }
-func (*written) WriteHeader(int)     {}

@@ -27,6 +27,7 @@ import (
 	"teahouse/gateway/engine"
 	"teahouse/gateway/front"
 	"teahouse/gateway/httpapi"
+	"teahouse/gateway/internal/acmeshare"
 	"teahouse/gateway/internal/admission"
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/session"
@@ -226,6 +227,9 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		return nil, err
 	}
 	late.Upstream = e.up
+	if cfg.TLS != nil {
+		cfg.TLS.Share(acmeshare.New(e.up, cfg.Logger))
+	}
 	if e.loop != nil {
 		e.loop.Around(e.up.Hold, e.up.Flush)
 	}

@@ -74,7 +74,7 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&acme.Email, "acme-email", "", "contact `ADDRESS` for the ACME account")
 	fs.StringVar(&acme.Directory, "acme-directory", "", "directory `URL` of another ACME certificate authority")
 	fs.StringVar(&acme.Authorities, "acme-ca", "", "`FILE` with the CA certificates that verify --acme-directory (default: the system's)")
-	fs.StringVar(&acme.Folder, "acme-folder", "", "`DIR` for ACME certificates, mode 0700; gateways of one domain share it (default: acme in --certs)")
+	fs.StringVar(&acme.Folder, "acme-folder", "", "`DIR` for ACME certificates, mode 0700; gateways that share it use one certificate (default: acme in --certs)")
 	fs.StringArrayVar(&acme.Challenges, "acme-challenge", nil, "`KIND` of ACME challenge when the domain's port 443 (tls-alpn-01) or 80 (http-01) is forwarded to another port of this gateway; may be repeated")
 	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")

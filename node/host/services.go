@@ -5,6 +5,7 @@ import (
 
 	"teahouse/node/account"
 	"teahouse/node/coordinator"
+	"teahouse/node/internal/acmeboard"
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
@@ -47,6 +48,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "admin", Methods: n.admin.Methods(), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
 		{Name: "connections", Methods: service.Methods{link.MethodConnections: service.Typed(n.listConnections)}},
+		{Name: "acme", Methods: service.Methods{link.MethodACME: service.Typed(acmeboard.New().Handle)}},
 		{Name: "login", Methods: n.accounts.Handlers()},
 		{
 			Name:    "tokens",

@@ -44,6 +44,7 @@ const (
 	MethodEngaged = "cluster.engaged" // Engaged, from a gateway to the coordinator's leader
 	MethodRenew   = "cluster.renew"   // Renew, from a gateway to a home node of the player
 	MethodFollow  = "cluster.follow"  // Follow, from a gateway to every node
+	MethodACME    = "cluster.acme"    // AcmeChallenge, from a gateway to every node
 	MethodWatch   = "cluster.watch"   // Watch, from a gateway to the leader of the shard of Request.table
 	MethodStale   = "cluster.stale"   // Stale, to every other node
 	MethodTell    = "cluster.tell"    // Tell, to a home node of the players in it
@@ -157,6 +158,7 @@ var methods = []Method{
 	{Name: MethodRenew, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodUnled, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodFollow, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
+	{Name: MethodACME, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodLive, Caller: peer.RoleGateway, Target: ToNode},
 
 	{Name: MethodLevel, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(levelAction)},

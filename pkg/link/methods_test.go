@@ -81,7 +81,7 @@ func TestMethodMatrix(t *testing.T) {
 		{"node", link.ToNode, "tell stale object"},
 		{"gateway", link.ToCoordinator, "present revoked engaged"},
 		{"gateway", link.ToShard, "watch"},
-		{"gateway", link.ToNode, "renew unled live follow"},
+		{"gateway", link.ToNode, "renew unled live follow acme"},
 		{"admin", link.ToCoordinator, "level queues ban boards old maintain place announce distrust nodes audit why open webhooks redeliver"},
 		{"admin", link.ToCoordinator, "search player reports resolve clips remove-clip"},
 		{"admin", link.ToCoordinator, "games match-clocks end-table challenges withdraw-challenges"},

@@ -1,0 +1,129 @@
+package certs
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"net"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/caddyserver/certmagic"
+	"github.com/mholt/acmez/v3"
+	"github.com/mholt/acmez/v3/acme"
+
+	"teahouse/gateway/internal/acmeshare"
+	"teahouse/pkg/link/linkpb"
+)
+
+// Share lets the cluster's gateways answer each other's ACME challenges. Call it before Follow, Order and the first client.
+func (k *Keeper) Share(cluster *acmeshare.Client) {
+	if k.acme != nil {
+		k.acme.storage.cluster = cluster
+	}
+}
+
+// storage is the ACME directory. It also publishes the challenges that certmagic stores there, and nothing else.
+type storage struct {
+	*certmagic.FileStorage
+	cluster     *acmeshare.Client // nil = challenges are not shared
+	withdrawals sync.Map          // func() by storage key
+}
+
+// Store implements certmagic.Storage. certmagic asks the CA to validate a challenge only after storing it.
+func (s *storage) Store(ctx context.Context, key string, value []byte) error {
+	if s.cluster != nil && path.Base(path.Dir(key)) == "challenge_tokens" {
+		var c acme.Challenge
+		if err := json.Unmarshal(value, &c); err != nil {
+			return err
+		}
+		withdraw, err := s.cluster.Publish(ctx, &linkpb.AcmeChallenge{Domain: c.Identifier.Value, Type: c.Type, KeyAuthorization: c.KeyAuthorization})
+		if err != nil {
+			return err
+		}
+		s.withdrawals.Store(key, withdraw)
+	}
+	return s.FileStorage.Store(ctx, key, value)
+}
+
+// Delete implements certmagic.Storage. certmagic deletes every challenge, even if Store or the validation failed.
+func (s *storage) Delete(ctx context.Context, key string) error {
+	if withdraw, ok := s.withdrawals.LoadAndDelete(key); ok {
+		withdraw.(func())()
+	}
+	return s.FileStorage.Delete(ctx, key)
+}
+
+// shared returns the cluster's pending challenge for a domain. Its Type is empty if there is none.
+func (s *storage) shared(domain string) acme.Challenge {
+	if s.cluster == nil {
+		return acme.Challenge{}
+	}
+	c := s.cluster.Pending(domain)
+	token, _, _ := strings.Cut(c.GetKeyAuthorization(), ".")
+	return acme.Challenge{Type: c.GetType(), Token: token, KeyAuthorization: c.GetKeyAuthorization(), Identifier: acme.Identifier{Type: "dns", Value: domain}}
+}
+
+// challenge returns the configuration for a TLS-ALPN-01 validation, or nil for any other client.
+func (o *orders) challenge(hello *tls.ClientHelloInfo) *tls.Config {
+	if len(hello.SupportedProtos) != 1 || hello.SupportedProtos[0] != acmeALPN {
+		return nil
+	}
+	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{acmeALPN}, GetCertificate: o.challengeCertificate}
+}
+
+// challengeCertificate prefers the cluster's challenge, because this gateway's own may still be waiting for its turn.
+func (o *orders) challengeCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	domain := strings.ToLower(hello.ServerName)
+	if !slices.Contains(o.cfg.Domains, domain) {
+		return nil, errors.New("certs: no certificate was ordered for this name")
+	}
+	var c acme.Challenge
+	if err := yield(hello.Conn, func() { c = o.storage.shared(domain) }); err != nil {
+		return nil, err
+	}
+	if c.Type == ByTLS {
+		return acmez.TLSALPN01ChallengeCert(c)
+	}
+	return o.answers.GetCertificate(hello)
+}
+
+// yield calls wait. A connection of gateway/front meanwhile leaves its CPU slot to other handshakes.
+func yield(conn net.Conn, wait func()) error {
+	if c, ok := conn.(interface{ Yield(func()) error }); ok {
+		return c.Yield(wait)
+	}
+	wait()
+	return nil
+}
+
+// answer returns the response to an HTTP-01 validation, or nil if the request names no pending challenge.
+func (o *orders) answer(r *http.Request) []byte {
+	host, _, err := net.SplitHostPort(r.Host)
+	if err != nil {
+		host = r.Host
+	}
+	domain := strings.ToLower(host)
+	if !certmagic.LooksLikeHTTPChallenge(r) || !slices.Contains(o.cfg.Domains, domain) {
+		return nil
+	}
+	var w written
+	if !o.issuer.DisableHTTPChallenge && o.quiet.HandleHTTPChallenge(&w, r) {
+		return w.Bytes()
+	}
+	if c := o.storage.shared(domain); c.Type == ByHTTP && r.URL.Path == c.HTTP01ResourcePath() {
+		return []byte(c.KeyAuthorization)
+	}
+	return nil
+}
+
+// written collects the body of a response.
+type written struct{ bytes.Buffer }
+
+func (*written) Header() http.Header { return http.Header{} }
+func (*written) WriteHeader(int)     {}
