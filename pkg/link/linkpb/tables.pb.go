@@ -153,8 +153,10 @@ type ListGamesReply struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Games             []*GameUse             `protobuf:"bytes,1,rep,name=games,proto3" json:"games,omitempty"`                                                          // by name and version
 	UnreachableShards []uint32               `protobuf:"varint,2,rep,packed,name=unreachable_shards,json=unreachableShards,proto3" json:"unreachable_shards,omitempty"` // their tables are not counted
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// The matches that the shards' leaders have yet to check, pause or resume. Absent if one of them runs release 0.6.0 or earlier.
+	PendingMatches *uint32 `protobuf:"varint,3,opt,name=pending_matches,json=pendingMatches,proto3,oneof" json:"pending_matches,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ListGamesReply) Reset() {
@@ -201,6 +203,13 @@ func (x *ListGamesReply) GetUnreachableShards() []uint32 {
 	return nil
 }
 
+func (x *ListGamesReply) GetPendingMatches() uint32 {
+	if x != nil && x.PendingMatches != nil {
+		return *x.PendingMatches
+	}
+	return 0
+}
+
 type GameUse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`
@@ -210,6 +219,7 @@ type GameUse struct {
 	Oldest        []uint64               `protobuf:"varint,5,rep,packed,name=oldest,proto3" json:"oldest,omitempty"`                             // the oldest open table of each shard
 	PausedMatches uint32                 `protobuf:"varint,6,opt,name=paused_matches,json=pausedMatches,proto3" json:"paused_matches,omitempty"` // the open tables that are paused because their game is failing or missing
 	Paused        []uint64               `protobuf:"varint,7,rep,packed,name=paused,proto3" json:"paused,omitempty"`                             // the oldest of those on each shard
+	PauseReasons  []string               `protobuf:"bytes,8,rep,name=pause_reasons,json=pauseReasons,proto3" json:"pause_reasons,omitempty"`     // some of the reasons that the leaders give
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -293,6 +303,13 @@ func (x *GameUse) GetPaused() []uint64 {
 	return nil
 }
 
+func (x *GameUse) GetPauseReasons() []string {
+	if x != nil {
+		return x.PauseReasons
+	}
+	return nil
+}
+
 var File_pkg_link_linkpb_tables_proto protoreflect.FileDescriptor
 
 const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
@@ -302,10 +319,12 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\"\x0f\n" +
 	"\rEndTableReply\"\v\n" +
-	"\tListGames\"p\n" +
+	"\tListGames\"\xb2\x01\n" +
 	"\x0eListGamesReply\x12/\n" +
 	"\x05games\x18\x01 \x03(\v2\x19.teahouse.link.v1.GameUseR\x05games\x12-\n" +
-	"\x12unreachable_shards\x18\x02 \x03(\rR\x11unreachableShards\"\xc5\x01\n" +
+	"\x12unreachable_shards\x18\x02 \x03(\rR\x11unreachableShards\x12,\n" +
+	"\x0fpending_matches\x18\x03 \x01(\rH\x00R\x0ependingMatches\x88\x01\x01B\x12\n" +
+	"\x10_pending_matches\"\xea\x01\n" +
 	"\aGameUse\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\rR\aversion\x12\x1f\n" +
@@ -314,7 +333,8 @@ const file_pkg_link_linkpb_tables_proto_rawDesc = "" +
 	"\x05nodes\x18\x04 \x03(\tR\x05nodes\x12\x16\n" +
 	"\x06oldest\x18\x05 \x03(\x04R\x06oldest\x12%\n" +
 	"\x0epaused_matches\x18\x06 \x01(\rR\rpausedMatches\x12\x16\n" +
-	"\x06paused\x18\a \x03(\x04R\x06pausedB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
+	"\x06paused\x18\a \x03(\x04R\x06paused\x12#\n" +
+	"\rpause_reasons\x18\b \x03(\tR\fpauseReasonsB!Z\x1fteahouse/pkg/link/linkpb;linkpbb\x06proto3"
 
 var (
 	file_pkg_link_linkpb_tables_proto_rawDescOnce sync.Once
@@ -350,6 +370,7 @@ func file_pkg_link_linkpb_tables_proto_init() {
 	if File_pkg_link_linkpb_tables_proto != nil {
 		return
 	}
+	file_pkg_link_linkpb_tables_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

@@ -36,6 +36,8 @@ type Frame struct {
 	NoIncrement bool // the move that has led to this frame earns no time
 	CutShort    bool // forfeits have ended the hand, so the rules have no result for its state
 	Conclusion
+
+	Release uint64 // as in script.Position
 }
 
 // Seat is one seat's part of a frame. An inactive seat has only a view.
