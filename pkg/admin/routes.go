@@ -189,6 +189,7 @@ func (s *Server) routes() *http.ServeMux {
 			return
 		}
 		out, err := c.Why(r.Context(), game.PlayerID(player))
+		hideAddresses(w, out.Connections)
 		answer(w, out, err)
 	})
 	mux.HandleFunc("GET "+prefix+"check/{node}", func(w http.ResponseWriter, r *http.Request) {

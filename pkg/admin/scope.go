@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"teahouse/pkg/operator"
 )
 
 // The scopes that may end a token's line. A token without one has full rights.
@@ -44,4 +46,14 @@ func moderates(r *http.Request) bool {
 		return slices.Contains(moderationPosts, path)
 	}
 	return r.Method == http.MethodGet && moderationGet.MatchString(path)
+}
+
+// hideAddresses removes the client addresses from a response to a scoped token.
+func hideAddresses(w http.ResponseWriter, c *operator.Connections) {
+	if c == nil || w.Header().Get(scopeHeader) == "" {
+		return
+	}
+	for i := range c.Recent {
+		c.Recent[i].Client = ""
+	}
 }

@@ -19,9 +19,10 @@ type Whereabouts struct {
 	Gateway string        `json:"gateway"` // of his newest session
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
-	Says    string        `json:"says"`    // all of it, for people
+	Says    string        `json:"says"`    // a summary of all but Connections
 
 	Correspondence *Correspondence `json:"correspondence,omitempty"` // absent = no such match or ticket
+	Connections    *Connections    `json:"connections,omitempty"`    // absent = the admin API runs release 0.6.0 or an earlier one
 }
 
 // Correspondence lists a player's correspondence matches and tickets.
@@ -69,8 +70,26 @@ type Table struct {
 	Unsettled uint32       `json:"unsettled"` // finished hands that are not in the database yet
 }
 
-// Why finds out where a player is: by the coordinator's leader, and, if he has a table, by that of its shard.
+// Why reports where a player is, and how the player's last connections ended.
 func (l *Links) Why(ctx context.Context, player game.PlayerID) (Whereabouts, error) {
+	w, err := l.locate(ctx, player)
+	refusal, _ := errors.AsType[Refusal](err)
+	unknown := refusal.Code == wirepb.Code_NOT_FOUND
+	if err != nil && !unknown {
+		return w, err
+	}
+	w.Connections = l.connections(ctx, player, w.Gateway)
+	if unknown {
+		if len(w.Connections.Recent) == 0 {
+			return Whereabouts{}, err
+		}
+		w.Player, w.Says = player, "is no longer known to the coordinator"
+	}
+	return w, nil
+}
+
+// locate asks the coordinator's leader and, for a seated player, the leader of the table's shard.
+func (l *Links) locate(ctx context.Context, player game.PlayerID) (Whereabouts, error) {
 	r := new(linkpb.WhyReply)
 	if err := l.Ask(ctx, link.MethodWhy, &linkpb.Why{Player: uint64(player)}, r); err != nil {
 		return Whereabouts{}, err

@@ -116,9 +116,10 @@ func banFor(ctx context.Context, cluster admin.Cluster, player game.PlayerID, la
 func whyCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "why PLAYER", Short: "Show what a player is waiting for, or where they are seated", Args: cobra.ExactArgs(1),
+		Use: "why PLAYER", Short: "Show a player's ticket or table, and recent disconnects", Args: cobra.ExactArgs(1),
 		Long: `Shows a player's current state: the queue and what the ticket is waiting for, or the table, the node that runs it
-and the player's gateway.`,
+and the player's gateway. Then it lists the player's open connection and last disconnects, with their close reasons,
+from the memory of all gateways. It names any gateway that did not answer.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			player, err := t.player(cmd.Context(), args[0])
 			if err != nil {
@@ -135,7 +136,7 @@ and the player's gateway.`,
 			if asJSON {
 				return writeJSON(cmd.OutOrStdout(), w)
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s (%d) %s\n", w.Name, w.Player, w.Says)
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s %s\n%s", playerLabel(uint64(w.Player), w.Name), w.Says, connectionsText(w.Connections))
 			return err
 		},
 	}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"teahouse/pkg/operator"
+)
+
+// connectionsText is the part of "why" that comes from the gateways. c is nil if the admin API runs an earlier release.
+func connectionsText(c *operator.Connections) string {
+	if c == nil {
+		return "incomplete: the gateway that serves the admin API runs a release that does not report disconnects\n"
+	}
+	var text strings.Builder
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	if len(c.Recent) > 0 {
+		fmt.Fprintln(table, "\nCLOSED\tGATEWAY\tCLIENT\tTRANSPORT\tDURATION\tSILENT\tIDLE\tBY\tREASON")
+	} else if len(c.Missing) == 0 {
+		fmt.Fprintln(table, "no gateway has an open connection or a recent disconnect of this player")
+	}
+	span := func(ms int64) time.Duration {
+		return (time.Duration(ms) * time.Millisecond).Round(100 * time.Millisecond)
+	}
+	cell := func(s string) string { return cmp.Or(inert(s), "-") }
+	for _, r := range c.Recent {
+		closed, reason := "open", r.Reason
+		if !r.Closed.IsZero() {
+			closed = r.Closed.Local().Format("2006-01-02 15:04:05 MST")
+		}
+		if r.Detail != "" {
+			reason += " (" + r.Detail + ")"
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%v\t%v\t%v\t%s\t%s\n", closed, cell(r.Gateway), cell(r.Client), cell(r.Transport),
+			span(r.DurationMS), span(r.SilentMS), span(r.IdleMS), cell(r.ClosedBy), cell(reason))
+	}
+	table.Flush()
+	for _, hint := range c.Hints {
+		fmt.Fprintln(&text, "hint:", inert(hint))
+	}
+	for _, missing := range c.Missing {
+		fmt.Fprintln(&text, "incomplete:", inert(missing))
+	}
+	return text.String()
+}
