@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"net"
@@ -49,6 +50,7 @@ type layer struct {
 
 	mu     sync.Mutex
 	unsent []byte // what top has written, and the socket has not taken
+	broken error  // of the first flush that failed; the kernel reports a socket's error only once
 }
 
 func (l *layer) Watch() error {
@@ -79,6 +81,9 @@ func (l *layer) Read(p []byte) (n int, err error) {
 	if l.behind = err != os.ErrDeadlineExceeded; !l.behind {
 		err = ErrNothing
 	} else {
+		l.mu.Lock()
+		err = cmp.Or(l.broken, err)
+		l.mu.Unlock()
 		l.failed = err
 	}
 	if n == 0 {
@@ -114,6 +119,7 @@ func (l *layer) flush() bool {
 	}
 	n, err := l.Conn.Write(l.unsent)
 	if err != nil {
+		l.broken = cmp.Or(l.broken, err)
 		l.Abort()
 	}
 	if l.unsent = l.unsent[n:]; len(l.unsent) == 0 {

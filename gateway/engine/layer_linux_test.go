@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -159,5 +160,23 @@ func TestHoldAndFlush(t *testing.T) {
 	}
 	if l.Flush(); outputs != 1 {
 		t.Errorf("asked %d times", outputs)
+	}
+}
+
+// timedOut is a socket that reports its timeout to a write.
+type timedOut struct{ Conn }
+
+func (timedOut) Write([]byte) (int, error) { return 0, syscall.ETIMEDOUT }
+func (timedOut) Abort()                    {}
+
+type atEOF struct{ Layered }
+
+func (atEOF) Read([]byte) (int, error) { return 0, io.EOF }
+
+func TestReadReportsAFailedFlush(t *testing.T) {
+	l := &layer{Conn: timedOut{}, top: atEOF{}, unsent: []byte{1}}
+	l.Output(nil)
+	if _, err := l.Read(make([]byte, 1)); err != syscall.ETIMEDOUT {
+		t.Errorf("got %v", err)
 	}
 }

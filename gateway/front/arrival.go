@@ -6,6 +6,7 @@ import (
 	"net"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -16,6 +17,8 @@ type refusal struct {
 	bye     *wirepb.Bye          // nil = he knows
 	counter func(*Stats) *uint64 // nil = it is counted already
 	secured bool                 // he may come back over TLS
+
+	handshake access.Cause // why the TLS handshake failed, if bye is nil
 }
 
 func (r *refusal) Error() string { return r.bye.GetDetail() }
@@ -35,7 +38,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	if proxy, ok := visit.Proxy(); err == nil && ok { // frames name no client, so the proxy's own address counts
 		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
-			d.refuse(ctx, raw, false, func(context.Context) { tell(conn, speaks, bye) })
+			d.refuse(ctx, raw, visit, access.OfBye(bye), func(context.Context) { tell(conn, speaks, bye) })
 			return
 		}
 	}
@@ -48,6 +51,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	var away turnedAway
 	switch {
 	case errors.As(err, &why):
+		defer visit.record.End(why.cause()) // unless it turns out to be a health check
 		if why.secured && speaks == isHTTP {
 			finish(conn, d.answerClearText(conn, visit))
 			return
@@ -59,6 +63,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	case errors.As(err, &away):
 		d.dismiss(ctx, raw, conn, visit, limit.Refusal(away))
 	default:
+		visit.record.End(access.OfError(err))
 		conn.Close()
 	}
 }
@@ -73,6 +78,7 @@ func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time
 		raw.SetDeadline(time.Unix(1, 0))
 	})
 	speaks, conn, err = d.identify(ctx, raw, visit)
+	visit.noteTransport(speaks)
 	if stop() {
 		return speaks, conn, errors.Join(err, raw.SetDeadline(time.Time{}))
 	}
@@ -132,7 +138,7 @@ const alpnHTTP = "http/1.1"
 // unwrap takes the header with which a proxy begins, and counts the connection for the address that this tells.
 func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, net.Conn, error) {
 	strange := func(what string) error {
-		return &refusal{never(wirepb.Code_BAD_FRAME, what), func(s *Stats) *uint64 { return &s.ProxiesRefused }, false}
+		return &refusal{bye: never(wirepb.Code_BAD_FRAME, what), counter: func(s *Stats) *uint64 { return &s.ProxiesRefused }}
 	}
 	read := readProxy
 	switch speaks {
@@ -153,6 +159,7 @@ func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, n
 	from := addressOf(conn.RemoteAddr())
 	if seen.from.IsValid() {
 		from = seen.from.Addr()
+		visit.record.SetClient(seen.from)
 		conn, visit.secure = &forwarded{through{conn}, seen}, seen.secure
 	}
 	if why := visit.comesFrom(from); why != limit.Welcome {

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/retry"
@@ -65,6 +66,8 @@ type Config struct {
 	Trust []netip.Prefix
 	// Memory is for how many bytes all may keep together of what they have not finished. Default 64 MiB.
 	Memory int
+	// Access gets every connection once, when it is closed. May be nil.
+	Access *access.Recorder
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
 	// Logger gets what an operator should know. Default: no logging.
@@ -219,6 +222,7 @@ func addressOf(from net.Addr) (addr netip.Addr) {
 func (d *Door) enter(from net.Addr) (*Visit, limit.Refusal) {
 	addr := addressOf(from)
 	v := &Visit{door: d, proxy: among(d.cfg.Proxies, addr)}
+	v.record.Open(endpointOf(from))
 	now := d.cfg.Now()
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -269,6 +273,9 @@ type Visit struct {
 	trusted bool
 	proxy   bool // the connection comes from one of Config.Proxies, and has not told for whom yet
 	secure  bool
+
+	refusing bool // Door.refuse records the connection, which outlives Leave
+	record   access.Conn
 }
 
 // enterLocked lets a client of this address in, unless there is a reason against it.
@@ -387,6 +394,9 @@ func (v *Visit) Hold(bytes int) bool {
 // Leave ends the visit. It is called once, when the connection is closed.
 func (v *Visit) Leave() {
 	defer v.door.inside.Done()
+	if !v.refusing {
+		v.door.cfg.Access.Record(&v.record)
+	}
 	now := v.door.cfg.Now()
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()

@@ -4,6 +4,7 @@ import (
 	"net"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/availability"
 )
 
@@ -39,8 +40,9 @@ func (d *Door) Watched() bool {
 	return now.Before(d.watchedUntil)
 }
 
-// Check answers a health check that arrived on this connection.
+// Check answers a health check that arrived on this connection. The caller then closes the connection.
 func (v *Visit) Check(check availability.Check) (status int, body string) {
+	v.record.End(access.Cause{Reason: access.HealthCheck, Detail: check.Path})
 	d := v.door
 	now := d.cfg.Now()
 	ownSlots := 0

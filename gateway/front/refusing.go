@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -51,16 +52,22 @@ func (r *refusals) takeOldest() *pendingRefusal {
 
 // refuse runs respond, which closes the connection, on a new goroutine. If too many refusals are pending, a client that has exceeded
 // its own limits gets no response. On a full gateway the oldest refusal is dropped instead, because the newest may be a health check.
-func (d *Door) refuse(ctx context.Context, raw net.Conn, full bool, respond func(context.Context)) {
+func (d *Door) refuse(ctx context.Context, raw net.Conn, visit *Visit, cause access.Cause, respond func(context.Context)) {
+	visit.refusing = true
+	record := func() {
+		visit.record.End(cause) // unless it was a health check
+		d.cfg.Access.Record(&visit.record)
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	pending := &pendingRefusal{conn: raw, cancel: cancel, done: make(chan struct{})}
 	place := d.refusals.add(pending)
-	for place == nil && full {
+	for place == nil && cause.Reason == access.Full {
 		d.dropOldestRefusal()
 		place = d.refusals.add(pending)
 	}
 	if place == nil {
 		d.drop(pending)
+		record()
 		return
 	}
 	d.inside.Go(func() {
@@ -68,6 +75,7 @@ func (d *Door) refuse(ctx context.Context, raw net.Conn, full bool, respond func
 		defer cancel()
 		defer d.refusals.remove(place)
 		respond(ctx)
+		record()
 	})
 }
 
@@ -99,7 +107,7 @@ func (d *Door) drop(p *pendingRefusal) {
 // dismiss responds to a connection that got no slot: to a health check as usual, and to a client with an error in its protocol.
 // conn is raw, or what follows its PROXY header.
 func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, why limit.Refusal) {
-	d.refuse(ctx, raw, why == limit.Full, func(ctx context.Context) {
+	d.refuse(ctx, raw, visit, d.limitCause(why), func(ctx context.Context) {
 		speaks, conn, _ := d.meet(ctx, conn, visit, telling)
 		if speaks == isHTTP && visit.AnswerCheck(conn) {
 			return

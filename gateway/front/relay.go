@@ -15,6 +15,7 @@ func (v *Visit) Proxy() (netip.Addr, bool) { return v.relay, v.relay.IsValid() }
 // client used. dedicated means that the client keeps the connection, which then counts against its rate of new connections.
 // The result is nil unless a limit is exceeded.
 func (v *Visit) Assign(client netip.Addr, secure, dedicated bool) (refusal *wirepb.Bye) {
+	v.record.SetClient(netip.AddrPortFrom(client, 0))
 	d := v.door
 	now := d.cfg.Now()
 	d.mu.Lock()

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -165,10 +166,10 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	s := &secured{Conn: tls.Server(b, d.cfg.TLS), below: b}
 	if err := s.Handshake(); err != nil {
 		if b.stage == greeting && !b.placed {
-			return nil, &refusal{counter: shed}
+			return nil, &refusal{counter: shed, handshake: access.Cause{Reason: access.Full, Detail: "too many TLS handshakes at once"}}
 		}
 		// Package tls has told the client why, if it was not the client who did not like something.
-		return nil, &refusal{counter: func(s *Stats) *uint64 { return &s.HandshakesFailed }}
+		return nil, &refusal{counter: func(s *Stats) *uint64 { return &s.HandshakesFailed }, handshake: handshakeCause(err)}
 	}
 	b.give()
 	b.places, b.late, b.records.idle = nil, [fresh]<-chan struct{}{}, 0

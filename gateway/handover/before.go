@@ -161,6 +161,17 @@ func (b *Before) Next() ([]Client, error) {
 	return clients, nil
 }
 
+// History waits for the other process's last message, after Next has returned io.EOF. It returns nil if that process exits without one.
+func (b *Before) History() *handoverpb.History {
+	m := new(handoverpb.History)
+	_, fds, err := b.from.receive(m, kindHistory)
+	closeAll(fds)
+	if err != nil {
+		return nil
+	}
+	return m
+}
+
 // Wait waits until the other process has ended.
 func (b *Before) Wait() {
 	io.Copy(io.Discard, b.from)

@@ -16,14 +16,15 @@ import (
 type kind byte
 
 const (
-	kindBegin kind = iota + 1 // Begin
-	kindReady                 // Ready
-	kindOpen                  // the new process accepts, too
-	kindGroup                 // Group
-	kindHave                  // the group has come, and is the new process's
-	kindDone                  // everybody has come who could
-	kindEnd                   // the gateway ends: what has come is to be sent away
-	kindFull                  // there is no room for the group: it stays the old process's
+	kindBegin   kind = iota + 1 // Begin
+	kindReady                   // Ready
+	kindOpen                    // the new process accepts, too
+	kindGroup                   // Group
+	kindHave                    // the group has come, and is the new process's
+	kindDone                    // everybody has come who could
+	kindEnd                     // the gateway ends: what has come is to be sent away
+	kindFull                    // there is no room for the group: it stays the old process's
+	kindHistory                 // History
 )
 
 // MaxGroup bounds the clients that are passed on at once: the system lets no more than 253 descriptors go with a message.

@@ -187,6 +187,12 @@ func (n *Next) Done() error {
 	return n.to.send(kindDone, nil)
 }
 
+// SendHistory sends this process's last message, after Done.
+func (n *Next) SendHistory(m *handoverpb.History) error {
+	n.to.SetDeadline(time.Now().Add(replies))
+	return n.to.send(kindHistory, m)
+}
+
 // End tells the process to end, as this one was told to, and returns once it has. It is no signal, because whoever sends those may have sent one to both,
 // and the second one ends a process at once.
 func (n *Next) End() {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/pkg/game"
 	"teahouse/pkg/panics"
 	"teahouse/pkg/wire"
@@ -76,6 +77,7 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	a.from.header.Store(0)
 	defer a.from.answering.Store(false)
 	s.stats.requests.Add(1)
+	a.from.noteRequest()
 	a.secure()
 	if r.ContentLength != 0 {
 		// Else who announces a body and sends none of it holds the connection for ever.
@@ -104,6 +106,7 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 		a.refuse(wirepb.Code_INTERNAL, "")
 	}
 	if a.broken {
+		a.from.outcome.abort()
 		panic(http.ErrAbortHandler)
 	}
 }
@@ -114,6 +117,7 @@ func (s *Server) serve(a *ask) {
 	invited := s.invite(a)
 	switch {
 	case !a.from.from.Request():
+		a.from.record.End(access.Cause{Reason: access.RateLimited, Detail: "too many requests from this address"})
 		a.last() // who goes on has to connect again, which costs him more than us
 		a.w.Header().Set("Retry-After", "1")
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many requests from this address: wait a moment")

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -26,6 +27,7 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 	if client.proto != "" {
 		a.https = strings.EqualFold(client.proto, "https") || strings.EqualFold(client.proto, "wss")
 	}
+	a.from.record.SetTransport(access.HTTP, a.https)
 	if s.cfg.TLSOnly && !a.https && !healthCheck(a.r) {
 		a.toHTTPS()
 		return
@@ -35,6 +37,7 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 		if a.answerCheck() {
 			return
 		}
+		a.from.record.End(access.OfBye(refusal))
 		a.last()
 		a.w.Header().Set("Retry-After", "1")
 		if refusal.Code == wirepb.Code_TOO_OFTEN {

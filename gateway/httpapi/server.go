@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/token"
@@ -119,8 +120,9 @@ type Server struct {
 	files   chan struct{} // has one for each file on its way
 	checks  chan struct{} // has one for each token that is being verified
 
-	warned struct{ origin, proxy, header throttle }
-	stats  counters
+	warned  struct{ origin, proxy, header throttle }
+	stats   counters
+	parting atomic.Bool // see Part
 }
 
 // New makes a Server. Until Run, connections wait.
@@ -153,6 +155,7 @@ func New(cfg Config) (*Server, error) {
 		Handler:           http.HandlerFunc(s.answer),
 		ReadHeaderTimeout: patience, WriteTimeout: download, IdleTimeout: cmp.Or(cfg.IdleTimeout, idle),
 		MaxHeaderBytes: maxHeader, // no ReadTimeout: it would end what waits for a node; bodies have their own
+		ConnState:      noteState,
 		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
 			return context.WithValue(ctx, clientKey{}, c)
 		},
@@ -179,7 +182,10 @@ func (s *Server) Run(ctx context.Context) {
 
 // Part closes the connections that wait for their next request, and lets each other one end with its answer. So clients come anew, to
 // whoever listens then, and none loses what is under way.
-func (s *Server) Part() { s.http.SetKeepAlivesEnabled(false) }
+func (s *Server) Part() {
+	s.parting.Store(true)
+	s.http.SetKeepAlivesEnabled(false)
+}
 
 // listener hands the connections to net/http.
 type listener struct{ s *Server }
@@ -200,6 +206,7 @@ func (l listener) Addr() net.Addr { return &net.TCPAddr{} }
 type client struct {
 	net.Conn
 	from   Visitor
+	record *access.Conn  // of from; nil = it keeps none
 	secure bool          // over TLS
 	id     uint64        // for the nodes
 	over   chan struct{} // closed when net/http has done with it
@@ -208,6 +215,7 @@ type client struct {
 	answering atomic.Bool  // a request's header is complete and its answer is not
 	header    atomic.Int64 // bytes read while not answering, since the last request
 	grown     atomic.Bool  // longHeaderRoom is held
+	outcome   outcome
 
 	// Owned by the request that is being answered; one follows the other.
 	resumed bool   // a good token has been counted
@@ -223,11 +231,14 @@ const longHeaderRoom = maxHeader - usualHeader
 func (c *client) Read(p []byte) (int, error) {
 	if !c.answering.Load() && c.header.Load() > usualHeader && !c.grown.Load() {
 		if !c.from.Hold(longHeaderRoom) {
+			c.record.End(noMemory)
 			return 0, errors.New("httpapi: no memory for a long header")
 		}
 		c.grown.Store(true)
 	}
 	n, err := c.Conn.Read(p)
+	c.record.Received(n)
+	c.outcome.failed(err, true)
 	if !c.answering.Load() {
 		c.header.Add(int64(n))
 	}
@@ -257,10 +268,11 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 			return
 		}
 		s.stats.full.Add(1)
+		access.Of(from).End(noMemory)
 		sendAway(conn)
 		return
 	}
-	c := &client{Conn: conn, from: from, secure: from.Secure(), id: s.cfg.Logins.Number(), over: make(chan struct{})}
+	c := &client{Conn: conn, from: from, record: access.Of(from), secure: from.Secure(), id: s.cfg.Logins.Number(), over: make(chan struct{})}
 	c.end = sync.OnceFunc(func() { close(c.over) })
 	s.stats.conns.Add(1)
 	select {
@@ -278,6 +290,7 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 		c.then() // here, because this goroutine has not grown as that of net/http has
 		return
 	}
+	c.record.End(s.cause(c))
 	from.Leave()
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
 	"teahouse/gateway/websocket"
 	"teahouse/pkg/token"
@@ -62,6 +63,7 @@ func (s *Server) socket(a *ask) {
 	s.stats.answers[http.StatusSwitchingProtocols].Add(1)
 	s.stats.sockets.Add(1)
 	c := a.from
+	c.record.SetTransport(access.WS, a.https)
 	c.then = func() { s.cfg.Socket(c.Conn, c.from, via) }
 	c.end()
 }

@@ -68,7 +68,7 @@ func (b *blocking) fill() error {
 	if n == 0 {
 		return io.EOF
 	}
-	b.s.in.read(n)
+	b.s.received(n)
 	return nil
 }
 
@@ -83,7 +83,7 @@ func (b *blocking) fillBlind() error {
 			return nil
 		}
 		n, err := b.conn.Read(room)
-		s.in.read(n)
+		s.received(n)
 		if n > 0 {
 			return nil // an error comes again
 		}
@@ -100,7 +100,7 @@ func (b *blocking) fillBlind() error {
 		return err
 	}
 	n := copy(s.input().room(), first[:])
-	s.in.read(n)
+	s.received(n)
 	return nil
 }
 
@@ -122,11 +122,12 @@ func (b *blocking) write() {
 	defer s.mu.Unlock()
 	for buf := s.nextLocked(); len(buf) > 0; buf = s.nextLocked() {
 		s.mu.Unlock()
-		_, err := b.conn.Write(buf)
+		n, err := b.conn.Write(buf)
+		s.record.Sent(n)
 		s.mu.Lock()
 		s.wroteLocked(len(buf))
 		if err != nil {
-			s.brokenLocked()
+			s.brokenLocked(err)
 			break
 		}
 	}

@@ -185,7 +185,7 @@ func (s *session) askReaderLocked(now time.Time) {
 	}
 	nonce := s.hub.unguessable()
 	s.reading.ask(nonce)
-	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: nonce}}}, now)
+	s.pingLocked(nonce, now)
 }
 
 // roomReply is the reply of every method that says how the player's room stands.

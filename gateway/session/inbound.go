@@ -186,8 +186,11 @@ func (s *session) full() {
 	s.emptied()
 }
 
-// unread takes in why nothing more can be read.
+// unread handles a failed read.
 func (s *session) unread(err error) {
+	s.mu.Lock()
+	s.recordErrorLocked(err)
+	s.mu.Unlock()
 	if errors.Is(err, io.ErrUnexpectedEOF) || s.in != nil && s.in.partial() {
 		s.hub.stats.cut.Add(1)
 	}

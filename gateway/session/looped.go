@@ -37,7 +37,7 @@ func (s *session) Input(c engine.Conn) {
 		s.gone(c)
 		return
 	default:
-		s.in.read(n)
+		s.received(n)
 		s.handle()
 	}
 	s.pause()
@@ -56,12 +56,13 @@ func (s *session) Output(c engine.Conn) {
 	for buf := s.nextLocked(); len(buf) > 0; buf = s.nextLocked() {
 		n, err := c.Write(buf)
 		if err != nil {
-			s.brokenLocked()
+			s.brokenLocked(err)
 			return
 		}
 		if n == 0 {
 			return // it will be called again
 		}
+		s.record.Sent(n)
 		s.wroteLocked(n)
 	}
 	if s.out.closing {

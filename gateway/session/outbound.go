@@ -141,8 +141,9 @@ func (s *session) wroteLocked(n int) {
 	}
 }
 
-// brokenLocked means that nothing can be written any more. Whoever reads notices too, and ends the session.
-func (s *session) brokenLocked() {
+// brokenLocked handles a failed write. The reader then fails too, and ends the session.
+func (s *session) brokenLocked(err error) {
+	s.recordErrorLocked(err)
 	s.out.closing = true
 	s.dropLocked()
 	s.line.Abort()

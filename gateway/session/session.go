@@ -9,6 +9,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -33,6 +34,7 @@ type session struct {
 	line       line
 	framer     wire.Framer
 	from       Visitor
+	record     *access.Conn  // of from; nil = it keeps none
 	origin     uint64        // of the client; 0 = it does not count
 	token      string        // proved by a cookie, and told to nobody; empty = the client has its own
 	id         uint64        // 0 = never let in
@@ -58,6 +60,7 @@ type session struct {
 	heard  moment // when the last whole frame arrived, or the connection
 	came   moment // when the connection arrived, and later by the time that log-ins were in flight
 	begun  moment // when that frame began; 0 = there is none
+	pinged moment // when the first Ping after the last Pong was sent; 0 = none was
 	player game.PlayerID
 	*caller
 }
@@ -100,7 +103,7 @@ func newSession(h *Hub, from Visitor, via Via, addr net.Addr) *session {
 		via.Framer = wire.Binary{}
 	}
 	now := h.moment(h.cfg.Now())
-	s := &session{hub: h, from: from, framer: via.Framer, token: via.Token, heard: now, came: now}
+	s := &session{hub: h, from: from, record: access.Of(from), framer: via.Framer, token: via.Token, heard: now, came: now}
 	if !from.Trusted() {
 		s.origin = Origin(addr)
 	}
@@ -136,6 +139,7 @@ func (s *session) frame(f wire.Frame) {
 		s.sayLocked(now, func(buf []byte) ([]byte, error) { return append(buf, f.Body...), nil })
 	}
 	if f.Kind == wire.Last {
+		s.recordEndLocked(access.Cause{Reason: access.Closed, ByPeer: true, Detail: "WebSocket close frame"}, now)
 		s.endLocked(nil, false, now)
 	}
 }
@@ -174,6 +178,7 @@ func (s *session) message(body []byte, now time.Time) {
 		}
 	case *wirepb.Envelope_Call:
 		if greeted {
+			s.record.Called()
 			s.call(b.Call, now)
 			return
 		}
@@ -243,6 +248,7 @@ func (s *session) keep(bytes int) bool {
 func (s *session) pong(p *wirepb.Pong, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.pinged = 0
 	if s.caller == nil {
 		return
 	}
@@ -257,7 +263,7 @@ func (s *session) pong(p *wirepb.Pong, now time.Time) {
 // to a client that sits at a table or is told of one.
 func (s *session) measureLocked(now time.Time) {
 	if nonce, ok := s.lag.ask(now); ok {
-		s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: nonce}}}, now)
+		s.pingLocked(nonce, now)
 	}
 }
 
@@ -313,6 +319,7 @@ func (s *session) byeLocked(code wirepb.Code, detail string, now time.Time) {
 	case wirepb.Code_SERVER_FULL, wirepb.Code_TOO_OFTEN:
 		bye.Reconnect, bye.AfterMs = true, smear(time.Second, 4*time.Second)
 	}
+	s.recordEndLocked(access.OfBye(bye), now)
 	s.endLocked(bye, code == wirepb.Code_TOO_SLOW, now)
 	s.hub.cfg.Logger.Debug("session ended", "session", s.id, "player", uint64(s.player), "code", code.String())
 }
@@ -333,7 +340,8 @@ func (s *session) isOver() (closing, waits bool) {
 // closed runs once the connection is gone; it tells the table.
 func (s *session) closed() (player game.PlayerID, held holder) {
 	s.mu.Lock()
-	if !s.out.closing { // who calls this closes the connection
+	if !s.out.closing { // the caller closes the connection
+		s.recordEndLocked(access.Cause{Reason: access.Internal, Detail: "cannot poll the connection"}, s.hub.cfg.Now()) // unless a read has failed
 		s.dropLocked()
 		s.out.closing = true
 	}
@@ -384,7 +392,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 		s.byeLocked(wirepb.Code_IDLE_TIMEOUT, "no heartbeat received", now)
 	case s.state != fresh && s.out.said.since(at) >= s.quiet():
 		s.hub.stats.heartbeats.Add(1)
-		s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{}}}, now)
+		s.pingLocked(0, now)
 	}
 	if s.state == open && s.binding.due(now, s.room.code != 0) {
 		held = s.holdsLocked()

@@ -1,0 +1,62 @@
+package access
+
+import (
+	"net/netip"
+	"slices"
+	"time"
+
+	"teahouse/pkg/link/linkpb"
+)
+
+// entry is a connection as the log and the history have it.
+type entry struct {
+	Cause
+	Session
+	client         netip.AddrPort
+	closed         int64 // Unix nanoseconds; 0 = open
+	duration       time.Duration
+	in, out, calls uint64
+	transport      Transport
+	partial        bool
+}
+
+func (e *entry) address() string {
+	switch {
+	case !e.client.IsValid():
+		return ""
+	case e.client.Port() == 0:
+		return e.client.Addr().String()
+	}
+	return e.client.String()
+}
+
+func (e *entry) message() *linkpb.ClientConnection {
+	m := &linkpb.ClientConnection{
+		Player: e.Player, Client: e.address(), Transport: e.transport.String(), DurationMs: e.duration.Milliseconds(),
+		BytesIn: e.in, BytesOut: e.out, Calls: e.calls, Partial: e.partial,
+		SilentMs: e.Silent.Milliseconds(), IdleMs: e.Idle.Milliseconds(), UnansweredMs: e.Unanswered.Milliseconds(),
+	}
+	if e.closed != 0 {
+		m.ClosedUnixMs = e.closed / int64(time.Millisecond)
+		m.ClosedBy, m.Reason, m.Detail = e.closedBy(), e.Reason.String(), e.Detail
+	}
+	return m
+}
+
+// entryOf reverses entry.message. A reason or transport of a later release becomes Internal or Unknown.
+func entryOf(m *linkpb.ClientConnection) entry {
+	client, err := netip.ParseAddrPort(m.Client)
+	if err != nil {
+		addr, _ := netip.ParseAddr(m.Client) // invalid if unknown
+		client = netip.AddrPortFrom(addr, 0)
+	}
+	ms := func(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
+	return entry{
+		Cause:   Cause{Reason: reasonNamed(m.Reason), ByPeer: m.ClosedBy == byPeer, Detail: shorten(m.Detail)},
+		Session: Session{Player: m.Player, Silent: ms(m.SilentMs), Idle: ms(m.IdleMs), Unanswered: ms(m.UnansweredMs)},
+		client:  client, closed: int64(ms(m.ClosedUnixMs)), duration: ms(m.DurationMs), in: m.BytesIn, out: m.BytesOut, calls: m.Calls,
+		transport: Transport(max(0, slices.Index(transportNames, m.Transport))), partial: m.Partial,
+	}
+}
+
+func reasonNamed(name string) Reason { return Reason(max(0, slices.Index(reasonNames[:], name))) }

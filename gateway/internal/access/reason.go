@@ -1,0 +1,95 @@
+package access
+
+import (
+	"errors"
+	"io"
+	"net"
+	"os"
+	"syscall"
+
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Reason is why a connection ended. The manual's page on the access log defines each one.
+type Reason uint8
+
+// The close reasons. Their names are metric labels, and so permanent.
+const (
+	Internal Reason = iota
+	Closed
+	Reset
+	Silent
+	NotReading
+	HandshakeTimeout
+	TLSFailed
+	ProtocolError
+	RateLimited
+	Full
+	Superseded
+	LoggedOut
+	Drained
+	Diverted
+	HTTPDone
+	HealthCheck
+)
+
+var reasonNames = [...]string{
+	Internal: "internal", Closed: "closed", Reset: "reset", Silent: "silent", NotReading: "not_reading",
+	HandshakeTimeout: "handshake_timeout", TLSFailed: "tls_failed", ProtocolError: "protocol_error", RateLimited: "rate_limited",
+	Full: "full", Superseded: "superseded", LoggedOut: "logged_out", Drained: "drained", Diverted: "diverted", HTTPDone: "http_done",
+	HealthCheck: "health_check",
+}
+
+func (r Reason) String() string { return reasonNames[r] }
+
+// Cause says which side ended a connection, and why.
+type Cause struct {
+	Detail string // for the operator; must contain no token
+	Reason Reason
+	ByPeer bool // the client or a proxy, as opposed to this gateway
+}
+
+const byPeer, byGateway = "peer", "gateway"
+
+func (c Cause) closedBy() string {
+	if c.ByPeer {
+		return byPeer
+	}
+	return byGateway
+}
+
+var byeReasons = map[wirepb.Code]Reason{
+	wirepb.Code_IDLE_TIMEOUT:        Silent,
+	wirepb.Code_TOO_SLOW:            NotReading,
+	wirepb.Code_HANDSHAKE_TIMEOUT:   HandshakeTimeout,
+	wirepb.Code_BAD_FRAME:           ProtocolError,
+	wirepb.Code_FRAME_TOO_LONG:      ProtocolError,
+	wirepb.Code_VERSION_UNSUPPORTED: ProtocolError,
+	wirepb.Code_TOO_OFTEN:           RateLimited,
+	wirepb.Code_SERVER_FULL:         Full,
+	wirepb.Code_SUPERSEDED:          Superseded,
+	wirepb.Code_LOGGED_OUT:          LoggedOut,
+	wirepb.Code_SHUTTING_DOWN:       Drained,
+	wirepb.Code_UNAVAILABLE:         Diverted,
+}
+
+// OfBye returns the cause for a connection that the gateway ends with bye. A code without a reason of its own is Internal.
+func OfBye(bye *wirepb.Bye) Cause { return Cause{Reason: byeReasons[bye.Code], Detail: bye.Detail} }
+
+// OfError returns the cause for a connection on which a read or write has failed. The caller handles its own read deadlines.
+func OfError(err error) Cause {
+	errno, fromKernel := errors.AsType[syscall.Errno](err)
+	switch {
+	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errno == syscall.EPIPE:
+		return Cause{Reason: Closed, ByPeer: true}
+	case errno == syscall.ETIMEDOUT, errors.Is(err, os.ErrDeadlineExceeded):
+		return Cause{Reason: NotReading, Detail: "timed out sending to the client"}
+	case fromKernel:
+		return Cause{Reason: Reset, ByPeer: true, Detail: errno.Error()}
+	case errors.Is(err, net.ErrClosed):
+		return Cause{Reason: Internal, Detail: net.ErrClosed.Error()}
+	}
+	// TLS is the only other layer that fails. crypto/tls wraps the peer's alerts like this.
+	op, _ := errors.AsType[*net.OpError](err)
+	return Cause{Reason: TLSFailed, ByPeer: op != nil && op.Op == "remote error", Detail: err.Error()}
+}

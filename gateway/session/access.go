@@ -1,0 +1,71 @@
+package session
+
+import (
+	"time"
+
+	"teahouse/gateway/internal/access"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// Connection describes the player's newest connection to this process, or returns nil if there is none.
+func (h *Hub) Connection(player game.PlayerID) *linkpb.ClientConnection {
+	h.mu.RLock()
+	s := h.players[player]
+	h.mu.RUnlock()
+	if s == nil || s.record == nil {
+		return nil
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.record.Describe(s.describeLocked(h.cfg.Now()))
+}
+
+func (s *session) describeLocked(now time.Time) access.Session {
+	at := s.hub.moment(now)
+	d := access.Session{Player: uint64(s.player), Silent: max(0, s.heard.since(at)), Idle: max(0, max(s.heard, s.out.said).since(at))}
+	if s.state == open {
+		d.Name = s.family.known.GetName()
+	}
+	if s.pinged != 0 {
+		d.Unanswered = max(0, s.pinged.since(at))
+	}
+	return d
+}
+
+// pingLocked sends a Ping. Only a client that reads can answer it.
+func (s *session) pingLocked(nonce uint64, now time.Time) {
+	if s.pinged == 0 {
+		s.pinged = s.hub.moment(now)
+	}
+	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: nonce}}}, now)
+}
+
+// recordEndLocked records why the connection ends. The first cause counts.
+func (s *session) recordEndLocked(cause access.Cause, now time.Time) {
+	if s.left { // the connection lives on in another session
+		return
+	}
+	moved := cause.ByPeer || cause.Reason == access.Superseded
+	if s.warned && moved {
+		cause.Reason, cause.Detail = access.Drained, "the client left after GoingAway"
+	}
+	s.record.EndSession(cause, s.describeLocked(now))
+}
+
+// recordErrorLocked is recordEndLocked for a read or write that has failed.
+func (s *session) recordErrorLocked(err error) {
+	now, cause := s.hub.cfg.Now(), access.OfError(err)
+	// The kernel also times out on a client that has vanished, perhaps just before the sweep does.
+	if cause.Reason == access.NotReading && s.heard.since(s.hub.moment(now)) > s.hub.cfg.Limits.Idle/3*2 {
+		cause.Reason = access.Silent
+	}
+	s.recordEndLocked(cause, now)
+}
+
+// received adds n bytes that have been read into the input's room.
+func (s *session) received(n int) {
+	s.in.read(n)
+	s.record.Received(n)
+}
