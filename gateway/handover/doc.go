@@ -6,11 +6,13 @@
 //	err = next.Open()        // both accept from now on
 //	err = next.Pass(clients) // again and again
 //	err = next.Done()        // or next.End(): the gateway ends, whichever process it is
+//	err = next.SendHistory(history)
 //
 //	before, err := handover.Inherited() // in the new one; nil = it takes nobody's place
 //	err = before.Ready(ready)
 //	err = before.Opened()
 //	clients, err := before.Next()       // io.EOF = there are no more
+//	history := before.History()
 //
 // # Who has a client
 //

@@ -101,7 +101,8 @@ func (f *fake) Announce(_ context.Context, what *linkpb.Announcement) (uint64, e
 }
 
 func (f *fake) Why(_ context.Context, player game.PlayerID) (operator.Whereabouts, error) {
-	return operator.Whereabouts{Player: player, Ticket: &operator.Ticket{Queue: "standard"}, Table: &operator.Table{ID: 1<<63 + 1}}, f.note("why %d", player)
+	connections := &operator.Connections{Recent: []operator.Connection{{Client: "192.0.2.1:5"}}}
+	return operator.Whereabouts{Player: player, Connections: connections, Ticket: &operator.Ticket{Queue: "standard"}, Table: &operator.Table{ID: 1<<63 + 1}}, f.note("why %d", player)
 }
 
 func (f *fake) Bundle(_ context.Context, w io.Writer) error {

@@ -9,6 +9,17 @@ import (
 	"testing"
 )
 
+func TestModeratorsSeeNoAddresses(t *testing.T) {
+	const mod, full = "AAAABBBBCCCCDDDD0", "AAAABBBBCCCCDDDD2"
+	_, s, _ := serve(t, mod+" scope=moderation\n"+full+"\n")
+	for token, want := range map[string]string{mod: "", full: "192.0.2.1:5"} {
+		w, err := Client{Addr: s.Listener().Addr().String(), Token: token}.Why(t.Context(), 7)
+		if err != nil || w.Connections.Recent[0].Client != want {
+			t.Errorf("got %+v, %v; want the address %q", w.Connections, err, want)
+		}
+	}
+}
+
 func TestScopedTokens(t *testing.T) {
 	const mod, scoped, full = "AAAABBBBCCCCDDDD0", "AAAABBBBCCCCDDDD1", "AAAABBBBCCCCDDDD2"
 	file := filepath.Join(t.TempDir(), "tokens")

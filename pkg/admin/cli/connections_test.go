@@ -1,0 +1,27 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"teahouse/pkg/operator"
+)
+
+func TestConnectionsText(t *testing.T) {
+	closed := operator.Connection{
+		Closed: time.Unix(1, 0), Gateway: "g", Client: "192.0.2.1:5", Transport: "ws", DurationMS: 61_000, SilentMS: 5020, IdleMS: 300,
+		ClosedBy: "peer", Reason: "reset", Detail: "a\x1bb",
+	}
+	for want, c := range map[string]*operator.Connections{
+		"g 192.0.2.1:5 ws 1m1s 5s 300ms peer reset (a\uFFFDb) hint: h": {Recent: []operator.Connection{closed}, Hints: []string{"h"}},
+		"REASON open g - tcp 0s 0s 0s - -":                             {Recent: []operator.Connection{{Gateway: "g", Transport: "tcp"}}},
+		"^incomplete: m":                                               {Missing: []string{"m"}},
+		"^no gateway has":                                              {},
+		"^incomplete: the gateway":                                     nil,
+	} {
+		if got := "^" + strings.Join(strings.Fields(connectionsText(c)), " "); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
