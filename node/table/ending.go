@@ -65,13 +65,13 @@ func (t *Table) ownHand() game.Hand {
 func (t *Table) standing() ending.Round {
 	r := ending.Round{
 		Scoring: game.Scoring(t.scoring), Seats: make([]ending.Seat, len(t.seats)), Dealer: t.dealer, Carried: t.memory.carried,
-		Resumes: t.memory.resignedIn == t.hand, Legacy: !t.policy.Endings,
+		Resumes: t.memory.resignedIn == t.hand, Legacy: !t.policy.Endings, Ranking: convert[int](t.fixedPlaces),
 	}
 	for i, s := range t.seats {
 		inOpenHand := s.Finished == t.hand && t.phase == tablepb.Phase_PLAYING
 		r.Seats[i] = ending.Seat{
 			Team: int(s.team), Total: s.total / int64(max(t.stake, 1)),
-			Resigned: int(s.Resigned), Finished: int(s.finishedOrder), Retired: s.Finished != 0 && !inOpenHand,
+			Resigned: int(s.Resigned), Finished: int(s.finishedOrder), Retired: s.Finished != 0 && !inOpenHand, Fined: s.fined,
 		}
 	}
 	return r
@@ -149,6 +149,13 @@ func (t *Table) noteEnding(o *ending.Outcome) {
 	if t.hand >= t.finalHand() {
 		t.keepFinalView()
 	}
+	if !t.policy.FairResults {
+		return
+	}
+	for i, s := range t.seats {
+		s.fined = s.fined || o.Fines(i)
+	}
+	t.judgeLate(o)
 }
 
 // settleHand adds a hand to the totals and announces it. Its result and its record become a pending settlement.

@@ -61,7 +61,7 @@ func (t *Table) drawAwaits(i int) bool {
 func (t *Table) listing() *wirepb.Match {
 	m := &wirepb.Match{
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),
-		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.unrated && !t.voided,
+		Hand: t.hand, Hands: t.hands, Rated: !t.policy.Unrated && !t.showsUnrated() && !t.voided,
 	}
 	m.Totals = t.totals()
 	return m
@@ -72,7 +72,7 @@ func (t *Table) MatchResult(ended time.Time) game.MatchResult {
 	m, v := t.listing(), t.Summary()
 	t.conclude(v)
 	m.State, m.Ending, m.Reason, m.EndedUnixMs = wirepb.Match_FINISHED, v.Ending, t.reason, ended.UnixMilli()
-	m.Drawn, m.Aborted = v.Drawn, v.Aborted
+	m.Drawn, m.Aborted, m.LostOnTime = v.Drawn, v.Aborted, v.LostOnTime
 	if !t.voided {
 		m.Places = t.allPlaces()
 	}

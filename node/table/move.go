@@ -93,6 +93,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	if err != nil {
 		return err
 	}
+	t.answered = t.policy.FairResults
 	t.resumeAfterMove(i)
 	if !s.Prompt.Optional && !t.policy.Sleeps {
 		t.cmd.out.Answer = Answer{MS: t.clock.Answered(i, secret, t.cmd.now), Secret: secret, Declined: step.Declined}

@@ -71,6 +71,7 @@ func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
 	for _, i := range seats {
 		t.seats[i].Resigned = order
+		t.seats[i].lostOnTime = t.policy.FairResults && why == wirepb.AutoPlayChanged_TIMEOUTS
 		t.noteResignation(i, why)
 		t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_Resigned{Resigned: &wirepb.Resigned{Seat: uint32(i)}}})
 	}
@@ -108,10 +109,8 @@ func (t *Table) resignAgain() bool {
 	if !t.policy.OpenEnded && !t.policy.Endings { // such a round ends if the deal has decided the hand
 		t.noteCause(game.ByResignation)
 	}
-	for i, s := range t.seats {
-		if s.Resigned != 0 {
-			t.withdraw(i)
-		}
+	for _, i := range t.standing().Withdrawals() {
+		t.withdraw(i)
 	}
 	t.forfeit()
 	return true

@@ -65,6 +65,7 @@ type round struct {
 	ending    wirepb.Ending // of the last finished hand
 	finalView []byte
 	unrated   bool // the game has said so of a hand
+	answered  bool // a player has answered a prompt; false below cluster level 14
 
 	fixedPlaces []uint32 // after the last hand; nil = they follow from the totals and the resignations
 }

@@ -130,6 +130,7 @@ func (t *Table) step() error {
 	}
 	h := t.scriptedHand()
 	a, _ := h.Pending()
+	late := h.Late(a)
 	step, err := t.install(h, a, 0)
 	if err != nil {
 		return err
@@ -145,6 +146,8 @@ func (t *Table) step() error {
 		t.noteCause(game.ByDeal)
 	case script.Resign:
 		t.noteWithdrawal(a.Seat)
+	case script.Timeout:
+		t.noteLate(late...)
 	}
 	return nil
 }

@@ -21,6 +21,8 @@ type seat struct {
 	left   bool   // the player needs nothing more from the table
 
 	finishedOrder uint32 // what Resigned would have been when the rules finished the seat; 0 below cluster level 13
+	fined         bool   // as in ending.Seat; false below cluster level 14, like lostOnTime
+	lostOnTime    bool
 
 	released uint64 // number of the Released event that it got while the others played on; 0 = none
 

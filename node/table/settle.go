@@ -47,6 +47,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		Drawn:   t.pending[at].GetDrawn(),
 
 		Practice: t.policy.Unrated, // without time limits nobody can be compared, and friends play by their own rules
+		Unrated:  t.unratedReason() != "",
 		Mode:     t.mode(),
 		Bots:     game.Strength(t.timing.GetClock().GetStrength()),
 		Unstaked: t.scoring != "" || t.Correspondence(),
@@ -63,9 +64,8 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 	if r.Last {
 		r.Ending, r.View, _ = t.Conclusion()
 		r.Practice = r.Practice || t.unrated
-		for _, place := range t.places() {
-			r.Places = append(r.Places, int(place))
-		}
+		r.Places, r.LostOnTime = convert[int](t.places()), convert[int](t.lostOnTime())
+		t.addResignations(&r)
 	}
 	for _, s := range t.seats {
 		r.Players = append(r.Players, s.player)
@@ -76,7 +76,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		if r.Last {
 			r.RoundTotals = append(r.RoundTotals, s.total)
 		}
-		if r.Last && !r.Practice {
+		if r.Last && !r.Practice && !r.Unrated {
 			r.Totals = append(r.Totals, s.total)
 		}
 	}
@@ -105,7 +105,8 @@ func (t *Table) endRound() {
 	ending, view, _ := t.Conclusion()
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_RoundEnded{RoundEnded: &wirepb.RoundEnded{
 		Totals: t.totals(), Voided: t.voided, Reason: t.reason, Revealed: t.revealed(), Places: t.places(),
-		Ending: ending, View: view, Unrated: t.unrated, Drawn: t.offers.drawn, Aborted: t.offers.aborted,
+		Ending: ending, View: view, Drawn: t.offers.drawn, Aborted: t.offers.aborted,
+		Unrated: t.showsUnrated(), UnratedReason: t.unratedReason(), LostOnTime: t.lostOnTime(),
 	}}})
 }
 

@@ -190,6 +190,7 @@ func (t *Table) missed(i int, secret bool) {
 	if t.witness.late != nil {
 		t.witness.late = append(t.witness.late, Timeout{i, t.seats[i].Prompt.Number})
 	}
+	t.noteLate(i)
 	t.noteMoved(i)
 	if !secret {
 		t.seats[i].countMiss()

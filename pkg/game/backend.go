@@ -88,6 +88,7 @@ type WebhookResult struct {
 	ViewFormat string `json:",omitempty"` // of Webhook.View: ViewJSON or ViewBinary; "" = there is none
 	Drawn      bool   `json:",omitempty"` // as in HandResult
 	Aborted    bool   `json:",omitempty"` // as in VoidedRound
+	LostOnTime []int  `json:",omitempty"` // as in HandResult
 
 	// PlayerArrived and PlayerLeft have this, with Game, Queue, Hand, BackendKey, Reason, and their one player in Players.
 	Stay *Stay `json:",omitempty"`

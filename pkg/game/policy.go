@@ -50,6 +50,10 @@ type Policy struct {
 	Concludes bool
 	// RatedWaits makes rated tables follow AbsenceWait, so that no bot plays for a rating. It takes effect from cluster level 13 on.
 	RatedWaits bool
+
+	// BotStrengths lists the strengths at which the game's bots can play. A table rates its bots at the one that is nearest to the
+	// strength that the node passes to Think. Without any, a round with bots changes no rating, from cluster level 14 on.
+	BotStrengths []Strength
 }
 
 // MostHands returns the longest round at a table whose seats do not change.
@@ -91,6 +95,8 @@ func (p *Policy) check(seats int) error {
 		return fmt.Errorf("the increment is %v, want 0 to 24h", p.Increment)
 	case p.Absence != "" && p.Absence != AbsenceAutoPlay && p.Absence != AbsenceWait:
 		return fmt.Errorf("absence is %.64q, want %s or %s", p.Absence, AbsenceAutoPlay, AbsenceWait)
+	case slices.ContainsFunc(p.BotStrengths, func(s Strength) bool { return !s.Valid() }):
+		return fmt.Errorf("the bots' strengths are %v, want only %v", p.BotStrengths, Strengths())
 	case len(p.Teams) == 0:
 	case len(p.SeatTeams()) != seats || slices.Contains(p.SeatTeams(), 0) || slices.ContainsFunc(p.Teams, func(team []int) bool { return len(team) == 0 }):
 		return fmt.Errorf("the teams are %v, want each seat from 0 to %d in exactly one team, and no empty team", p.Teams, seats-1)

@@ -60,6 +60,13 @@ type HandResult struct {
 	View       []byte        // in the last hand: the game's final public view
 	JSON       bool          // as in Traits
 	Drawn      bool          // the players have agreed to a draw; from cluster level 12 on
+
+	// These are set from cluster level 14 on, and all but Unrated only in the last hand.
+	Unrated    bool  // the round has no Totals, even if its hands count for points
+	LostOnTime []int // seats, as in wirepb.RoundEnded
+	Resigned   []int // seats; each is rated as a side that finishes last alone
+	// SidePlaces comes with Resigned, and decides the ratings of the other seats instead of Places. The seats of a team share one.
+	SidePlaces []int
 }
 
 // HandLine is one line of a player's history.

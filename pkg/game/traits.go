@@ -72,6 +72,7 @@ func CheckTraits(g Game) error {
 // Resigner is a Hand that reacts when a player gives up the round. Without it, auto-play answers for the seat.
 type Resigner interface {
 	// Resign is called once per hand and resigned seat, also directly after later deals, and never after the hand is
-	// over. It must not fail. The hand may stop asking the seat, or end; then the round ends too.
+	// over. It must not fail. The hand may stop asking the seat, or end; then the round ends too. With Policy.EndsRound it
+	// ends only after a later call has ended another hand, which scores nothing.
 	Resign(seat int) (Step, error)
 }

@@ -63,6 +63,7 @@ type Case struct {
 type Exit struct {
 	Seat     int  `json:"seat"`
 	Resigned bool `json:"resigned,omitempty"`
+	Fined    bool `json:"fined,omitempty"` // the resignation has ended a hand
 }
 
 // Files lists the case files in a directory, sorted by name.
@@ -133,6 +134,9 @@ func (c *Case) check() error {
 	}
 	var out []int
 	for _, exit := range c.Out {
+		if exit.Fined && !exit.Resigned {
+			return fmt.Errorf("out: seat %d is fined, but has not resigned", exit.Seat)
+		}
 		out = append(out, exit.Seat)
 	}
 	if err := checkSeats(out, c.Seats); err != nil {

@@ -24,6 +24,7 @@ type Round struct {
 	least, most  int // seats
 	seats        [game.MaxSeats]ending.Seat
 	resignations int
+	ranking      []int // as in ending.Round
 	hand         handState
 }
 
@@ -58,7 +59,7 @@ func (c *Case) Round(g game.Game) (*Round, error) {
 	for _, exit := range c.Out {
 		if seat := &r.seats[exit.Seat]; exit.Resigned {
 			r.resignations++
-			seat.Resigned = r.resignations
+			seat.Resigned, seat.Fined = r.resignations, exit.Fined
 		} else {
 			seat.Finished, seat.Retired = r.resignations+1, true
 		}
@@ -75,7 +76,7 @@ func (r *Round) Out() (all []Exit) {
 			}
 		}
 		if seat := slices.IndexFunc(r.seats[:], func(s ending.Seat) bool { return s.Resigned == order }); seat >= 0 {
-			all = append(all, Exit{Seat: seat, Resigned: true})
+			all = append(all, Exit{Seat: seat, Resigned: true, Fined: r.seats[seat].Fined})
 		}
 	}
 	return all
@@ -115,7 +116,7 @@ func (r *Round) standing() ending.Round {
 	for seat := range seats {
 		seats[seat].Total = r.total(seat)
 	}
-	return ending.Round{Scoring: r.scoring, Seats: seats, Dealer: r.Setup.Dealer, Carried: r.Setup.Carried, Resumes: r.hand.resumes}
+	return ending.Round{Scoring: r.scoring, Seats: seats, Dealer: r.Setup.Dealer, Carried: r.Setup.Carried, Resumes: r.hand.resumes, Ranking: r.ranking}
 }
 
 // Deal starts the current hand, and tells it of the resignations in earlier hands.
@@ -125,8 +126,8 @@ func (r *Round) Deal(g game.Game) (Hand, error) {
 		return nil, err
 	}
 	r.noteCause(h, game.ByDeal)
-	for seat := range r.Setup.Seats {
-		if r.Gone(seat) && !r.Ended(h) {
+	for _, seat := range r.standing().Withdrawals() {
+		if !r.Ended(h) {
 			if _, err := h.Resign(seat); err != nil {
 				return nil, err
 			}
@@ -251,11 +252,15 @@ func (r *Round) Close(h game.Hand) (continues bool, err error) {
 	s.Hand, s.Totals, s.Carried, s.Dealer = s.Hand+1, slices.Clone(o.Totals), o.Carried, o.Result.NextDealer
 	for seat := range s.Seats {
 		r.seats[seat].Retired = r.seats[seat].Finished != 0
+		r.seats[seat].Fined = r.seats[seat].Fined || o.Fines(seat)
 		if s.OpenSeats {
 			r.closeStay(seat)
 		}
 	}
-	r.hand = handState{}
+	r.hand, r.ranking = handState{}, nil
+	if o.Ranked {
+		r.ranking = o.Places
+	}
 	return !o.Over, nil
 }
 

@@ -72,6 +72,12 @@ func valid(r game.HandResult) error {
 	if r.Places != nil && len(r.Places) != len(r.Players) || r.Teams != nil && len(r.Teams) != len(r.Players) {
 		return fmt.Errorf("%d players, %d places, %d teams", len(r.Players), len(r.Places), len(r.Teams))
 	}
+	if r.SidePlaces != nil && len(r.SidePlaces) != len(r.Players) {
+		return fmt.Errorf("%d players, %d places of sides", len(r.Players), len(r.SidePlaces))
+	}
+	if slices.ContainsFunc(r.Resigned, func(seat int) bool { return seat < 0 || seat >= len(r.Players) }) {
+		return fmt.Errorf("%d players, and the seats %v have resigned", len(r.Players), r.Resigned)
+	}
 	for seat, id := range r.Players {
 		if id != 0 && !r.Practice && slices.Contains(r.Players[:seat], id) {
 			return fmt.Errorf("player %d sits twice", id)

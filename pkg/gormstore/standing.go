@@ -90,14 +90,31 @@ func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 
 // merits returns what orders the seats of a rated round; more is better.
 func merits(r game.HandResult) []int64 {
-	if r.Places == nil {
+	places := r.Places
+	if r.SidePlaces != nil {
+		places = r.SidePlaces
+	}
+	if places == nil {
 		return r.Totals
 	}
-	all := make([]int64, len(r.Places))
-	for seat, place := range r.Places {
+	all := make([]int64, len(places))
+	for seat, place := range places {
 		all[seat] = -int64(place)
 	}
 	return all
+}
+
+// ratingsAfter rates a round once for the seats that have stayed, and once more for each that has resigned, with that seat last and
+// alone. The last place of a resigned seat therefore lifts no other.
+func ratingsAfter(r game.HandResult, before []rating.Rating) []rating.Rating {
+	order := merits(r)
+	after := rating.TeamRound(before, order, r.Teams)
+	for _, seat := range r.Resigned {
+		demoted := slices.Clone(order)
+		demoted[seat] = slices.Min(order) - 1
+		after[seat] = rating.TeamRound(before, demoted, r.Teams)[seat]
+	}
+	return after
 }
 
 // rate counts the rounds that end with hands in their players' ratings. The caller holds the locks of their rows.
@@ -144,7 +161,7 @@ func rate(tx *gorm.DB, hands []*unsettled) error {
 					before[seat] = known[key{int64(id), mode}].rating()
 				}
 			}
-			after := rating.TeamRound(before, merits(h.HandResult), h.Teams)
+			after := ratingsAfter(h.HandResult, before)
 			for seat, id := range h.Players {
 				if id == 0 {
 					continue

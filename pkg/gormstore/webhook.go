@@ -112,14 +112,14 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 			continue
 		}
 		result := game.WebhookResult{
-			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Rated: !h.Practice, Players: h.Players, Scores: h.Scores,
-			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn,
+			Game: h.Game, Mode: h.Mode, Queue: h.Queue, Stake: h.Stake, Hand: h.Key.Hand, Players: h.Players, Scores: h.Scores,
+			Teams: h.Teams, BackendKey: h.BackendKey, Drawn: h.Drawn, Rated: !h.Practice && !h.Unrated,
 		}
 		if enabled {
 			rows = append(rows, s.newResult(game.HandSettled, h.Key.Cluster, h.Key.Table, fmt.Sprint(h.Key.Hand), h.Finished, result))
 		}
 		if h.Last {
-			result.Scores, result.Places = h.RoundTotals, h.Places
+			result.Scores, result.Places, result.LostOnTime = h.RoundTotals, h.Places, h.LostOnTime
 			round := s.newResult(game.RoundEnded, h.Key.Cluster, h.Key.Table, "end", h.Finished, result)
 			s.conclude(&round, h.Ending, h.View, h.JSON)
 			rows, largest = append(rows, round), max(largest, len(h.View))

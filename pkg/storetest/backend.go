@@ -161,6 +161,7 @@ func testRoundEvents(t *testing.T, open Opener) {
 		r := result(table, 1, 1, 2, 3, 4)
 		r.Last, r.RoundTotals, r.Teams = true, r.Scores, []int{1, 2, 1, 2}
 		r.BackendKey, r.Ending, r.View = key, wirepb.Ending_ENDING_TIMEOUT, view
+		r.Unrated, r.LostOnTime = true, []int{2}
 		voided := game.VoidedRound{Cluster: "c1", Table: table + 1, BackendKey: key, Reason: "rain", View: []byte("{}"), JSON: true}
 		if err := errors.Join(s.Settle(ctx, r), rounds.VoidRound(ctx, voided)); err != nil {
 			t.Fatal(err)
@@ -177,6 +178,9 @@ func testRoundEvents(t *testing.T, open Opener) {
 		e, err := rounds.RoundEvent(ctx, table)
 		if r := e.Result; err != nil || r.BackendKey != "match-7" || r.Ending != "timeout" || r.ViewFormat != game.ViewBinary || len(r.Teams) != 4 || !bytes.Equal(e.View, view) {
 			t.Errorf("table %d: %+v with a view of %d bytes, %v", table, r, len(e.View), err)
+		}
+		if e.Result.Rated || !slices.Equal(e.Result.LostOnTime, []int{2}) {
+			t.Errorf("table %d: %+v, want an unrated round that seat 2 has lost on time", table, e.Result)
 		}
 		e, err = rounds.RoundEvent(ctx, table+1)
 		want := game.WebhookResult{BackendKey: "match-7", Ending: "voided", Reason: "rain", ViewFormat: game.ViewJSON}

@@ -79,6 +79,9 @@ const (
 
 	// Resilience is every replicated format that release 0.6.0 cannot read.
 	Resilience Feature = 14
+	// FairResults rate the players that stay apart from those that resign, fine a resignation once, and name losses on time. They
+	// come with unrated queues and the declared strength of bots.
+	FairResults Feature = Resilience
 )
 
 const (

@@ -167,6 +167,8 @@ class Game(ABC, Generic[S, M]):
     open_seats: bool = False  # players come and go between hands by default; it excludes teams
     draw_offers: bool = False  # the players can end a hand with equal scores by agreement
     perfect_information: bool = False  # nothing is hidden, so a player can abort before moving
+    # "middle" is an average player. Without a strength, a round with bots changes no rating.
+    bot_strength: Literal["weak", "middle", "strong"] | None = None
     options: Sequence[Option] = ()
     partial_moves: bool = False  # moves may be incomplete, and move validates its input
 
@@ -235,7 +237,11 @@ class Game(ABC, Generic[S, M]):
         raise NotImplementedError
 
     def unrated(self, state: S) -> bool:
-        """Report whether the result of a finished hand must leave the ratings unchanged."""
+        """Report whether the result of a finished hand must leave the ratings unchanged.
+
+        It is not called if a resignation or a loss on time leaves the hand without a result, so
+        that quitting is never free. A casual queue sets "rated": false instead.
+        """
         raise NotImplementedError
 
     def after_hand(self, table: Table, state: S, ending: Ending) -> Outcome | None:
@@ -315,6 +321,7 @@ _SHAPES: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "help": ("a str", lambda value: isinstance(value, str)),
     "hands": ("an int", lambda value: type(value) is int),
     "teams": ("lists of seats", lambda v: _all(v, lambda t: _all(t, lambda s: type(s) is int))),
+    "bot_strength": ('"weak", "middle" or "strong"', lambda v: v in ("weak", "middle", "strong")),
 }
 
 
@@ -463,7 +470,7 @@ def _present(members: dict[str, Any]) -> dict[str, Any]:
 _SETTINGS = (
     *("name", "title", "help", "min_seats", "max_seats", "version", "scoring", "partial_moves"),
     *("limit_ms", "reserve_ms", "increment_ms", "hands", "teams", "absence"),
-    *("untimed_rooms", "hidden_clocks", "no_spectators"),
+    *("untimed_rooms", "hidden_clocks", "no_spectators", "bot_strength"),
 )
 
 

@@ -158,6 +158,8 @@ export interface Settings<O extends Options = Options> {
   drawOffers?: boolean;
   /** The game hides nothing from any seat, so a player can abort the round before moving. */
   perfectInformation?: boolean;
+  /** How well the bot plays, where "middle" is an average player. Without it, a round with bots changes no rating. */
+  botStrength?: "weak" | "middle" | "strong";
   options?: O;
 }
 
@@ -197,7 +199,10 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
   expire?(table: Table<O>, state: S): Awaitable<void>;
   /** Throws Reject if a table cannot start with these seats, options and data. Without it, only a backend can pass data. */
   validate?(table: Table<O>): Awaitable<void>;
-  /** Reports whether the result of a finished hand must leave the ratings unchanged. */
+  /**
+   * Reports whether the result of a finished hand must leave the ratings unchanged. It is not called if a resignation or a loss on
+   * time leaves the hand without a result, so that quitting is never free. A casual queue sets `"rated": false` instead.
+   */
   unrated?(state: S): Awaitable<boolean>;
   /**
    * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only
@@ -246,15 +251,16 @@ const OPTIONAL = ["moves", "bot", "timeout", "resign", "stage"] as const;
 const ROUND_SETTINGS = ["openSeats", "drawOffers", "perfectInformation"] as const;
 const SETTINGS = [
   "name", "title", "help", "minSeats", "maxSeats", "version", "scoring", "limitMs", "reserveMs", "incrementMs", "hands", "teams", "absence",
-  "untimedRooms", "hiddenClocks", "noSpectators",
+  "untimedRooms", "hiddenClocks", "noSpectators", "botStrength",
 ] as const;
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const isTeam = (value: unknown): boolean => Array.isArray(value) && value.every(Number.isInteger);
-/** The types of settings whose names a game written for release 0.3.0 may use for its own constants. */
+/** The types of settings whose names a game written for an earlier release may use for its own constants. */
 const SHAPES: Record<string, [string, (value: unknown) => boolean]> = {
   title: ["a string", isText], help: ["a string", isText], hands: ["a whole number", Number.isInteger],
   teams: ["an array of arrays of seats", (value) => Array.isArray(value) && value.every(isTeam)],
+  botStrength: ['"weak", "middle" or "strong"', (value) => value === "weak" || value === "middle" || value === "strong"],
 };
 
 /** @internal For adapters: marks a timeout function that plays for the seat, so that a correspondence match resigns the seat instead. */

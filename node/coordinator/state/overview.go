@@ -206,7 +206,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				Title: declared.GetTitle(), Help: help, Teams: queueconfig.Teams(declared, cmp.Or(mode.GetSeats(), queueconfig.DefaultSeats)),
 				UntimedRooms: declared.GetUntimedRooms(), TakesData: declared.GetTakesData(), OpenSeats: mode.GetOpen(), OpenEnded: queueconfig.OpenEnded(mode),
 			})
-			if !q.GetUntimed() && !mode.GetOpen() {
+			if !q.GetUntimed() && !q.GetUnrated() && !mode.GetOpen() {
 				info.Rated = true
 			}
 			info.StartAfterMs = max(info.StartAfterMs, queueconfig.StartAfter(q, mode))

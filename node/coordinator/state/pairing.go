@@ -95,9 +95,9 @@ func (s *State) sendTable(shard game.GroupID, paired []*tickets.Ticket, bots int
 func (s *State) describe(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte) *linkpb.CreateTable {
 	id, after := s.outboxes.Of(shard).Number(1)
 	key, play := paired[0].Key, paired[0].Play
-	rated := play == nil || play.GetOrder().GetRated()
+	rated := play.GetOrder().GetRated()
 	if play == nil {
-		play = s.config.Play(key.ModeKey)
+		play, rated = s.config.Play(key.ModeKey), !s.config.Queue(key.Queue).GetUnrated()
 	}
 	seating := tickets.Seating{
 		Tickets: paired, Bots: bots, Declared: s.config.Declaration(play.GetGame()), Random: derive(seed, "seats", id),

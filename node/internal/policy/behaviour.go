@@ -113,6 +113,13 @@ type Behaviour struct {
 	// TracksPresence means that a return ends the auto-play of an absence, and that a draw offer ends with any move that the clock makes.
 	// An open table counts idle time from a player's last hand, gives the reason of a release, and reports its attendance.
 	TracksPresence bool
+	// FairResults means that the players who stay are rated apart from those who resign, that a round without a contest is unrated,
+	// that a resignation is fined once, and that the result names the losses on time.
+	FairResults bool
+	// UnratedBots means that the game declares no strength for its bots, so a round with one changes no rating.
+	UnratedBots bool
+	// TimeoutDecides means that the rules have a timeout function, which can end a hand against a seat without a forfeit.
+	TimeoutDecides bool
 }
 
 // Of returns the behaviour of a stored policy. Each cluster level adds to that of the one before.
@@ -142,6 +149,8 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 	if r := t.GetRounds(); r != nil {
 		b.Remembers, b.OpenEnded, b.DrawOffers, b.Aborts, b.Open = true, r.OpenEnded, r.DrawOffers, r.Aborts, r.Open
 		b.NoStandIn, b.Endings, b.TracksPresence = b.Sleeps, r.Endings, r.TracksPresence
+		b.FairResults, b.UnratedBots = r.FairResults, r.UnratedBots
+		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
 	}
 	if b.Open != nil { // absent players are sat out instead
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0

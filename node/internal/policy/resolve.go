@@ -96,6 +96,19 @@ func Resolve(t *tablepb.Timing, g Game, spec *linkpb.CreateTable, level uint32) 
 		t.Rounds.Endings = versions.Endings.At(level)
 		t.Rounds.TracksPresence = versions.Returns.At(level)
 	}
+	if versions.FairResults.At(level) {
+		t.Rounds.FairResults, t.Rounds.UnratedBots = true, len(declared.BotStrengths) == 0
+		c.Strength = uint32(botStrength(declared.BotStrengths, game.Strength(c.Strength)))
+	}
+}
+
+// botStrength returns the declared strength that is nearest to the node's, or the weaker of two. Without any, it returns the node's.
+func botStrength(declared []game.Strength, node game.Strength) game.Strength {
+	if len(declared) == 0 {
+		return node
+	}
+	distance := func(s game.Strength) game.Strength { return max(s, node) - min(s, node) }
+	return slices.MinFunc(declared, func(a, b game.Strength) int { return cmp.Or(cmp.Compare(distance(a), distance(b)), cmp.Compare(a, b)) })
 }
 
 // rounds returns the part of a policy that versions.Rounds adds.

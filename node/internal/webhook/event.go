@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"teahouse/pkg/game"
@@ -63,6 +64,8 @@ type Seat struct {
 	Team     int           `json:"team,omitempty"`
 	Score    int64         `json:"score"`
 	Place    int           `json:"place,omitempty"`
+
+	LostOnTime bool `json:"lost_on_time,omitempty"`
 }
 
 // ResultOf returns the data of an event.
@@ -86,6 +89,7 @@ func ResultOf(e game.Webhook, users subjects) Result {
 	for i, score := range r.Scores {
 		id := r.Players[i]
 		seat := Seat{Player: id, Issuer: users[id].Issuer, Subject: users[id].Subject, ObjectID: users[id].ObjectID, Bot: id == 0, Score: score}
+		seat.LostOnTime = slices.Contains(r.LostOnTime, i)
 		if i < len(r.Places) {
 			seat.Place = r.Places[i]
 		}

@@ -1845,6 +1845,8 @@ type Rounds struct {
 	Open           *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"`                                            // absent = the seats never change
 	Endings        bool                   `protobuf:"varint,5,opt,name=endings,proto3" json:"endings,omitempty"`                                     // level 13: as in game.Setup
 	TracksPresence bool                   `protobuf:"varint,6,opt,name=tracks_presence,json=tracksPresence,proto3" json:"tracks_presence,omitempty"` // level 13: see policy.Behaviour
+	FairResults    bool                   `protobuf:"varint,7,opt,name=fair_results,json=fairResults,proto3" json:"fair_results,omitempty"`          // level 14: see policy.Behaviour, like unrated_bots
+	UnratedBots    bool                   `protobuf:"varint,8,opt,name=unrated_bots,json=unratedBots,proto3" json:"unrated_bots,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1917,6 +1919,20 @@ func (x *Rounds) GetEndings() bool {
 func (x *Rounds) GetTracksPresence() bool {
 	if x != nil {
 		return x.TracksPresence
+	}
+	return false
+}
+
+func (x *Rounds) GetFairResults() bool {
+	if x != nil {
+		return x.FairResults
+	}
+	return false
+}
+
+func (x *Rounds) GetUnratedBots() bool {
+	if x != nil {
+		return x.UnratedBots
 	}
 	return false
 }
@@ -3509,6 +3525,7 @@ type Table struct {
 	EndReason     string   `protobuf:"bytes,170,opt,name=end_reason,json=endReason,proto3" json:"end_reason,omitempty"`      // a game.EndReason, while a hand that is over waits for its script's conclusion
 	EndSeats      []uint32 `protobuf:"varint,171,rep,packed,name=end_seats,json=endSeats,proto3" json:"end_seats,omitempty"` // the seats that have caused it
 	Places        []uint32 `protobuf:"varint,172,rep,packed,name=places,proto3" json:"places,omitempty"`                     // of the round; absent = they follow from the totals and the resignations
+	Answered      bool     `protobuf:"varint,190,opt,name=answered,proto3" json:"answered,omitempty"`                        // level 14: a player has answered a prompt in this round
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3975,6 +3992,13 @@ func (x *Table) GetPlaces() []uint32 {
 		return x.Places
 	}
 	return nil
+}
+
+func (x *Table) GetAnswered() bool {
+	if x != nil {
+		return x.Answered
+	}
+	return false
 }
 
 // Roster is what an open table has beyond its seats. An archive has only shown.
@@ -5146,6 +5170,9 @@ type Seat struct {
 	// Level 13.
 	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // what resigned would have been when the seat finished
 	AutoChosen    bool   `protobuf:"varint,171,opt,name=auto_chosen,json=autoChosen,proto3" json:"auto_chosen,omitempty"`          // the player has asked for the auto-play that is on
+	// Level 14.
+	Fined         bool `protobuf:"varint,190,opt,name=fined,proto3" json:"fined,omitempty"`                               // as in ending.Seat
+	LostOnTime    bool `protobuf:"varint,191,opt,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"` // see teahouse.v1.RoundEnded
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5477,6 +5504,20 @@ func (x *Seat) GetFinishedOrder() uint32 {
 func (x *Seat) GetAutoChosen() bool {
 	if x != nil {
 		return x.AutoChosen
+	}
+	return false
+}
+
+func (x *Seat) GetFined() bool {
+	if x != nil {
+		return x.Fined
+	}
+	return false
+}
+
+func (x *Seat) GetLostOnTime() bool {
+	if x != nil {
+		return x.LostOnTime
 	}
 	return false
 }
@@ -5977,7 +6018,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\achecked\x18\f \x01(\bR\achecked\x12\x1a\n" +
 	"\bbudgeted\x182 \x01(\bR\bbudgeted\x121\n" +
 	"\x06pinned\x18< \x01(\v2\x19.teahouse.table.v1.PinnedR\x06pinned\x121\n" +
-	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\xd4\x01\n" +
+	"\x06rounds\x18\r \x01(\v2\x19.teahouse.table.v1.RoundsR\x06rounds\"\x9a\x02\n" +
 	"\x06Rounds\x12\x1d\n" +
 	"\n" +
 	"open_ended\x18\x01 \x01(\bR\topenEnded\x12\x1f\n" +
@@ -5986,7 +6027,9 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06aborts\x18\x03 \x01(\bR\x06aborts\x12/\n" +
 	"\x04open\x18\x04 \x01(\v2\x1b.teahouse.link.v1.OpenSeatsR\x04open\x12\x18\n" +
 	"\aendings\x18\x05 \x01(\bR\aendings\x12'\n" +
-	"\x0ftracks_presence\x18\x06 \x01(\bR\x0etracksPresence\"J\n" +
+	"\x0ftracks_presence\x18\x06 \x01(\bR\x0etracksPresence\x12!\n" +
+	"\ffair_results\x18\a \x01(\bR\vfairResults\x12!\n" +
+	"\funrated_bots\x18\b \x01(\bR\vunratedBots\"J\n" +
 	"\x06Pinned\x12\x18\n" +
 	"\ascoring\x18\x01 \x01(\tR\ascoring\x12\x12\n" +
 	"\x04json\x18\x02 \x01(\bR\x04json\x12\x12\n" +
@@ -6121,7 +6164,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06paused\x18\x06 \x01(\bR\x06paused\x12\x18\n" +
 	"\aplayers\x18\a \x03(\x04R\aplayers\x12\x1a\n" +
 	"\brevision\x18\b \x01(\x04R\brevision\x12\x15\n" +
-	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\xe8\x0f\n" +
+	"\x06due_ms\x18\t \x01(\x04R\x05dueMs\"\x85\x10\n" +
 	"\x05Table\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\fR\x06secret\x12\x12\n" +
@@ -6195,7 +6238,8 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\n" +
 	"end_reason\x18\xaa\x01 \x01(\tR\tendReason\x12\x1c\n" +
 	"\tend_seats\x18\xab\x01 \x03(\rR\bendSeats\x12\x17\n" +
-	"\x06places\x18\xac\x01 \x03(\rR\x06places\"\xab\x06\n" +
+	"\x06places\x18\xac\x01 \x03(\rR\x06places\x12\x1b\n" +
+	"\banswered\x18\xbe\x01 \x01(\bR\banswered\"\xab\x06\n" +
 	"\x06Roster\x127\n" +
 	"\n" +
 	"bystanders\x18\x01 \x03(\v2\x17.teahouse.table.v1.SeatR\n" +
@@ -6302,7 +6346,7 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\blimit_ms\x18\x03 \x01(\rR\alimitMs\x12\x1d\n" +
 	"\n" +
 	"reserve_ms\x18\x04 \x01(\rR\treserveMs\x120\n" +
-	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xa3\t\n" +
+	"\x06clocks\x18\x05 \x03(\v2\x18.teahouse.table.v1.TimerR\x06clocks\"\xdd\t\n" +
 	"\x04Seat\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -6354,7 +6398,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x04stay\x18$ \x01(\v2\x17.teahouse.table.v1.StayR\x04stay\x12&\n" +
 	"\x0efinished_order\x18\xaa\x01 \x01(\rR\rfinishedOrder\x12 \n" +
 	"\vauto_chosen\x18\xab\x01 \x01(\bR\n" +
-	"autoChosen\"\xa8\x02\n" +
+	"autoChosen\x12\x15\n" +
+	"\x05fined\x18\xbe\x01 \x01(\bR\x05fined\x12!\n" +
+	"\flost_on_time\x18\xbf\x01 \x01(\bR\n" +
+	"lostOnTime\"\xa8\x02\n" +
 	"\x06Prompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
 	"\x06serial\x18\x02 \x01(\rR\x06serial\x12\x1b\n" +

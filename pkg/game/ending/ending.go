@@ -23,6 +23,8 @@ type Round struct {
 	Carried []byte // as in game.Setup
 	Penalty int64  // what a seat pays to each other for giving up a zero-sum hand; 0 = 1
 
+	// Ranking is the places that the rules gave after the previous hand; nil = none.
+	Ranking []int
 	// Resumes means that a resignation may end this hand without ending the round, as when the last opponent in the hand folds.
 	Resumes bool
 	// Legacy marks a table that was created below cluster level 13. Its places follow from its totals alone.
@@ -39,6 +41,8 @@ type Seat struct {
 	Resigned, Finished int
 	// Retired means that the seat finished in an earlier hand.
 	Retired bool
+	// Fined means that the seat's resignation has ended an earlier hand. A second hand that it ends scores nothing.
+	Fined bool
 }
 
 // Cause is what has ended a hand. The zero value stands for a move, a timeout or the end of a phase.
@@ -52,7 +56,7 @@ type Outcome struct {
 	game.Ending
 	Result game.Result // with the table's scores if the hand is Cut, and with the rules' conclusion
 	Earned []int64     // by seat, before the stake; nil if the hand does not count
-	Cut    bool        // the hand has no result of its own
+	Cut    bool        // the hand has no result of its own, or one that would fine a resignation again
 
 	Carried []byte // for the next hand
 	Reused  bool   // a shortened hand passes on the value that it was dealt with, which players may have seen, and no Conclusion says so
@@ -82,15 +86,49 @@ func (r Round) End(h game.Hand, c Cause) (Outcome, error) {
 			return Outcome{}, err
 		}
 	}
+	if r.finesAgain(&o) && r.allFined(o.Resigned) && r.Ranking != nil { // the rules may have counted the second fine in their places
+		o.Places, o.Ranked = r.Ranking, true
+	}
 	o.Conceded = !cancelled && r.conceded(&o)
 	o.Over = cancelled || o.Conceded || o.Result.EndsRound
+	o.Reused = o.Reused && !o.Over
 	return o, nil
+}
+
+// Fines reports whether the hand has made a seat pay for its resignation.
+func (o *Outcome) Fines(seat int) bool {
+	return o.Reason == game.ByResignation && slices.Contains(o.Seats, seat)
+}
+
+// finesAgain reports whether only resignations that have been paid for have ended the hand.
+func (r Round) finesAgain(o *Outcome) bool {
+	return o.Reason == game.ByResignation && len(o.Seats) > 0 && r.allFined(o.Seats)
+}
+
+func (r Round) allFined(seats []int) bool {
+	return !slices.ContainsFunc(seats, func(seat int) bool { return !r.Seats[seat].Fined })
+}
+
+// Withdrawals returns the resigned seats in the order in which a new hand learns of them. Fined seats come last, so that they do not
+// end the hand before another seat has paid.
+func (r Round) Withdrawals() []int {
+	var unfined, fined []int
+	for seat, s := range r.Seats {
+		if s.Fined {
+			fined = append(fined, seat)
+		} else if s.Resigned != 0 {
+			unfined = append(unfined, seat)
+		}
+	}
+	return append(unfined, fined...)
 }
 
 // score takes the hand's result, or scores a hand that has none.
 func (r Round) score(h game.Hand, o *Outcome) (err error) {
 	result, over := h.Result()
 	switch {
+	case r.finesAgain(o):
+		result, over = game.Result{Scores: r.equalScores(), NextDealer: r.Dealer, Carry: r.Carried}, false
 	case !over && o.Reason == game.ByDraw:
 		result = game.Result{Scores: r.equalScores(), NextDealer: (r.Dealer + 1) % len(r.Seats), Carry: r.Carried}
 	case !over && len(o.Seats) > 0:

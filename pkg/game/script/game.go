@@ -82,6 +82,13 @@ func build(d Description) (g *Game, err error) {
 		View:   func(*none, int) none { return none{} },
 		Result: func(*none) ([]int64, bool) { return nil, false },
 	}
+	if d.BotStrength != "" {
+		def.BotStrength, err = game.ParseStrength(d.BotStrength)
+		if err != nil {
+			return nil, fmt.Errorf("script: bot_strength is %.64q, want weak, middle or strong", d.BotStrength)
+		}
+		d.BotStrength = ""
+	}
 	if d.Moves || d.Bot {
 		def.Moves = func(*none, int) []none { return nil }
 	}

@@ -93,6 +93,9 @@ func (h *Hand) Pending() (a Action, ok bool) {
 	return h.pending[0].Action, true
 }
 
+// Late returns the seats that a pending Timeout is for, and nil for any other action.
+func (h *Hand) Late(a Action) []int { return h.find(a).late.List() }
+
 // Install adopts the position that a Task has computed for this revision: for the move of a seat, or for the oldest pending
 // action. After an error the hand is unchanged.
 func (h *Hand) Install(a Action, delta, state []byte) (game.Step, error) {

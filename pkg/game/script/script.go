@@ -70,6 +70,8 @@ type Description struct {
 
 	// Checks says that the worker answers the check request. A table does not keep it.
 	Checks bool `json:"check,omitempty"`
+	// BotStrength names typed.Game.BotStrength. A table keeps it in its policy instead, because release 0.6.0 would drop the key.
+	BotStrength string `json:"bot_strength,omitempty"`
 
 	Declaration
 	// Warnings are likely mistakes in the script, for its author. A table does not keep them.
@@ -196,6 +198,9 @@ type Position struct {
 
 	Finished    []int `json:"finished_seats"`
 	NoIncrement bool  `json:"no_increment"` // after Move
+
+	// Release is a checksum of the files of the script, which the Worker sets; 0 = unknown.
+	Release uint64 `json:"-"`
 }
 
 // Prompt holds the terms on which an active seat moves; see typed.Prompt.

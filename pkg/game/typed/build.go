@@ -37,6 +37,9 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 			OpenSeats: def.OpenSeats, DrawOffers: def.DrawOffers, PerfectInformation: def.PerfectInformation,
 		},
 	}
+	if def.BotStrength != 0 {
+		g.policy.BotStrengths = []game.Strength{def.BotStrength}
+	}
 	for _, team := range def.Teams {
 		g.policy.Teams = append(g.policy.Teams, slices.Clone(team))
 	}

@@ -47,6 +47,8 @@ type Game[S, M, V any] struct {
 	Absence                                   game.Absence
 	UntimedRooms, HiddenClocks, NoSpectators  bool
 	OpenSeats, DrawOffers, PerfectInformation bool
+	// BotStrength says how well the bot plays, where game.Middle is an average player. Without it, a round with bots changes no rating.
+	BotStrength game.Strength
 	// Options are the rules that queues and rooms can set; see Number, Bool and Choice.
 	Options []game.Option
 
@@ -88,7 +90,8 @@ type Game[S, M, V any] struct {
 	// Validate says why a table cannot start with these seats, options and data. The room's host or the backend is shown
 	// the error's text. Without it, only a backend can pass data.
 	Validate func(t Table) error
-	// Unrated reports whether the result of a finished hand must leave the ratings unchanged.
+	// Unrated reports whether the result of a finished hand must leave the ratings unchanged. It is not called if a resignation
+	// or a loss on time leaves the hand without a result, so that quitting is never free. A casual queue sets "rated": false instead.
 	Unrated func(s *S) bool
 	// AfterHand is called once for each hand, whatever has ended it, unless the table is voided. s may have no result. With this
 	// function Hands is only a limit, which is game.MaxRoundHands by default. It needs cluster level 13.

@@ -109,7 +109,8 @@ func (*sichuan) Traits() game.Traits { return game.Traits{Policy: &policy} }
 // policy shows the clocks, because secret prompts use no reserve.
 var policy = game.Policy{
 	Title: "Sichuan mahjong", Help: "Give up one suit, then complete four sets and a pair, or seven pairs. Play goes on after the first win.",
-	Absence: game.AbsenceAutoPlay, // three players must not wait for one
+	Absence:      game.AbsenceAutoPlay, // three players must not wait for one
+	BotStrengths: game.Strengths(),
 }
 
 // newest is what Version returns: see there.

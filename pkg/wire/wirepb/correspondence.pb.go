@@ -104,6 +104,7 @@ type Match struct {
 	Drawn        bool     `protobuf:"varint,20,opt,name=drawn,proto3" json:"drawn,omitempty"` // as in RoundEnded, like aborted
 	Aborted      bool     `protobuf:"varint,21,opt,name=aborted,proto3" json:"aborted,omitempty"`
 	RatingChange *int64   `protobuf:"zigzag64,22,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // as in HandLine
+	LostOnTime   []uint32 `protobuf:"varint,27,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`      // as in RoundEnded
 	// These describe any match.
 	Rated         bool   `protobuf:"varint,23,opt,name=rated,proto3" json:"rated,omitempty"`
 	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                              // chat messages that the player has not read
@@ -295,6 +296,13 @@ func (x *Match) GetRatingChange() int64 {
 		return *x.RatingChange
 	}
 	return 0
+}
+
+func (x *Match) GetLostOnTime() []uint32 {
+	if x != nil {
+		return x.LostOnTime
+	}
+	return nil
 }
 
 func (x *Match) GetRated() bool {
@@ -973,7 +981,7 @@ var File_pkg_wire_wirepb_correspondence_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\n" +
-	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xdc\x06\n" +
+	"$pkg/wire/wirepb/correspondence.proto\x12\vteahouse.v1\x1a\x1fpkg/wire/wirepb/challenge.proto\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\xfe\x06\n" +
 	"\x05Match\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x14\n" +
 	"\x05table\x18\x02 \x01(\x04R\x05table\x12.\n" +
@@ -997,7 +1005,9 @@ const file_pkg_wire_wirepb_correspondence_proto_rawDesc = "" +
 	"\rended_unix_ms\x18\x13 \x01(\x03R\vendedUnixMs\x12\x14\n" +
 	"\x05drawn\x18\x14 \x01(\bR\x05drawn\x12\x18\n" +
 	"\aaborted\x18\x15 \x01(\bR\aaborted\x12(\n" +
-	"\rrating_change\x18\x16 \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12\x14\n" +
+	"\rrating_change\x18\x16 \x01(\x12H\x00R\fratingChange\x88\x01\x01\x12 \n" +
+	"\flost_on_time\x18\x1b \x03(\rR\n" +
+	"lostOnTime\x12\x14\n" +
 	"\x05rated\x18\x17 \x01(\bR\x05rated\x12\x16\n" +
 	"\x06unread\x18\x18 \x01(\rR\x06unread\x12\"\n" +
 	"\x03out\x18\x19 \x01(\x0e2\x10.teahouse.v1.OutR\x03out\x12!\n" +

@@ -966,6 +966,7 @@ type Hello struct {
 	ViewDeltas    *bool                  `protobuf:"varint,3,opt,name=view_deltas,json=viewDeltas,proto3,oneof" json:"view_deltas,omitempty"` // the client understands Push.coding; ignored in the JSON subprotocol
 	JsonViews     *bool                  `protobuf:"varint,4,opt,name=json_views,json=jsonViews,proto3,oneof" json:"json_views,omitempty"`    // in the JSON subprotocol: send payloads as objects, and final views as JSON values
 	OpenTables    *bool                  `protobuf:"varint,5,opt,name=open_tables,json=openTables,proto3,oneof" json:"open_tables,omitempty"` // the client understands Seating; without it, the player is never sent to an open table
+	TableMoves    *bool                  `protobuf:"varint,6,opt,name=table_moves,json=tableMoves,proto3,oneof" json:"table_moves,omitempty"` // the client takes a Released with the reason "moved" for no ending; without it, that event is deferred
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1031,6 +1032,13 @@ func (x *Hello) GetJsonViews() bool {
 func (x *Hello) GetOpenTables() bool {
 	if x != nil && x.OpenTables != nil {
 		return *x.OpenTables
+	}
+	return false
+}
+
+func (x *Hello) GetTableMoves() bool {
+	if x != nil && x.TableMoves != nil {
+		return *x.TableMoves
 	}
 	return false
 }
@@ -1899,7 +1907,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\x03bye\x18\b \x01(\v2\x10.teahouse.v1.ByeH\x00R\x03bye\x127\n" +
 	"\n" +
 	"going_away\x18\t \x01(\v2\x16.teahouse.v1.GoingAwayH\x00R\tgoingAwayB\x06\n" +
-	"\x04body\"\xd8\x01\n" +
+	"\x04body\"\x8e\x02\n" +
 	"\x05Hello\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
 	"\x06client\x18\x02 \x01(\tR\x06client\x12$\n" +
@@ -1908,10 +1916,13 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\n" +
 	"json_views\x18\x04 \x01(\bH\x01R\tjsonViews\x88\x01\x01\x12$\n" +
 	"\vopen_tables\x18\x05 \x01(\bH\x02R\n" +
-	"openTables\x88\x01\x01B\x0e\n" +
+	"openTables\x88\x01\x01\x12$\n" +
+	"\vtable_moves\x18\x06 \x01(\bH\x03R\n" +
+	"tableMoves\x88\x01\x01B\x0e\n" +
 	"\f_view_deltasB\r\n" +
 	"\v_json_viewsB\x0e\n" +
-	"\f_open_tables\"\x96\x01\n" +
+	"\f_open_tablesB\x0e\n" +
+	"\f_table_moves\"\x96\x01\n" +
 	"\aWelcome\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x18\n" +
 	"\agateway\x18\x02 \x01(\tR\agateway\x12!\n" +

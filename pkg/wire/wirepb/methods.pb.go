@@ -2934,7 +2934,7 @@ type QueueInfo struct {
 	OpenToBots      bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`              // player-owned bots may join
 	StartAfterMs    uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"`        // wait before a table starts with at least ModeInfo.min_seats players
 	TurnMs          uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                            // of a correspondence queue: the time for a turn
-	Rated           bool                   `protobuf:"varint,13,opt,name=rated,proto3" json:"rated,omitempty"`                                            // its rounds change ratings, except at open tables
+	Rated           bool                   `protobuf:"varint,13,opt,name=rated,proto3" json:"rated,omitempty"`                                            // its rounds change ratings, except at open tables and with RoundEnded.unrated
 	RatedChallenges bool                   `protobuf:"varint,14,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // of a correspondence queue: a challenge that names it can be rated
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache

@@ -3751,13 +3751,19 @@ type RoundEnded struct {
 	Voided   bool                   `protobuf:"varint,2,opt,name=voided,proto3" json:"voided,omitempty"`    // the round was aborted, and its unfinished hand does not count
 	Revealed []*Revealed            `protobuf:"bytes,3,rep,name=revealed,proto3" json:"revealed,omitempty"` // of the last 16 hands; HandArchive.committed_seed has the earlier seeds
 	// Final places by seat, 1 = best. Absent in a zero-sum round without resignations, which totals decide.
-	Places        []uint32 `protobuf:"varint,4,rep,packed,name=places,proto3" json:"places,omitempty"`
-	Reason        string   `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"` // why the round was voided, as plain text for the players; may be empty
-	Ending        Ending   `protobuf:"varint,6,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
-	View          []byte   `protobuf:"bytes,7,opt,name=view,proto3" json:"view,omitempty"`         // the game's final public view; may be absent
-	Unrated       bool     `protobuf:"varint,8,opt,name=unrated,proto3" json:"unrated,omitempty"`  // the game has declared the result unrated
-	Drawn         bool     `protobuf:"varint,9,opt,name=drawn,proto3" json:"drawn,omitempty"`      // as in the last HandEnded
-	Aborted       bool     `protobuf:"varint,10,opt,name=aborted,proto3" json:"aborted,omitempty"` // with voided: a player has aborted the round, or has never moved in a queue's match
+	Places  []uint32 `protobuf:"varint,4,rep,packed,name=places,proto3" json:"places,omitempty"`
+	Reason  string   `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"` // why the round was voided, as plain text for the players; may be empty
+	Ending  Ending   `protobuf:"varint,6,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
+	View    []byte   `protobuf:"bytes,7,opt,name=view,proto3" json:"view,omitempty"`         // the game's final public view; may be absent
+	Unrated bool     `protobuf:"varint,8,opt,name=unrated,proto3" json:"unrated,omitempty"`  // the round changes no rating; rooms, open tables and untimed tables need not say so
+	Drawn   bool     `protobuf:"varint,9,opt,name=drawn,proto3" json:"drawn,omitempty"`      // as in the last HandEnded
+	Aborted bool     `protobuf:"varint,10,opt,name=aborted,proto3" json:"aborted,omitempty"` // with voided: a player has aborted the round, or has never moved in a queue's match
+	// With unrated: "queue" = the queue is unrated, "bots" = a bot without a declared strength has played, "idle" = no player has
+	// moved. Empty = the game has declared the result unrated.
+	UnratedReason string `protobuf:"bytes,11,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"`
+	// The seats that a missed deadline has resigned, or whose timeout has ended the last hand and left them behind. Ending can
+	// have any value but ENDING_VOIDED.
+	LostOnTime    []uint32 `protobuf:"varint,12,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3860,6 +3866,20 @@ func (x *RoundEnded) GetAborted() bool {
 		return x.Aborted
 	}
 	return false
+}
+
+func (x *RoundEnded) GetUnratedReason() string {
+	if x != nil {
+		return x.UnratedReason
+	}
+	return ""
+}
+
+func (x *RoundEnded) GetLostOnTime() []uint32 {
+	if x != nil {
+		return x.LostOnTime
+	}
+	return nil
 }
 
 // Revealed discloses the inputs of a hand's deal.
@@ -4073,8 +4093,10 @@ type TableView struct {
 	DrawOffer      *DrawOffer    `protobuf:"bytes,29,opt,name=draw_offer,json=drawOffer,proto3" json:"draw_offer,omitempty"` // absent = no offer is open
 	Drawn          bool          `protobuf:"varint,30,opt,name=drawn,proto3" json:"drawn,omitempty"`                         // as in RoundEnded, like aborted; between hands as in the last HandEnded
 	Aborted        bool          `protobuf:"varint,31,opt,name=aborted,proto3" json:"aborted,omitempty"`
-	Previous       *PreviousHand `protobuf:"bytes,32,opt,name=previous,proto3" json:"previous,omitempty"` // in a correspondence match, until the seat has moved in the current hand
-	Release        *Released     `protobuf:"bytes,33,opt,name=release,proto3" json:"release,omitempty"`   // with released, at an open table
+	Previous       *PreviousHand `protobuf:"bytes,32,opt,name=previous,proto3" json:"previous,omitempty"`                                // in a correspondence match, until the seat has moved in the current hand
+	Release        *Released     `protobuf:"bytes,33,opt,name=release,proto3" json:"release,omitempty"`                                  // with released, at an open table
+	UnratedReason  string        `protobuf:"bytes,34,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"` // as in RoundEnded, like lost_on_time
+	LostOnTime     []uint32      `protobuf:"varint,35,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4336,6 +4358,20 @@ func (x *TableView) GetPrevious() *PreviousHand {
 func (x *TableView) GetRelease() *Released {
 	if x != nil {
 		return x.Release
+	}
+	return nil
+}
+
+func (x *TableView) GetUnratedReason() string {
+	if x != nil {
+		return x.UnratedReason
+	}
+	return ""
+}
+
+func (x *TableView) GetLostOnTime() []uint32 {
+	if x != nil {
+		return x.LostOnTime
 	}
 	return nil
 }
@@ -4723,7 +4759,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05ranks\x18\x05 \x03(\rR\x05ranks\x12\x14\n" +
 	"\x05drawn\x18\x06 \x01(\bR\x05drawn\"!\n" +
 	"\vHandSettled\x12\x12\n" +
-	"\x04hand\x18\x01 \x01(\rR\x04hand\"\xaa\x02\n" +
+	"\x04hand\x18\x01 \x01(\rR\x04hand\"\xf3\x02\n" +
 	"\n" +
 	"RoundEnded\x12\x16\n" +
 	"\x06totals\x18\x01 \x03(\x03R\x06totals\x12\x16\n" +
@@ -4736,7 +4772,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\aunrated\x18\b \x01(\bR\aunrated\x12\x14\n" +
 	"\x05drawn\x18\t \x01(\bR\x05drawn\x12\x18\n" +
 	"\aaborted\x18\n" +
-	" \x01(\bR\aaborted\"b\n" +
+	" \x01(\bR\aaborted\x12%\n" +
+	"\x0eunrated_reason\x18\v \x01(\tR\runratedReason\x12 \n" +
+	"\flost_on_time\x18\f \x03(\rR\n" +
+	"lostOnTime\"b\n" +
 	"\bRevealed\x12\x12\n" +
 	"\x04hand\x18\x01 \x01(\rR\x04hand\x12\x12\n" +
 	"\x04seed\x18\x02 \x01(\fR\x04seed\x12\x16\n" +
@@ -4747,7 +4786,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"8\n" +
 	"\bUnseated\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xfa\b\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xc3\t\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -4786,7 +4825,10 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x05drawn\x18\x1e \x01(\bR\x05drawn\x12\x18\n" +
 	"\aaborted\x18\x1f \x01(\bR\aaborted\x125\n" +
 	"\bprevious\x18  \x01(\v2\x19.teahouse.v1.PreviousHandR\bprevious\x12/\n" +
-	"\arelease\x18! \x01(\v2\x15.teahouse.v1.ReleasedR\arelease\"Q\n" +
+	"\arelease\x18! \x01(\v2\x15.teahouse.v1.ReleasedR\arelease\x12%\n" +
+	"\x0eunrated_reason\x18\" \x01(\tR\runratedReason\x12 \n" +
+	"\flost_on_time\x18# \x03(\rR\n" +
+	"lostOnTime\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,6 +33,7 @@ type queueEntry struct {
 	MaxWindow      uint32  `json:"max_window,omitempty"`
 	Alone          bool    `json:"alone,omitempty"`
 	Untimed        bool    `json:"untimed,omitempty"`
+	Rated          *bool   `json:"rated,omitempty"`
 	OpenToBots     bool    `json:"open_to_bots,omitempty"`
 	AbandonAfter   int     `json:"abandon_after,omitempty"`
 	AbandonWait    string  `json:"abandon_wait,omitempty"` // as BotsAfter
@@ -126,6 +128,9 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 			q.Modes = append(q.Modes, mode)
 		}
 		q = q.complete()
+		if err := e.readRated(&q); err != nil {
+			return nil, r.wrong(at+".rated", "%v", err)
+		}
 		if field, problem := q.problem(); problem != "" {
 			return nil, r.wrong(at+field, "%s", problem)
 		}
@@ -150,6 +155,9 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 		if q.GetWindow() != 0 || q.GetZeroWindow() {
 			e.Window = new(q.GetWindow())
 		}
+		if q.GetUnrated() {
+			e.Rated = new(false)
+		}
 		if ms := q.GetDesertedMs(); ms > 0 {
 			e.DesertedAfter = (time.Duration(ms) * time.Millisecond).String()
 		}
@@ -170,6 +178,18 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 	}
 	data, err := json.MarshalIndent(out, "", "  ")
 	return append(data, '\n'), err
+}
+
+// readRated reads the key rated into a queue that is otherwise complete.
+func (e *queueEntry) readRated(q *Queue) error {
+	switch {
+	case e.Rated == nil:
+	case !*e.Rated:
+		q.Unrated = true
+	case q.Untimed, slices.ContainsFunc(q.Modes, q.opens):
+		return errors.New("untimed and open tables cannot be rated; set untimed and open_seats to false")
+	}
+	return nil
 }
 
 // readTimers reads the overrides and start_after into q, or names the one that is wrong.

@@ -121,6 +121,9 @@ func CheckLevel(queues []Queue, level uint32) error {
 		if q.RatedChallenges != 0 {
 			needed = max(needed, versions.Challenges)
 		}
+		if q.Unrated {
+			needed = max(needed, versions.FairResults)
+		}
 		if !needed.At(level) {
 			return fmt.Errorf("queue %q needs cluster level %d, and the cluster is at level %d; upgrade every node, then run: admin level raise", q.Name, needed, level)
 		}

@@ -30,6 +30,8 @@ type Queue struct {
 	// time limit and the hands are unrated. A queue with one of them is offered
 	// from cluster level 2 on.
 	Alone, Untimed bool
+	// Unrated means that the rounds change no rating, points or leaderboard. Such a queue is offered from level 14 on.
+	Unrated bool
 	// OpenToBots admits bot accounts. Below level 6 every queue does.
 	OpenToBots bool
 
@@ -53,6 +55,9 @@ type Queue struct {
 
 // firstLevel returns the lowest cluster level at which the queue is offered.
 func (q Queue) firstLevel() uint32 {
+	if q.Unrated {
+		return versions.FairResults.Level()
+	}
 	if q.asksOpen() {
 		return versions.OpenTables.Level()
 	}
@@ -195,6 +200,8 @@ func (q Queue) problem() (field, text string) {
 		return ".rated_challenges", fmt.Sprintf("%d: want 0 to %d, the limit for each pair of players in 7 days", q.RatedChallenges, maxRatedChallenges)
 	case q.RatedChallenges != 0 && !q.Timers.Correspondence:
 		return ".rated_challenges", "allowed only with correspondence"
+	case q.RatedChallenges != 0 && q.Unrated:
+		return ".rated_challenges", "not allowed in a queue that is not rated"
 	case q.Alone && q.BotsAfter != 0:
 		return ".bots_after", "not allowed with alone, which seats bots at once"
 	}
@@ -240,7 +247,7 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 		m := &coordpb.Queue{
 			Name: q.Name, DefaultHands: q.Hands[0], MaxHands: slices.Max(q.Hands),
 			BotsAfterMs: uint32(q.BotsAfter.Milliseconds()),
-			Window:      q.Window, WidenPerSecond: q.WidenPerSecond, MaxWindow: q.MaxWindow,
+			Window:      q.Window, WidenPerSecond: q.WidenPerSecond, MaxWindow: q.MaxWindow, Unrated: q.Unrated,
 		}
 		for _, mode := range q.Modes {
 			if !mode.needs().At(level) {
@@ -257,7 +264,7 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			out.Open, out.EndsRound = q.opens(mode), mode.declared.endsRound // either needs level 12
 			if versions.Presence.At(level) {
 				out.Version = 0
-				if !q.Untimed && !q.Timers.Correspondence && !q.opens(mode) { // there no points are at stake
+				if !q.Untimed && !q.Unrated && !q.Timers.Correspondence && !q.opens(mode) { // there no points are at stake
 					out.Floor = mode.Floor
 				}
 			}

@@ -1,0 +1,68 @@
+package table
+
+import (
+	"slices"
+
+	"teahouse/pkg/game"
+)
+
+// The values of wirepb.RoundEnded.unrated_reason.
+const (
+	unratedQueue = "queue"
+	unratedBots  = "bots"
+	unratedIdle  = "idle"
+)
+
+// unratedReason returns why the table, and not its game, keeps the round out of the ratings, or "". Rooms, open tables and untimed
+// tables give no reason.
+func (t *Table) unratedReason() string {
+	switch {
+	case !t.policy.FairResults, t.policy.Untimed, t.roster != nil:
+		return ""
+	case t.policy.Unrated && t.queue == privateQueue:
+		return ""
+	case t.policy.Unrated:
+		return unratedQueue
+	case t.policy.UnratedBots && t.HasBots():
+		return unratedBots
+	case t.Over() && !t.voided && t.uncontested():
+		return unratedIdle
+	}
+	return ""
+}
+
+// showsUnrated returns wirepb.RoundEnded.unrated.
+func (t *Table) showsUnrated() bool { return t.unrated || t.unratedReason() != "" }
+
+// uncontested reports whether no player has moved and all seats share one place. A seat that has resigned before another shares no
+// place with it, whatever the rules say, because quitting after a look at the deal would otherwise be free.
+func (t *Table) uncontested() bool {
+	apart := func(s *seat) bool { return s.Resigned != t.seats[0].Resigned }
+	return !t.answered && slices.Max(t.allPlaces()) == 1 && !slices.ContainsFunc(t.seats, apart)
+}
+
+// addResignations adds the resigned seats to the result of a round's last hand, with the places that rate the other seats.
+func (t *Table) addResignations(r *game.HandResult) {
+	if !t.policy.FairResults || t.resignations() == 0 {
+		return
+	}
+	round := t.standing()
+	for i, s := range t.seats {
+		if s.Resigned != 0 {
+			r.Resigned = append(r.Resigned, i)
+		}
+		round.Seats[i].Resigned = 0
+	}
+	if t.fixedPlaces == nil { // the round was played out, and the rules have given no places
+		r.SidePlaces = round.Places()
+		return
+	}
+	r.SidePlaces = convert[int](t.fixedPlaces)
+	for i, s := range t.seats {
+		for j, mate := range t.seats {
+			if s.team != 0 && mate.team == s.team {
+				r.SidePlaces[i] = min(r.SidePlaces[i], r.SidePlaces[j])
+			}
+		}
+	}
+}
