@@ -102,6 +102,7 @@ func checkCertificates(t *testing.T, s *shell, state cluster.State) {
 		{"local --tls", gateway, string(local), ""},
 		{"local --tls by name", named(gateway), string(local), ""},
 		{"no pin", gateway, "", "certificate is from a private CA, set ClientOptions.CertificateAuthority"},
+		{"no pin, by name", named(gateway), "", "certificate is from a private CA, set ClientOptions.CertificateAuthority"},
 		{"another pin", gateway, root.pem(), foreign},
 		{"a bundle with a BOM and CRLF", below(rsaRoot), "\ufeff" + strings.ReplaceAll(root.pem()+"# remark\n"+rsaRoot.pem(), "\n", "\r\n"), ""},
 		{"an intermediate", named(indirect), root.pem(), ""},

@@ -2,6 +2,7 @@
 using System;
 using System.Collections.Generic;
 using System.IO;
+using System.Net;
 using System.Net.WebSockets;
 using System.Security.Authentication;
 using System.Text;
@@ -23,13 +24,12 @@ namespace Teahouse
         private int unsentBytes;
         private WebSocket socket = null!; // set before OnOpen, and disposed by closing
 
-        public DefaultSocket(Uri url, string subprotocol, ISocketListener listener, int maxMessageBytes, CertificatePin? pin)
+        public DefaultSocket(Uri url, string subprotocol, ISocketListener listener, int maxMessageBytes, CertificatePin? pin, AddressRotation rotation)
         {
             this.listener = listener;
             Start(async () =>
             {
-                var opening = pin == null ? OpenAsync(url, subprotocol) : PinnedConnection.OpenAsync(url, subprotocol, pin, closing.Token);
-                socket = await opening.ConfigureAwait(false);
+                socket = await OpenAsync(url, subprotocol, pin, rotation).ConfigureAwait(false);
                 await ReceiveAsync(maxMessageBytes).ConfigureAwait(false);
             });
         }
@@ -79,23 +79,56 @@ namespace Teahouse
             }
         }
 
-        private async Task<WebSocket> OpenAsync(Uri url, string subprotocol)
+        private async Task<WebSocket> OpenAsync(Uri url, string subprotocol, CertificatePin? pin, AddressRotation rotation)
+        {
+            try
+            {
+                bool resolves = pin != null || MayChooseAddress(url);
+                var addresses = resolves ? await rotation.Resolve(DirectConnection.Host(url)).ConfigureAwait(false) : Array.Empty<IPAddress>();
+                if (pin != null || addresses.Length > 1)
+                {
+                    var tcp = await rotation.DialAsync(addresses, url.Port, closing.Token).ConfigureAwait(false);
+                    var direct = await DirectConnection.OpenAsync(tcp, url, subprotocol, pin, closing.Token).ConfigureAwait(false);
+                    if (direct != null) return direct;
+                    if (pin != null) throw new IOException("the WebSocket upgrade was refused with a redirect");
+                }
+                return await OpenByRuntimeAsync(url, subprotocol).ConfigureAwait(false);
+            }
+            catch (Exception failure) when (pin == null && FailedInTls(failure)) // its own message only says that it is unable to connect
+            {
+                string reason = failure.GetBaseException().Message.Split('\n')[0];
+                throw new AuthenticationException($"the TLS handshake failed; if the gateway's certificate is from a private CA, set ClientOptions.CertificateAuthority ({reason})", failure);
+            }
+        }
+
+        /// <summary>Whether a direct connection would bypass neither a proxy nor the program's own certificate checks.</summary>
+        private static bool MayChooseAddress(Uri url)
+        {
+            try
+            {
+                if (url.HostNameType != UriHostNameType.Dns) return false;
+#pragma warning disable SYSLIB0014 // obsolete in .NET, but ClientWebSocket obeys it in .NET Framework
+                if (ServicePointManager.ServerCertificateValidationCallback != null || ServicePointManager.CheckCertificateRevocationList) return false;
+                var proxy = WebRequest.DefaultWebProxy;
+#pragma warning restore SYSLIB0014
+                var site = new UriBuilder(url) { Scheme = url.Scheme.Replace("ws", "http") }.Uri;
+                return url.IsLoopback || proxy == null || proxy.IsBypassed(site) || (proxy.GetProxy(site) ?? site) == site;
+            }
+            catch (PlatformNotSupportedException) // as in a browser
+            {
+                return false;
+            }
+        }
+
+        private async Task<WebSocket> OpenByRuntimeAsync(Uri url, string subprotocol)
         {
             var client = new ClientWebSocket();
             client.Options.AddSubProtocol(subprotocol);
             client.Options.KeepAliveInterval = TimeSpan.Zero; // the protocol has its own heartbeat
             if (url.IsLoopback) client.Options.Proxy = null;
             closing.Token.Register(client.Dispose);
-            try
-            {
-                await client.ConnectAsync(url, closing.Token).ConfigureAwait(false);
-                return client;
-            }
-            catch (WebSocketException failure) when (FailedInTls(failure)) // its own message only says that it is unable to connect
-            {
-                string reason = failure.GetBaseException().Message.Split('\n')[0];
-                throw new AuthenticationException($"the TLS handshake failed; if the gateway's certificate is from a private CA, set ClientOptions.CertificateAuthority ({reason})", failure);
-            }
+            await client.ConnectAsync(url, closing.Token).ConfigureAwait(false);
+            return client;
         }
 
         private static bool FailedInTls(Exception? failure) => failure != null && (failure is AuthenticationException || FailedInTls(failure.InnerException));

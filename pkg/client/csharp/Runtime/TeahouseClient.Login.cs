@@ -86,7 +86,7 @@ namespace Teahouse
             {
                 Open = listener => options.Socket != null
                     ? options.Socket(url, Subprotocol, driver.Guard(listener))
-                    : new DefaultSocket(url, Subprotocol, driver.Guard(listener), options.MaxMessageBytes, pin),
+                    : new DefaultSocket(url, Subprotocol, driver.Guard(listener), options.MaxMessageBytes, pin, Rotation),
                 Random = new Random((int)(RandomId() >> 33)).NextDouble,
                 Clock = driver.Clock.Now,
                 Failed = Failed,

@@ -64,6 +64,8 @@ namespace Teahouse
             driver = new Driver(this.options, NextCallback);
         }
 
+        internal AddressRotation Rotation { get; } = new AddressRotation();
+
         /// <summary><see cref="State"/> has changed. Notices sent while the client was not online are lost.</summary>
         public event EventHandler<ConnectionState>? StateChanged;
 

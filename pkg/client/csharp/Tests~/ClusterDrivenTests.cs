@@ -49,7 +49,7 @@ namespace Teahouse.Tests
                 string verdict = "accepted";
                 try
                 {
-                    using var tls = await Tls.PinnedConnection.SecureAsync(tcp.GetStream(), one["host"].AsString(), new Tls.CertificatePin(one["authority"].AsString()));
+                    using var tls = await DirectConnection.SecureAsync(tcp.GetStream(), one["host"].AsString(), new Tls.CertificatePin(one["authority"].AsString()));
                 }
                 catch (Exception refusal) when (refusal is AuthenticationException or ArgumentException)
                 {
@@ -65,6 +65,7 @@ namespace Teahouse.Tests
             {
                 string authority = one["authority"].AsString(), want = one["error"].AsString(), got = null;
                 using var client = new TeahouseClient(one["url"].AsString(), new ClientOptions { CertificateAuthority = authority == "" ? null : authority });
+                client.Rotation.Resolve = _ => Task.FromResult(new[] { System.Net.IPAddress.Parse("127.0.0.2"), System.Net.IPAddress.Loopback });
                 client.Error += (_, error) => got ??= error.Message.Contains("certificate") ? error.Message : null; // a timeout is retried
                 var login = client.LoginAsGuestAsync();
                 await Until(() => login.IsCompleted || got != null, "the handshake");

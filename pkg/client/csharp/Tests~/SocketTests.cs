@@ -45,6 +45,33 @@ namespace Teahouse.Tests
             await Until(() => gateway.Connections == 0, "all sockets to close");
         }
 
+        public static async Task TheAddressesOfANameTakeTurns()
+        {
+            using var full = new MockGateway { Refusal = "503 Service Unavailable" };
+            int port = new Uri(full.Url).Port;
+            using var second = new MockGateway("127.0.0.3", port);
+            using var third = new MockGateway("127.0.0.4", port);
+            using var client = new TeahouseClient($"http://localhost:{port}");
+            client.Rotation.Resolve = _ => Task.FromResult(Enumerable.Range(1, 4).Select(i => IPAddress.Parse($"127.0.0.{i}")).ToArray());
+            await client.LoginAsGuestAsync();
+            Equal((1, 1, 0), (full.Requests, second.Requests, third.Requests));
+            second.Write(MockGateway.Frame(0x88, new byte[] { 0x03, 0xE9 }));
+            await Until(() => third.Requests == 1, "the reconnect");
+            Equal("é", (await client.AppAsync("echo", "é")).AsString());
+            Equal((1, 1, 1), (full.Requests, second.Requests, third.Requests));
+        }
+
+        public static async Task TheRuntimeHandlesARedirect()
+        {
+            using var gateway = new MockGateway();
+            int port = new Uri(gateway.Url).Port;
+            using var redirecting = new MockGateway("127.0.0.2", port) { Refusal = "307 Temporary Redirect" };
+            using var client = new TeahouseClient($"http://localhost:{port}");
+            client.Rotation.Resolve = _ => Task.FromResult(new[] { IPAddress.Parse("127.0.0.2"), IPAddress.Parse("127.0.0.3") });
+            await client.LoginAsGuestAsync();
+            Equal((1, 1), (redirecting.Requests, gateway.Requests));
+        }
+
         public static async Task CallbacksArriveOnTheMainThread()
         {
             using var gateway = new MockGateway();
@@ -83,12 +110,13 @@ namespace Teahouse.Tests
     /// <summary>A WebSocket server that logs anyone in and echoes other calls.</summary>
     internal sealed class MockGateway : IDisposable
     {
-        private readonly TcpListener listener = new TcpListener(IPAddress.Loopback, 0);
+        private readonly TcpListener listener;
         private Stream newest;
-        private int connections, pongs;
+        private int connections, pongs, requests;
 
-        public MockGateway()
+        public MockGateway(string address = "127.0.0.1", int port = 0)
         {
+            listener = new TcpListener(IPAddress.Parse(address), port);
             listener.Start();
             Url = $"http://{listener.LocalEndpoint}";
             Background(Accept);
@@ -96,6 +124,8 @@ namespace Teahouse.Tests
 
         public string Url { get; }
         public int Connections => Volatile.Read(ref connections);
+        public string Refusal { get; set; } // an HTTP status
+        public int Requests => Volatile.Read(ref requests);
         public int Pongs => Volatile.Read(ref pongs);
 
         public static byte[] Frame(byte head, byte[] body) =>
@@ -143,6 +173,12 @@ namespace Teahouse.Tests
             void Say(string text) => Send(Frame(0x81, Encoding.UTF8.GetBytes(text.Replace('\'', '"'))));
             string request = "";
             while (!request.EndsWith("\r\n\r\n", StringComparison.Ordinal)) request += (char)reader.ReadByte();
+            Interlocked.Increment(ref requests);
+            if (Refusal != null)
+            {
+                Send(Encoding.ASCII.GetBytes($"HTTP/1.1 {Refusal}\r\n\r\n"));
+                return;
+            }
 #pragma warning disable CA5350 // RFC 6455 prescribes it
             using var sha1 = SHA1.Create();
 #pragma warning restore CA5350
