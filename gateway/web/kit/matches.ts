@@ -36,6 +36,8 @@ export interface Match {
   drawn?: boolean;
   /** The match was voided because a player aborted it or never moved. */
   aborted?: boolean;
+  /** The seats that have lost on time, whatever the ending. */
+  lostOnTime?: number[];
   /** A draw offer waits for the player's answer. */
   drawOffered?: boolean;
   rated?: boolean;
@@ -109,6 +111,7 @@ export function matchOf(m: WireMatch): Match {
     drawn: m.drawn || undefined, aborted: m.aborted || undefined, rated: m.rated || undefined, unread: m.unread || undefined, out: outs[m.out],
     drawOffered: m.drawOffered || undefined, ratingChange: m.ratingChange === undefined ? undefined : Number(m.ratingChange),
     deadline: time(m.deadlineUnixMs), restoredAt: time(m.restoredUnixMs), ending: endings[m.ending], reason: m.reason || undefined, endedAt: time(m.endedUnixMs),
+    ...(m.lostOnTime.length > 0 && { lostOnTime: m.lostOnTime }),
   };
 }
 

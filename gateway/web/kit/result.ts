@@ -33,8 +33,12 @@ export interface Result<View = unknown> {
   ending?: Ending;
   /** The final public view. */
   view?: View;
-  /** The game has left the result out of the ratings. Rooms are unrated in any case. */
+  /** The round changes no rating. Rooms are unrated in any case. */
   unrated?: boolean;
+  /** With unrated, unless the game has decided it: "queue", "bots" (of no declared strength) or "idle" (no player has moved). */
+  unratedReason?: string;
+  /** The seats that have lost on time, whatever the ending. */
+  lostOnTime?: number[];
 }
 
 /** The end of a round that the player has left with a finished seat. */
@@ -51,11 +55,12 @@ export function lateResultOf({ table, game, title, seats, seat, totals, places, 
 }
 
 export function resultOf(table: TableState): Result {
-  const { voided, aborted, drawn, reason, ending, unrated, finalView: view } = table;
+  const { voided, aborted, drawn, reason, ending, unrated, unratedReason, lostOnTime, finalView: view } = table;
   const standings = (table.ended ? table.seats : []).map(({ seat, name, total, team }) => ({ seat, name, score: total, place: placeOf(table, seat), ...(team && { team }) }));
   return {
     seat: table.seat, standings: standings.sort((a, b) => a.place - b.place), voided,
     ...(reason && { reason }), ...(ending && { ending }), ...(view !== undefined && { view }), ...(unrated && { unrated }),
+    ...(unratedReason && { unratedReason }), ...(lostOnTime && { lostOnTime }),
     ...(aborted && { aborted }), ...(drawn && table.ended && { drawn }), ...(table.unseated && { unseated: table.unseated }),
   };
 }

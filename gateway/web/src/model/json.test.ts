@@ -58,11 +58,12 @@ test("an optional prompt has no deadline", () => {
 });
 
 test("the end of a team round is the same after a reload", () => {
-  const end = { ending: Ending.TIMEOUT, places: [1, 2, 1], totals: [0n, 5n, 0n] };
+  const end = { ending: Ending.TIMEOUT, places: [1, 2, 1], totals: [0n, 5n, 0n], unratedReason: "bots", lostOnTime: [1] };
   const live = tell(tell(sitDown(7n, 0), 1n, { case: "opened", value: teams }), 2n, { case: "roundEnded", value: { ...end, view: json({ wolf: 1 }) } });
   const reloaded = shown(sitDown(7n, 0), create(TableViewSchema, { ...end, opened: teams, roundEnded: true, finalView: json({ wolf: 1 }) }), when);
   for (const t of [live, reloaded]) {
     expect([t.title, t.ending, t.finalView]).toEqual(["Wolves", "timeout", { wolf: 1 }]);
+    expect([t.unratedReason, t.lostOnTime]).toEqual(["bots", [1]]);
     expect(t.seats.map((s) => [s.team, placeOf(t, s.seat)])).toEqual([[1, 1], [2, 2], [1, 1]]);
   }
 });

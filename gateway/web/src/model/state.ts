@@ -68,7 +68,9 @@ export interface TableState {
   drawn?: boolean; // the hand that has just ended, or the last of the round, was drawn by agreement
   reason?: string; // why it was voided, if the server says
   ending?: Ending; // why the round ended, if the server says
-  unrated?: boolean; // the game has declared that this round changes no rating
+  unrated?: boolean; // this round changes no rating
+  unratedReason?: string; // as in RoundEnded, like lostOnTime
+  lostOnTime?: number[];
   finalView?: unknown; // of a JSON game: what everyone may see at the end of the round
   released: boolean; // the players may queue again
 }

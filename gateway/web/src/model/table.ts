@@ -273,9 +273,10 @@ function asked({ game, json }: TableState, number: bigint, p: Prompt, at: number
 }
 
 /** What both the last event and a snapshot say about the end of a round. */
-function outcome(t: TableState, { ending, places, unrated, drawn, aborted }: RoundEnded | TableView, view: Uint8Array): Partial<TableState> {
+function outcome(t: TableState, { ending, places, unrated, unratedReason, lostOnTime, drawn, aborted }: RoundEnded | TableView, view: Uint8Array): Partial<TableState> {
   return {
     ...(endings[ending] && { ending: endings[ending] }), ...(places.length > 0 && { places }), ...(unrated && { unrated }),
+    ...(unratedReason && { unratedReason }), ...(lostOnTime.length > 0 && { lostOnTime }),
     ...(drawn && { drawn }), ...(aborted && { aborted }), ...(t.json && view.length > 0 && { finalView: parse(view) }),
   };
 }

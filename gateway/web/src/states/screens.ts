@@ -27,12 +27,13 @@ const modes = (rules: object) =>
 const queues = [
   create(QueueInfoSchema, {
     name: "standard",
+    rated: true,
     modes: modes({ min_claim_ms: 700 }),
     botsAfterMs: 10_000,
     stakes: [1, 5, 20, 100],
     hands: [4, 1, 8, 16],
   }),
-  create(QueueInfoSchema, { name: "arena", modes: modes({ min_claim_ms: 700 }), botsAfterMs: 10_000, stakes: [1], hands: [4, 1, 8, 16], openToBots: true }),
+  create(QueueInfoSchema, { name: "arena", rated: true, modes: modes({ min_claim_ms: 700 }), botsAfterMs: 10_000, stakes: [1], hands: [4, 1, 8, 16], openToBots: true }),
   create(QueueInfoSchema, { name: "practice", modes: modes({}), stakes: [1], hands: [1, 4, 8], alone: true, untimed: true }),
 ];
 

@@ -117,7 +117,8 @@ namespace Teahouse.Tests
             rig.Events("{'committed':{'hand':1}}", "{'seatChanged':{'here':true}}");
             Equal(16, rig.Call("table.move")["payload"]["nonce"].AsBytes().Length);
             rig.Reply("table.move");
-            rig.Events("{'roundEnded':{'totals':['-1','1'],'ending':'ENDING_PLAYED','view':'eyJhIjoxfQ=='}}");
+            rig.Events("{'roundEnded':{'totals':['-1','1'],'ending':'ENDING_PLAYED','view':'eyJhIjoxfQ==','lostOnTime':[0],'unrated':true}}");
+            Equal((0, true), (rig.Client.Table.LostOnTime.Single(), rig.Client.Table.IsUnrated));
             rig.Client.JoinQueueAsync("quiz");
             Items("auth.guest table.attach table.move", rig.Calls.Select(call => call["method"].AsString()));
             rig.Events("{'released':{}}");

@@ -54,7 +54,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     if (!waits) return people(o) === "" ? t("nobody") : "";
     return waits.ms === 0 ? t("atOnce") : t("about", { time: span(waits.ms) });
   }
-  const isRated = (o: Offer) => !o.queue.untimed && !o.mode.openSeats;
+  const isRated = (o: Offer) => !!o.queue.rated && !o.mode.openSeats;
   const rated = (o: Offer) => t(isRated(o) ? "rated" : "unrated");
   const summary = ({ mode }: Offer) => (mode.json ? helpOf(queues.flatMap((q) => q.modes), mode.game).trim().split("\n")[0]! : known(`${mode.name}Says`, ""));
   const picture = ({ queue, mode }: Offer) => (mode.json ? "json" : mode.game !== "mahjong" ? mode.game : queue.alone ? "practice" : mode.name);

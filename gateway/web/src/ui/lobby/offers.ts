@@ -38,6 +38,7 @@ export interface Queue<M extends Mode = Mode> {
   hands: number[];
   alone: boolean;
   untimed: boolean;
+  rated?: boolean;
   openToBots: boolean;
 }
 

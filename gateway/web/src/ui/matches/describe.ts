@@ -59,6 +59,8 @@ export function resultOf(m: Match): string {
 /** The resignation or timeout that has put the player out or has ended the match; "" = none. */
 function causeOf(m: Match): string {
   if (m.out === Out.RESIGNED || m.out === Out.TIMEOUT) return outOf(m.out);
+  if (m.lostOnTime.includes(m.seat)) return t("youTimedOut");
+  if (m.lostOnTime.length > 0) return t("theyTimedOut", { name: names(m, m.lostOnTime) });
   const resigned = m.ending === Ending.RESIGNATION;
   if (!resigned && m.ending !== Ending.TIMEOUT) return "";
   // Only here is the loser certain to be the cause: a JSON game may let a seat win whose time has run out.

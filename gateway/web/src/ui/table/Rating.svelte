@@ -10,13 +10,14 @@
   import { t as matches } from "../matches/words";
   import { ratings } from "../profile/ratings";
   import { count } from "../texts";
+  import { whyUnrated } from "./result";
   import { t } from "./words";
 
   let { client, table }: { client: Client; table: TableState } = $props();
 
   let changed = $state(false);
   async function result(): Promise<string> {
-    if (table.untimed || table.unrated || table.chairs || table.aborted) return t("unrated");
+    if (table.untimed || table.unrated || table.chairs || table.aborted) return whyUnrated(table);
     const [rated, [last], { queues, correspondence }] = await Promise.all([ratings(client), client.hands(1), client.ask("queue.list", ListRequestSchema, {}, ListReplySchema)]);
     if (last?.table !== table.id) return "";
     if (![...queues, ...correspondence].some((q) => q.name === last.queue)) return t("unrated"); // a private table
@@ -42,7 +43,7 @@
   const ofMatch = $derived.by(() => {
     const match = listed ?? stored;
     if (match?.ratingChange !== undefined) return matches("ratingChange", { change: count(match.ratingChange, true) });
-    if (table.unrated || table.aborted || match?.rated === false) return t("unrated");
+    if (table.unrated || table.aborted || match?.rated === false) return whyUnrated(table);
     return match && !isFinished(match) ? t("ratingPending") : "";
   });
 </script>

@@ -248,6 +248,8 @@ export const en = {
   close: "Close",
   ratingPending: "Updating your rating…",
   unrated: "Unrated round",
+  unratedBots: "Unrated round: the bots of this game have no rating. Your score still counts.",
+  unratedIdle: "Unrated round: no player made a move.",
   rank: "{n}.",
   verified: { one: "Fair shuffle verified for {n} hand", other: "Fair shuffle verified for {n} hands" },
   notVerified: "Shuffle verification failed!",

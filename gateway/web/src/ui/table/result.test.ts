@@ -11,7 +11,7 @@ import { gameName, resultOf, titleOf } from "../matches/describe";
 import { told } from "../replay/told";
 import { announcement, voidReason } from "../seats/outcome";
 import { settings } from "../settings.svelte";
-import { boardResult, roundResult } from "./result";
+import { boardResult, roundResult, whyUnrated } from "./result";
 import { sitters } from "./seat";
 
 const [ann, bob, cy, dee, spectator] = [0, 1, 2, 3, nowhere];
@@ -64,6 +64,9 @@ const rounds = {
   teams: { places: [1, 3, 1, 3], teams: [1, 2, 1, 2], ending: "played" },
   teammateResigned: { places: [1, 4, 1, 3], teams: [1, 2, 1, 2], ending: "resignation", resigned: [bob] },
   wonWithoutTeammate: { places: [1, 4, 2, 2], teams: [1, 1, 2, 2], ending: "played", resigned: [bob] },
+  missedDeadline: { places: [1, 2], ending: "resignation", resigned: [bob], lostOnTime: [bob] },
+  lateTogether: { places: [1, 2, 2], ending: "played", lostOnTime: [bob, cy] },
+  resignedAfterDeadline: { places: [1, 3, 2], ending: "resignation", resigned: [bob, cy], lostOnTime: [bob] },
   level: { places: [1, 1, 1] },
   agreed: { places: [1, 1, 1], drawn: true },
   lastHandAgreed: { places: [2, 1], drawn: true, hands: 4 },
@@ -86,6 +89,9 @@ test.each<[keyof typeof rounds, number, string, string]>([
   ["four", cy, "You won · Bob resigned", "你赢了 · Bob已认输"],
   ["twoResigned", ann, "You won · A player resigned", "你赢了 · 有玩家认输"],
   ["timeoutAfterResignation", ann, "You won · A player ran out of time", "你赢了 · 有玩家超时"],
+  ["missedDeadline", ann, "You won · Bob ran out of time", "你赢了 · Bob已超时"],
+  ["lateTogether", ann, "You won · A player ran out of time", "你赢了 · 有玩家超时"],
+  ["resignedAfterDeadline", ann, "You won · A player resigned", "你赢了 · 有玩家认输"],
   ["teams", cy, "Your team won", "你的队伍赢了"],
   ["teams", dee, "Your team lost", "你的队伍输了"],
   ["teams", spectator, "Ann, Cy won", "Ann、Cy获胜"],
@@ -103,6 +109,14 @@ test.each<[keyof typeof rounds, number, string, string]>([
   if (round !== "onlyHandResigned") expect(both(() => boardResult(at))).toEqual(want);
 });
 
+test.each([
+  ["bots", "Unrated round: the bots of this game have no rating. Your score still counts.", "本场不计等级分：该游戏的机器人没有等级分。得分照常计算。"],
+  ["idle", "Unrated round: no player made a move.", "本场不计等级分：没有玩家行动。"],
+  ["queue", "Unrated round", "本场不计等级分"],
+])("an unrated round: %s", (unratedReason, ...want) => {
+  expect(both(() => whyUnrated(table(ann, { places: [1, 1], unratedReason })))).toEqual(want);
+});
+
 const seats = (n: number) => names.slice(0, n).map((name) => ({ name }));
 const duel = { state: Match_State.FINISHED, game: "gomoku", hands: 1, seats: seats(2), places: [1, 2] };
 const { RESIGNATION, TIMEOUT } = Ending;
@@ -112,6 +126,8 @@ test.each<[MessageInitShape<typeof MatchSchema>, string, string]>([
   [{ seat: bob, ending: RESIGNATION }, "You lost · You resigned", "你输了 · 你已认输"],
   [{ seat: ann, ending: TIMEOUT }, "You won · Bob ran out of time", "你赢了 · Bob已超时"],
   [{ seat: bob, ending: TIMEOUT }, "You lost · You ran out of time", "你输了 · 你已超时"],
+  [{ seat: ann, ending: RESIGNATION, lostOnTime: [bob] }, "You won · Bob ran out of time", "你赢了 · Bob已超时"],
+  [{ seat: bob, ending: Ending.PLAYED, lostOnTime: [bob] }, "You lost · You ran out of time", "你输了 · 你已超时"],
   [{ seat: bob, ending: TIMEOUT, game: "whist" }, "You lost · a player ran out of time", "你输了 · 有玩家超时"],
   [{ seat: bob, ending: RESIGNATION, hands: 4 }, "You lost · a player resigned", "你输了 · 有玩家认输"],
   [{ seat: cy, ending: RESIGNATION, seats: seats(3), places: [1, 3, 2] }, "Place 2 of 3 · a player resigned", "第 2 名（共 3 人） · 有玩家认输"],

@@ -41,8 +41,17 @@ export function roundResult(table: TableState): string[] {
   return [outcome, table.drawn ? t("lastHandDrawn") : earlyEnd(table)].filter(Boolean);
 }
 
+/** The sentence about a round that has changed no rating. */
+export function whyUnrated({ unratedReason }: TableState): string {
+  if (unratedReason === "bots") return t("unratedBots");
+  return t(unratedReason === "idle" ? "unratedIdle" : "unrated");
+}
+
 /** The resignation or timeout that has ended a round; "" = none. */
 function earlyEnd(table: TableState): string {
+  const late = table.lostOnTime ?? [];
+  const conceded = table.ending === "resignation" && table.seats.some(({ seat, resigned }) => resigned && !late.includes(seat));
+  if (late.length > 0 && !conceded) return late.length > 1 ? t("ending_timeout") : t("endingBy_timeout", { name: subject(sitters(table)[late[0]!]) });
   const forfeit = forfeitOf(table.gomoku?.over);
   // To the table, resigning a hand of gomoku is a move like any other.
   const ending = table.hands === 1 && forfeit ? forfeit.ending : table.ending;

@@ -242,6 +242,8 @@ export const zh: Record<keyof typeof en, Text> = {
   close: "关闭",
   ratingPending: "正在更新等级分…",
   unrated: "本场不计等级分",
+  unratedBots: "本场不计等级分：该游戏的机器人没有等级分。得分照常计算。",
+  unratedIdle: "本场不计等级分：没有玩家行动。",
   rank: "{n}.",
   verified: "已验证 {n} 局，洗牌公平",
   notVerified: "洗牌验证未通过！",

@@ -109,6 +109,7 @@ namespace Teahouse
             (Seats, Seat, Places) = (match["seats"].Each(seat => new SeatInfo(seat)), match["seat"].AsInt32(), match["places"].Ints());
             (IsYourTurn, Deadline, Raw) = (match["yourTurn"].AsBool(), match["deadlineUnixMs"].Time(), match);
             (Totals, IsDrawn, IsAborted) = (match["totals"].Longs(), match["drawn"].AsBool(), match["aborted"].AsBool());
+            LostOnTime = match["lostOnTime"].Ints();
             (IsRated, RatingChange) = (match["rated"].AsBool(), match["ratingChange"].IsNull ? (long?)null : match["ratingChange"].AsInt64());
             (Unread, Out, IsDrawOffered) = (match["unread"].AsInt32(), match["out"].Enum(OutReason.None, "OUT"), match["drawOffered"].AsBool());
         }
@@ -145,6 +146,9 @@ namespace Teahouse
 
         /// <summary>The match was voided because a player aborted it or never moved.</summary>
         public bool IsAborted { get; }
+
+        /// <summary>The seats that have lost on time, whatever the ending.</summary>
+        public IReadOnlyList<int> LostOnTime { get; }
 
         /// <summary>The match changes ratings.</summary>
         public bool IsRated { get; }

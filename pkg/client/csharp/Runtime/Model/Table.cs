@@ -104,6 +104,12 @@ namespace Teahouse
         /// <summary>The round was voided because a player aborted it or never moved.</summary>
         public bool IsAborted { get; private set; }
 
+        /// <summary>The seats that have lost on time, whatever the ending.</summary>
+        public IReadOnlyList<int> LostOnTime { get; private set; } = Array.Empty<int>();
+
+        /// <summary>The round has ended and changes no rating. Rooms, open tables and untimed tables are unrated in any case.</summary>
+        public bool IsUnrated { get; private set; }
+
         /// <summary>Why the round was voided, as plain text; may be empty.</summary>
         public string Reason { get; private set; } = "";
 
@@ -269,6 +275,7 @@ namespace Teahouse
         {
             (IsOver, Prompt, Turn, Previous) = (true, null, null, null);
             (IsDrawn, IsAborted, DrawOffer) = (result["drawn"].AsBool(), result["aborted"].AsBool(), Array.Empty<int>());
+            (LostOnTime, IsUnrated) = (result["lostOnTime"].Ints(), result["unrated"].AsBool());
             Ending = result["voided"].AsBool() ? Ending.Voided : result["ending"].Enum(Ending.Unspecified, "ENDING");
             (Reason, FinalView, Places) = (result["reason"].AsString(), view.Payload(json), result["places"].Ints());
             if (Places.Count == 0 && Ending != Ending.Voided) Places = Totals.Select(own => 1 + Totals.Count(other => other > own)).ToArray();
