@@ -19,6 +19,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -36,6 +37,24 @@ const (
 	life     = 15 // of a certificate, in seconds: it is to be renewed as soon as somebody looks
 )
 
+// bin is the directory of the built programs.
+var bin string
+
+func TestMain(m *testing.M) {
+	os.Setenv("PEBBLE_VA_NOSLEEP", "1")
+	os.Setenv("PEBBLE_AUTHZREUSE", "0") // every order is validated
+	var err error
+	if bin, err = os.MkdirTemp("", "teahouse-domain-"); err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(bin)
+	m.Run()
+}
+
+var build = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "build", "-C", "../../..", "-trimpath", "-o", bin, "./node", "./gateway", "./deploy/local").CombinedOutput()
+})
+
 // authority makes certificates, for so many seconds, for domains that lead to 127.0.0.1, where it asks at one port for both kinds of check.
 type authority struct {
 	*httptest.Server
@@ -43,11 +62,12 @@ type authority struct {
 	roots  *x509.CertPool
 	orders atomic.Int32 // all of them
 	www    atomic.Int32 // those for www.play.test
+
+	beforeValidation atomic.Value // a func() that may delay a gateway's request to validate
 }
 
 func newAuthority(t *testing.T, port int, life uint64) *authority {
 	t.Helper()
-	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
 	quiet := log.New(t.Output(), "", 0)
 	names := freeAddress(t)
 	dns, err := challtestsrv.New(challtestsrv.Config{DNSAddrs: []string{names}, Log: quiet})
@@ -64,6 +84,9 @@ func newAuthority(t *testing.T, port int, life uint64) *authority {
 	a := &authority{roots: x509.NewCertPool(), file: filepath.Join(t.TempDir(), "acme-ca.pem")}
 	handler := front.Handler()
 	a.Server = httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if wait, ok := a.beforeValidation.Load().(func()); ok && strings.HasPrefix(r.URL.Path, "/chalZ/") {
+			wait()
+		}
 		answer := httptest.NewRecorder()
 		handler.ServeHTTP(answer, r)
 		if r.URL.Path == "/order-plz" && answer.Code == http.StatusCreated { // a refused request, which the client sends again, is no order
@@ -100,22 +123,20 @@ type programs struct {
 	t   *testing.T
 	dir string
 	reg string
+
+	registry *exec.Cmd
 }
 
 func newPrograms(t *testing.T) *programs {
 	t.Helper()
-	p := &programs{t, t.TempDir(), freeAddress(t)}
-	for _, program := range []string{"node", "gateway", "deploy/local"} {
-		cmd := exec.Command("go", "build", "-trimpath", "-o", filepath.Join(p.dir, filepath.Base(program)), "./"+program)
-		cmd.Dir = "../../.."
-		if said, err := cmd.CombinedOutput(); err != nil {
-			t.Fatalf("%s: %v\n%s", program, err, said)
-		}
+	if said, err := build(); err != nil {
+		t.Fatalf("%v\n%s", err, said)
 	}
-	if said, err := exec.Command(filepath.Join(p.dir, "local"), "keygen", "--dir", p.in("keys"), "--nodes", "1", "--gateways", "2").CombinedOutput(); err != nil {
+	p := &programs{t: t, dir: t.TempDir(), reg: freeAddress(t)}
+	if said, err := exec.Command(filepath.Join(bin, "local"), "keygen", "--dir", p.in("keys"), "--nodes", "1", "--gateways", "3").CombinedOutput(); err != nil {
 		t.Fatalf("keygen: %v\n%s", err, said)
 	}
-	p.start("local", "registry", "--certs", p.in("keys/certs/registry"), "--token-file", p.in("keys/registry.token"), "--listen", p.reg)
+	p.registry = p.start("local", "registry", "--certs", p.in("keys/certs/registry"), "--token-file", p.in("keys/registry.token"), "--listen", p.reg)
 	p.start("node", "--certs", p.in("keys/certs/node-1"), "--expect", "1", "--db", "sqlite:"+p.in("teahouse.db"), "--data", p.in("data"),
 		"--token-key-file", p.in("keys/session.key"), "--registry", "teahouse://"+p.reg, "--registry-token-file", p.in("keys/registry.token"))
 	return p
@@ -123,10 +144,18 @@ func newPrograms(t *testing.T) *programs {
 
 func (p *programs) in(name string) string { return filepath.Join(p.dir, name) }
 
+// gatewayFlags are those of a gateway that orders a certificate for play.test.
+func (p *programs) gatewayFlags(a *authority, name, address, folder string, more ...string) []string {
+	return append([]string{
+		"--certs", p.in("keys/certs/" + name), "--token-public-file", p.in("keys/session.pub"), "--registry", "teahouse://" + p.reg, "--registry-token-file", p.in("keys/registry.token"),
+		"--listen", address, "--drain", "1s", "--domain", "play.test", "--acme-directory", a.URL + "/dir", "--acme-ca", a.file, "--acme-folder", p.in(folder), "--acme-email", "operator@play.test",
+	}, more...)
+}
+
 // start starts a program, which ends with the test.
 func (p *programs) start(program string, args ...string) *exec.Cmd {
 	p.t.Helper()
-	cmd := exec.Command(p.in(program), args...)
+	cmd := exec.Command(filepath.Join(bin, program), args...)
 	said, err := os.Create(filepath.Join(p.t.TempDir(), "log"))
 	if err != nil {
 		p.t.Fatal(err)
@@ -155,18 +184,16 @@ func end(cmd *exec.Cmd) {
 // TestDomain: gateways get certificates, by either check, and renew them while clients stay and processes take each other's place. Strangers cause no
 // orders, two gateways make one of them, and who has a certificate needs no authority.
 func TestDomain(t *testing.T) {
+	t.Parallel()
 	p := newPrograms(t)
 	address := freeAddress(t)
 	_, port, _ := net.SplitHostPort(address)
 	number, _ := strconv.Atoi(port)
 	a := newAuthority(t, number, life)
 	flags := func(name string, more ...string) []string {
-		return append([]string{
-			"--certs", p.in("keys/certs/" + name), "--token-public-file", p.in("keys/session.pub"), "--registry", "teahouse://" + p.reg, "--registry-token-file", p.in("keys/registry.token"),
-			"--listen", address, "--drain", "1s", "--domain", "play.test", "--acme-directory", a.URL + "/dir", "--acme-ca", a.file, "--acme-folder", p.in("acme"), "--acme-email", "operator@play.test",
-		}, more...)
+		return p.gatewayFlags(a, name, address, "acme", more...)
 	}
-	said, err := exec.Command(p.in("gateway"), flags("gateway-1")...).CombinedOutput()
+	said, err := exec.Command(filepath.Join(bin, "gateway"), flags("gateway-1")...).CombinedOutput()
 	if err == nil || !strings.Contains(string(said), "asks at its port 443 or 80, and this gateway listens on port "+port) {
 		t.Errorf("a gateway that no authority can reach ends with %v and says %s", err, said)
 	}
