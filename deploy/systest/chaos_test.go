@@ -158,19 +158,16 @@ func TestJoinOverBrokenLines(t *testing.T) {
 16s mend`)
 }
 
-// TestOneAddress has a gateway's process die, and later its machine fall silent, while players know one address for both gateways. They have to come
-// back through the other one while the first is away; how soon they are back is logged.
+// TestOneAddress audits play through each front of bench chaos while a gateway is killed. TestFrontDoors covers the other faults.
 func TestOneAddress(t *testing.T) {
 	t.Parallel()
 	for _, front := range []string{chaos.FrontProxy, chaos.FrontAddress, chaos.FrontName} {
 		t.Run(front, func(t *testing.T) {
-			moved, again := "", ""
-			if front == chaos.FrontAddress { // when keepalived would do it: it asks once a second, and doubts a silent machine for three
-				moved, again = "3s address gateway-2", "13s address gateway-1"
+			moved := ""
+			if front == chaos.FrontAddress {
+				moved = "3s address gateway-2"
 			}
-			r := brokenBehind(t, front, strings.Join([]string{
-				"2s kill gateway-1", moved, "7s start gateway-1", "10s between gateway-2 * vanish", again, "25s mend", // all players are at gateway-2 by then
-			}, "\n"))
+			r := brokenBehind(t, front, "2s kill gateway-1\n"+moved+"\n7s start gateway-1")
 			if r.Summary.Disconnects == 0 {
 				t.Error("nobody was at the gateway that died")
 			}

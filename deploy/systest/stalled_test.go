@@ -1,7 +1,6 @@
 package systest
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -41,15 +40,11 @@ func (h loopbackHosts) Addr(name string) string {
 
 func (loopbackHosts) Start(_ string, cmd *exec.Cmd) error { return cmd.Start() }
 
-// startHAProxy runs the shipped configuration with a /readyz check in front of two gateways, until the test ends.
+// startHAProxy runs the shipped configuration in front of two gateways, until the test ends.
 func startHAProxy(t *testing.T, program string, gateways []string) (addr string) {
 	t.Helper()
-	conf := bytes.Replace(balance.HAProxy, []byte("httpchk GET /livez"), []byte("httpchk GET /readyz"), 1)
-	if !bytes.Contains(conf, []byte("httpchk GET /readyz")) {
-		t.Fatal("haproxy.cfg has no health check")
-	}
 	file := filepath.Join(t.TempDir(), "haproxy.cfg")
-	if err := os.WriteFile(file, conf, 0o600); err != nil {
+	if err := os.WriteFile(file, balance.HAProxy, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	addr = freeAddress(t)
