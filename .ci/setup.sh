@@ -14,7 +14,7 @@ command -v "${CHROMIUM:-/usr/bin/chromium}" >/dev/null || missing+=(chromium fon
 command -v "${CHROMIUM:-chromium-headless-shell}" >/dev/null || missing+=(chromium-headless-shell)
 command -v python3 >/dev/null || missing+=(python3)               # the Python example game
 command -v tmux >/dev/null || missing+=(tmux)                     # the game in a terminal
-for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy nginx:nginx prometheus:promtool rclone:rclone s3cmd:s3cmd \
+for program in nftables:nft sqlite3:sqlite3 curl:curl iproute2:ip haproxy:haproxy nginx:nginx keepalived:keepalived prometheus:promtool rclone:rclone s3cmd:s3cmd \
   jq:jq openssl:openssl iptables:iptables conntrack:conntrack dmsetup:dmsetup \
   ansible-core:ansible-playbook ansible-lint:ansible-lint openssh-client:ssh procps:pgrep; do # what the documents for operators use, and the container engines
   command -v "${program#*:}" >/dev/null || missing+=("${program%:*}")

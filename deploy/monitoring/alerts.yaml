@@ -189,6 +189,14 @@ groups:
         for: 1h
         labels: {severity: ticket}
         annotations: {summary: "Objects on {{ $labels.instance }} are under-replicated"}
+      - alert: PublicCertificateExpiring
+        expr: 0 < teahouse_public_certificate_until_timestamp_seconds - time() < 7 * 86400
+        labels: {severity: ticket}
+        annotations: {summary: "The public certificate of {{ $labels.instance }} expires within 7 days"}
+      - alert: PublicCertificateExpired
+        expr: teahouse_public_certificate_until_timestamp_seconds - time() <= 0
+        labels: {severity: page}
+        annotations: {summary: "The public certificate of {{ $labels.instance }} has expired"}
       - alert: CertificateEnds
         expr: teahouse_certificate_until_timestamp_seconds - time() < 30 * 86400
         labels: {severity: ticket}

@@ -43,6 +43,7 @@ func healthy() cluster {
 	}
 	for _, name := range []string{"gateway-1", "gateway-2"} {
 		c[name] = samples{
+			`public_certificate_until_timestamp_seconds{}`: fmt.Sprint(8 * 86400),
 			`door_conns{}`: "900", `door_max_conns{}`: "1000", `peers_linked{peer="node-1",role="node"}`: "1",
 			`nodes_took_seconds_bucket{le="0.25"}`: "+1000", `nodes_took_seconds_bucket{le="2"}`: "+1001", `nodes_took_seconds_bucket{le="+Inf"}`: "+1001",
 		}
@@ -140,6 +141,8 @@ var scenarios = []struct {
 	{set("node-1", `objects_thin{}`, "1"), 50, ""},
 	{set("node-1", `objects_thin{}`, "1"), 70, "ObjectsThin@node-1"},
 	{set("node-1", `certificate_until_timestamp_seconds{}`, fmt.Sprint(29*86400)), 1, "CertificateEnds@node-1"},
+	{set("gateway-1", `public_certificate_until_timestamp_seconds{}`, fmt.Sprint(6*86400)), 1, "PublicCertificateExpiring@gateway-1"},
+	{set("gateway-1", `public_certificate_until_timestamp_seconds{}`, "1"), 1, "PublicCertificateExpired@gateway-1"},
 }
 
 type job struct {

@@ -127,9 +127,9 @@ func routeSurface(t *testing.T) (lines []string) {
 		sources          []string
 		prefixes         []string
 	}{
-		{"client", address("gateway", "client"), "", []string{"gateway/httpapi"}, nil},
+		{"client", address("gateway", "client"), "", []string{"gateway/httpapi", "gateway/internal/availability"}, nil},
 		{"admin", dashboard, adminToken, []string{"pkg/admin", "gateway/dashboard"}, []string{admin.Prefix, admin.Prefix + "dashboard/", admin.Prefix + "demo/"}},
-		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/status"}, nil},
+		{"gateway-status", address("gateway", "status"), state.StatusToken, []string{"pkg/status", "gateway/internal/availability"}, nil},
 		{"node-status", address("node", "status"), state.StatusToken, []string{"pkg/status"}, nil},
 		{"supervisor", "http://" + state.Control, state.Token, []string{"deploy/cluster"}, nil},
 	} {
