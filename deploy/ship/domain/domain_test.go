@@ -68,7 +68,7 @@ type authority struct {
 
 func newAuthority(t *testing.T, port int, life uint64) *authority {
 	t.Helper()
-	quiet := log.New(t.Output(), "", 0)
+	quiet := log.New(logFile(t, "the CA"), "", 0)
 	names := freeAddress(t)
 	dns, err := challtestsrv.New(challtestsrv.Config{DNSAddrs: []string{names}, Log: quiet})
 	if err != nil {
@@ -156,23 +156,30 @@ func (p *programs) gatewayFlags(a *authority, name, address, folder string, more
 func (p *programs) start(program string, args ...string) *exec.Cmd {
 	p.t.Helper()
 	cmd := exec.Command(filepath.Join(bin, program), args...)
-	said, err := os.Create(filepath.Join(p.t.TempDir(), "log"))
-	if err != nil {
-		p.t.Fatal(err)
-	}
+	said := logFile(p.t, program)
 	cmd.Stdout, cmd.Stderr = said, said
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with those who take its place
 	if err := cmd.Start(); err != nil {
 		p.t.Fatal(err)
 	}
-	p.t.Cleanup(func() {
-		end(cmd)
-		said.Close()
-		if text, _ := os.ReadFile(said.Name()); p.t.Failed() {
-			p.t.Logf("%s said:\n%s", program, text)
+	p.t.Cleanup(func() { end(cmd) })
+	return cmd
+}
+
+// logFile returns a file that is printed if the test fails. Unlike t.Output, it tolerates writes after the test.
+func logFile(t *testing.T, name string) *os.File {
+	t.Helper()
+	file, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		file.Close()
+		if text, _ := os.ReadFile(file.Name()); t.Failed() {
+			t.Logf("%s said:\n%s", name, text)
 		}
 	})
-	return cmd
+	return file
 }
 
 // end kills a program, and who has taken its place.
