@@ -11,12 +11,15 @@ import (
 
 // hold puts a call at the end of a node's backlog.
 func (d *Dispatcher) hold(node string, c *call) {
-	if d.park(c); d.open.has(c) && c.held != node {
+	d.park(c)
+	if d.open.has(c) && !c.heldFor(node) {
 		d.stats.LinkFull++
-		c.held = node
+		c.held, c.node = true, node
 		d.backlogs[node] = append(d.backlogs[node], c)
 	}
 }
+
+func (c *call) heldFor(node string) bool { return c.held && c.node == node }
 
 // overtakes reports whether others wait for the node's link before the call.
 func (d *Dispatcher) overtakes(node string, c *call) bool {
@@ -28,7 +31,7 @@ func (d *Dispatcher) overtakes(node string, c *call) bool {
 func (d *Dispatcher) release(node string) {
 	for len(d.backlogs[node]) > 0 {
 		c := d.backlogs[node][0]
-		waits := func() bool { return c.held == node && d.open.has(c) }
+		waits := func() bool { return c.heldFor(node) && d.open.has(c) }
 		if waits() {
 			if d.send(c); waits() {
 				return

@@ -2,7 +2,6 @@ package upstream
 
 import (
 	"sync"
-	"time"
 
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
@@ -53,15 +52,14 @@ func (u *Upstream) Flush() {
 }
 
 func (u *Upstream) dispatch() {
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	in := &u.inbox
 	in.mu.Lock()
 	in.calls, in.spare = in.spare[:0], in.calls
 	in.mu.Unlock()
-	now := time.Now()
 	for _, c := range in.spare {
-		u.dispatcher.Call(now, c.req, c.scope, c.done)
+		u.dispatcher.Call(u.dispatcher.now, c.req, c.scope, c.done)
 	}
 	clear(in.spare)
 }
@@ -83,7 +81,7 @@ func (u *Upstream) deliver(conn *link.Conn) {
 	if len(*held) == 0 {
 		return
 	}
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	for _, a := range *held {
 		a.done(a.response, nil)

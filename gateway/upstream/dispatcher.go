@@ -31,6 +31,8 @@ type Dispatcher struct {
 	replays  replays
 	ended    bool
 	stats    Stats
+	meters   map[string]*meter // by node
+	now      time.Time         // for the meters; Upstream.lock sets it
 }
 
 // Links gives access to the nodes.
@@ -55,7 +57,10 @@ type finished struct {
 
 // NewDispatcher makes a Dispatcher that knows no node. maxParked and timeout are as in Config.
 func NewDispatcher(links Links, maxParked int, timeout time.Duration) *Dispatcher {
-	return &Dispatcher{links: links, timeout: timeout, snapshot: &route.Snapshot{}, open: newOpenCalls(maxParked), absences: newAbsences(), backlogs: make(map[string][]*call)}
+	return &Dispatcher{
+		links: links, timeout: timeout, snapshot: &route.Snapshot{}, open: newOpenCalls(maxParked), absences: newAbsences(),
+		backlogs: make(map[string][]*call), meters: make(map[string]*meter),
+	}
 }
 
 // Call brings req to the node that executes it; see Upstream.Call.
@@ -243,7 +248,7 @@ func (d *Dispatcher) send(c *call) {
 		conn = d.links.Conn(node)
 	}
 	if conn == nil {
-		c.held = ""
+		c.held = false
 		d.park(c)
 		return
 	}
@@ -263,14 +268,15 @@ func (d *Dispatcher) send(c *call) {
 		d.hold(node, c)
 		return
 	}
-	c.held = ""
+	c.held = false
 	switch {
 	case err == nil:
 		d.stats.Sent++
 		if c.sent {
 			d.stats.Resent++
 		}
-		c.sent, c.inFlight, c.via, c.id = true, true, conn, id
+		c.sent, c.via, c.id = true, conn, id
+		d.beginAttempt(c, node)
 		d.open.unpark(c)
 	case errors.Is(err, link.ErrClosed):
 		d.park(c) // LinkDown will follow
@@ -289,18 +295,19 @@ func (d *Dispatcher) resend(match func(*call) bool) {
 		}
 		if c.inFlight {
 			c.via.Forget(c.id)
-			c.inFlight, c.inDoubt = false, true
+			c.inDoubt = true
+			d.endAttempt(c, false) // a planned transfer ends here too
 		}
 		d.send(c)
 	}
 }
 
 // answered handles the outcome of one attempt: an answer or a broken link.
-func (d *Dispatcher) answered(c *call, attempt uint64, r *linkpb.Response, err error) {
+func (d *Dispatcher) answered(c *call, attempt uint32, r *linkpb.Response, err error) {
 	if attempt != c.attempt || !d.open.has(c) {
 		return // sent again since, or given up
 	}
-	c.inFlight = false
+	d.endAttempt(c, nodeFailed(r, err))
 	c.inDoubt = c.inDoubt || err != nil || wire.SendAgain(r.Code)
 	switch {
 	case err != nil && wire.IsApp(c.req.Method): // its handler need not be idempotent
@@ -348,6 +355,7 @@ func (d *Dispatcher) giveUp(c *call, why string) {
 	}
 	if c.inFlight {
 		c.via.Forget(c.id)
+		d.endAttempt(c, true)
 	}
 	d.finish(c, &linkpb.Response{Code: code, Detail: why})
 }

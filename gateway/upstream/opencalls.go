@@ -19,24 +19,26 @@ type call struct {
 	group    game.GroupID // for the scopes TABLE and CLUSTER
 	done     func(*linkpb.Response)
 	deadline time.Time
-	relayed  bool      // any node takes it and passes it on; it never waits for a leader
 	replay   *replayed // what others wait for, or will ask for; nil = it is nobody else's
+	relayed  bool      // any node takes it and passes it on; it never waits for a leader
 
 	// owned by openCalls
-	place   *list.Element // nil = no longer open
 	parked  bool
-	unknown bool // counted as parked for a group that no node has announced
+	unknown bool          // counted as parked for a group that no node has announced
+	place   *list.Element // nil = no longer open
 
 	// owned by the Dispatcher
-	sent     bool       // at least once
-	inFlight bool       // the newest attempt is unanswered
-	inDoubt  bool       // an earlier attempt may have had its effect, or may still have it
-	held     string     // the node in whose backlog it waits; "" = none
-	attempt  uint64     // number of the newest attempt; answers to older ones are ignored
-	via      Conn       // of the newest attempt
-	id       uint64     // of the newest attempt, on via
-	route    link.Route // the route it took
-	members  uint64     // number of the member list it was routed by (scope SESSION)
+	sent     bool          // at least once
+	inFlight bool          // the newest attempt is unanswered
+	inDoubt  bool          // an earlier attempt may have had its effect, or may still have it
+	held     bool          // it waits in the backlog of node
+	attempt  uint32        // number of the newest attempt; answers to older ones are ignored
+	node     string        // of the newest attempt
+	left     time.Duration // until the deadline, when the newest attempt was sent
+	via      Conn          // of the newest attempt
+	id       uint64        // of the newest attempt, on via
+	route    link.Route    // the route it took
+	members  uint64        // number of the member list it was routed by (scope SESSION)
 }
 
 // openCalls keeps the open calls in order of arrival; with one time limit for all, that is also the

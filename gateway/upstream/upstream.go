@@ -37,6 +37,8 @@ type Config struct {
 	Timeout time.Duration
 	// Filled and Drained are as in link.Handler; nil = nobody asks.
 	Filled, Drained func()
+	// Request answers the requests of nodes, as in link.Handler. Default: UNKNOWN_METHOD.
+	Request func(*link.Conn, *linkpb.Request)
 	// Tracer begins the traces of calls; nil = none.
 	Tracer *tracing.Tracer
 	// Logger gets what an operator should know. Default: no logging.
@@ -149,6 +151,7 @@ func New(cfg Config, sink Sink) (*Upstream, error) {
 		Down:     u.linkDown,
 		Push:     func(conn *link.Conn, p *linkpb.Push) { u.deliver(conn); sink.Push(p) },
 		Announce: u.announced,
+		Request:  cfg.Request,
 		Members:  u.memberList,
 		Filled:   cfg.Filled,
 		Drained:  func(conn *link.Conn) { u.deliver(conn); cfg.Drained() },
@@ -183,7 +186,7 @@ func (u *Upstream) Run(ctx context.Context) error {
 
 // targets applies a snapshot of the registry.
 func (u *Upstream) targets(s registry.Snapshot) {
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	u.shown = linkAddresses(s.Instances)
 	u.unlisted = linkAddresses(s.Unlisted)
@@ -320,7 +323,7 @@ func (u *Upstream) Ask(node string, req *linkpb.Request, done func(*linkpb.Respo
 func (u *Upstream) linkUp(conn *link.Conn) {
 	u.answers.Store(conn, new([]heldAnswer))
 	u.begin()
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	u.changes++
 	u.journal.link(time.Now(), conn.Peer().Name, true, u.dispatcher.snapshot, u.dispatcher.Stats())
@@ -330,7 +333,7 @@ func (u *Upstream) linkUp(conn *link.Conn) {
 func (u *Upstream) linkDown(conn *link.Conn, _ error) {
 	u.deliver(conn)
 	u.answers.Delete(conn)
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	u.changes++
 	u.lost++
@@ -342,7 +345,7 @@ func (u *Upstream) announced(conn *link.Conn, a *linkpb.Announce) {
 	u.deliver(conn)
 	u.news.Lock()
 	defer u.news.Unlock()
-	u.mu.Lock()
+	u.lock()
 	var led, moving bool
 	if a.Moving {
 		moving = u.dispatcher.Moving(conn.Peer().Name, a)
@@ -368,7 +371,7 @@ func (u *Upstream) announced(conn *link.Conn, a *linkpb.Announce) {
 
 func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 	u.deliver(conn)
-	u.mu.Lock()
+	u.lock()
 	changed, ended, err := u.dispatcher.Members(list)
 	if changed {
 		u.changes++
@@ -393,7 +396,7 @@ func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 // end closes the links, which parks the calls in flight, and answers everything.
 func (u *Upstream) end() {
 	u.pool.Close()
-	u.mu.Lock()
+	u.lock()
 	defer u.unlock()
 	u.dispatcher.End()
 }
@@ -401,7 +404,7 @@ func (u *Upstream) end() {
 func (u *Upstream) expire(now time.Time) {
 	u.news.Lock()
 	defer u.news.Unlock()
-	u.mu.Lock()
+	u.lock()
 	u.dispatcher.Expire(now)
 	waiting := u.dispatcher.Waiting(now)
 	u.unlock()
@@ -410,9 +413,15 @@ func (u *Upstream) expire(now time.Time) {
 	}
 }
 
+// lock takes mu, and reads the clock once for all that happens until unlock.
+func (u *Upstream) lock() {
+	u.mu.Lock()
+	u.dispatcher.now = time.Now()
+}
+
 // unlock releases mu and then answers what has finished, so that done may call back.
 func (u *Upstream) unlock() {
-	u.dispatcher.Observe(&u.took, time.Now)
+	u.dispatcher.Observe(&u.took, func() time.Time { return u.dispatcher.now })
 	answer := u.dispatcher.Answer()
 	u.mu.Unlock()
 	answer()
@@ -448,7 +457,7 @@ func (c locked) send(req *linkpb.Request, done func(*linkpb.Response, error)) (i
 			*held = append(*held, heldAnswer{r, done})
 			return
 		}
-		c.u.mu.Lock()
+		c.u.lock()
 		defer c.u.unlock()
 		done(r, err)
 	})
