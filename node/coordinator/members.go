@@ -86,3 +86,8 @@ func (c *Coordinator) Distrust(cert *linkpb.Certificate, done func(*linkpb.Respo
 	own := &linkpb.Certificate{Serial: cert.GetSerial(), UntilS: cert.GetUntilS(), NowS: c.cfg.Now().Unix()}
 	c.put(request{reply: done, command: &coordpb.Command{Body: &coordpb.Command_Distrust{Distrust: own}}})
 }
+
+// DrainGateway puts the start or end of a gateway's drain into the log. Leader only; done is called exactly once, from any goroutine.
+func (c *Coordinator) DrainGateway(m *coordpb.GatewayDrain, done func(*linkpb.Response)) {
+	c.command(&coordpb.Command{Body: &coordpb.Command_GatewayDrain{GatewayDrain: m}}, done)
+}

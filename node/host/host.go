@@ -27,6 +27,7 @@ import (
 	"teahouse/node/internal/membership"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
+	"teahouse/node/internal/traffic"
 	"teahouse/node/internal/watermark"
 	"teahouse/node/internal/wordlist"
 	"teahouse/node/internal/workers"
@@ -42,6 +43,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/gormstore"
 	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/raftgroup"
 	"teahouse/pkg/raftgroup/store"
@@ -79,6 +81,7 @@ type node struct {
 	pool     *workers.Pool
 	lookup   *workers.Pool
 	clients  clients // of the gateways
+	traffic  *traffic.Service
 	boards   *rank.Service
 	old      *retention.Keeper
 	restorer *restore.Restorer
@@ -207,7 +210,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	n.member = membership.New(membership.Config{
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
 		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
-		Waits: n.page.waits, Stores: n.stores, Logger: n.log,
+		Waits: n.page.waits, Stores: n.stores, Traffic: func() *linkpb.Traffic { return n.traffic.Summary() }, Logger: n.log,
 	})
 
 	// Bind the ports before their addresses are published.

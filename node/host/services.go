@@ -9,10 +9,12 @@ import (
 	"teahouse/node/internal/admin"
 	"teahouse/node/internal/restore"
 	"teahouse/node/internal/service"
+	"teahouse/node/internal/traffic"
 	"teahouse/node/ladder"
 	"teahouse/node/login"
 	"teahouse/node/shard"
 	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -31,6 +33,11 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
 	}
 	n.admin = admin.New(operators)
+	n.traffic = traffic.New(traffic.Config{
+		Leads: n.member.ServesCoordinator, Propose: n.coord.DrainGateway,
+		Members: func() *linkpb.Members { return n.coord.View().Members },
+		Linked:  func() []string { return n.in.Gateways() }, // the ingress is made later
+	})
 	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // blocks also stop friend requests
 	messages[wirepb.MethodMatchTalk] = n.matches.Talk
 	friends, others := split(n.people.Handlers(), "friend.")
@@ -49,6 +56,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
 		{Name: "connections", Methods: service.Methods{link.MethodConnections: service.Typed(n.listConnections)}},
 		{Name: "acme", Methods: service.Methods{link.MethodACME: service.Typed(acmeboard.New().Handle)}},
+		{Name: "traffic", Methods: n.traffic.Methods()},
 		{Name: "login", Methods: n.accounts.Handlers()},
 		{
 			Name:    "tokens",

@@ -94,6 +94,10 @@ func distrustAction(m *linkpb.Distrust) string {
 	return "revoke, the certificate " + m.Certificate.GetSerial()
 }
 
+func drainGatewayAction(m *linkpb.DrainGateway) string {
+	return option(!m.DryRun, fmt.Sprintf("gateway %sdrain %.64s%s", option(m.Undo, "un"), m.Gateway, option(m.Force, " --force")))
+}
+
 func nodesAction(m *linkpb.Nodes) string { return option(!m.DryRun, NodesChange(m)) }
 
 // NodesChange says what is to be changed of the nodes, as the command is written; "" = nothing.

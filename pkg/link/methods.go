@@ -103,6 +103,10 @@ const (
 	MethodChallenges         = "cluster.challenges"          // ChallengeFilter, from an operator
 	MethodWithdrawChallenges = "cluster.withdraw-challenges" // the same
 
+	// load.proto has their messages:
+	MethodLoad         = "cluster.load"          // Load, from a gateway to every node
+	MethodDrainGateway = "cluster.drain-gateway" // DrainGateway, from an operator to the coordinator's leader
+
 	// tables.proto has their messages:
 	MethodEndTable = "cluster.end-table" // EndTable, from an operator to the coordinator's leader
 	MethodAbort    = "cluster.abort"     // the same, from there to the leader of the shard of Request.table
@@ -159,6 +163,7 @@ var methods = []Method{
 	{Name: MethodUnled, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodFollow, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodACME, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
+	{Name: MethodLoad, Caller: peer.RoleGateway, Target: ToNode, Mutates: true},
 	{Name: MethodLive, Caller: peer.RoleGateway, Target: ToNode},
 
 	{Name: MethodLevel, Caller: peer.RoleAdmin, Target: ToCoordinator, Mutates: true, action: described(levelAction)},
@@ -189,6 +194,7 @@ var methods = []Method{
 	{Name: MethodMatchClocks, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.SetMatchClocks), Reply: new(linkpb.SetMatchClocksReply), Mutates: true, action: described(matchClocksAction)},
 	{Name: MethodChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.ChallengesReply)},
 	{Name: MethodWithdrawChallenges, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ChallengeFilter), Reply: new(linkpb.WithdrawChallengesReply), Mutates: true, action: described(withdrawChallengesAction)},
+	{Name: MethodDrainGateway, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.DrainGateway), Reply: new(linkpb.DrainGatewayReply), Mutates: true, action: described(drainGatewayAction)},
 	{Name: MethodEndTable, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.EndTable), Reply: new(linkpb.EndTableReply), Mutates: true, action: described(endTableAction)},
 	{Name: MethodMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.ListMessages), Reply: new(linkpb.ListMessagesReply)},
 	{Name: MethodRemoveMessages, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveMessages), Reply: new(linkpb.RemoveMessagesReply), Mutates: true, action: described(removeMessagesAction)},

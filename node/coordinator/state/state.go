@@ -182,6 +182,8 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 		s.topology.Replaced(c.Replaced)
 	case *coordpb.Command_Distrust:
 		r.Code = s.topology.RevokeCertificate(c.Distrust)
+	case *coordpb.Command_GatewayDrain:
+		r.Code = s.topology.DrainGateway(c.GatewayDrain)
 	case *coordpb.Command_Tend:
 		r.Code = s.topology.Configure(c.Tend, s.config.Settings())
 	case *coordpb.Command_Arrange:

@@ -111,6 +111,7 @@ func (c *cluster) start(name string) {
 			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}
 		},
 		OnMembers: func(*linkpb.Members) {}, Waits: func(string) {}, Stores: func() *linkpb.Stores { return nil },
+		Traffic:      func() *linkpb.Traffic { return nil },
 		KeepsObjects: func(context.Context, string) bool { return false },
 	})
 	var ctx context.Context

@@ -44,6 +44,7 @@ type Config struct {
 	KeepsObjects func(ctx context.Context, node string) bool // whether a node still has to hand over objects
 	Waits        func(what string)                           // reports what the start waits for
 	Stores       func() *linkpb.Stores
+	Traffic      func() *linkpb.Traffic
 	Logger       *slog.Logger
 }
 

@@ -191,7 +191,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	plan, _ := n.coord.Planned()
 	out := &linkpb.NodesReply{
 		Members: v.Members, Hold: v.Hold, Next: n.health.says(), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
-		Stores: n.cfg.Stores(), Restoring: n.restorer.Status(),
+		Stores: n.cfg.Stores(), Traffic: n.cfg.Traffic(), Restoring: n.restorer.Status(),
 	}
 	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
 	out.Halted, out.Behind = n.health.ailing(plan)

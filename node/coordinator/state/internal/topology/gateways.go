@@ -1,0 +1,32 @@
+package topology
+
+import (
+	"slices"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// maxDrainedGateways limits the list, which keeps a gateway's name after the gateway has stopped.
+const maxDrainedGateways = 1024
+
+// DrainGateway takes a gateway out of service, or puts it back.
+func (t *Topology) DrainGateway(m *coordpb.GatewayDrain) game.Code {
+	drained := slices.DeleteFunc(slices.Clone(t.members.DrainedGateways), func(d *linkpb.DrainedGateway) bool { return d.Name == m.GetName() })
+	if !m.GetUndo() {
+		drained = append(drained, &linkpb.DrainedGateway{Name: m.GetName(), Forced: m.GetForced()})
+	}
+	switch {
+	case !t.allows(versions.Resilience):
+		return wirepb.Code_LEVEL_LOW
+	case m.GetMembers() != t.members.Number:
+		return wirepb.Code_BUSY
+	case len(drained) > maxDrainedGateways:
+		return wirepb.Code_BAD_REQUEST
+	}
+	t.editMembers().DrainedGateways = drained
+	return wirepb.Code_OK
+}

@@ -1,0 +1,124 @@
+package traffic
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/node/internal/service"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// drainAttempts limits how often a drain is decided again because the member list has changed meanwhile.
+const drainAttempts = 5
+
+// drain checks a request and puts it into the log. The entry names the member list on which the check was made, so of two
+// concurrent drains the second is checked again with the first in force.
+func (s *Service) drain(c service.Call[linkpb.DrainGateway], attempts int) {
+	if !s.cfg.Leads() {
+		c.Reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+		return
+	}
+	m, members := c.Body, s.cfg.Members()
+	if !m.DryRun && !versions.Resilience.At(members.Level) {
+		c.Reply(service.Refuse(wirepb.Code_LEVEL_LOW, "draining a gateway needs cluster level %d; upgrade every process, then run: admin level raise", versions.Resilience))
+		return
+	}
+	verdict := s.gateways(members).decide(m)
+	if m.DryRun || verdict.Code != wirepb.Code_OK {
+		c.Reply(verdict)
+		return
+	}
+	s.cfg.Propose(&coordpb.GatewayDrain{Name: m.Gateway, Undo: m.Undo, Forced: m.Force, Members: members.Number}, func(r *linkpb.Response) {
+		switch {
+		case r.Code == wirepb.Code_OK:
+			c.Reply(verdict)
+		case r.Code == wirepb.Code_BUSY && attempts > 1:
+			s.drain(c, attempts-1)
+		case r.Code == wirepb.Code_BAD_REQUEST:
+			c.Reply(service.Refuse(r.Code, "too many gateways are drained; undrain those that no longer exist"))
+		default:
+			c.Reply(r)
+		}
+	})
+}
+
+// fleet lists the gateways that are linked or drained.
+type fleet []*linkpb.GatewayLoad
+
+func (f fleet) find(name string) *linkpb.GatewayLoad {
+	for _, g := range f {
+		if g.Gateway == name {
+			return g
+		}
+	}
+	return nil
+}
+
+// headroom is what the other gateways offer to the clients of one.
+type headroom struct {
+	free, waiting int64    // on the gateways that take new clients
+	drains        int64    // drained gateways that still have clients
+	reserved      int64    // their clients
+	excluded      []string // the gateways that take no new clients, each with the reason
+}
+
+func (f fleet) without(name string) (h headroom) {
+	for _, g := range f {
+		clients := int64(g.Load.GetClients())
+		switch {
+		case g.Gateway == name:
+		case g.Drained:
+			h.drains += min(1, clients)
+			h.reserved += clients
+			h.excluded = append(h.excluded, fmt.Sprintf("%s: drained, with %d clients left", g.Gateway, clients))
+		case g.Load == nil:
+			h.excluded = append(h.excluded, g.Gateway+": no load report")
+		case g.Load.Refusal != "":
+			h.excluded = append(h.excluded, g.Gateway+": "+g.Load.Refusal)
+		default:
+			h.free += max(0, int64(g.Load.Limit)-clients)
+			h.waiting += int64(g.Load.Waiting)
+		}
+	}
+	return h
+}
+
+// decide returns the response to a request, if the log accepts it.
+func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
+	g := f.find(m.Gateway)
+	if g == nil {
+		return service.Refuse(wirepb.Code_NOT_FOUND, "no gateway %.64q is linked to the coordinator's leader or drained; admin gateway list shows the gateways", m.Gateway)
+	}
+	others := f.without(m.Gateway)
+	reply := &linkpb.DrainGatewayReply{Clients: g.Load.GetClients(), Room: clamp(others.free - others.reserved)}
+	refuse := func(why string) *linkpb.Response {
+		return service.Refuse(wirepb.Code_UNAVAILABLE, "%s", strings.Join(append([]string{why}, others.excluded...), "; "))
+	}
+	repeated := g.Drained && !m.DryRun
+	switch {
+	case m.Undo, m.Force, repeated:
+	case g.Load == nil:
+		return refuse(m.Gateway + " does not report its load: it is down, is starting, or runs release 0.6.0 or earlier")
+	case others.free == 0:
+		return refuse("no gateway other than " + m.Gateway + " takes new clients")
+	case reply.Room < reply.Clients:
+		return refuse(fmt.Sprintf("%s has %d clients, and the other gateways have room for %d", m.Gateway, reply.Clients, reply.Room))
+	}
+	return service.OK(reply)
+}
+
+// advice answers a gateway's report. Concurrent drains share the room equally, rounded up.
+func (f fleet) advice(name string) *linkpb.LoadReply {
+	if !f.find(name).GetDrained() {
+		return &linkpb.LoadReply{}
+	}
+	others := f.without(name)
+	share := (others.free + others.drains) / (1 + others.drains)
+	return &linkpb.LoadReply{Drained: true, Room: clamp(share), Waiting: clamp(others.waiting)}
+}
+
+func clamp(n int64) uint32 { return uint32(min(max(0, n), math.MaxInt32)) }
