@@ -21,7 +21,11 @@ const (
 
 // conditions returns what impairs this gateway, except for what front.Door.Availability adds.
 func (e *Edge) conditions() availability.State {
-	return e.flags.Load() | e.readiness.check(e.up.Routes(), time.Now())
+	state := e.flags.Load() | e.readiness.check(e.up.Routes(), time.Now())
+	if e.drained() {
+		state |= availability.Drained
+	}
+	return state
 }
 
 // missing says why /readyz fails, or returns nothing.

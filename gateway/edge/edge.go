@@ -30,6 +30,7 @@ import (
 	"teahouse/gateway/internal/acmeshare"
 	"teahouse/gateway/internal/admission"
 	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/internal/load"
 	"teahouse/gateway/session"
 	"teahouse/gateway/upstream"
 	"teahouse/gateway/web"
@@ -56,6 +57,7 @@ type Edge struct {
 	api    *httpapi.Server
 	door   *front.Door
 	gate   *admission.Gate
+	drain  *load.Drain
 	up     *upstream.Upstream
 	tracer *tracing.Tracer // nil = off
 	ln     net.Listener
@@ -98,6 +100,9 @@ type Status struct {
 	Peers    []link.Contact `json:"peers"`          // the nodes that links are kept to
 	TLS      *certs.Status  `json:"tls,omitempty"`  // for clients
 	Insecure bool           `json:"insecure_peers"` // no process proves to another who it is (--insecure-peers)
+
+	Upstream []upstream.NodeStats `json:"upstream"`
+	Drained  bool                 `json:"drained" help:"1 while the gateway refuses new clients because an operator has drained it."`
 
 	PublicCertificateUntil time.Time `json:"public_certificate_until,omitzero" help:"When the first of the gateway's TLS certificates for clients expires."`
 }
@@ -175,7 +180,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	e.hub, err = session.NewHub(session.Config{
 		Gateway: who, Verifier: cfg.Verifier.For(cfg.Transport.Self().Cluster), Keys: cfg.Verifier.IDs, Limits: cfg.Limits,
 		Calls: cfg.Calls, Frames: cfg.Frames, MaxOutbound: cfg.MaxOutbound, Loops: e.loop, Framer: websocket.Restore, Nodes: late, Logger: cfg.Logger,
-		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2),
+		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.drained,
 	}, gated)
 	if err != nil {
 		return nil, err
@@ -186,7 +191,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		Proxies: cfg.TrustedProxies, ForwardedHeader: cfg.ForwardedHeader, TLSOnly: cfg.TLSOnly, IdleTimeout: cfg.HTTPIdleTimeout,
 		Socket:  func(c net.Conn, from httpapi.Visitor, via session.Via) { e.hub.Serve(c, from, via) },
 		Objects: passage.New(cfg.Transport, e.linkedAddresses),
-		Page:    e.pages(page), Missing: e.missing, Version: build, Logger: cfg.Logger,
+		Page:    e.pages(page), Missing: e.missing, Drained: e.drained, Version: build, Logger: cfg.Logger,
 	})
 	if err != nil {
 		return nil, err
@@ -227,6 +232,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		return nil, err
 	}
 	late.Upstream = e.up
+	e.drain = e.newDrain()
 	if cfg.TLS != nil {
 		cfg.TLS.Share(acmeshare.New(e.up, cfg.Logger))
 	}
@@ -280,6 +286,7 @@ func (e *Edge) Stats() Stats {
 
 func (e *Edge) status() any {
 	s := Status{Gateway: e.name, Process: status.Now(), Stats: e.Stats(), Peers: e.up.Contacts(), Traces: e.tracer.Stats(), Insecure: !e.cfg.Transport.Proven()}
+	s.Upstream, s.Drained = e.up.NodeStats(), e.drained()
 	if e.cfg.TLS != nil {
 		now := e.cfg.TLS.Status()
 		s.TLS = &now

@@ -10,6 +10,7 @@ import (
 
 	"teahouse/gateway/handover"
 	"teahouse/gateway/internal/availability"
+	"teahouse/gateway/internal/load"
 	"teahouse/gateway/reach"
 	"teahouse/pkg/game"
 	"teahouse/pkg/retry"
@@ -74,6 +75,9 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 			return fmt.Errorf("edge: %w", err)
 		}
 	}
+	reporting, stopReporting := context.WithCancelCause(inner)
+	defer stopReporting(nil)
+	background.Go(func() { load.Report(reporting, e.up, e.currentLoad, e.drain.Advise) })
 	vacant := make(chan struct{}) // nobody is let in any more, and all have gone
 	background.Go(func() {
 		defer close(vacant)
@@ -96,6 +100,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		e.cfg.Ready(addresses)
 	}
 
+	background.Go(func() { e.publish(reporting) })
 	registration, err := reach.Register(ctx, reach.Config{
 		Registry: e.cfg.Registry, Unreached: e.up.Unreached, Divert: e.divert, Meta: e.advertise, Peers: e.compare, Logger: e.cfg.Logger,
 		Stalled:  func(g game.GroupID) bool { return e.up.Routes().Stalled(g) },
@@ -125,6 +130,9 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 				}
 			})
 			err = e.delay(inner, failed)
+		}
+		if next != nil {
+			stopReporting(errSucceeded)
 		}
 		finish()
 	} else if ctx.Err() != nil && errors.Is(err, ctx.Err()) {

@@ -87,6 +87,9 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 		// A proxy may see another end of a chunked body, so whatever follows it must not be read as a request.
 		w.Header().Set("Connection", "close")
 	}
+	if s.cfg.Drained != nil && s.cfg.Drained() {
+		w.Header().Set("Connection", "close")
+	}
 	err := panics.Try(func() error {
 		if a.balancerCheck() && a.answerCheck() {
 			return nil

@@ -69,6 +69,8 @@ type Config struct {
 	IdleTimeout time.Duration
 	// Missing says what keeps calls from being executed; nothing = ready. Default: always nothing.
 	Missing func() []string
+	// Drained reports whether the gateway is out of service, so that it keeps no connection alive. May be nil.
+	Drained func() bool
 	// Version says what this binary is.
 	Version string
 	// Now is the clock. Default: time.Now.

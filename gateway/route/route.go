@@ -29,6 +29,7 @@ type Snapshot struct {
 	closed  []uint32   // shards that have ended, sorted
 	opening []uint32   // shards without tables, which nobody need lead yet
 	stalled []uint32   // shards in which the coordinator finds no leader
+	drained []*linkpb.DrainedGateway
 }
 
 // Lookup returns the node that executes a call of the scope; ok is false while it is unknown. Table
@@ -92,6 +93,16 @@ func (s *Snapshot) Needs(group game.GroupID) bool {
 // this gateway's links.
 func (s *Snapshot) Stalled(group game.GroupID) bool { return slices.Contains(s.stalled, uint32(group)) }
 
+// Drain returns an operator's order to drain the gateway, or nil. The caller must not change it.
+func (s *Snapshot) Drain(gateway string) *linkpb.DrainedGateway {
+	for _, d := range s.drained {
+		if d.Name == gateway {
+			return d
+		}
+	}
+	return nil
+}
+
 // Names lists the members; nobody may change it.
 func (s *Snapshot) Names() []string { return s.names }
 
@@ -140,7 +151,7 @@ func (s *Snapshot) WithMembers(list *linkpb.Members) (_ *Snapshot, changed bool,
 	}
 	return &Snapshot{
 		leaders: s.leaders, number: list.Number, members: homes, names: names, shards: list.Shards, closed: list.Closed, opening: list.Opening,
-		stalled: list.Stalled,
+		stalled: list.Stalled, drained: list.DrainedGateways,
 	}, true, nil
 }
 

@@ -85,6 +85,8 @@ type Config struct {
 	Framer func(state []byte) (wire.Framer, error)
 	// Nodes are told who is here, and tell these what concerns them beside tables and queues. Default: nobody is told anything.
 	Nodes Nodes
+	// Drained reports whether an operator has taken the gateway out of service, so that it refuses new clients. May be nil.
+	Drained func() bool
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
 	// Rand makes the session ids of this process unique. Default: crypto/rand.
@@ -233,8 +235,9 @@ type Hub struct {
 	stepped  bool                       // in a simulation: everything happens in the order of the ids
 	leaving  time.Time                  // when everybody will be sent away; zero = that is not planned
 	draining bool
-	gone     []*linkpb.Holder // clients with a ticket, or in a room, that have left since the last sweep
-	empty    chan struct{}    // closed when draining and no session is left
+	moving   map[*session]time.Time // the deadlines of Shed, which owns the entries; nil = no drain
+	gone     []*linkpb.Holder       // clients with a ticket, or in a room, that have left since the last sweep
+	empty    chan struct{}          // closed when draining and no session is left
 }
 
 // NewHub makes a Hub without sessions.
@@ -400,8 +403,8 @@ func (h *Hub) leave(s *session) {
 	h.removeLocked(s, player)
 }
 
-// ending reports whether this gateway is about to end; mu is held.
-func (h *Hub) ending() bool { return h.draining || !h.leaving.IsZero() }
+// ending reports whether this gateway is sending its clients to others; mu is held.
+func (h *Hub) ending() bool { return h.draining || !h.leaving.IsZero() || h.moving != nil }
 
 // claim records that the player's session s has the epoch, and returns the same player's session
 // with a lower one, which is superseded.

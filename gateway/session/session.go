@@ -191,6 +191,10 @@ func (s *session) hello(h *wirepb.Hello, now time.Time) {
 		s.bye(wirepb.Code_VERSION_UNSUPPORTED, "please update")
 		return
 	}
+	if drained := s.hub.cfg.Drained; drained != nil && drained() {
+		s.bye(wirepb.Code_SHUTTING_DOWN, drainedDetail)
+		return
+	}
 	if s.hub.diverting.Load() {
 		s.bye(wirepb.Code_UNAVAILABLE, tryAnother)
 		return
@@ -216,9 +220,11 @@ func (s *session) goAway() {
 	s.goAwayLocked(s.hub.cfg.Now())
 }
 
-// goAwayLocked says so once, behind Welcome.
-func (s *session) goAwayLocked(now time.Time) {
-	at := s.hub.leavesAt()
+// goAwayLocked warns the client if the gateway is shutting down.
+func (s *session) goAwayLocked(now time.Time) { s.warnLocked(s.hub.leavesAt(), now) }
+
+// warnLocked sends GoingAway with the deadline at, once and only after Welcome.
+func (s *session) warnLocked(at, now time.Time) {
 	if s.warned || s.state == fresh || at.IsZero() {
 		return
 	}

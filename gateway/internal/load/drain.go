@@ -1,0 +1,87 @@
+package load
+
+import (
+	"log/slog"
+	"math"
+	"sync/atomic"
+	"time"
+
+	"teahouse/pkg/link/linkpb"
+)
+
+// movesPerSecond limits how many clients are asked to move. Each move costs a handshake and an entry in the coordinator's log.
+const movesPerSecond = 500
+
+// Clients is a session.Hub.
+type Clients interface {
+	Shed(more, room int, grace time.Duration)
+	StopShedding()
+}
+
+// Drain moves the clients of a drained gateway to the others. Unless it is forced, it is suspended while no other gateway has room.
+// Set the exported fields before the first call.
+type Drain struct {
+	Order   func() *linkpb.DrainedGateway // this gateway's entry in the member list, or nil
+	Clients Clients
+	Delay   time.Duration // before the first client moves, so that balancers notice
+	Grace   time.Duration // for each client to move by itself
+	Logger  *slog.Logger
+
+	suspended atomic.Bool
+
+	// owned by the caller of Advise
+	hadRoom bool      // at the previous advice
+	since   time.Time // zero while the drain is not in effect
+	moved   time.Time // of the last step
+}
+
+// InEffect reports whether the gateway must refuse new clients. It may be called from any goroutine.
+func (d *Drain) InEffect() bool {
+	order := d.Order()
+	if order == nil {
+		return false
+	}
+	return order.Forced || !d.suspended.Load()
+}
+
+// Suspended reports whether the gateway serves although it is drained. It may be called from any goroutine.
+func (d *Drain) Suspended() bool { return d.suspended.Load() }
+
+// Advise takes the drain one step further with the answer to a load report.
+func (d *Drain) Advise(advice *linkpb.LoadReply) {
+	room := int(advice.Room)
+	if d.Order().GetForced() {
+		room = math.MaxInt32
+	}
+	hasRoom := room > 0 || !advice.Drained
+	suspend := !hasRoom && !d.hadRoom // one late report of another gateway must not flap the balancers
+	d.hadRoom = hasRoom
+	wasSuspended := d.suspended.Swap(suspend)
+	if suspend && !wasSuspended {
+		d.Logger.Warn("drain suspended: no other gateway has room, so this one takes clients again")
+	}
+	if !d.InEffect() {
+		d.stop()
+		return
+	}
+	now := time.Now()
+	if d.since.IsZero() {
+		d.since = now
+		d.Logger.Info("drained: refusing new clients and moving the others")
+	}
+	if room == 0 || now.Sub(d.since) < d.Delay {
+		return
+	}
+	due := int(movesPerSecond * min(now.Sub(d.moved), reportEvery).Seconds())
+	d.moved = now
+	d.Clients.Shed(due-int(advice.Waiting), room, d.Grace)
+}
+
+func (d *Drain) stop() {
+	if d.since.IsZero() {
+		return
+	}
+	d.since = time.Time{}
+	d.Clients.StopShedding()
+	d.Logger.Info("back in service")
+}

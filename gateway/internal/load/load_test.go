@@ -1,0 +1,113 @@
+package load
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/gateway/route"
+	"teahouse/gateway/upstream"
+	"teahouse/pkg/latency"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+)
+
+type clients struct{ did string }
+
+func (c *clients) Shed(more, room int, _ time.Duration) { c.did = fmt.Sprint(more, " into ", room) }
+func (c *clients) StopShedding()                        { c.did = "stop" }
+
+func TestDrain(t *testing.T) {
+	plain, forced := &linkpb.DrainedGateway{}, &linkpb.DrainedGateway{Forced: true}
+	synctest.Test(t, func(t *testing.T) {
+		hub := new(clients)
+		d := &Drain{Clients: hub, Delay: time.Second, Logger: slog.New(slog.DiscardHandler)}
+		for i, step := range []struct {
+			order         *linkpb.DrainedGateway
+			room, waiting uint32
+			inEffect      bool
+			does          string
+		}{
+			{plain, 0, 0, false, ""}, // it starts as the only gateway
+			{nil, 0, 0, false, ""},
+			{plain, 900, 0, true, ""}, // the balancers' delay
+			{plain, 900, 0, true, ""},
+			{plain, 900, 0, true, "500 into 900"},
+			{plain, 400, 100, true, "150 into 400"},
+			{plain, 0, 0, true, ""}, // the others die
+			{plain, 0, 0, false, "stop"},
+			{plain, 9, 0, true, ""},
+			{forced, 0, 0, true, ""},
+			{forced, 0, 0, true, "500 into 2147483647"},
+			{nil, 0, 0, false, "stop"},
+		} {
+			hub.did = ""
+			d.Order = func() *linkpb.DrainedGateway { return step.order }
+			d.Advise(&linkpb.LoadReply{Drained: step.order != nil, Room: step.room, Waiting: step.waiting})
+			if d.InEffect() != step.inEffect || hub.did != step.does {
+				t.Errorf("step %d: in effect %v, did %q", i, d.InEffect(), hub.did)
+			}
+			time.Sleep(500 * time.Millisecond)
+		}
+	})
+}
+
+// nodes behave as their names say.
+type nodes map[string][]*linkpb.Load
+
+func (nodes) Routes() *route.Snapshot {
+	s, _ := new(route.Snapshot).Announced("leader", &linkpb.Announce{Term: 1})
+	return s
+}
+
+func (nodes) NodeStats() []upstream.NodeStats {
+	return []upstream.NodeStats{{Node: "follower"}, {Node: "leader"}, {Node: "frozen"}, {Node: "unlinked"}}
+}
+
+func (n nodes) Probe(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error {
+	load := new(linkpb.Load)
+	n[node] = append(n[node], load)
+	switch node {
+	case "unlinked":
+		return link.ErrClosed
+	case "leader", "follower":
+		payload, _ := proto.Marshal(&linkpb.LoadReply{Drained: node == "leader"})
+		done(&linkpb.Response{Payload: payload}, nil)
+	}
+	return proto.Unmarshal(req.Payload, load)
+}
+
+func TestReport(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		got, advised := nodes{}, map[bool]int{}
+		Report(ctx, got, func() *linkpb.Load { return new(linkpb.Load) }, func(r *linkpb.LoadReply) { advised[r.Drained]++ })
+		sent := len(got["leader"])
+		if sent < 48 || sent > 85 || advised[true] != sent || len(got["unlinked"]) != sent || len(got["frozen"]) != 1 {
+			t.Errorf("%d to the leader, %d to the unlinked node, %d to the frozen one; advice: %v", sent, len(got["unlinked"]), len(got["frozen"]), advised)
+		}
+		if len(got["leader"][0].Nodes) != 4 || len(got["frozen"][0].Nodes) != 0 {
+			t.Error("only the leader should get the nodes' figures")
+		}
+	})
+}
+
+func TestRecentCalls(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := &reporter{rotated: time.Now()}
+		for i, c := range []struct{ total, want uint64 }{{1, 1}, {2, 2}, {4, 4}, {8, 8}, {16, 12}, {32, 28}, {32, 16}, {3, 3}} {
+			took := latency.Snapshot{Counts: [latency.Buckets]uint64{c.total}, SumUS: c.total}
+			got := r.recent([]upstream.NodeStats{{Took: took, Errors: c.total}})[0]
+			if got.SumUs != c.want || got.Buckets[0] != c.want || got.Errors != c.want {
+				t.Errorf("step %d: %v, want %d", i, got, c.want)
+			}
+			time.Sleep(window / 2)
+		}
+	})
+}
