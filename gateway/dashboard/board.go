@@ -96,6 +96,8 @@ type Board struct {
 	story   story
 	streams map[chan struct{}]struct{}
 	ended   bool
+
+	placedAt time.Time // when placed arrived
 }
 
 // heard is what a node has said.
@@ -165,13 +167,13 @@ func (b *Board) sample() {
 	was, lasted := b.last, max(now.Sub(b.at), time.Millisecond)
 	b.last, b.at = own, now
 	b.number++
-	took := since(own.Took, was.Took)
+	took := own.Took.Since(was.Took)
 	if own.Calls == was.Calls { // else what the board itself asks for would be all
 		took = latency.Snapshot{}
 	}
 	s := Sample{
 		Number: b.number, AtMS: now.UnixMilli(), Calls: uint64(float64(own.Calls-was.Calls)/lasted.Seconds() + 0.5),
-		P50US: quantile(took, 0.5).Microseconds(), P99US: quantile(took, 0.99).Microseconds(),
+		P50US: took.Quantile(0.5).Microseconds(), P99US: took.Quantile(0.99).Microseconds(),
 		Resent: own.Resent - was.Resent, Unknown: own.Unknown - was.Unknown, Waiting: b.waiting,
 	}
 	for _, g := range b.gatewaysLocked(contacts) {
@@ -275,7 +277,7 @@ func (b *Board) answered(h *heard, r *linkpb.Response, err error) {
 	}
 	maps.DeleteFunc(b.others, func(_ string, at time.Time) bool { return now.Sub(at) > remembered })
 	if said.Nodes != nil {
-		b.placed, b.waiting = said.Nodes, int(said.Waiting)
+		b.placed, b.placedAt, b.waiting = said.Nodes, now, int(said.Waiting)
 	}
 }
 
@@ -288,37 +290,4 @@ func (b *Board) listed(r *linkpb.Response) {
 	if !bad {
 		b.queues = queues(list)
 	}
-}
-
-// since is what was counted between two snapshots.
-func since(now, was latency.Snapshot) latency.Snapshot {
-	for i := range now.Counts {
-		now.Counts[i] -= was.Counts[i]
-	}
-	now.SumUS -= was.SumUS
-	return now
-}
-
-// quantile guesses where between the ends of its bucket a quantile is; 0 = nothing was counted.
-func quantile(s latency.Snapshot, q float64) time.Duration {
-	all := uint64(0)
-	for _, n := range s.Counts {
-		all += n
-	}
-	want := q * float64(all)
-	for i, n := range s.Counts {
-		if n == 0 || want > float64(n) {
-			want -= float64(n)
-			continue
-		}
-		from, to := time.Duration(0), latency.Bound(i)
-		if i > 0 {
-			from = latency.Bound(i - 1)
-		}
-		if to == 0 {
-			return from
-		}
-		return from + time.Duration(want/float64(n)*float64(to-from))
-	}
-	return 0
 }

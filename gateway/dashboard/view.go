@@ -50,6 +50,7 @@ type Gateway struct {
 	Down    string `json:"down"`    // the nodes that it has no link to
 	// SilentMS is for how long no node has had a link to it: it hangs, or has ended. 0 = one has.
 	SilentMS int64 `json:"silent_ms"`
+	Drained  bool  `json:"drained"` // by an operator
 }
 
 // Node is a member, or was one a moment ago.
@@ -70,6 +71,13 @@ type Node struct {
 	// DatabaseProblem and RedisProblem say why the node cannot use a store, such as "unreachable"; "" = it can.
 	DatabaseProblem string `json:"database_problem"`
 	RedisProblem    string `json:"redis_problem"`
+	// The recent calls of all gateways to the node, as in operator.Calls. All are zero while no leader of the coordinator answers.
+	Calls    uint64 `json:"calls"`
+	MeanUS   uint64 `json:"mean_us"`
+	P99US    uint64 `json:"p99_us"`
+	Errors   uint64 `json:"errors"`
+	InFlight uint32 `json:"in_flight"`
+	Outlier  bool   `json:"outlier"`
 }
 
 // Group is a node's part of a Raft group; group 0 is the coordinator.
@@ -166,6 +174,9 @@ func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 			all = append(all, Gateway{Name: name, Clients: -1, SilentMS: max(1, time.Since(at).Milliseconds())})
 		}
 	}
+	for i := range all {
+		all[i].Drained = slices.ContainsFunc(b.placed.GetMembers().GetDrainedGateways(), func(d *linkpb.DrainedGateway) bool { return d.Name == all[i].Name })
+	}
 	slices.SortFunc(all, func(a, c Gateway) int { return byName(a.Name, c.Name) })
 	return all
 }
@@ -215,6 +226,9 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 				n.Zone, n.Draining = m.Zone, m.Draining
 			}
 		}
+		if time.Since(b.placedAt) < 2*idle {
+			n.addCalls(b.placed.GetTraffic())
+		}
 		if h != nil {
 			n.Why = h.fails
 		}
@@ -236,6 +250,15 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 	}
 	slices.SortFunc(all, func(a, c Node) int { return byName(a.Name, c.Name) })
 	return all
+}
+
+func (n *Node) addCalls(traffic *linkpb.Traffic) {
+	for _, c := range traffic.GetNodes() {
+		if c.Node == n.Name {
+			n.Calls, n.MeanUS, n.P99US = c.Calls, c.MeanUs, c.P99Us
+			n.Errors, n.InFlight, n.Outlier = c.Errors, c.InFlight, c.Outlier
+		}
+	}
 }
 
 // figures are what follows from a node's last two answers.

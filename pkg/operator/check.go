@@ -12,13 +12,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Check says whether a node may go down now.
+// Check says whether a node or gateway may go down now.
 type Check struct {
 	Node  string   `json:"node"`
 	Stops []string `json:"stops"` // what would stand still without it, and why; empty = nothing
+
+	Gateway bool `json:"gateway,omitempty"` // Node names a gateway
 }
 
 // Check asks the leader of each group that a node keeps whether the group would go on at once without the node. It holds for that moment.
+// If only a gateway has the name, Check asks whether the other gateways have room for its clients.
 func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	c := Check{Node: name, Stops: []string{}}
 	nodes, err := l.Nodes(ctx, nil)
@@ -26,7 +29,10 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 		return c, err
 	}
 	if _, member := nodes.Find(name); !member {
-		return c, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q; admin members lists the nodes", name)}
+		if slices.ContainsFunc(nodes.Gateways, func(g Gateway) bool { return g.Name == name }) {
+			return l.checkGateway(ctx, name)
+		}
+		return c, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q; admin members lists the nodes, and admin gateway list the gateways", name)}
 	}
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()

@@ -21,6 +21,8 @@ type Nodes struct {
 
 	Restoring *Restoring `json:"restoring,omitempty"` // nil = no correspondence match waits for a restore
 	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of giving up a shard
+
+	Gateways []Gateway `json:"gateways,omitempty"` // by name
 }
 
 // Admission says how new nodes join.
@@ -64,6 +66,8 @@ type Node struct {
 
 	Slow      bool   `json:"slow"`      // a write of its log has stalled in the last seconds
 	Probation string `json:"probation"` // why it gets no replicas or leadership for now, such as "flapping"; "" = it does
+
+	Calls Calls `json:"calls"`
 }
 
 // Shard is a group and the nodes that keep it.
@@ -114,6 +118,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 	slices.SortFunc(n.Nodes, func(a, b Node) int { // node-9 before node-10
 		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name))
 	})
+	n.addTraffic(r.Traffic)
 	for _, p := range r.Shards {
 		n.Shards = append(n.Shards, Shard{
 			Group: p.Group, Replicas: p.Replicas, Leader: p.Leader, Filling: p.Filling, Moving: p.Moving, Retiring: p.Retiring, Tables: int(p.Tables),

@@ -12,9 +12,10 @@ import (
 func checkCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
-		Use: "check NODE", Short: "Check whether a node can be stopped without an outage", Args: cobra.ExactArgs(1),
+		Use: "check NAME", Short: "Check whether a node or gateway can be stopped without an outage", Args: cobra.ExactArgs(1),
 		Long: `Exits with status 0 if every group on the node could continue immediately without it, using the data the other replicas have now.
-Otherwise lists what would stall. The answer applies to one node at this moment: check again before stopping the next.`,
+Otherwise lists what would stall. The answer applies to one node at this moment: check again before stopping the next.
+If NAME is a gateway and no node, this is "admin gateway check".`,
 		Example: "  until admin check node-2; do sleep 1; done",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			asked, err := t.open(cmd.Context())
@@ -28,7 +29,11 @@ Otherwise lists what would stall. The answer applies to one node at this moment:
 			if asJSON {
 				err = writeJSON(cmd.OutOrStdout(), check)
 			} else if len(check.Stops) == 0 {
-				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s is safe to stop: the other nodes can take over immediately\n", args[0])
+				why := "the other nodes can take over immediately"
+				if check.Gateway {
+					why = "the other gateways have room for its clients"
+				}
+				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s is safe to stop: %s\n", args[0], why)
 			}
 			if err == nil && len(check.Stops) > 0 {
 				err = errors.New(args[0] + " is not safe to stop now: " + strings.Join(check.Stops, "; "))

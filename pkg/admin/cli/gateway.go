@@ -6,21 +6,27 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"teahouse/pkg/process"
 )
 
-// gatewayCommand restarts the gateway that answers.
 func gatewayCommand(t *target) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "gateway", Short: "List, check, drain or hot-restart gateways", Args: process.NoArgs,
+		RunE: func(*cobra.Command, []string) error { return errors.New("want list, check, drain, undrain or restart") },
+	}
+	cmd.AddCommand(listGatewaysCommand(t), checkGatewayCommand(t), drainGatewayCommand(t), undrainGatewayCommand(t), restartGatewayCommand(t))
+	return cmd
+}
+
+// restartGatewayCommand restarts the gateway that answers.
+func restartGatewayCommand(t *target) *cobra.Command {
 	return &cobra.Command{
-		Use: "gateway restart", Short: "Hot-restart a gateway from the binary on its disk",
+		Use: "restart", Short: "Hot-restart a gateway from the binary on its disk",
 		Long: `Makes the gateway at --server start the binary now on its disk. The new process inherits the listening sockets and client connections.
 Only TLS clients have to reconnect, within the gateway's --drain period. If the new process fails to start, the old one keeps serving
 and this command reports the reason.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) == 1 && args[0] == "restart" {
-				return nil
-			}
-			return errors.New(`want "restart"`)
-		},
+		Args: process.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			asked, err := t.open(cmd.Context())
 			if err != nil {

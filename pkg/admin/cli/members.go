@@ -24,6 +24,7 @@ func membersCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "members", Short: "List the nodes, their load and the next rebalancing step",
 		Long: `Lists the nodes known to the coordinator: how many shards each leads and hosts, and the tables on the shards it leads.
+A second table shows the gateways' calls to each node in the last 15 to 30 seconds: their latency, errors and number in flight.
 The last line shows the next rebalancing step, or what it is waiting for. During a restore of correspondence matches, its
 progress and failures come before that.`,
 	}
@@ -120,8 +121,9 @@ func printMembers(w io.Writer, n operator.Nodes, games *linkpb.ListGamesReply) {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%d\t%d\t%s\n", m.Name, cmp.Or(m.Zone, "-"), m.Weight, m.Leads, m.Keeps, m.Tables,
 			marks("up", mark{m.Draining, "draining"}, mark{m.Silent, "silent"}, mark{m.Halted, "halted"},
 				mark{m.Behind && !m.Silent, "catching up"}, mark{m.Unheard && !m.Behind, "not seen yet"},
-				mark{m.Slow, "slow"}, mark{m.Probation != "", "on probation"}))
+				mark{m.Slow, "slow"}, mark{m.Calls.Outlier, "high latency"}, mark{m.Probation != "", "on probation"}))
 	}
+	printCalls(w, n)
 	for _, store := range [][2]string{{"the database", n.DatabaseProblem}, {"Redis", n.RedisProblem}} {
 		if store[1] != "" {
 			fmt.Fprintf(w, "%s is degraded on the coordinator's leader: %s\n", store[0], store[1])
@@ -161,8 +163,8 @@ func printPlan(w io.Writer, n operator.Nodes) {
 	switch {
 	case n.Hold:
 		fmt.Fprintln(w, "on hold: rebalancing is paused until admin hold off")
-	case n.AtRest() && n.Missing() != "":
-		fmt.Fprintf(w, "degraded: %s\n", inert(n.Missing()))
+	case n.AtRest() && degraded(n) != "":
+		fmt.Fprintf(w, "degraded: %s\n", inert(degraded(n)))
 	case n.AtRest():
 		fmt.Fprintln(w, "balanced: no moves are needed")
 	default:

@@ -1,0 +1,30 @@
+package dashboard
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"teahouse/pkg/link/linkpb"
+)
+
+func TestTrafficIsShownWhileRecent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, b := three()
+		c.answers["node-1"] = says(&linkpb.LiveReply{Nodes: &linkpb.NodesReply{
+			Members: &linkpb.Members{DrainedGateways: []*linkpb.DrainedGateway{{Name: "gateway-1"}}},
+			Traffic: &linkpb.Traffic{Nodes: []*linkpb.NodeLatency{{Node: "node-2", Calls: 1, MeanUs: 2, P99Us: 3, Errors: 4, InFlight: 5, Outlier: true}}},
+		}})
+		b.ask()
+		v := b.View()
+		n := v.Nodes[1]
+		figures := [...]uint64{n.Calls, n.MeanUS, n.P99US, n.Errors, uint64(n.InFlight)}
+		if figures != [...]uint64{1, 2, 3, 4, 5} || !n.Outlier || v.Nodes[0].Calls != 0 || !v.Gateways[0].Drained {
+			t.Errorf("%+v", v)
+		}
+		time.Sleep(2 * idle)
+		if n := b.View().Nodes[1]; n.Calls != 0 {
+			t.Errorf("without a leader of the coordinator: %+v", n)
+		}
+	})
+}

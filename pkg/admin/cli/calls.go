@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"teahouse/pkg/operator"
+)
+
+// printCalls shows the nodes as the gateways see them, if any gateway reports that.
+func printCalls(w io.Writer, n operator.Nodes) {
+	if !slices.ContainsFunc(n.Nodes, func(m operator.Node) bool { return m.Calls != operator.Calls{} }) {
+		return
+	}
+	fmt.Fprintln(w, "\nrecent calls\tcount\tmean\tp99\terrors\tin flight")
+	for _, m := range n.Nodes {
+		c, took := m.Calls, "-\t-"
+		if c.Count > 0 {
+			took = fmt.Sprintf("%.1f ms\t%.1f ms", float64(c.MeanUS)/1000, float64(c.P99US)/1000)
+		}
+		fmt.Fprintf(w, "to %s\t%d\t%s\t%d\t%d\n", m.Name, c.Count, took, c.Errors, c.InFlight)
+	}
+	fmt.Fprintln(w)
+}
+
+// degraded says what is wrong with a cluster that needs no moves. --wait does not wait for outliers, because no move heals them.
+func degraded(n operator.Nodes) string {
+	var all []string
+	if missing := n.Missing(); missing != "" {
+		all = append(all, missing)
+	}
+	for _, m := range n.Nodes {
+		if m.Calls.Outlier {
+			all = append(all, m.Name+" answers the gateways much more slowly than its peers (see the runbook of NodeSlow)")
+		}
+	}
+	return strings.Join(all, "; ")
+}

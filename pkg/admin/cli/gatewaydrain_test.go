@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
+)
+
+func TestMembersNamesTheSlowNode(t *testing.T) {
+	nodes := operator.Nodes{Nodes: []operator.Node{
+		{Name: "a", Calls: operator.Calls{Count: 90, MeanUS: 45_100, P99US: 120_000, Errors: 2, InFlight: 7, Outlier: true}}, {Name: "b"},
+	}}
+	var out strings.Builder
+	printMembers(&out, nodes, new(linkpb.ListGamesReply))
+	for _, want := range []string{"\thigh latency\n", "to a\t90\t45.1 ms\t120.0 ms\t2\t7\n", "to b\t0\t-\t-\t0\t0\n", "\ndegraded: a answers"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("no %q in:\n%s", want, &out)
+		}
+	}
+	if missing := nodes.Missing(); missing != "" {
+		t.Errorf("--wait would wait for %q", missing)
+	}
+}
+
+func TestGatewayStates(t *testing.T) {
+	for _, c := range []struct {
+		gateway    operator.Gateway
+		row, waits string
+	}{
+		{operator.Gateway{Reported: true, Clients: 3, Limit: 9}, "3\t9\tup", ""},
+		{operator.Gateway{Reported: true, Refusal: "full"}, "full", ""},
+		{operator.Gateway{Drained: true}, "-\t-\tdrained, no report", "g does not report its load"},
+		{operator.Gateway{Drained: true, Reported: true}, "drained", "g has yet to confirm the drain"},
+		{operator.Gateway{Drained: true, Reported: true, Suspended: true}, "suspended: no other gateway has room", "no other gateway has room"},
+		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Clients: 1}, "draining", "g has 1 clients"},
+		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Forced: true}, "drained, forced", ""},
+	} {
+		c.gateway.Name = "g"
+		nodes := operator.Nodes{Gateways: []operator.Gateway{c.gateway}}
+		var out strings.Builder
+		printGateways(&out, nodes)
+		waits, err := drainProgress(nodes, "g")
+		if !strings.HasSuffix(out.String(), c.row+"\n") || waits != c.waits || (err == nil) != c.gateway.Drained {
+			t.Errorf("%+v: %q, waits for %q, %v", c.gateway, &out, waits, err)
+		}
+	}
+}
