@@ -14,7 +14,7 @@ import (
 // NodeStats describes the calls to one node. A call that is resent counts at each node that it was sent to.
 type NodeStats struct {
 	Node     string           `json:"node" metric:"label=node"`
-	Took     latency.Snapshot `json:"took" help:"Time from sending a call to the node until its answer, or until the gateway stopped waiting. Includes one load report a second, and no long polls."`
+	Took     latency.Snapshot `json:"took" help:"Seconds from sending a call to the node until its answer, or until the gateway stopped waiting. Includes one load report a second, and no long polls."`
 	Errors   uint64           `json:"errors" help:"Calls to the node that timed out, lost their link, or were answered with INTERNAL, BUSY, UNAVAILABLE or OUTCOME_UNKNOWN."`
 	InFlight int              `json:"in_flight" help:"Calls that the node has not answered yet, without long polls."`
 }
