@@ -244,9 +244,12 @@ func TestDatabaseBehind(t *testing.T) {
 		r.must(os.Rename(backup, file))
 	})
 	eventually(t, "the alert", func() bool { return strings.Contains(behind(), "accept-loss") })
+	eventually(t, "the line in admin members", func() bool {
+		return strings.Contains(r.admin("members"), "the database is behind node-1: this node wrote")
+	})
 	r.player("Gus", "a long secret")
 	restart(func() {})
 	eventually(t, "the alert after a restart", func() bool { return behind() != "" })
 	r.node("database", "accept-loss", "--db", "sqlite:"+file)
-	eventually(t, "the end of the alert", func() bool { return behind() == "" })
+	eventually(t, "the end of the alert", func() bool { return behind() == "" && !strings.Contains(r.admin("members"), "is behind") })
 }

@@ -63,7 +63,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 }
 
 func (n *node) stores() *linkpb.Stores {
-	out := &linkpb.Stores{Database: n.store.Stats().Problem}
+	out := &linkpb.Stores{Database: n.store.Stats().Problem, DatabaseBehind: n.watermark.Behind()}
 	if n.redis != nil {
 		out.Redis = n.redis.Stats().Problem
 	}

@@ -67,6 +67,8 @@ type Node struct {
 	Slow      bool   `json:"slow"`      // a write of its log has stalled in the last seconds
 	Probation string `json:"probation"` // why it gets no replicas or leadership for now, such as "flapping"; "" = it does
 
+	DatabaseBehind string `json:"database_behind,omitempty"` // which of its writes the database lacks
+
 	Calls Calls `json:"calls"`
 }
 
@@ -112,7 +114,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 		n.Nodes = append(n.Nodes, Node{
 			Name: m.Name, Zone: m.Zone, Weight: max(1, m.Weight), Draining: m.Draining, Silent: slices.Contains(r.Silent, m.Name), Unheard: slices.Contains(r.Unheard, m.Name),
 			Halted: slices.Contains(r.Halted, m.Name), Behind: slices.Contains(r.Behind, m.Name),
-			Slow: slices.Contains(r.Slow, m.Name), Probation: r.Probation[m.Name],
+			Slow: slices.Contains(r.Slow, m.Name), Probation: r.Probation[m.Name], DatabaseBehind: r.DatabaseBehind[m.Name],
 		})
 	}
 	slices.SortFunc(n.Nodes, func(a, b Node) int { // node-9 before node-10

@@ -39,6 +39,8 @@ type observed struct {
 	progress placement.Progress
 	next     string // what the planner does or waits for
 	idleAt   uint64 // number of the member list for which the planner has no step in sight; 0 = it has one
+
+	lostWrites map[string]string // linkpb.NodesReply.database_behind; replaced, never modified
 }
 
 func (h *health) forget() {
@@ -51,6 +53,24 @@ func (h *health) reported(reports map[string]*placement.Report) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.reports = reports
+}
+
+// noteLostWrites records which members have found that the database lacks their writes.
+func (h *health) noteLostWrites(replies map[string]*linkpb.ReplicasReply) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.lostWrites = make(map[string]string)
+	for name, r := range replies {
+		if r.DatabaseBehind != "" {
+			h.lostWrites[name] = r.DatabaseBehind
+		}
+	}
+}
+
+func (h *health) databaseBehind() map[string]string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.lostWrites
 }
 
 // lookAtShards records which shards have a leader, and marks the others in c.

@@ -37,6 +37,7 @@ func (n *Node) surveys(ctx context.Context) error {
 		if v := n.View(); n.ServesCoordinator() || n.gate.closed() != "" {
 			replies := n.survey(ctx, v, v.Members.GetMembers())
 			n.health.reported(reportsOf(replies))
+			n.health.noteLostWrites(replies)
 			n.gate.update(v, replies)
 		}
 		if !retry.Sleep(ctx, surveyEvery) {
@@ -116,6 +117,7 @@ func (n *Node) report(caller string) *linkpb.ReplicasReply {
 		Server: string(n.server), Members: v.Members.GetNumber(), Halted: n.hasHalted.Load(), InContact: n.contact.recent(),
 		Joining: n.gate.newDisk && n.gate.closed() != "", CopyingObjects: n.copies(v.Members.GetNumber()),
 		Slow: n.slow(), Run: n.transport.Run(), Graceful: n.disk.ClosedCleanly(), Rejoined: n.justRejoined(), NowUnixMs: time.Now().UnixMilli(),
+		DatabaseBehind: n.cfg.Stores().GetDatabaseBehind(),
 	}
 	var groups []*raftgroup.Group
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {

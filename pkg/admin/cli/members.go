@@ -129,6 +129,11 @@ func printMembers(w io.Writer, n operator.Nodes, games *linkpb.ListGamesReply) {
 			fmt.Fprintf(w, "%s is degraded on the coordinator's leader: %s\n", store[0], store[1])
 		}
 	}
+	for _, m := range n.Nodes {
+		if m.DatabaseBehind != "" {
+			fmt.Fprintf(w, "the database is behind %s: %s\n", m.Name, inert(m.DatabaseBehind))
+		}
+	}
 	printPaused(w, games)
 	printRestoring(w, n.Restoring)
 	printPlan(w, n)
