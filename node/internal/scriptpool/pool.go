@@ -48,6 +48,7 @@ type Pool struct {
 	cfg   Config
 	env   []string
 	log   *slog.Logger
+	life  context.Context // ends with stop
 	stop  context.CancelFunc
 	tasks sync.WaitGroup
 
@@ -57,6 +58,7 @@ type Pool struct {
 	took                                                   latency.Histogram
 
 	trial chan struct{} // holds a value during a script.Request.Trial
+	twins twins
 
 	mu        sync.Mutex
 	earlier   []*generation    // replaced by a reload, and kept for their tables
@@ -117,6 +119,7 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 		p.put(g, w)
 		if err == nil {
 			p.warn(g, reply.Warnings)
+			reply.Release = w.release
 			return reply, nil
 		}
 		// A worker's end may not be this request's fault, and workers are stateless, so another one gets a try. A hang is not

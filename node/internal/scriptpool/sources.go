@@ -3,7 +3,6 @@ package scriptpool
 import (
 	"crypto/sha256"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,7 +17,13 @@ var families = [][]string{{".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts",
 
 // sources lists the files that a command names, and the files in the same language in and below their directories,
 // nearest first. For a command such as "python3 -m quiz" it lists the scripts below the working directory.
-func sources(c Command) (files []string) {
+func sources(c Command) []string {
+	files, _ := scanSources(c)
+	return files
+}
+
+// scanSources is sources, and reports whether it has visited all directories.
+func scanSources(c Command) (files []string, complete bool) {
 	var dirs, extensions []string
 	for i, arg := range c.Args {
 		if info, err := os.Stat(arg); err != nil || !info.Mode().IsRegular() || i == 0 && filepath.IsAbs(arg) && len(c.Args) > 1 {
@@ -48,7 +53,7 @@ func sources(c Command) (files []string) {
 		}
 	}
 	slices.Sort(files)
-	return slices.Compact(files)
+	return slices.Compact(files), len(dirs) == 0
 }
 
 // stamp changes when one of the files is saved.
@@ -66,13 +71,8 @@ func stamp(files []string) string {
 func fingerprint(files []string) string {
 	sum := sha256.New()
 	for _, name := range files {
-		if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
-			continue
-		}
-		if f, err := os.Open(name); err == nil {
-			size, _ := io.Copy(sum, f)
+		if size, err := copyRegular(sum, name); err == nil {
 			fmt.Fprintln(sum, name, size)
-			f.Close()
 		}
 	}
 	return fmt.Sprintf("%x", sum.Sum(nil)[:6])

@@ -28,7 +28,7 @@ func Start(ctx context.Context, cfg Config) (*Pool, error) {
 	life, stop := context.WithCancel(context.Background())
 	p := &Pool{
 		trial: make(chan struct{}, 1),
-		cfg:   cfg, env: cfg.Command.environment(os.Environ()), log: cfg.Logger, stop: stop,
+		cfg:   cfg, env: cfg.Command.environment(os.Environ()), log: cfg.Logger, life: life, stop: stop,
 		processes: make(map[*worker]bool), restarts: make(map[string]uint64),
 	}
 	for _, r := range []reason{exited, killed, timedOut, outOfMemory, violated} {
@@ -56,7 +56,14 @@ func Start(ctx context.Context, cfg Config) (*Pool, error) {
 
 // start returns a worker that has described its game. The caller must pass it to adopt or discard.
 func (p *Pool) start(ctx context.Context) (*worker, error) {
-	w, err := spawn(p.cfg.Command, p.env, p.log, &p.dropped)
+	return p.startWithSeed(ctx, 0)
+}
+
+// startWithSeed is start with the seed that orders Python's sets, which is otherwise random. The command may override it.
+func (p *Pool) startWithSeed(ctx context.Context, seed int) (*worker, error) {
+	checksum := checksumOf(p.cfg.Command)
+	env := append([]string{fmt.Sprint("PYTHONHASHSEED=", seed)}, p.env...)
+	w, err := spawn(p.cfg.Command, env, p.log, &p.dropped)
 	if err != nil {
 		return nil, err
 	}
@@ -66,6 +73,9 @@ func (p *Pool) start(ctx context.Context) (*worker, error) {
 	if err := w.describe(ctx); err != nil {
 		p.discard(w)
 		return nil, err
+	}
+	if checksum != 0 { // the version also covers code that the checksum does not
+		w.release = checksum + uint64(w.description.Version)
 	}
 	return w, nil
 }

@@ -93,12 +93,8 @@ func (h *hand) run(task *script.Task, w script.Worker) (script.Result, error) {
 	return task.Run(ctx, w)
 }
 
-// check shows the state again, as a node does that finds it stored.
-func (h *hand) check() error {
-	ctx, cancel := context.WithTimeout(h.ctx, workerWait)
-	defer cancel()
-	return h.Check("test")(ctx, h.worker, false)
-}
+// check has a worker show the state again, as a node does that finds it stored.
+func (h *hand) check(w script.Worker) error { return h.Check("test")(h.ctx, w, false) }
 
 // BotMove returns the move that the game's bot chooses for a seat, without making it.
 func (h *hand) BotMove(seat int) ([]byte, error) {

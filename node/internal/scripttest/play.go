@@ -1,6 +1,7 @@
 package scripttest
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -24,12 +25,13 @@ type player struct {
 	gamecase.Trial
 	cfg Config
 
-	checked     int   // positions that have had a node's check
-	viewFinding error // the first result of that check other than nil
+	second      script.Worker // another process of the script
+	checked     int           // positions that have had a node's check
+	viewFinding error         // the first result of that check other than nil
 }
 
-func newPlayer(g direct, cfg Config) *player {
-	p := &player{cfg: cfg}
+func newPlayer(g direct, second script.Worker, cfg Config) *player {
+	p := &player{cfg: cfg, second: second}
 	p.Trial = gamecase.Trial{Game: g, Move: p.move, PartialMoves: g.Worker().Describe().PartialMoves}
 	return p
 }
@@ -130,7 +132,7 @@ func (p *player) move(played gamecase.Hand, seat int) (moved bool, err error) {
 	d, listed := h.worker.Describe(), len(prompt.Moves) > 0
 	if d.Checks && p.viewFinding == nil && p.checked < checkedPositions {
 		p.checked++
-		p.viewFinding = h.check()
+		p.viewFinding = cmp.Or(h.check(h.worker), h.check(p.second))
 	}
 	elapsed := time.Duration(p.Rand.Int64N(int64(h.Prompt(seat).Limit) + 1))
 	if d.Bot && (!listed && len(p.cfg.Moves) == 0 || p.Rand.IntN(2) == 0) {

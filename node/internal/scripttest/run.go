@@ -87,7 +87,12 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 		return err
 	}
 
-	p := newPlayer(direct{g, ctx}, cfg)
+	second, err := startSecond(ctx, pool)
+	if err != nil {
+		return fmt.Errorf("a second process of the script: %w", err)
+	}
+	defer second.Close()
+	p := newPlayer(direct{g, ctx}, second, cfg)
 	played, least := 0, g.Traits().MinSeats
 	for _, seats := range slices.Compact([]int{least, (least + g.Seats()) / 2, g.Seats()}) {
 		report := func(text string) { print(fmt.Sprintf("%s: %d seats: %s", g.Name(), seats, text)) }
@@ -118,6 +123,14 @@ func Run(ctx context.Context, pool scriptpool.Config, cfg Config, out io.Writer)
 	}
 	print(g.Name() + verdict)
 	return nil
+}
+
+// startSecond starts a silent process whose views are compared with the first one's. It has another hash seed, because a fixed seed
+// keeps the order of Python's sets only within one version of Python.
+func startSecond(ctx context.Context, pool scriptpool.Config) (*scriptpool.Pool, error) {
+	pool.Command.Env = append([]string{"PYTHONHASHSEED=1"}, pool.Command.Env...)
+	pool.Workers, pool.Notice, pool.Logger = 1, nil, slog.New(slog.DiscardHandler)
+	return scriptpool.Start(ctx, pool)
 }
 
 // replayCases replays a game's cases in a directory, and prints the result of each.

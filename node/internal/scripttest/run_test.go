@@ -38,6 +38,7 @@ func TestRunFindsMistakes(t *testing.T) {
 		{"", Config{Moves: []string{"one"}}, "is not JSON"},
 		{listed + "def hand(self): pass\n    def turn(self): pass\n    SIZE = width = 3", Config{}, "counting: ok"},
 		{listed + "def view(self, state, seat): import time; return {'now': time.time_ns()}", Config{}, `warning: a view does not follow from the state alone: its field "now"`},
+		{listed + "def view(self, state, seat): return {'left': list(set('abcdefgh'))}", Config{}, `its field "left" differs only in order`},
 		{listed + "max_players = 4", Config{}, `"max_players" is not a setting`},
 		{listed + "limit = 5", Config{}, `did you mean "limit_ms"`},
 		{listed + "def on_timeout(self): pass", Config{}, `did you mean "timeout"`},

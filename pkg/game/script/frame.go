@@ -20,6 +20,7 @@ var errDamaged = errors.New("script: damaged position")
 func (p *Position) frame(seats int) turns.Frame {
 	f := turns.Frame{Public: p.Public, Seats: make([]turns.Seat, seats), Stage: p.Stage, Scores: p.Result, Unrated: p.Unrated && p.Result != nil}
 	f.Finished, f.NoIncrement = turns.SeatsOf(p.Finished...), p.NoIncrement
+	f.Release = p.Release
 	active := turns.SeatsOf(p.Active...)
 	if p.Result != nil {
 		active = 0
@@ -51,7 +52,7 @@ func duration(ms int64) time.Duration {
 	return time.Duration(min(max(ms, -most), most)) * time.Millisecond
 }
 
-// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0, 0.4.0 and 0.5.0 lack is in one extension
+// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0 to 0.6.0 lack is in one extension
 // each, which is present only if needed, and is flagged by a bit above those of the active seats. The carry is not encoded.
 func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	var active turns.Seats
@@ -64,7 +65,8 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	}
 	ofRound := f.Finished != 0 || f.NoIncrement || f.EndsRound
 	b := binary.AppendVarint(make([]byte, 0, sizeHint+64), f.Stage)
-	b = binary.AppendUvarint(b, uint64(active)|bit(extended)<<len(f.Seats)|bit(ofRound)<<(len(f.Seats)+1)|bit(f.Exempt != 0)<<(len(f.Seats)+2))
+	extensions := bit(extended) | bit(ofRound)<<1 | bit(f.Exempt != 0)<<2 | bit(f.Release != 0)<<3
+	b = binary.AppendUvarint(b, uint64(active)|extensions<<len(f.Seats))
 	if ofRound {
 		b = appendUints(b, uint64(f.Finished), bit(f.NoIncrement), bit(f.EndsRound))
 	}
@@ -77,6 +79,9 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	}
 	if f.Exempt != 0 {
 		b = appendUints(b, uint64(f.Exempt))
+	}
+	if f.Release != 0 {
+		b = appendUints(b, f.Release)
 	}
 	for _, score := range f.Scores { // present if there is neither an active seat nor a phase
 		b = binary.AppendVarint(b, score)
@@ -95,7 +100,7 @@ func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 	r := reader{rest: raw}
 	f := turns.Frame{Seats: make([]turns.Seat, seats), Stage: r.int()}
-	active := r.seats(seats + 3)
+	active := r.seats(seats + 4)
 	if active.Has(seats + 1) {
 		active &^= turns.SeatsOf(seats + 1)
 		f.Finished, f.NoIncrement, f.EndsRound = r.seats(seats), r.bool(), r.bool()
@@ -111,6 +116,10 @@ func decodeFrame(raw []byte, seats int) (turns.Frame, error) {
 	if active.Has(seats + 2) {
 		active &^= turns.SeatsOf(seats + 2)
 		f.Exempt = r.seats(seats)
+	}
+	if active.Has(seats + 3) {
+		active &^= turns.SeatsOf(seats + 3)
+		f.Release = r.uint(math.MaxUint64)
 	}
 	if active == 0 && f.Phase.Limit == 0 {
 		for range seats {

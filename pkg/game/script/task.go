@@ -35,6 +35,8 @@ type Task struct {
 	Elapsed   time.Duration // for Move and Bot: since the seat's prompt opened
 	// Rand makes Run reproducible, for tests. A node leaves it nil, so that no player can predict the seeds.
 	Rand *mathrand.Rand
+	// KeepRelease stores Position.Release with the position, for its Trial. It needs cluster level 14.
+	KeepRelease bool
 
 	description *Description
 	referee     turns.Referee
@@ -109,6 +111,9 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 		return Result{}, err
 	}
 	f.NoIncrement = f.NoIncrement && move != nil
+	if !t.KeepRelease {
+		f.Release = 0
+	}
 	if err := r.conclude(&f); err != nil {
 		return Result{}, err
 	}
@@ -239,6 +244,17 @@ func (r *run) random() *mathrand.Rand {
 }
 
 func (r *run) call(request Request) (*Reply, error) {
+	ctx := r.ctx
+	if request.Trial {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, trialWait)
+		defer cancel()
+	}
+	return r.w.Call(ctx, r.seeded(request))
+}
+
+// seeded returns a request with a new seed.
+func (r *run) seeded(request Request) *Request {
 	var seed [16]byte
 	if r.Rand == nil {
 		_, _ = rand.Read(seed[:]) // never fails
@@ -247,7 +263,7 @@ func (r *run) call(request Request) (*Reply, error) {
 		binary.BigEndian.PutUint64(seed[8:], r.Rand.Uint64())
 	}
 	request.Seed = hex.EncodeToString(seed[:])
-	return r.w.Call(r.ctx, &request)
+	return &request
 }
 
 // position calls a function that changes the state, keeps the new state, and returns its frame.

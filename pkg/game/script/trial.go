@@ -1,6 +1,7 @@
 package script
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -16,21 +17,35 @@ import (
 var (
 	// ErrViewFieldMissing is the result of a wrong release, and also of rolling back a release that added the field.
 	ErrViewFieldMissing = errors.New("a view has lost a field")
-	// ErrViewVaries means that the views could not be compared, because two calls with one state returned different ones.
+	// ErrViewVaries means that the views could not be compared: they differ between two calls or processes, or only in order.
 	ErrViewVaries = errors.New("a view does not follow from the state alone")
+	// ErrInconclusive means that a listed move fails, and that this is no sign of a wrong release.
+	ErrInconclusive = errors.New("a listed move fails, and may have failed before this release")
 )
+
+// trialWait is how long each call of a Trial waits for a free worker.
+const trialWait = 5 * time.Second
 
 // Playable reports whether a match may continue after its Trial has returned err.
 func Playable(err error) bool {
-	return err == nil || errors.Is(err, ErrViewFieldMissing) || errors.Is(err, ErrViewVaries)
+	return err == nil || errors.Is(err, ErrViewFieldMissing) || Unchecked(err)
 }
+
+// Unchecked reports whether a Trial that has returned err has neither passed nor failed.
+func Unchecked(err error) bool {
+	return errors.Is(err, ErrViewVaries) || errors.Is(err, ErrInconclusive)
+}
+
+// twinned is a Worker that can run a request in two new processes. It returns both replies or none.
+type twinned interface{ CallTwins(*Request) []*Reply }
 
 // Checks reports whether the game's worker answers the request that Hand.Check needs.
 func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Checks }
 
 // Trial asks a worker whether its script continues a hand from a position that another release may have computed. The script must
-// prompt the same seats and reproduce the views; with tryMove, it must also not fail on a listed move. Unless it is Playable, the
-// error wraps ErrUnavailable or ErrFailed. It quotes no value.
+// prompt the same seats and reproduce the views. It must also accept a stored move of each prompted seat, which is tried with
+// tryMove, or if the release or the listed moves have changed. Unless it is Playable, the error wraps ErrUnavailable or ErrFailed.
+// It quotes no value.
 type Trial func(ctx context.Context, w Worker, tryMove bool) error
 
 // Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
@@ -45,39 +60,18 @@ func (h *Hand) Check(table string) Trial {
 		if err != nil {
 			return err
 		}
-		finding := r.checkFrame()
-		if !tryMove || !Playable(finding) {
-			return finding
+		now, err := r.show()
+		if err != nil {
+			return err
 		}
-		return cmp.Or(r.tryMove(), finding)
+		finding := r.checkFrame(&now)
+		for seat := range now.Seats {
+			if Playable(finding) {
+				finding = cmp.Or(r.checkMoves(&now, seat, tryMove), finding)
+			}
+		}
+		return finding
 	}
-}
-
-// checkFrame compares the stored frame with what the script makes of the stored state.
-func (r *run) checkFrame() error {
-	f, err := r.show()
-	if err != nil {
-		return err
-	}
-	if !slices.EqualFunc(r.frame.Seats, f.Seats, func(was, now turns.Seat) bool { return was.Active == now.Active }) {
-		return fmt.Errorf("%w: it prompts other seats", ErrFailed)
-	}
-	changed, missing := compareViews(&r.frame, &f)
-	if changed == "" && missing == "" {
-		return nil
-	}
-	time.Sleep(time.Millisecond) // so that a view with the time shows another one
-	again, err := r.show()
-	if err != nil {
-		return err
-	}
-	if varying := cmp.Or(compareViews(&f, &again)); varying != "" {
-		return fmt.Errorf("%w: its field %.64q varies", ErrViewVaries, varying)
-	}
-	if changed != "" {
-		return fmt.Errorf("%w: the view field %.64q has another value or name", ErrFailed, changed)
-	}
-	return fmt.Errorf("%w: %.64q", ErrViewFieldMissing, missing)
 }
 
 // show returns the frame of the stored state.
@@ -89,40 +83,130 @@ func (r *run) show() (turns.Frame, error) {
 	return r.referee.Settle(reply.frame(r.request.Seats), r.frame.Forfeits), nil
 }
 
-// compareViews names a field of a view that has another value or that another one has replaced, or else one that is only missing.
-func compareViews(was, now *turns.Frame) (changed, missing string) {
-	pairs := [][2][]byte{{was.Public, now.Public}}
-	for seat := range was.Seats {
-		pairs = append(pairs, [2][]byte{was.Seats[seat].View, now.Seats[seat].View})
-	}
-	for _, views := range pairs {
-		switch d := turns.Compare(views[0], views[1]); {
-		case d.Changed != "":
-			return d.Changed, ""
-		case d.Lost != "" && d.GainedValue:
-			return d.Lost, ""
-		}
-		if reverse := turns.Compare(views[1], views[0]); reverse.GainedValue { // unlike Lost, this includes a zero
-			missing = cmp.Or(missing, reverse.Gained)
-		}
-	}
-	return "", missing
+// sameRelease reports whether the release that has computed a frame is known to have written the stored one.
+func (r *run) sameRelease(now *turns.Frame) bool {
+	return now.Release != 0 && now.Release == r.frame.Release
 }
 
-// tryMove makes the first listed move, if there is one, and discards the result.
-func (r *run) tryMove() error {
-	for seat, s := range r.frame.Seats {
-		var listed []json.RawMessage
-		if !s.Active || json.Unmarshal(s.Moves, &listed) != nil || len(listed) == 0 {
-			continue
+// checkFrame compares the stored frame with what the script makes of the stored state.
+func (r *run) checkFrame(now *turns.Frame) error {
+	if !slices.EqualFunc(r.frame.Seats, now.Seats, func(a, b turns.Seat) bool { return a.Active == b.Active }) {
+		if r.sameRelease(now) {
+			return fmt.Errorf("%w: the prompted seats vary", ErrViewVaries)
 		}
-		r.request.Seat = seat
-		if _, err := r.position(Move, listed[0]); errors.Is(err, ErrFailed) {
-			return fmt.Errorf("%w on a listed move", err)
-		} else if !rejected(err) {
+		return fmt.Errorf("%w: it prompts other seats", ErrFailed)
+	}
+	changed, missing := viewsOf(&r.frame).compare(viewsOf(now))
+	if changed == "" && missing == "" {
+		return nil
+	}
+	if r.sameRelease(now) {
+		return varies(cmp.Or(changed, missing))
+	}
+	time.Sleep(time.Millisecond) // so that a view with the time shows another one
+	again, err := r.show()
+	if err != nil {
+		return err
+	}
+	if field := cmp.Or(viewsOf(now).compare(viewsOf(&again))); field != "" {
+		return varies(field)
+	}
+	if changed == "" {
+		return fmt.Errorf("%w: %.64q", ErrViewFieldMissing, missing)
+	}
+	return r.judgeChange(viewsOf(now), changed)
+}
+
+func varies(field string) error {
+	return fmt.Errorf("%w: its field %.64q varies", ErrViewVaries, field)
+}
+
+// judgeChange fails views with a changed field, unless order and the choice of the process explain all changes.
+func (r *run) judgeChange(now views, field string) error {
+	stored := viewsOf(&r.frame)
+	now = now.orderedLike(stored)
+	excuse := fmt.Errorf("%w, or the release has reordered it: its field %.64q differs only in order", ErrViewVaries, field)
+	changed, missing := stored.compare(now)
+	if changed != "" {
+		excuse = fmt.Errorf("%w between processes", varies(changed))
+		ignored := r.processFields()
+		changed, missing = stored.without(ignored).compare(now.without(ignored))
+	}
+	switch {
+	case changed != "":
+		return fmt.Errorf("%w: the view field %.64q has another value or name", ErrFailed, changed)
+	case missing != "":
+		return fmt.Errorf("%w: %.64q", ErrViewFieldMissing, missing)
+	}
+	return excuse
+}
+
+// processFields returns the view fields in which two processes of the script differ.
+func (r *run) processFields() []string {
+	w, can := r.w.(twinned)
+	if !can {
+		return nil
+	}
+	replies := w.CallTwins(r.seeded(r.request))
+	if replies == nil {
+		return nil
+	}
+	first, second := replies[0].frame(r.request.Seats), replies[1].frame(r.request.Seats)
+	return viewsOf(&first).differing(viewsOf(&second))
+}
+
+// checkMoves checks that a seat can still move. Its table offers only the stored list, whatever the script lists now.
+func (r *run) checkMoves(now *turns.Frame, seat int, always bool) error {
+	stored := r.frame.Seats[seat].Moves
+	sameList := sameMoves(stored, now.Seats[seat].Moves)
+	otherRelease := r.frame.Release != 0 && !r.sameRelease(now)
+	if !always && sameList && !otherRelease {
+		return nil
+	}
+	err := r.tryMoves(seat, stored)
+	onlyHints := r.d.PartialMoves && rejected(err) // the player is not limited to the list
+	excused := r.sameRelease(now) || onlyHints
+	switch {
+	case err == nil, errors.Is(err, ErrUnavailable):
+		return err
+	case sameList && excused:
+		return ErrInconclusive
+	case rejected(err):
+		return fmt.Errorf("%w: it rejects every stored move of a prompted seat", ErrFailed)
+	}
+	return fmt.Errorf("%w on a listed move", err)
+}
+
+// sameMoves reports whether two lists have the same moves in any order.
+func sameMoves(a, b []byte) bool {
+	sorted := func(list []byte) (moves []string) {
+		items, _ := decoded(list).([]any)
+		for _, item := range items {
+			text, _ := json.Marshal(item) // it has been decoded from JSON
+			moves = append(moves, string(text))
+		}
+		slices.Sort(moves)
+		return moves
+	}
+	return bytes.Equal(a, b) || slices.Equal(sorted(a), sorted(b))
+}
+
+// tryMoves makes the moves of a list until one is not rejected, discards the result, and returns the last error.
+func (r *run) tryMoves(seat int, list []byte) error {
+	var moves []json.RawMessage
+	if json.Unmarshal(list, &moves) != nil || len(moves) == 0 {
+		return nil
+	}
+	try := func(move []byte, elapsed time.Duration) error {
+		attempt := *r
+		attempt.request.Seat, attempt.request.ElapsedMS = seat, elapsed.Milliseconds()
+		_, err := attempt.position(Move, move)
+		return err
+	}
+	for _, move := range moves {
+		if err := try(move, 0); !rejected(err) {
 			return err
 		}
-		break
 	}
-	return nil
+	return try(moves[0], turns.MaxLimit) // the rules may reject only moves that come too early
 }

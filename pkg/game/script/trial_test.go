@@ -67,7 +67,7 @@ func checkStoredPosition(t *testing.T) {
 		"other seat":         {func(_ *Request, r *Reply) error { r.Active = []int{0}; return nil }, "other seats"},
 		"exception":          {func(*Request, *Reply) error { return ErrException }, "exception"},
 		"failing move":       {onMove(nil, ErrException), "listed move"},
-		"rejected move":      {onMove(new("no"), nil), ""},
+		"rejected move":      {onMove(new("no"), nil), "rejects every stored move"},
 	} {
 		err := h.Check("")(t.Context(), replying{c.change}, true)
 		if fails := c.want != ""; fails != errors.Is(err, ErrFailed) || fails != (err != nil) || fails && !strings.Contains(err.Error(), c.want) {
