@@ -10,7 +10,6 @@ import (
 	"maps"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"teahouse/node/table"
 	"teahouse/pkg/game"
@@ -22,8 +21,6 @@ const (
 	checkPage = 500
 	// namedFailures is how many failed matches of a game the report names.
 	namedFailures = 5
-	// checkWait is how long the check of one match waits for a worker.
-	checkWait = 30 * time.Second
 )
 
 // errUnchecked is the result for a match whose worker does not have the check request.
@@ -88,7 +85,7 @@ func checkMatch(ctx context.Context, games map[string]game.Game, state []byte, m
 	scripted, isScript := g.(*script.Game)
 	switch {
 	case !isScript && len(m.GetScript()) > 0:
-		return name, errors.New("this build does not have the game; a script needs --game")
+		return name, errors.New("this build does not have the game; a script needs --game, and must keep its name")
 	case g == nil, isScript && len(m.GetScript()) == 0:
 		return name, errors.New("this build does not have the Go game; run check-matches with the binary that contains it")
 	case g.Version() < m.GetGameVersion():
@@ -101,8 +98,6 @@ func checkMatch(ctx context.Context, games map[string]game.Game, state []byte, m
 	case !scripted.Checks():
 		return name, errUnchecked
 	}
-	ctx, cancel := context.WithTimeout(ctx, checkWait)
-	defer cancel()
 	return name, t.ScriptCheck()(ctx, scripted.Worker(), true)
 }
 
@@ -110,7 +105,7 @@ func (g *checkedGame) add(id game.TableID, err error) {
 	switch {
 	case err == nil:
 		g.passed++
-	case errors.Is(err, errUnchecked), errors.Is(err, script.ErrViewVaries):
+	case errors.Is(err, errUnchecked), errors.Is(err, table.ErrSeveralBuilds), script.Unchecked(err):
 		g.unchecked++
 		g.whyUnchecked = err
 	default:

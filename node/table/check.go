@@ -72,7 +72,7 @@ func (t *Table) verify(c *tablepb.Check) {
 	}
 	defer t.blameForCheck(c)
 	if t.Quarantined() {
-		t.diverge("the leader continues a table that this replica has quarantined")
+		t.diverge("the leader continues a table that this replica has quarantined: " + string(t.supervision.quarantine.GetWhy()))
 		return
 	}
 	var outcome, sum uint64

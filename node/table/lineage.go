@@ -116,11 +116,11 @@ func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
 			t.play.(rereader).Reencode()
 			return nil
 		}
-		h, err := t.playAgain()
+		again, err := t.playAgain()
 		if err != nil {
 			return fmt.Errorf("%s, and %w", why, err)
 		}
-		t.play = h
+		t.play = again.play
 		t.recallPrompts()
 		return nil
 	})
@@ -136,8 +136,8 @@ func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
 // errOtherCourse has no details, which might show hidden state.
 var errOtherCourse = errors.New("the hand's moves lead to other turns in this build")
 
-// playAgain returns the open hand as this build computes it from the record.
-func (t *Table) playAgain() (game.Hand, error) {
+// playAgain returns the table as this build computes it from the open hand's record.
+func (t *Table) playAgain() (*Table, error) {
 	archive := encode(&wirepb.HandArchive{
 		Version: archiveVersion, Table: uint64(t.MatchID()), Hand: t.hand, Snapshot: t.record.deal, Seed: t.record.seed, Entries: t.record.all(),
 	})
@@ -149,7 +149,7 @@ func (t *Table) playAgain() (game.Hand, error) {
 	if err != nil || r.t.phase != tablepb.Phase_PLAYING || !slices.EqualFunc(r.t.seats, t.seats, samePrompt) {
 		return nil, errOtherCourse
 	}
-	return r.t.play, nil
+	return r.t, nil
 }
 
 // adoptState continues from the leader's state after a Check in which only the states differ, so that no state of this build's
@@ -169,9 +169,9 @@ func (t *Table) adoptState(c *tablepb.Check) {
 		if why, _ := t.misfit(h); why != "" {
 			return errors.New(why)
 		}
-		if own, hasFields := t.play.(rereader); hasFields && mustAgree {
-			if _, _, changed := own.CompareState(c.GetState()); changed != "" {
-				return fmt.Errorf("this build computes another value for the state field %.64q, and has the same version", changed)
+		if mustAgree {
+			if err := t.agrees(c.GetState()); err != nil {
+				return err
 			}
 		}
 		t.play, t.supervision.inherited = h, true
@@ -182,6 +182,20 @@ func (t *Table) adoptState(c *tablepb.Check) {
 		t.diverge(err.Error())
 	}
 }
+
+// agrees checks that the open hand has the field values of a snapshot that another build of the same version has computed.
+func (t *Table) agrees(snapshot []byte) error {
+	if own, hasFields := t.play.(rereader); hasFields {
+		if _, _, changed := own.CompareState(snapshot); changed != "" {
+			return fmt.Errorf("this build computes another value for the state field %.64q, and has the same version", changed)
+		}
+	}
+	return nil
+}
+
+// ErrSeveralBuilds is CheckCheckpoint's result for a state that no single build needs to reproduce. A replica fails such a match
+// only if its log shows the difference.
+var ErrSeveralBuilds = errors.New("several builds have played the hand, so an earlier deploy may be the cause")
 
 // CheckCheckpoint says why a Go game cannot continue the match of a decoded checkpoint, or returns nil. Beyond what a replica checks
 // when it restores the match, it plays the open hand again, as a replica does that has the moves in its log. g may be nil.
@@ -195,8 +209,18 @@ func CheckCheckpoint(g game.Game, m *tablepb.Table) (*Table, error) {
 	case t.Scripted() || t.phase != tablepb.Phase_PLAYING:
 		return t, nil
 	}
-	return t, panics.Try(func() error {
-		_, err := t.playAgain()
+	return t, panics.Try(func() error { return t.checkReplay(m) })
+}
+
+// checkReplay compares the replayed hand with the stored one, as verify and adoptState compare a replica's with the leader's.
+func (t *Table) checkReplay(stored *tablepb.Table) error {
+	again, err := t.playAgain()
+	if err != nil || t.game.Version() != max(stored.GetToldVersion(), 1) {
 		return err
-	})
+	}
+	err = again.agrees(stored.GetPlay())
+	if err != nil && stored.GetInherited() {
+		return fmt.Errorf("%w; %w", err, ErrSeveralBuilds)
+	}
+	return err
 }

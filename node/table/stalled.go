@@ -1,6 +1,8 @@
 package table
 
 import (
+	"cmp"
+
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
@@ -81,6 +83,17 @@ func (t *Table) pauseReason() string {
 		return pausedByGame
 	case t.showsPause():
 		return pausedByOperator
+	}
+	return ""
+}
+
+// Failure tells an operator how the game has failed at a stalled or paused match. It returns "" if the table records no failure.
+func (t *Table) Failure() string {
+	switch {
+	case t.Stalled():
+		return cmp.Or(string(t.supervision.quarantine.GetWhy()), "the game has failed")
+	case t.Paused() && t.Probe() != nil:
+		return `a call of the script has failed; see "game script failed" in the leader's log`
 	}
 	return ""
 }
