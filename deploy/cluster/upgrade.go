@@ -17,7 +17,10 @@ import (
 	"syscall"
 	"time"
 
+	"teahouse/node/host"
 	"teahouse/pkg/durable"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 )
 
@@ -55,6 +58,7 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 // clients. binary is the program that they run from then on; "" = the one on disk. say is as in operator.Await.
 //
 // It stops at the first node that does not become healthy, and leaves the others running. Another call restarts that node first.
+// It also fails if, after all restarts, a correspondence match is paused that was not before.
 func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) error {
 	if binary != "" {
 		binary, err := filepath.Abs(binary) // the supervisor runs elsewhere
@@ -78,6 +82,7 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 			gateways = append(gateways, p.Name)
 		}
 	}
+	before := state.pausedGames(ctx)
 	if err := c.upgradeNodes(ctx, state, nodes, say); err != nil {
 		// The error advises voiding paused matches, so admin games must no longer list those that this release resumes.
 		_ = c.awaitResumed(ctx)
@@ -90,7 +95,53 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		}
 		say(fmt.Sprintf("%s restarted with its clients in %v", name, time.Since(began).Round(time.Millisecond)))
 	}
+	if err := c.awaitMatches(ctx, before, say); err != nil {
+		return err
+	}
 	return c.awaitResumed(ctx)
+}
+
+// pausedGames returns what admin games shows if any match is paused. A broken cluster must remain upgradable, so a shard that does
+// not answer counts as having no paused match.
+func (s State) pausedGames(ctx context.Context) *linkpb.ListGamesReply {
+	links, err := s.Operator()
+	if err != nil || pausedMatches(s.Statuses(ctx)) == 0 {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, gamesWithin)
+	defer cancel()
+	games := new(linkpb.ListGamesReply)
+	_ = links.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games)
+	return games
+}
+
+// gamesWithin limits the wait for the paused matches before a rollout.
+const gamesWithin = 15 * time.Second
+
+// awaitMatches is operator.AwaitMatches, unless the cluster has no match, as under a release that lacks them.
+func (c *Client) awaitMatches(ctx context.Context, before *linkpb.ListGamesReply, say func(string)) error {
+	state, err := c.State(ctx)
+	if err != nil || state.withoutMatches(ctx) {
+		return err
+	}
+	links, err := state.Operator()
+	if err != nil {
+		return err
+	}
+	return operator.AwaitMatches(ctx, links.Ask, before, say)
+}
+
+// withoutMatches reports whether every node says that it has no correspondence match.
+func (s State) withoutMatches(ctx context.Context) bool {
+	statuses := s.Statuses(ctx)
+	for _, p := range s.Processes {
+		status, answers := statuses[p.Name]
+		mayHave := !answers || slices.ContainsFunc(status.Replicas, func(g host.GroupStatus) bool { return g.Matches > 0 })
+		if p.Role == roleNode && mayHave {
+			return false
+		}
+	}
+	return true
 }
 
 // resumeWithin is how long a release that plays the paused matches may take to resume the next one.

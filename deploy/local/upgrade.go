@@ -15,8 +15,8 @@ func upgradeCommand(state *string) *cobra.Command {
 		Use: "upgrade", Short: "Restart or upgrade all nodes and gateways, with no downtime", Args: cobra.NoArgs,
 		Long: `Restarts the nodes one at a time, each once it is safe to stop, then hot-restarts the gateways, which keep their clients. With --binary, they
 run that build from then on, including after later restarts. With fewer than three nodes, play pauses while a node restarts.
-It stops with an error at the first node that does not become healthy. To roll back, run it with the previous binary or
-script; a binary must support the cluster level.
+It stops with an error at the first node that does not become healthy, and fails if the release pauses a correspondence match.
+To roll back, run it with the previous binary or script; a binary must support the cluster level.
 The registry, Redis and the database are not restarted.`,
 		Example: "  " + invocation.Local() + " upgrade --binary /path/to/new/teahouse-local",
 		RunE: func(cmd *cobra.Command, _ []string) error {

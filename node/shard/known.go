@@ -41,6 +41,7 @@ func (k *known) init(games map[string]game.Game) {
 	k.stranded = make(map[string]int)
 	k.unpaused, k.tended = make(map[game.TableID]bool), make(map[gameVersion]tendedMatches)
 	k.checks = scriptChecks{postponed: make(map[game.TableID]bool), failed: make(map[game.TableID]bool), wake: make(chan struct{}, 1)}
+	k.checks.reasons = make(map[game.TableID]string)
 }
 
 // knownTable is small, because there is one for each sleeping match.
@@ -71,6 +72,7 @@ func (k *known) learn(st *state.State) {
 		f, players, there := st.Describe(id)
 		if !there {
 			k.remove(id)
+			delete(k.checks.reasons, id)
 			continue
 		}
 		old, had := k.tables[id]

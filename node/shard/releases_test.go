@@ -3,6 +3,7 @@ package shard
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -228,6 +229,54 @@ func (d *deploying) wantFinished(moves int) game.HandResult {
 	return result
 }
 
+// checkBeforeDeploy is check-matches.
+func (d *deploying) checkBeforeDeploy(g game.Game) error {
+	s := d.shards[0]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	defer s.rest(tableID(d.seq))
+	_, err := table.CheckCheckpoint(guarded(d.t, g), proto.CloneOf(s.state.Table(tableID(d.seq)).Message()))
+	return err
+}
+
+// floatRace keeps the pile as a float64, and adds step in each move.
+func floatRace(step float64) release {
+	type state struct {
+		Pile float64
+		Turn int
+		Note string
+	}
+	def := raceOf(func(s *state) (*int, *int) { return new(int(s.Pile)), &s.Turn }, raceMove{1})
+	return afterMove(def, func(_ typed.Table, s *state) { s.Pile += step })
+}
+
+// The moves lead to the same turns, so only the state shows the change.
+func TestDoubledValuesFailBothChecks(t *testing.T) {
+	deployments(t, "doubled", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
+		const reason = `another value for the state field "Pile"`
+		if err := d.checkBeforeDeploy(floatRace(2)(1)); !strings.Contains(fmt.Sprint(err), reason) || errors.Is(err, table.ErrSeveralBuilds) {
+			t.Errorf("check-matches finds %v", err)
+		}
+		d.everywhere("next", floatRace(2)(1))
+		d.wantVerdict(reason)
+		d.everywhere("corrected", floatRace(1)(1))
+		d.wantVerdict("")
+		d.race(1, 2, raceGoal)
+		d.wantFinished(raceGoal)
+	})
+}
+
+// The added field has counted only the later moves, so no replay gives its value.
+func TestHandOfSeveralBuildsIsUnchecked(t *testing.T) {
+	deployments(t, "added", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
+		d.everywhere("next", addedRace()(2))
+		d.race(1, 2, 3)
+		if err := d.checkBeforeDeploy(addedRace()(2)); !errors.Is(err, table.ErrSeveralBuilds) {
+			t.Errorf("check-matches finds %v", err)
+		}
+	})
+}
+
 func TestStateChangesKeepMatches(t *testing.T) {
 	deployChanges(t, "new state field", "renamed state field", "rules for all tables", "other turns")
 }
@@ -274,6 +323,7 @@ func deployChanges(t *testing.T, only ...string) {
 		"Rand for new tables":     {noting(2, random), never},
 		"Rand for all tables":     {noting(1, random), sameVersionInLog},
 		"other turns":             {changedRace(func(g *raceGame) { g.Active = func(s *raceState, seat int) bool { return seat != s.Turn } }), always},
+		"int to float64":          {floatRace(1), never},
 		"new move field":          {releaseOf(raceOf(raceFields, newMove{N: 1})), never},
 		"renamed state field":     {renamedRace(), always},
 		"removed state field":     {releaseOf(raceOf(func(s *removed) (*int, *int) { return &s.Pile, &s.Turn }, raceMove{1})), always},
@@ -288,6 +338,9 @@ func deployChanges(t *testing.T, only ...string) {
 			for version := uint32(1); version <= 2; version++ {
 				deployments(t, fmt.Sprintf("%s/%s/v%d", name, place, version), versions.Stalls, 3, place, func(t *testing.T, d *deploying) {
 					next, stops := change.release(version), change.stops(place, version)
+					if err := d.checkBeforeDeploy(next); stops && err == nil || err != nil && !change.stops(inLog, version) {
+						t.Errorf("check-matches finds %v, and the node stops: %t", err, stops)
+					}
 					d.onto("next", next, 0, 2)
 					d.wantStop(2, stops)
 					d.race(d.seq, 2, 3)

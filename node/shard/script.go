@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/retry"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -237,6 +238,7 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 		return
 	}
 	if task != nil {
+		task.KeepRelease = m.match && sc.s.cfg.allows(versions.Resilience)
 		outcome, err := sc.outcome(l, m, task, w)
 		// Without a worker a move is retried, until the leadership has moved or tend has paused the match.
 		failing := m.match && (outcome != nil || m.paused || m.command.GetStep() != nil) && sc.failing(id, task, w, err)
@@ -276,9 +278,9 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.Worker) (*tablepb.Outcome, error) {
 	c, id := m.command, game.TableID(m.command.GetTable())
 	for last, waited := sc.s.cfg.Now(), time.Duration(0); sc.ctx.Err() == nil; {
-		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 		var r script.Result
 		err := sc.s.ensureChecked(sc.ctx, id)
+		ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 		if err == nil {
 			r, err = task.Run(ctx, w)
 		}

@@ -23,8 +23,8 @@ const (
 	checkSample = 256
 	// recheckEvery is how often a failed check, or one that found no worker, is repeated.
 	recheckEvery = 10 * time.Second
-	// tryMovesFor is for how long after its start a replica also tries a move. Later, a move that fails is more likely an old bug than
-	// a wrong release, and must not make all followers unready.
+	// tryMovesFor is for how long after its start a replica tries a move without a sign of another release. Later, a move that fails
+	// is more likely an old bug, and must not make all followers unready.
 	tryMovesFor = 10 * time.Minute
 )
 
@@ -33,7 +33,7 @@ type verdict uint8
 
 const (
 	passed      verdict = iota // or there is nothing to check
-	uncheckable                // the worker does not have the request, or its views vary
+	uncheckable                // the worker does not have the request, or the result is script.Unchecked
 	failed
 	queued
 	urgent // queued again, because a deadline waits
@@ -50,9 +50,10 @@ type scriptChecks struct {
 	queue     []game.TableID        // the last one is next
 	postponed map[game.TableID]bool // they have found no worker
 	failed    map[game.TableID]bool
-	unchecked int  // matches that are pending or uncheckable
-	done      int  // checks so far
-	busy      bool // a match has left the queue and has no verdict yet
+	reasons   map[game.TableID]string // of the failures
+	unchecked int                     // matches that are pending or uncheckable
+	done      int                     // checks so far
+	busy      bool                    // a match has left the queue and has no verdict yet
 	wake      chan struct{}
 }
 
@@ -245,9 +246,7 @@ func (s *Shard) checkMatch(ctx context.Context, id game.TableID) error {
 		s.mu.Lock()
 		trial := s.state.ScriptCheck(id)
 		s.mu.Unlock()
-		ctx, cancel := context.WithTimeout(ctx, workerWait)
 		err = trial()(ctx, w, t.checked == failed || s.cfg.Now().Sub(s.started) < tryMovesFor)
-		cancel()
 	}
 	if errors.Is(err, script.ErrUnavailable) || ctx.Err() != nil {
 		k.mu.Lock()
@@ -275,8 +274,9 @@ func (s *Shard) judge(id game.TableID, err error) {
 	switch {
 	case !playable && before.pending():
 		t.checked = failed
+		k.checks.reasons[id] = err.Error()
 		s.logFault(state.Fault{Table: id, Game: f.Game, Fault: table.Fault{Why: err.Error(), Incompatible: true}})
-	case current && errors.Is(err, script.ErrViewVaries):
+	case current && script.Unchecked(err):
 		t.checked = uncheckable
 	case current && playable:
 		t.checked = passed

@@ -1,19 +1,14 @@
 package shard
 
 import (
-	"slices"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/shard/state"
 	"teahouse/node/table"
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
-	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
-	"teahouse/pkg/wire/wirepb"
 )
 
 // How long a leader keeps a table that it cannot play. Meanwhile the leadership moves to a replica that can, if there is one.
@@ -82,46 +77,3 @@ type gameVersion struct {
 }
 
 func versionOf(t *table.Table) gameVersion { return gameVersion{t.Game().Name(), t.GameVersion()} }
-
-// namedPaused is how many paused matches of a game version a shard names.
-const namedPaused = 10
-
-// Games counts this replica's open tables by game version, in no order.
-func (s *Shard) Games() (all []*linkpb.GameUse) {
-	s.known.mu.RLock()
-	defer s.known.mu.RUnlock()
-	uses := make(map[gameVersion]*linkpb.GameUse)
-	for id, t := range s.known.tables {
-		f := t.facts.Value()
-		if f.Over {
-			continue
-		}
-		v := gameVersion{f.Game, f.Version}
-		use := uses[v]
-		if use == nil {
-			use = &linkpb.GameUse{Game: v.name, Version: v.version, Oldest: []uint64{uint64(id)}}
-			uses[v], all = use, append(all, use)
-		}
-		use.OpenTables++
-		if f.Paused {
-			use.PausedMatches++
-			use.Paused = append(use.Paused, uint64(id))
-			slices.Sort(use.Paused)
-			use.Paused = use.Paused[:min(len(use.Paused), namedPaused)]
-		}
-		use.Oldest[0] = min(use.Oldest[0], uint64(id))
-	}
-	return all
-}
-
-// handleCensus answers with the leader's Games.
-func (s *Shard) handleCensus(_ *linkpb.Request, reply func(*linkpb.Response)) error {
-	if s.runtime.Status().Announced == 0 {
-		return refused(wirepb.Code_NOT_LEADER)
-	}
-	payload, err := proto.Marshal(&linkpb.ListGamesReply{Games: s.Games()})
-	if err == nil {
-		reply(&linkpb.Response{Payload: payload})
-	}
-	return err
-}

@@ -25,6 +25,9 @@ import (
 // maxEndReason is the length of the longest reason for ending a table, in characters.
 const maxEndReason = 200
 
+// maxPauseReasons bounds the reasons that are listed for the paused matches of a game version.
+const maxPauseReasons = 3
+
 // Shards is how the handlers reach tables.
 type Shards struct {
 	View func() coordinator.View
@@ -111,6 +114,7 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 			asking.Go(func() { counts[i] = s.census(ctx, sh.ID) })
 		}
 		asking.Wait()
+		out.PendingMatches = pendingMatches(counts)
 		for i, count := range counts {
 			if count == nil {
 				out.UnreachableShards = append(out.UnreachableShards, uint32(view.Shards[i].ID))
@@ -120,6 +124,8 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 				use.OpenTables += g.OpenTables
 				use.PausedMatches += g.PausedMatches
 				use.Paused = append(use.Paused, g.Paused...)
+				reasons := slices.Compact(slices.Sorted(slices.Values(append(use.PauseReasons, g.PauseReasons...))))
+				use.PauseReasons = reasons[:min(len(reasons), maxPauseReasons)]
 				use.Oldest = append(use.Oldest, g.Oldest...)
 			}
 		}
@@ -131,6 +137,18 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 		}
 		return out, nil
 	})
+}
+
+// pendingMatches adds up the pending matches of the shards. It returns nil unless all have reported theirs.
+func pendingMatches(counts []*linkpb.ListGamesReply) *uint32 {
+	var sum uint32
+	for _, count := range counts {
+		if count == nil || count.PendingMatches == nil {
+			return nil
+		}
+		sum += count.GetPendingMatches()
+	}
+	return &sum
 }
 
 // census returns a shard's open tables, or nil if its leader does not answer.

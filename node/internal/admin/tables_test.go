@@ -28,7 +28,7 @@ func askShards(t *testing.T, f *fake, method string, body proto.Message) *linkpb
 		if shard == 3 {
 			return nil, errors.New("down")
 		}
-		return service.OK(&linkpb.ListGamesReply{Games: []*linkpb.GameUse{{Game: "quiz", Version: 2, OpenTables: uint32(shard), PausedMatches: 1, Paused: []uint64{uint64(shard)}}}}), nil
+		return service.OK(&linkpb.ListGamesReply{Games: []*linkpb.GameUse{{Game: "quiz", Version: 2, OpenTables: uint32(shard), PausedMatches: 1, Paused: []uint64{uint64(shard)}, PauseReasons: []string{"a bug"}}}}), nil
 	}
 	m, _ := link.LookupMethod(method)
 	payload, _ := proto.Marshal(body)
@@ -60,10 +60,20 @@ func TestEndTable(t *testing.T) {
 
 func TestListGames(t *testing.T) {
 	got, want := new(linkpb.ListGamesReply), &linkpb.ListGamesReply{
-		Games:             []*linkpb.GameUse{{Game: "quiz", Version: 1, Nodes: []string{"a"}}, {Game: "quiz", Version: 2, OpenTables: 3, PausedMatches: 2, Paused: []uint64{1, 2}}},
+		Games:             []*linkpb.GameUse{{Game: "quiz", Version: 1, Nodes: []string{"a"}}, {Game: "quiz", Version: 2, OpenTables: 3, PausedMatches: 2, Paused: []uint64{1, 2}, PauseReasons: []string{"a bug"}}},
 		UnreachableShards: []uint32{3},
 	}
 	if err := proto.Unmarshal(askShards(t, &fake{leads: true}, link.MethodGames, &linkpb.ListGames{}).Payload, got); err != nil || !proto.Equal(got, want) {
 		t.Errorf("%v, %v", got, err)
+	}
+}
+
+func TestPendingMatchesNeedAllShards(t *testing.T) {
+	two, earlierRelease := &linkpb.ListGamesReply{PendingMatches: new(uint32(2))}, new(linkpb.ListGamesReply)
+	if got := pendingMatches([]*linkpb.ListGamesReply{two, two}); got == nil || *got != 4 {
+		t.Errorf("the sum is %v", got)
+	}
+	if got := pendingMatches([]*linkpb.ListGamesReply{two, earlierRelease}); got != nil {
+		t.Errorf("with an earlier release, the sum is %d", *got)
 	}
 }

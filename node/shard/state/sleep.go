@@ -30,6 +30,8 @@ type Facts struct {
 	Version uint32
 	// QueueBuild is table.Table.QueueBuild.
 	QueueBuild string
+	// Failure is table.Table.Failure.
+	Failure string
 
 	Match, Scripted, Over, Paused         bool
 	Quarantined, Unplayable, Incompatible bool
@@ -43,7 +45,7 @@ func FactsOf(t *table.Table) Facts {
 		Game: t.Game().Name(), Version: t.GameVersion(), Match: t.Correspondence(), Scripted: t.Scripted(), Over: t.Over(), Paused: pausedInLog(t),
 		Stalled:     t.Stalled(),
 		Quarantined: t.Quarantined(), Unplayable: t.Unplayable(), Incompatible: t.Incompatible(), ChangesSeats: t.ChangesSeats(),
-		QueueBuild: t.QueueBuild(),
+		QueueBuild: t.QueueBuild(), Failure: t.Failure(),
 	}
 }
 

@@ -1,9 +1,15 @@
 package cli
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"testing/synctest"
 
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/admin"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
@@ -25,5 +31,31 @@ func TestGamesTellOlderFromMissingVersions(t *testing.T) {
 	}
 	if !strings.Contains(members.String(), paused) || strings.Contains(members.String(), "quiz") {
 		t.Errorf("members:\n%s", &members)
+	}
+}
+
+type onePaused struct{ admin.Cluster }
+
+func (onePaused) Ask(_ context.Context, _ string, _, reply proto.Message) error {
+	return protojson.Unmarshal([]byte(`{"pending_matches":0,"games":[{"game":"quiz","paused_matches":1,"paused":["7"],"pause_reasons":["a bug"]}]}`), reply)
+}
+
+func TestGamesSince(t *testing.T) {
+	for before, want := range map[string]string{
+		`{"games":[{"game":"quiz","paused_matches":1,"paused":["7"]}],"later":1}`: "reason: a bug; deploy a release",
+		`{}`:           "Error: newly paused matches of quiz",
+		`GAME VERSION`: "Error: --since needs the output",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var out strings.Builder
+			cmd := New(func(context.Context) (admin.Cluster, error) { return onePaused{}, nil })
+			cmd.SetArgs([]string{"games", "--since", "-"})
+			cmd.SetIn(strings.NewReader(before))
+			cmd.SetOut(&out)
+			cmd.SetErr(&out)
+			if err := cmd.ExecuteContext(t.Context()); (err != nil) != strings.HasPrefix(want, "Error") || !strings.Contains(out.String(), want) {
+				t.Errorf("%s: %v\n%s", before, err, &out)
+			}
+		})
 	}
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -9,19 +10,67 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/admin"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/operator"
 )
 
 func gamesCommand(t *target) *cobra.Command {
-	return calling(t, &cobra.Command{
+	cmd := calling(t, &cobra.Command{
 		Use: "games", Short: "Show running tables and nodes per game version", Args: cobra.NoArgs,
-		Long: `Lists each game version that a node runs or an open table uses. New tables get the lowest version that any node runs.
-A rollback voids the open tables of the versions that it removes.`,
+		Long: `Lists each game version that a node runs or an open table uses, and why matches are paused. New tables get the lowest version
+that any node runs. A rollback voids the open tables of the versions that it removes.`,
+		Example: "  admin games --json >before.json   # before a deploy\n  admin games --since before.json   # after it",
 	}, link.MethodGames, func([]string) (proto.Message, error) { return &linkpb.ListGames{}, nil }, printGames)
+	since := cmd.Flags().String("since", "", "wait until all matches are checked, and fail if one is paused that was not in `FILE`, an earlier output of --json (- = standard input)")
+	list := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if cmd.Flags().Changed("since") {
+			if err := awaitMatches(cmd, t, *since); err != nil {
+				return err
+			}
+		}
+		return list(cmd, args)
+	}
+	return cmd
+}
+
+// awaitMatches fails if a match is paused that was not in a file.
+func awaitMatches(cmd *cobra.Command, t *target, file string) error {
+	before, err := readGames(cmd, file)
+	if err != nil {
+		return fmt.Errorf("--since needs the output of admin games --json: %w", err)
+	}
+	cluster, err := t.open(cmd.Context())
+	if err != nil {
+		return err
+	}
+	asker, ok := cluster.(admin.Asker)
+	if !ok {
+		return errors.New("this command needs --server")
+	}
+	return operator.AwaitMatches(cmd.Context(), asker.Ask, before, func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) })
+}
+
+// maxGamesFile is the size of the admin API's largest answer.
+const maxGamesFile = 16 << 20
+
+// readGames reads the output of admin games --json, of any release.
+func readGames(cmd *cobra.Command, file string) (*linkpb.ListGamesReply, error) {
+	text, name, err := readText(cmd, file, maxGamesFile)
+	if err != nil {
+		return nil, err
+	}
+	games := new(linkpb.ListGamesReply)
+	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(text, games); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return games, nil
 }
 
 func printGames(w io.Writer, r *linkpb.ListGamesReply) {
@@ -34,6 +83,9 @@ func printGames(w io.Writer, r *linkpb.ListGamesReply) {
 		fmt.Fprintf(w, "%s\t%d\t%d\t%s\t%s\n", inert(g.Game), g.Version, g.OpenTables, oldest, playedBy(g, r.Games))
 	}
 	printPaused(w, r)
+	if n := r.GetPendingMatches(); n > 0 {
+		fmt.Fprintf(w, "matches that are still being checked, paused or resumed: %d\n", n)
+	}
 	for _, shard := range r.UnreachableShards {
 		fmt.Fprintf(w, "shard %d did not answer, so its tables are not counted\n", shard)
 	}
@@ -54,18 +106,9 @@ func playedBy(g *linkpb.GameUse, all []*linkpb.GameUse) string {
 
 func printPaused(w io.Writer, r *linkpb.ListGamesReply) {
 	for _, g := range r.Games {
-		if g.PausedMatches == 0 {
-			continue
+		if g.PausedMatches > 0 {
+			fmt.Fprintf(w, "%s; deploy a release that plays them, or void each with admin end-table\n", inert(operator.DescribePaused(g)))
 		}
-		var ids []string
-		for _, id := range g.Paused {
-			ids = append(ids, game.TableID(id).String())
-		}
-		if len(ids) < int(g.PausedMatches) {
-			ids = append(ids, "...")
-		}
-		fmt.Fprintf(w, "paused matches of %s version %d: %d (%s); deploy a release that plays them, or void each with admin end-table\n",
-			inert(g.Game), g.Version, g.PausedMatches, strings.Join(ids, " "))
 	}
 }
 
