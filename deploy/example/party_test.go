@@ -79,7 +79,11 @@ func playQuiz(t *testing.T, address string) {
 	}
 	var profile wirepb.ProfileReply
 	must(nil, clients[0].Call(ctx, "account.profile", 0, &wirepb.ProfileRequest{}, &profile))
-	if profile.Score != end.Totals[tables[0].Seat()] || profile.Points != game.StartPoints || profile.Rating <= 1000 {
+	if profile.Score != end.Totals[tables[0].Seat()] || profile.Points != game.StartPoints {
 		t.Errorf("after %v the profile is %v", end, &profile)
+	}
+	must(nil, clients[2].Call(ctx, "account.profile", 0, &wirepb.ProfileRequest{}, &profile))
+	if profile.Rating >= 1000 { // whatever auto-play has scored
+		t.Errorf("after %v the player who resigned has the profile %v", end, &profile)
 	}
 }

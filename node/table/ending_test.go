@@ -154,15 +154,12 @@ func TestRulesLearnWhyAHandHasEnded(t *testing.T) {
 	}
 }
 
-// At level 13 as well, a follower that restarts before an entry agrees with the leader, and each hand replays to the events that its
+// At level 14 as well, a follower that restarts before an entry agrees with the leader, and each hand replays to the events that its
 // players were sent.
-func TestHistoriesOfLevel13(t *testing.T) {
-	for seed := range uint64(60) {
-		h := newHistory(t, seed)
-		if h.create.Timing.Rounds == nil || h.create.Spec.Game != "bout" {
-			continue
-		}
-		h.judge(h.worker != nil)
+func TestHistoriesOfLevel14(t *testing.T) {
+	for seed := range uint64(30) {
+		h := newHistoryOfLevel13(t, seed)
+		h.create.Timing.Rounds.FairResults = true
 		sent := make(map[[2]uint64][]byte) // by player and number
 		for h.start(); !h.done(); {
 			e, follower := h.next(), h.restored()

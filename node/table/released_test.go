@@ -15,26 +15,53 @@ import (
 	"teahouse/pkg/game"
 )
 
-// During a rolling upgrade, replicas of this build and of release 0.5.0 apply the same log, and either may lead. So both must compute
-// the same state, events and results for a table of level 12 or below. If this test fails, gate the change on a higher level.
+// During a rolling upgrade, replicas of this build and of a release apply the same log, and either may lead. So both must compute the
+// same state, events and results for a table of a level that the release knows. If this test fails, gate the change on a higher level.
 //
-// Each line of the file has a seed, and the digest that release 0.5.0 computes with this file, history_test.go and bout_test.go. It
-// is never regenerated with a later build.
+// Each line of a file has a seed, and the digest that its release computes with these test files. It is never regenerated with a
+// later build.
 func TestReleasedHistories(t *testing.T) {
-	recorded, err := os.ReadFile("testdata/histories-0.5.0.txt")
-	if err != nil {
-		t.Fatal(err)
+	for release, generate := range map[string]func(*testing.T, uint64) *history{"0.5.0": newHistory, "0.6.0": newHistoryOfLevel13} {
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			recorded, err := os.ReadFile("testdata/histories-" + release + ".txt")
+			if err != nil {
+				t.Fatal(err)
+			}
+			for line := range strings.Lines(string(recorded)) {
+				var seed, want uint32
+				if _, err := fmt.Sscanf(line, "%d %x", &seed, &want); err != nil {
+					t.Fatal(err)
+				}
+				h, sum := generate(t, uint64(seed)), crc32.NewIEEE()
+				h.record(sum)
+				if sum.Sum32() != want {
+					t.Errorf("history %d has the digest %08x, and the release computes %08x; its table is %v", seed, sum.Sum32(), want, h.create.Timing)
+				}
+			}
+		})
 	}
-	for line := range strings.Lines(string(recorded)) {
-		var seed, want uint32
-		if _, err := fmt.Sscanf(line, "%d %x", &seed, &want); err != nil {
-			t.Fatal(err)
-		}
-		h, sum := newHistory(t, uint64(seed)), crc32.NewIEEE()
-		if h.record(sum); sum.Sum32() != want {
-			t.Errorf("history %d differs from that of release 0.5.0; its table is %v", seed, h.create.Timing)
-		}
+}
+
+// newHistoryOfLevel13 is newHistory for a table of level 13. Its game is bout, judged, or a fixture that fines resignations.
+func newHistoryOfLevel13(t *testing.T, seed uint64) *history {
+	h := newHistory(t, seed)
+	for h.create.Timing.Rounds == nil || h.create.Spec.Game != "bout" {
+		h = newHistory(t, h.rng.Uint64())
 	}
+	spec, rounds := h.create.Spec, h.create.Timing.Rounds
+	rounds.Endings, rounds.TracksPresence = true, true
+	switch {
+	case rounds.Open == nil && h.oneIn(3):
+		f := fixture{scores: []int64{1, 1, 0, 2}[:len(spec.Seats)], fine: 6, timeout: h.style.timeout, afterHand: func(int) []int64 { return nil }}
+		h.g, spec.Game, rounds.OpenEnded = f.rules(), "fixture", true
+		if h.worker != nil {
+			h.useScript(f)
+		}
+	case h.oneIn(2):
+		h.judge(h.worker != nil)
+	}
+	return h
 }
 
 // record plays a history, and writes all that leaves the table.

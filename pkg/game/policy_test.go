@@ -14,6 +14,7 @@ func TestPolicyIsChecked(t *testing.T) {
 	}
 	for _, bad := range []Policy{
 		{Title: good.Title + "x"}, {Help: good.Help + "x"}, {Help: "\xff"}, {Hands: 17}, {Hands: -1}, {Increment: -1}, {Increment: 25 * time.Hour}, {Absence: "bot"},
+		{BotStrengths: []Strength{Weak, 0}},
 		{Teams: [][]int{{0, 1}, {2}}}, {Teams: [][]int{{0, 1}, {1, 3}}}, {Teams: [][]int{{1, 2}, {3, 4}}}, {Teams: [][]int{{0, 1, 2, 3}, {}}},
 	} {
 		if bad.check(4) == nil {

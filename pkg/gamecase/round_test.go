@@ -56,6 +56,31 @@ func setupOf(t *testing.T, g game.Game, c gamecase.Case) game.Setup {
 	return s
 }
 
+func TestResignationIsFinedOnce(t *testing.T) {
+	g := potting(func(d *potGame) {
+		d.Resign = func(_ typed.Table, s *pot, seat int) { s.Bids[seat], s.Left = -6, 0 }
+		d.AfterHand = func(t typed.Table, _ *pot, _ game.Ending) typed.Outcome {
+			return typed.Outcome{Places: []int64{1, 9, int64(t.Hand)}}
+		}
+	})
+	r := gamecase.NewRound(g, setupOf(t, g, gamecase.Case{Seats: 3}))
+	h, _ := r.Deal(g)
+	_, _ = r.Apply(h, gamecase.Step{Op: gamecase.Resign, Seat: new(1)})
+	if continues, err := r.Close(h); !continues {
+		t.Fatal("the round ends with its first hand: ", err)
+	}
+	saved, err := (&gamecase.Case{Game: "pot", Seats: 3, Hand: 2, Totals: r.Setup.Totals, Out: r.Out()}).Round(g)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for r, want := range map[*gamecase.Round]string{r: "[0 -6 0] [1 3 1]", saved: "[0 -6 0] [1 3 2]"} { // a case has no earlier places
+		h, _ = r.Deal(g)
+		if o, err := r.End(h); !o.Over || fmt.Sprint(o.Totals, o.Places) != want {
+			t.Errorf("the second hand ends with %+v, %v; want %s", o, err, want)
+		}
+	}
+}
+
 func newTrial(g game.Game) *gamecase.Trial {
 	return &gamecase.Trial{Game: g, Rand: rand.New(rand.NewPCG(1, 2)), Move: func(h gamecase.Hand, seat int) (bool, error) {
 		_, err := h.Move(seat, []byte("1"))
@@ -286,6 +311,7 @@ func TestCasesEndThroughTheRules(t *testing.T) {
 		final + `"steps": [{"op": "resign", "seat": 2}], "places": [1, 2, 3]}`:                            "not over",
 		`{"game": "pot", "seed": "", "seats": 3, "out": [{"seat": 3}]}`:                                   "out: there is no seat 3",
 		final + `"steps": [{"op": "resign", "seat": 0}]}`:                                                 "the end of the hand: panic: seat 0",
+		`{"game": "pot", "seed": "", "seats": 3, "out": [{"seat": 2, "fined": true}]}`:                    "fined, but has not resigned",
 		final + `"places": [1]}`:        "places has 1 values",
 		final + `"players": [1, 1, 2]}`: "3 different ids",
 		final + `"players": [0, 1, 2]}`: "3 different ids",

@@ -221,6 +221,8 @@ func testSettleRefused(t *testing.T, open Opener) {
 		"too few names": func(r *game.HandResult) { r.Names = r.Names[:3] },
 		"more scores":   func(r *game.HandResult) { r.Scores = append(r.Scores, 0) },
 		"a total":       func(r *game.HandResult) { r.Totals = []int64{1} },
+		"a side":        func(r *game.HandResult) { r.SidePlaces = []int{1} },
+		"no such seat":  func(r *game.HandResult) { r.Resigned = []int{4} },
 		"sits twice":    func(r *game.HandResult) { r.Players = []game.PlayerID{1, 2, 3, 1} },
 	} {
 		r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)

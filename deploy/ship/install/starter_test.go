@@ -49,10 +49,31 @@ func startScriptProjects(t *testing.T, dir string) {
 		t.Run(language, func(t *testing.T) {
 			t.Parallel()
 			project, command := startProject(t, dir, env, "./teahouse-local", language)
+			checkExamplesFit(t, dir, project, language)
 			if language == "typescript" {
 				checkTypeErrorIsReported(t, project, command)
 			}
 		})
+	}
+}
+
+// checkExamplesFit copies into a project the examples that the manual sends there. Its checks must still pass, and the games must run.
+func checkExamplesFit(t *testing.T, dir, project, language string) {
+	interpreter, examples := "node", []string{"play.mjs", "scripts/quiz.js", "scripts/werewolf.js"}
+	if language == "python" {
+		interpreter, examples = "python3", []string{"scripts/skirmish.py"}
+	}
+	for _, example := range examples {
+		run(t, "../../example", nil, "cp", example, project)
+	}
+	if language == "typescript" { // its games run as in a JavaScript project
+		run(t, project, nil, "npm", "run", "check")
+		return
+	}
+	for _, example := range examples {
+		if script, isGame := strings.CutPrefix(example, "scripts/"); isGame {
+			run(t, project, nil, filepath.Join(dir, "teahouse-local"), "test", "--game", interpreter+" "+script, "--hands", "4")
+		}
 	}
 }
 

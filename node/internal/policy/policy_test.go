@@ -95,6 +95,26 @@ func TestCheck(t *testing.T) {
 	}
 }
 
+func TestBotsCountAtTheirDeclaredStrength(t *testing.T) {
+	for _, c := range []struct {
+		declared   []game.Strength
+		level      uint32
+		node, want game.Strength
+	}{
+		{nil, 14, game.Strong, game.Strong},
+		{game.Strengths(), 14, game.Middle, game.Middle},
+		{[]game.Strength{game.Weak, game.Middle}, 14, game.Strong, game.Middle},
+		{[]game.Strength{game.Strong, game.Weak}, 14, game.Middle, game.Weak},
+		{[]game.Strength{game.Weak}, 13, game.Strong, game.Strong},
+	} {
+		timing := &tablepb.Timing{Clock: &tablepb.Clock{Strength: uint32(c.node)}}
+		Resolve(timing, Game{Traits: game.Traits{Policy: &game.Policy{BotStrengths: c.declared}}}, &linkpb.CreateTable{}, c.level)
+		if game.Strength(timing.Clock.Strength) != c.want || timing.Rounds.UnratedBots != (c.declared == nil) {
+			t.Errorf("%+v: %v", c, timing)
+		}
+	}
+}
+
 func TestRatedTableWaits(t *testing.T) {
 	g := Game{Traits: game.Traits{Policy: &game.Policy{Absence: game.AbsenceAutoPlay, RatedWaits: true}}}
 	for name, c := range map[string]struct {

@@ -114,10 +114,10 @@ var variants = map[string]variant{
 		},
 	},
 	"rounds": {
-		settings:  `{"name":"puppet","min_seats":2,"max_seats":4,"hands":10000,"open_seats":true,"draw_offers":true,"perfect_information":true}`,
+		settings:  `{"name":"puppet","min_seats":2,"max_seats":4,"hands":10000,"open_seats":true,"draw_offers":true,"perfect_information":true,"bot_strength":"weak"}`,
 		functions: []string{"carry", "round_over", "finished"},
 		traits: `points, limit 30s, reserve 0s, no bots true, forfeits true, ` +
-			`{Carries:true DrawOffers:true EndsRound:true Hands:10000 OpenSeats:true PerfectInformation:true}`,
+			`{BotStrengths:[weak] Carries:true DrawOffers:true EndsRound:true Hands:10000 OpenSeats:true PerfectInformation:true}`,
 		cases: map[string]story{
 			"an open table without resign": {`open 2 {"active":[0,1],"goal":9}`, "0#1 1#2", `timeout 0`, "result [0 1] by timeout"},
 			"the first hand":               {`first 2 {"active":[1]}`, "1#1", `move 1 {"recall":true}`, `1#2 told 0 1 public [1,[0,0],null,false,2]`},

@@ -74,6 +74,7 @@ func TestEnd(t *testing.T) {
 	}
 	resigns := func(r *Round) { r.Seats[0].Resigned = 1 }
 	final := func(r *Round) { r.Seats = []Seat{{Total: 1, Resigned: 1}, {Finished: 1, Retired: true}, {Total: 2}} }
+	fined := func(r *Round) { r.Seats[0], r.Ranking = Seat{Resigned: 1, Fined: true}, []int{3, 1, 2} }
 	legacyFinal := func(r *Round) { final(r); r.Legacy = true }
 	resignation, rules := Cause{game.ByResignation, []int{0}}, &game.Conclusion{Carry: []byte("2"), EndsRound: true, Places: []int64{7, -1, 7}}
 	for _, c := range []struct {
@@ -98,6 +99,12 @@ func TestEnd(t *testing.T) {
 			`draw []: [0 0 0], totals [0 0 0], places [1 1 1], dealer 1, carries "1", cut, reused`},
 		{three, hand{conclusion: &game.Conclusion{Carry: []byte("1")}}, Cause{Reason: game.ByDraw},
 			`draw []: [0 0 0], totals [0 0 0], places [1 1 1], dealer 1, carries "1", cut`},
+		{three, hand{result: game.Result{Scores: []int64{1, 1, -2}, TimedOut: true, Forfeited: []int{2}}, conclusion: &game.Conclusion{EndsRound: true}}, Cause{},
+			`forfeit [2]: [1 1 -2], totals [1 1 -2], places [1 1 3], dealer 0, carries "1", over`},
+		{with(fined), scored(-6, 3, 3), resignation, `resignation [0]: [0 0 0], totals [0 0 0], places [3 1 2], dealer 0, carries "1", cut, ranked, conceded, over`},
+		{with(fined), scored(-6, 3, 3), Cause{}, `result []: [-6 3 3], totals [-6 3 3], places [3 1 1], dealer 0, carries ""`},
+		{with(func(r *Round) { fined(r); r.Seats[1].Resigned = 2 }), scored(-6, 3, 3), resignation,
+			`resignation [0]: [0 0 0], totals [0 0 0], places [3 2 1], dealer 0, carries "1", cut, conceded, over`},
 		{with(resigns), scored(0, 0, 0), resignation, `resignation [0]: [0 0 0], totals [0 0 0], places [3 1 1], dealer 0, carries "", conceded, over`},
 		{with(func(r *Round) { resigns(r); r.Resumes = true }), scored(0, 0, 0), resignation,
 			`resignation [0]: [0 0 0], totals [0 0 0], places [3 1 1], dealer 0, carries ""`},

@@ -80,7 +80,7 @@ function teams(): Partial<ClientState> {
   const game = { game: "whist", title: "Whist", help: "Follow suit.\nThe team with more tricks wins.", seats: 4, teams: [1, 2, 1, 2], hands: 3 };
   const members = [{ player: player.id, name: player.name, seat: 0 }, { player: 2n, name: names[1]!, seat: 2, ready: true }, { player: 3n, name: names[2]! }];
   return {
-    queues: [create(QueueInfoSchema, { name: "whist", modes: [{ ...game, name: "whist", json: true, takesData: true }], stakes: [1], hands: [3] })],
+    queues: [create(QueueInfoSchema, { name: "whist", rated: true, modes: [{ ...game, name: "whist", json: true, takesData: true }], stakes: [1], hands: [3] })],
     room: create(RoomSchema, { code: 42817, members, play: { ...game, bots: true, reserveMs: 300_000, incrementMs: 2000, hasData: true } }),
   };
 }

@@ -1,0 +1,53 @@
+package state
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"teahouse/node/coordinator/coordpb"
+	"teahouse/pkg/versions"
+)
+
+func TestUnratedQueue(t *testing.T) {
+	for _, rated := range []bool{true, false} {
+		queues, err := readQueue(fmt.Sprintf(`"rated": %t, "alone": true,`, rated), "plain")
+		if err != nil {
+			t.Fatal(err)
+		}
+		file, _ := QueuesFile(QueueMessages(queues, newest))
+		if queues, err = ReadQueues(file, completeRounds); err != nil {
+			t.Fatal(err)
+		}
+		below := versions.FairResults.Level() - 1
+		if accepted, offered := CheckLevel(queues, below) == nil, len(QueueMessages(queues, below)) == 1; accepted != rated || offered != rated {
+			t.Errorf("rated %t, at level %d: accepted %t, offered %t", rated, below, accepted, offered)
+		}
+		w := newWorld(t, func(s *coordpb.Settings) { s.Queues = QueueMessages(queues, newest) })
+		w.queued(1, "q")
+		w.do(0, matchWith(1))
+		table, listed := w.unconfirmed()[0].Create, w.Overview(nil, time.Time{}, 0).Reply().Queues[0]
+		if table.Unrated == rated || table.Untimed || listed.Rated != rated {
+			t.Errorf("rated %t: the queue %v starts the table %v", rated, listed, table)
+		}
+		queues[0].Modes[0].Floor = 64
+		if needsPoints := QueueMessages(queues, newest)[0].Modes[0].Floor != 0; needsPoints != rated {
+			t.Errorf("rated %t: a player needs points: %t", rated, needsPoints)
+		}
+	}
+}
+
+func TestRatedKeyIsChecked(t *testing.T) {
+	for keys, game := range map[string]string{
+		`"rated": "no",`:                     "plain",
+		`"rated": true,`:                     "poker",
+		`"rated": true, "untimed": true,`:    "plain",
+		`"rated": true, "open_seats": true,`: "plain",
+		`"rated": false, "correspondence": true, "rated_challenges": 1,`: "plain",
+	} {
+		if _, err := readQueue(keys, game); err == nil || !strings.Contains(err.Error(), "rated") {
+			t.Errorf("%s for %s: %v", keys, game, err)
+		}
+	}
+}

@@ -1,0 +1,204 @@
+package table_test
+
+import (
+	"context"
+	"encoding/json"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"teahouse/node/internal/policy"
+	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/game/script"
+	"teahouse/pkg/game/typed"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// fixture is a game whose results are fixed in advance, in Go or as a script. The move "end" ends a hand, and "finish" finishes a seat.
+// TestReleasedHistories depends on these rules, so they must not change.
+type fixture struct {
+	scores   []int64 // of each hand, by seat
+	teams    [][]int
+	active   []int // nil = all seats
+	fine     int64 // with which a resignation ends the hand; 0 = the hand continues
+	timeout  bool  // a timeout function ends the hand
+	strength game.Strength
+	scripted bool
+
+	afterHand func(hand int) (places []int64)
+}
+
+type fixtureState struct {
+	Scores   []int64
+	Finished []int
+}
+
+func (f fixture) act(s *fixtureState, seat int, what string) {
+	switch {
+	case what == "finish":
+		s.Finished = append(s.Finished, seat)
+	case what == "end", what == "timeout":
+		s.Scores = f.scores
+	case what == "resign" && f.fine != 0:
+		s.Scores = make([]int64, len(f.scores))
+		s.Scores[seat] = -f.fine
+	}
+}
+
+func (f fixture) isActive(_ *fixtureState, seat int) bool {
+	return f.active == nil || slices.Contains(f.active, seat)
+}
+
+func (f fixture) rules() game.Game {
+	g := typed.Game[fixtureState, string, fixtureState]{
+		Name: "fixture", MinSeats: len(f.scores), Teams: f.teams, DrawOffers: true,
+		BotStrength: f.strength,
+		Setup:       func(typed.Table) fixtureState { return fixtureState{} },
+		Active:      f.isActive,
+		Move: func(_ typed.Table, s *fixtureState, seat int, move string) error {
+			f.act(s, seat, move)
+			return nil
+		},
+		Bot:      func(fixtureState, []string, *rand.Rand) string { return "end" },
+		Resign:   func(_ typed.Table, s *fixtureState, seat int) { f.act(s, seat, "resign") },
+		View:     func(s *fixtureState, _ int) fixtureState { return *s },
+		Result:   func(s *fixtureState) ([]int64, bool) { return s.Scores, s.Scores != nil },
+		Finished: func(s *fixtureState, seat int) bool { return slices.Contains(s.Finished, seat) },
+	}
+	if f.timeout {
+		g.Timeout = func(_ typed.Table, s *fixtureState, seat int) { f.act(s, seat, "timeout") }
+	}
+	if f.afterHand != nil {
+		g.AfterHand = func(t typed.Table, _ *fixtureState, _ game.Ending) typed.Outcome {
+			return typed.Outcome{Places: f.afterHand(t.Hand)}
+		}
+	}
+	return typed.New(g)
+}
+
+func (f fixture) Describe() *script.Description {
+	d := &script.Description{
+		Protocol: 1, Name: "fixture", MinSeats: len(f.scores), Bot: true, Timeout: f.timeout, Resign: true,
+		Declaration: script.Declaration{Teams: f.teams, DrawOffers: true, AfterHand: f.afterHand != nil},
+	}
+	if f.strength != 0 {
+		d.BotStrength = f.strength.String()
+	}
+	return d
+}
+
+func (f fixture) Call(_ context.Context, r *script.Request) (*script.Reply, error) {
+	switch r.Op {
+	case script.Conclude:
+		return &script.Reply{Places: f.afterHand(r.Hand)}, nil
+	case script.Bot:
+		return &script.Reply{Move: asJSON("end")}, nil
+	}
+	s, what := new(fixtureState), string(r.Op)
+	_ = json.Unmarshal(r.State, s) // the setup has no state, and only a move has a move
+	_ = json.Unmarshal(r.Move, &what)
+	f.act(s, r.Seat, what)
+	p := script.Position{State: asJSON(s), Public: asJSON(s), Result: s.Scores, Finished: s.Finished}
+	for seat := range f.scores {
+		if f.isActive(s, seat) {
+			p.Active = append(p.Active, seat)
+		}
+	}
+	return &script.Reply{Position: p}, nil
+}
+
+// fixtureRound is a table of a fixture, which restarts before each command.
+type fixtureRound struct {
+	*history
+	sent map[[2]uint64][]byte // events by player and number
+}
+
+// open deals the first hand at a table with the policy that a shard's leader resolves at a cluster level. Without seats in spec, each
+// seat gets a player.
+func (f fixture) open(t *testing.T, level uint32, spec *linkpb.CreateTable) fixtureRound {
+	timing := &tablepb.Timing{AttachMs: 1000, IntermissionMs: 1000, AutoMs: 500, Clock: &tablepb.Clock{Strength: uint32(game.Strong)}}
+	h := &history{T: t, rng: rand.New(rand.NewPCG(1, 1)), now: 1000, g: f.rules(), create: &tablepb.Create{Spec: spec, Timing: timing}}
+	if f.scripted {
+		h.useScript(f)
+	}
+	spec.Table, spec.Secret, spec.Game, spec.Hands = uint64(tableID), make([]byte, 32), "fixture", max(spec.Hands, 1)
+	for len(spec.Seats) < len(f.scores) {
+		spec.Seats = append(spec.Seats, &linkpb.Seat{Player: uint64(len(spec.Seats) + 1)})
+	}
+	traits := game.TraitsOf(h.g)
+	for seat, team := range traits.Policy.SeatTeams() {
+		spec.Seats[seat].Team = team
+	}
+	policy.Resolve(timing, policy.Game{Traits: traits}, spec, level)
+	h.start()
+	r := fixtureRound{h, make(map[[2]uint64][]byte)}
+	for _, s := range spec.Seats {
+		if s.Player != 0 {
+			r.apply(attachCommand(s.Player, 1, 0))
+		}
+	}
+	return r
+}
+
+// apply applies a command and the steps of the script that it causes, and reports whether the table has accepted them.
+func (r fixtureRound) apply(c *tablepb.Command) bool {
+	for ; c != nil; c = r.pendingStep() {
+		r.table = r.restored()
+		c.Table, c.Outcome = uint64(tableID), r.outcome(c)
+		out := r.table.Apply(table.Entry{NowMS: r.now, Room: 1, Command: c})
+		if out.Void != "" {
+			r.Fatalf("%v has voided the table: %s", c, out.Void)
+		}
+		if out.Reply != nil && out.Reply.Code != accepted {
+			return false
+		}
+		for _, p := range out.Pushes {
+			if p.Kind == wirepb.Push_EVENT {
+				r.sent[[2]uint64{p.Session / 100, p.Number}] = p.Payload
+			}
+		}
+	}
+	return true
+}
+
+// act lets a seat's player resign, offer a draw or make a move, and reports whether the table has accepted that.
+func (r fixtureRound) act(seat int, what string) bool {
+	s := r.table.Message().Seats[seat]
+	switch what {
+	case "resign":
+		return r.apply(from(s, &tablepb.Move{Resign: true}))
+	case "draw":
+		return r.apply(from(s, &tablepb.Move{Action: offerDraw}))
+	}
+	return r.apply(from(s, &tablepb.Move{Prompt: s.Prompt.GetNumber(), Move: asJSON(what)}))
+}
+
+// wait lets the next deadline pass.
+func (r fixtureRound) wait() {
+	due, _ := r.table.NextDeadline()
+	r.now = max(r.now, due)
+	r.apply(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: r.table.Due(r.now)[0]}})
+}
+
+// finish waits for the end of the round and checks its replays. It returns the results of the hands, and what the players are sent.
+func (r fixtureRound) finish() (hands []game.HandResult, ended *wirepb.RoundEnded) {
+	for !r.table.Over() {
+		r.wait()
+	}
+	r.table = r.restored()
+	for _, hand := range r.table.PendingHands() {
+		result, _ := r.table.Result(hand)
+		hands = append(hands, result)
+		r.compareReplay(result, r.sent)
+		r.apply(settledCommand(hand))
+	}
+	for _, payload := range r.sent {
+		if ended = event(r, payload).GetRoundEnded(); ended != nil {
+			break
+		}
+	}
+	return hands, ended
+}
