@@ -11,5 +11,5 @@ var flagGroups = []process.FlagGroup{
 	{Title: "Rate limit and timeout", Flags: "address-* client-* max-* trust *-timeout"},
 	{Title: "Shutdown", Flags: "drain*"},
 	{Title: "Admin API", Flags: "admin*"},
-	{Title: "Monitoring", Flags: "status* log-* trace*"},
+	{Title: "Monitoring", Flags: "status* log-* access-log trace*"},
 }

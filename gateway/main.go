@@ -43,7 +43,7 @@ Signals:
 			if cfg.Listener, err = process.Socket("client"); err != nil {
 				return err
 			}
-			cfg.Notify = p.Notify
+			cfg.Notify, cfg.LogFormat = p.Notify, p.Log.Format
 			return edge.Run(cmd.Context(), cfg)
 		},
 	}

@@ -481,6 +481,7 @@ func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready fun
 	page.Pprof = cfg.Status.Pprof
 	cfg.Status, cfg.Ready, cfg.Hurry, cfg.LogFile = page, ready, r.hurry, r.Log.File
 	cfg.Before, cfg.Setup, cfg.Succeeded, cfg.Restart = r.before, r.setup, r.follows, process.Asked(ctx, syscall.SIGUSR2)
+	cfg.LogFormat = r.Log.Format
 	cfg.Reload = process.Asked(ctx, syscall.SIGHUP)
 	cfg.Program = func() string { return program(r.Data) }
 	cfg.Step = func(name string) {

@@ -119,6 +119,8 @@ type Config struct {
 	// LogFile is where Logger writes, and KeyFiles hold what must not be seen: for operators who ask what is wrong.
 	LogFile  string
 	KeyFiles []string
+	// AccessLog is the file that gets a line for each connection, in LogFormat; "-" = standard output. Default: none.
+	AccessLog, LogFormat string
 	// Status is where Status is shown, and to whom. Default: nowhere.
 	Status status.Config
 	// Traces says where calls are traced to, and how many. Default: none.

@@ -27,6 +27,7 @@ import (
 	"teahouse/gateway/engine"
 	"teahouse/gateway/front"
 	"teahouse/gateway/httpapi"
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/acmeshare"
 	"teahouse/gateway/internal/admission"
 	"teahouse/gateway/internal/availability"
@@ -71,6 +72,9 @@ type Edge struct {
 	most  int                 // clients, also of those whom another process passes on
 	asked chan chan<- outcome // for restarts
 
+	access    *access.Recorder
+	successor *successor // nil = none; owned by Run
+
 	readiness     readiness
 	flags         availability.Flags // the conditions that neither readiness nor door tracks
 	roomElsewhere atomic.Bool        // another gateway accepts new clients
@@ -85,6 +89,7 @@ type Stats struct {
 	Nodes   upstream.Stats
 
 	Admission admission.Stats
+	Access    access.Stats
 }
 
 // Status is what a gateway reports at /status. It shows no player.
@@ -134,6 +139,14 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		cfg.Transport.Succeed(cfg.Before.Run)
 		defer cfg.Before.Close()
 	}
+	if err = e.openRecorder(); err != nil {
+		return nil, err
+	}
+	defer func() {
+		if err != nil {
+			e.access.Close()
+		}
+	}()
 	inherited := cfg.Before.Listener(forClients, cfg.Listen)
 	if e.ln, e.asksFor = inherited.Listener, inherited.Asked; e.ln == nil {
 		e.ln = cfg.Listener
@@ -207,7 +220,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 		secured = cfg.TLS.TLS()
 	}
 	e.door, err = front.New(front.Config{
-		Listener: e.ln, MaxConns: room.Clients,
+		Listener: e.ln, MaxConns: room.Clients, Access: e.access,
 		Serve: func(c net.Conn, from *front.Visit) { e.hub.Serve(c, from, session.Via{}) },
 		HTTP:  func(c net.Conn, from *front.Visit) { e.api.Serve(c, from) },
 		TLS:   secured, TLSOnly: cfg.TLSOnly, Authority: cfg.TLS.Answer, Proxies: cfg.Proxies, HTTPProxies: cfg.TrustedProxies, Handshake: cfg.Limits.Handshake,
@@ -223,7 +236,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	}
 	nodes := upstream.Config{
 		Link:     link.Config{Transport: cfg.Transport, FlushWindow: cfg.FlushWindow},
-		Registry: cfg.Registry, MaxParked: cfg.MaxParked, Timeout: cfg.CallTimeout, Tracer: e.tracer, Logger: cfg.Logger,
+		Registry: cfg.Registry, MaxParked: cfg.MaxParked, Timeout: cfg.CallTimeout, Tracer: e.tracer, Request: e.answerNode, Logger: cfg.Logger,
 	}
 	if e.loop != nil {
 		nodes.Filled, nodes.Drained = e.loop.Hold, e.loop.Flush
@@ -277,7 +290,7 @@ type lateUpstream struct{ *upstream.Upstream }
 func (e *Edge) Addr() string { return e.ln.Addr().String() }
 
 func (e *Edge) Stats() Stats {
-	s := Stats{Door: e.door.Stats(), HTTP: e.api.Stats(), Clients: e.hub.Stats(), Nodes: e.up.Stats(), Admission: e.gate.Stats()}
+	s := Stats{Door: e.door.Stats(), HTTP: e.api.Stats(), Clients: e.hub.Stats(), Nodes: e.up.Stats(), Admission: e.gate.Stats(), Access: e.access.Stats()}
 	if e.loop != nil {
 		s.Loops = e.loop.Stats()
 	}

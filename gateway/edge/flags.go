@@ -47,6 +47,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the listen address with other gateways on this machine (SO_REUSEPORT)")
 	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of connection engine: epoll (Linux), or std with one goroutine per client (default: epoll where available)")
 	f.cfg.Status.AddFlags(fs)
+	fs.StringVar(&f.cfg.AccessLog, "access-log", "", "`FILE` that gets one line for each client connection when it ends, in --log-format; - = standard output; it may be rotated at any time (default: off)")
 	f.cfg.Traces.AddFlags(fs)
 	f.cfg.Traces.AddShare(fs)
 	fs.StringVar(&f.cfg.Admin.Listen, "admin", "", "`HOST:PORT` for the admin API and dashboard, see teahouse-node admin --help (default: off)")

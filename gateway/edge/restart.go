@@ -13,6 +13,7 @@ import (
 	"teahouse/gateway/front"
 	"teahouse/gateway/handover"
 	"teahouse/gateway/handover/handoverpb"
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/session"
 	"teahouse/pkg/status"
 )
@@ -101,8 +102,10 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 		close(alone)
 	} else {
 		go func() { // ends with that process
+			history := e.cfg.Before.History()
 			e.cfg.Before.Wait()
 			close(alone)
+			e.access.Import(history.GetDisconnects(), history.GetUnreported())
 		}()
 	}
 	for {
@@ -262,6 +265,7 @@ func (e *Edge) pass(next *handover.Next, group []session.Departure) error {
 	for i, d := range group {
 		p := d.From.(*front.Visit).Pass()
 		clients[i] = handover.Client{FD: d.FD, Client: &handoverpb.Client{Session: d.Image, Home: p.Home.AsSlice(), Trusted: p.Trusted, Secure: p.Secure}}
+		clients[i].Connection = access.Of(d.From).Describe(access.Session{})
 	}
 	e.cfg.Step("old group")
 	if err := next.Pass(clients); err != nil {
@@ -273,18 +277,13 @@ func (e *Edge) pass(next *handover.Next, group []session.Departure) error {
 	e.cfg.Step("old passed")
 	for _, d := range group {
 		syscall.Close(d.FD)
+		access.Of(d.From).HandOver()
 		d.From.Leave()
 	}
 	return nil
 }
 
-func (e *Edge) takeBack(d session.Departure) {
-	if err := e.hub.Adopt(d.FD, d.From, d.Image); err != nil {
-		e.cfg.Logger.Error("hot restart dropped a connection; the client must reconnect", "session", d.Image.Id, "err", err)
-		syscall.Close(d.FD)
-		d.From.Leave()
-	}
-}
+func (e *Edge) takeBack(d session.Departure) { e.adopt(d.FD, d.From.(*front.Visit), d.Image) }
 
 // succeeded ends the hand-over, once this process has left the registry: the next one registers then.
 func (e *Edge) succeeded(next *handover.Next) error {
@@ -330,13 +329,10 @@ func (e *Edge) takeOver() {
 		for _, c := range group {
 			home, _ := netip.AddrFromSlice(c.Home)
 			visit := e.door.Readmit(front.Pass{Home: home, Trusted: c.Trusted, Secure: c.Secure})
-			if err := e.hub.Adopt(c.FD, visit, c.Session); err != nil {
-				e.cfg.Logger.Error("hot restart dropped a connection; the client must reconnect", "session", c.Session.GetId(), "err", err)
-				syscall.Close(c.FD)
-				visit.Leave()
-				continue
+			resumeRecord(visit.Access(), c)
+			if e.adopt(c.FD, visit, c.Session) {
+				taken++
 			}
-			taken++
 		}
 		e.cfg.Step("new adopted")
 	}

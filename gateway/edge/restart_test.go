@@ -87,7 +87,7 @@ func TestHandoverOfOldBuilds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	t.Run("this build", func(t *testing.T) { replay(t, now) })
+	t.Run("this build", func(t *testing.T) { replay(t, now, false) })
 	old, err := filepath.Glob("testdata/handover-*.bin")
 	if err != nil || len(old) == 0 {
 		t.Fatalf("no captured ones: %v", err)
@@ -98,7 +98,7 @@ func TestHandoverOfOldBuilds(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			replay(t, all)
+			replay(t, all, true)
 		})
 	}
 }
@@ -120,7 +120,7 @@ func capture(t *testing.T) []byte {
 		ended <- Run(t.Context(), Config{
 			Transport: peertest.Transport(t, peer.RoleGateway, "gateway-1"), Listen: "127.0.0.1:0", Registry: reg, Verifier: signer.Verifier(),
 			Program: func() string { return os.Args[0] }, Args: []string{}, Setup: []byte("setup"), Notify: func(state string) { told <- state },
-			Restart: restart, Ready: func(a map[string]string) { bound <- a },
+			AccessLog: pipe + ".log", LogFormat: "json", Restart: restart, Ready: func(a map[string]string) { bound <- a },
 		})
 	}()
 	addr := receive(t, bound)["client"]
@@ -148,6 +148,9 @@ func capture(t *testing.T) []byte {
 	if err := receive(t, ended); err != nil {
 		t.Fatal(err)
 	}
+	if lines := readAccessLog(pipe + ".log"); len(lines) > 0 {
+		t.Errorf("the old process logs connections that are still open: %+v", lines)
+	}
 	close(told)
 	var states []string
 	for state := range told {
@@ -164,8 +167,9 @@ func capture(t *testing.T) []byte {
 	return all
 }
 
-// replay has a gateway take over what was captured.
-func replay(t *testing.T, all []byte) {
+// replay has a gateway take over what was captured. With partial, that has no records for the access log.
+func replay(t *testing.T, all []byte, partial bool) {
+	log := filepath.Join(t.TempDir(), "access.log")
 	signer := newSigner(t)
 	reg := newFakeRegistry()
 	node := startNode(t, "node-a", 1, signer)
@@ -226,6 +230,7 @@ func replay(t *testing.T, all []byte) {
 	go func() {
 		ended <- Run(ctx, Config{
 			Transport: peertest.Transport(t, peer.RoleGateway, "gateway-1"), Listen: "127.0.0.1:0", Registry: reg, Verifier: signer.Verifier(), Before: before, Drain: -1,
+			AccessLog: log, LogFormat: "json",
 			Trust: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")},
 		})
 	}()
@@ -277,6 +282,17 @@ func replay(t *testing.T, all []byte) {
 	}
 	if err := receive(t, ended); err != nil {
 		t.Error(err)
+	}
+	var transports []string
+	for _, line := range readAccessLog(log) {
+		transports = append(transports, line.Transport)
+		if line.Reason != "drained" || line.Player == "" || !strings.HasPrefix(line.Client, "127.0.0.1") || line.Partial != partial || (line.Calls == 0) != partial {
+			t.Errorf("the new process logs %+v", line)
+		}
+	}
+	slices.Sort(transports)
+	if !slices.Equal(transports, []string{"tcp", "tcp", "ws"}) {
+		t.Errorf("the new process logs %v", transports)
 	}
 }
 

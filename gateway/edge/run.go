@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"sync"
 	"time"
 
@@ -24,6 +23,7 @@ import (
 // It also ends once another process has taken this one's place, see Config.Restart.
 func (e *Edge) Run(ctx context.Context) (err error) {
 	defer func() { e.cfg.Before.Failed(err) }()
+	defer e.closeRecorder()
 	defer e.tracer.Close()
 	ctx, finish := context.WithCancel(ctx)
 	defer finish()
@@ -140,8 +140,9 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	}
 	if next == nil {
 		e.cfg.Notify("STOPPING=1")
+	} else {
+		e.successor = &successor{next, e.access.Stats()}
 	}
-	defer runtime.KeepAlive(next) // which takes the end of their sockets for the end of this process
 	// Network first: no new clients, then the farewell, and the links last, because they carry the
 	// news of who has left to the tables.
 	if next == nil && !e.cfg.ReusePort && e.door.Watched() {

@@ -59,9 +59,13 @@ func (r *Recorder) Record(c *Conn) {
 	if handedOver {
 		return
 	}
+	r.remember(e)
 	if r.log != nil {
 		r.write(&e)
 	}
+}
+
+func (r *Recorder) remember(e entry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.closed[e.Reason]++

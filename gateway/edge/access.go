@@ -1,0 +1,125 @@
+package edge
+
+import (
+	"fmt"
+	"net/netip"
+	"os"
+	"syscall"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/gateway/front"
+	"teahouse/gateway/handover"
+	"teahouse/gateway/handover/handoverpb"
+	"teahouse/gateway/internal/access"
+	"teahouse/gateway/session/imagepb"
+	"teahouse/pkg/game"
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/logging"
+	"teahouse/pkg/wire/wirepb"
+)
+
+func (e *Edge) openRecorder() (err error) {
+	log := logging.Config{File: e.cfg.AccessLog, Format: e.cfg.LogFormat}
+	if log.File == "-" {
+		log.File, log.Out = "", os.Stdout
+	}
+	e.access, err = access.NewRecorder(e.name, log)
+	if err != nil {
+		return fmt.Errorf("edge: --access-log: %w", err)
+	}
+	return nil
+}
+
+// answerNode answers the operator's query that a node relays. It does not block.
+func (e *Edge) answerNode(conn *link.Conn, req *linkpb.Request) {
+	_ = conn.Respond(req.Id, e.listConnections(req)) // if the link is full or broken, the node reports a missing answer
+}
+
+func (e *Edge) listConnections(req *linkpb.Request) *linkpb.Response {
+	if req.Method != link.MethodConnections {
+		return &linkpb.Response{Code: wirepb.Code_UNKNOWN_METHOD}
+	}
+	m := new(linkpb.ListConnections)
+	if proto.Unmarshal(req.Payload, m) != nil {
+		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST}
+	}
+	answer := e.access.Recent(m.Player) // first, so that a connection that closes now is not listed twice
+	if open := e.hub.Connection(game.PlayerID(m.Player)); open != nil {
+		answer.Connections = append(answer.Connections, open)
+	}
+	door := e.door.Stats()
+	answer.Clients, answer.MaxClients = uint32(door.Conns), uint32(door.MaxConns)
+	payload, _ := proto.Marshal(answer) // package access keeps only valid UTF-8
+	return &linkpb.Response{Payload: payload}
+}
+
+// adopt serves a connection that a hot restart has taken out of a process, or closes it and reports false.
+func (e *Edge) adopt(fd int, visit *front.Visit, image *imagepb.Session) bool {
+	err := e.hub.Adopt(fd, visit, image)
+	if err == nil {
+		return true
+	}
+	e.cfg.Logger.Error("hot restart dropped a connection; the client must reconnect", "session", image.GetId(), "err", err)
+	cause := access.Cause{Reason: access.Internal, Detail: "dropped in a hot restart"}
+	visit.Access().EndSession(cause, access.Session{Player: image.GetCaller().GetPlayer()})
+	syscall.Close(fd)
+	visit.Leave()
+	return false
+}
+
+// resumeRecord continues the record of an inherited connection. Release 0.6.0 sends none, so its socket and image must do.
+func resumeRecord(record *access.Conn, c handover.Client) {
+	if c.Connection != nil {
+		record.Resume(c.Connection)
+		return
+	}
+	record.Resume(&linkpb.ClientConnection{DurationMs: time.Duration(c.Session.GetCame()).Milliseconds(), Partial: true})
+	home, _ := netip.AddrFromSlice(c.Home)
+	record.SetClient(inheritedClient(peerOf(c.FD), home))
+	transport := access.TCP
+	if len(c.Session.GetFramer()) > 0 {
+		transport = access.WS
+	}
+	record.SetTransport(transport, c.Secure)
+}
+
+// inheritedClient returns the socket's peer unless that is a proxy. home is the IPv4 address or IPv6 /64 that the limits apply to.
+func inheritedClient(peer netip.AddrPort, home netip.Addr) netip.AddrPort {
+	if !home.IsValid() || netip.PrefixFrom(home, min(home.BitLen(), 64)).Contains(peer.Addr()) {
+		return peer
+	}
+	return netip.AddrPortFrom(home, 0)
+}
+
+func peerOf(fd int) netip.AddrPort {
+	peer, _ := syscall.Getpeername(fd) // nil if the client has gone
+	switch a := peer.(type) {
+	case *syscall.SockaddrInet4:
+		return netip.AddrPortFrom(netip.AddrFrom4(a.Addr), uint16(a.Port))
+	case *syscall.SockaddrInet6:
+		return netip.AddrPortFrom(netip.AddrFrom16(a.Addr).Unmap(), uint16(a.Port))
+	}
+	return netip.AddrPort{}
+}
+
+// successor is the process that has taken this one's place. It treats the closing of their channel as the exit of this process.
+type successor struct {
+	*handover.Next
+	reported access.Stats // at the end of the handover, when this process stops serving metrics
+}
+
+// closeRecorder runs when all connections have ended. Until then this process has answered for its history itself.
+func (e *Edge) closeRecorder() {
+	e.access.Close()
+	if e.successor == nil {
+		return
+	}
+	m := new(handoverpb.History)
+	m.Disconnects, m.Unreported = e.access.Export(e.successor.reported)
+	if err := e.successor.SendHistory(m); err != nil {
+		e.cfg.Logger.Info("cannot pass the recent disconnects to the new process", "err", err)
+	}
+}
