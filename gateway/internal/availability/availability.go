@@ -78,13 +78,14 @@ type Check struct {
 	failure int // HTTP status
 }
 
-// The health checks. Each fails whenever the one before it does.
+// The health checks.
 var (
-	Live    = Check{Path: "/livez", word: "live"}
-	Ready   = Check{"/readyz", "ready", Leaving | Drained | Surpassed | Starting | Isolated, http.StatusServiceUnavailable}
-	Serving = Check{"/servez", "serving", Ready.failsOn | CertificateExpired | OutOfDescriptors, http.StatusServiceUnavailable}
+	Live  = Check{Path: "/livez", word: "live"}
+	Ready = Check{"/readyz", "ready", Leaving | Drained | Surpassed | Starting | Isolated, http.StatusServiceUnavailable}
+	// Serving ignores Isolated, which all gateways may share. If another gateway reaches the nodes, Surpassed follows.
+	Serving = Check{"/servez", "serving", Ready.failsOn&^Isolated | CertificateExpired | OutOfDescriptors, http.StatusServiceUnavailable}
 	// Accepting fails with 404, the status on which HAProxy and nginx can skip a server without marking it as failed.
-	Accepting = Check{"/acceptz", "accepting", Serving.failsOn | Full, http.StatusNotFound}
+	Accepting = Check{"/acceptz", "accepting", Serving.failsOn | Isolated | Full, http.StatusNotFound}
 )
 
 // Failures returns the conditions of s that fail the check.

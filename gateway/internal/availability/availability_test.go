@@ -10,7 +10,7 @@ func TestWhichChecksAConditionFails(t *testing.T) {
 	const unready = "[200 503 503 404]"
 	for state, want := range map[State]string{
 		0: "[200 200 200 200]", Full: "[200 200 200 404]", CertificateExpired: "[200 200 503 404]", OutOfDescriptors: "[200 200 503 404]",
-		Leaving: unready, Drained: unready, Surpassed: unready, Starting: unready, Isolated: unready,
+		Leaving: unready, Drained: unready, Surpassed: unready, Starting: unready, Isolated: "[200 503 200 404]",
 	} {
 		var got []int
 		for _, check := range []Check{Live, Ready, Serving, Accepting} {
