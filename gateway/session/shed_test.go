@@ -6,7 +6,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -14,7 +13,7 @@ func TestShed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
 		var clients []*testClient
-		for player := range game.PlayerID(4) {
+		for player := range uint64(4) {
 			ours, theirs := net.Pipe()
 			defer ours.Close()
 			go d.hub.Serve(theirs, nil, Via{})
