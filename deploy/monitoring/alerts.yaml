@@ -156,6 +156,19 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "The p99 latency of calls from gateways to nodes is above 500 ms"}
+      # A mean above 20 ms and 4 times the median node's. It is the lower median, so that one of two nodes can stand out.
+      # ">= 0" drops the nodes without calls.
+      - alert: NodeSlow
+        expr: >-
+          sum by (node) (rate(teahouse_upstream_took_seconds_sum[2m])) / sum by (node) (rate(teahouse_upstream_took_seconds_count[2m]))
+          > 0.02 > 4 * scalar(max(
+          sum by (node) (rate(teahouse_upstream_took_seconds_sum[2m])) / sum by (node) (rate(teahouse_upstream_took_seconds_count[2m]))
+          <= scalar(quantile(0.5,
+          sum by (node) (rate(teahouse_upstream_took_seconds_sum[2m])) / sum by (node) (rate(teahouse_upstream_took_seconds_count[2m]))
+          >= 0))))
+        for: 3m
+        labels: {severity: ticket}
+        annotations: {summary: "{{ $labels.node }} takes {{ $value | humanizeDuration }} per call, much longer than its peers"}
       - alert: GatewayFull
         expr: teahouse_door_conns > 0.9 * teahouse_door_max_conns
         for: 1m

@@ -62,6 +62,16 @@ func heap(host, bytes string) func(cluster) {
 	}
 }
 
+// latencies gives the nodes these mean latencies in ms. A node with 0 gets no calls.
+func latencies(means ...int) func(cluster) {
+	return func(c cluster) {
+		for i, ms := range means {
+			c["gateway-1"][fmt.Sprintf(`upstream_took_seconds_sum{node="node-%d"}`, i+1)] = fmt.Sprint("+", ms)
+			c["gateway-1"][fmt.Sprintf(`upstream_took_seconds_count{node="node-%d"}`, i+1)] = fmt.Sprint("+", 1000*min(1, ms))
+		}
+	}
+}
+
 func stop(hosts ...string) func(cluster) {
 	return func(c cluster) {
 		for _, host := range hosts {
@@ -132,6 +142,11 @@ var scenarios = []struct {
 	{set("node-1", `peers_linked{peer="node-9",role="node"}`, "0"), 2, "NodeUnlinked@node-1"},
 	{set("gateway-1", `peers_linked{peer="node-1",role="node"}`, "0"), 2, "NodeUnlinked@gateway-1"},
 	{set("gateway-1", `nodes_took_seconds_bucket{le="0.25"}`, "+900"), 12, "MovesSlow"},
+	{latencies(2, 45, 3), 2, ""},
+	{latencies(2, 45, 3), 5, "NodeSlow"},
+	{latencies(2, 45, 0, 0), 5, "NodeSlow"},
+	{latencies(2, 19, 3), 5, ""},
+	{latencies(2, 100, 390), 5, ""},
 	{set("gateway-1", `door_conns{}`, "901"), 2, "GatewayFull@gateway-1"},
 	{set("node-2", `backend_webhooks_oldest_seconds{}`, "601"), 1, "WebhooksDelayed"},
 	{set("node-2", `backend_webhooks_dropped_total{}`, "+1"), 2, "WebhooksDropped@node-2"},
