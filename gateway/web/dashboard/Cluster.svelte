@@ -10,7 +10,7 @@
 
   // Of many nodes those come first with which something is wrong.
   const most = 12;
-  const odd = (n: Node) => !n.linked || n.draining || storeProblems(n).length > 0 || n.groups.some((g) => g.does !== "leads" && g.does !== "follows");
+  const odd = (n: Node) => !n.linked || n.draining || n.outlier || storeProblems(n).length > 0 || n.groups.some((g) => g.does !== "leads" && g.does !== "follows");
   const nodes = $derived(view.nodes.length <= most ? view.nodes : [...view.nodes].sort((a, b) => Number(odd(b)) - Number(odd(a))).slice(0, most));
   const shards = $derived(new Set(view.nodes.flatMap((n) => n.groups.map((g) => g.group))).size - 1);
 
@@ -62,6 +62,7 @@
         <div class="box" class:lost={g.silent_ms > 0} data-name={g.name}>
           <b>{g.name}</b>
           <small>{g.silent_ms > 0 ? t("gatewaySilent", { s: Math.round(g.silent_ms / 1000) }) : g.clients < 0 ? t("unknownClients") : t("clientsHere", { n: g.clients })}</small>
+          {#if g.drained}<small class="bad">{t("gatewayDrained")}</small>{/if}
           {#if g.name === view.gateway}<small>{t("thisOne")}</small>{/if}
           {#if g.down}<span class="hidden">{t("unlinked")}: {g.down}</span>{/if}
         </div>
@@ -82,6 +83,7 @@
               {:else}{t("leadsOf", { n: led.filter((g) => g.group).length })}{led.some((g) => !g.group) ? " · " + t("coordinates") : ""}{/if}
             </small>
             {#if n.linked && n.why}<small class="bad" title={n.why}>{t("saysNothing")}</small>{/if}
+            {#if n.outlier}<small class="bad">{t("outlier")}</small>{/if}
             {#each storeProblems(n) as problem (problem)}<small class="bad">{problem}</small>{/each}
           </div>
           <Cells groups={n.groups} />
@@ -89,6 +91,7 @@
             <dt>{t("cpu")}</dt><dd>{n.linked && n.old_ms >= 0 ? `${Math.round(n.cpu * 100)} %` : "–"}</dd>
             <dt>{t("heap")}</dt><dd>{n.linked ? bytes(n.heap_bytes) : "–"}</dd>
             <dt>{t("fsync")}</dt><dd>{n.linked && n.sync_us ? took(n.sync_us) : "–"}</dd>
+            <dt>{t("callMean")}</dt><dd class:bad={n.outlier}>{n.calls ? took(n.mean_us) : "–"}</dd>
           </dl>
           {#if acts}
             <div class="acts">
@@ -152,7 +155,7 @@
   }
   .node {
     display: grid;
-    grid-template-columns: 104px minmax(0, 1fr) 92px auto;
+    grid-template-columns: 104px minmax(0, 1fr) 104px auto;
     align-items: center;
     gap: var(--s2) var(--s3);
     min-height: 84px;
@@ -200,7 +203,7 @@
   }
   @media (max-width: 1250px) {
     .node {
-      grid-template-columns: 104px minmax(0, 1fr) 92px;
+      grid-template-columns: 104px minmax(0, 1fr) 104px;
     }
     .acts {
       grid-column: 1 / -1;

@@ -14,15 +14,18 @@
   {live}
   title={t("nodes")}
   file="nodes"
-  head={[t("node"), t("zone"), t("groups"), t("tables"), t("cpu"), t("heap"), t("disk"), t("fsync")]}
+  head={[t("node"), t("zone"), t("groups"), t("tables"), t("callMean"), t("callErrors"), t("inFlight"), t("cpu"), t("heap"), t("disk"), t("fsync")]}
   empty={all.length === 0 ? t("nothingFits") : ""}
 >
   {#each all as n (n.name)}
     <tr>
-      <td><b>{n.name}</b><br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t("unlinked")}</span>{#if n.why}<br /><small>{n.why}</small>{/if}{#each storeProblems(n) as problem (problem)}<br /><span class="bad">{problem}</span>{/each}</td>
+      <td><b>{n.name}</b><br /><span class={n.linked ? "good" : "bad"}>{n.linked ? (n.draining ? t("draining") : t("linked")) : t("unlinked")}</span>{#if n.outlier}<br /><span class="bad">{t("outlier")}</span>{/if}{#if n.why}<br /><small>{n.why}</small>{/if}{#each storeProblems(n) as problem (problem)}<br /><span class="bad">{problem}</span>{/each}</td>
       <td>{n.zone || "–"}</td>
       <td><Cells groups={n.groups} /></td>
       <td>{n.tables}</td>
+      <td>{#if n.calls}<span class:bad={n.outlier}>{took(n.mean_us)}</span><br /><small>p99 {took(n.p99_us)}</small>{:else}–{/if}</td>
+      <td>{n.calls ? n.errors : "–"}</td>
+      <td>{n.calls || n.in_flight ? n.in_flight : "–"}</td>
       <td>{n.old_ms < 0 ? "–" : `${Math.round(n.cpu * 100)} %`}</td>
       <td>{bytes(n.heap_bytes)}</td>
       <td>{bytes(n.free_bytes)}</td>

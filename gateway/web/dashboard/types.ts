@@ -21,7 +21,7 @@ export interface View {
   demo: boolean;
   hold: boolean;
   next: string;
-  gateways: { name: string; clients: number; down: string; silent_ms: number }[];
+  gateways: { name: string; clients: number; down: string; silent_ms: number; drained: boolean }[];
   nodes: Node[];
   queues: Queue[];
   tables: Table[];
@@ -45,6 +45,12 @@ export interface Node {
   groups: Group[];
   database_problem?: string;
   redis_problem?: string;
+  calls: number;
+  mean_us: number;
+  p99_us: number;
+  errors: number;
+  in_flight: number;
+  outlier: boolean;
 }
 
 export interface Group {
