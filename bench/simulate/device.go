@@ -72,7 +72,7 @@ func (d *device) connect(wait time.Duration) {
 		}
 		c := g.accept(d)
 		d.conn, d.state, d.heard = c, hello, w.now
-		d.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version, OpenTables: new(true)}}})
+		d.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version, OpenTables: new(true), TableMoves: new(true)}}})
 		d.after(time.Second, func() { d.beat(c) })
 	})
 }

@@ -45,6 +45,7 @@ func (s *session) admit(m *wire.Method, req *linkpb.Request, now time.Time) (ref
 	case m.Name == wirepb.MethodTableAttach:
 		s.stream.begin(game.TableID(req.Table))
 	}
+	s.updateDeferralLocked(req, now)
 	s.completeLocked(req, m.Handling.Attach)
 	return nil
 }

@@ -315,6 +315,7 @@ func (s *session) reattached(table game.TableID, last uint64, r *linkpb.Response
 	case r.Code == wirepb.Code_SUPERSEDED:
 		s.byeLocked(wirepb.Code_SUPERSEDED, superseded, now)
 	case ended:
+		s.sendDeferredLocked(now)
 		s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Detached{
 			Detached: &wirepb.Detached{Table: uint64(table), Code: r.Code},
 		}}, now)
@@ -374,6 +375,7 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 		return
 	}
 	if m.Table == 0 {
+		s.sendDeferredLocked(now) // it names the ticket
 		why := &wirepb.Unqueued{Ticket: asked}
 		if m.Unqueued.GetTicket() == asked {
 			why = m.Unqueued

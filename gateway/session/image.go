@@ -27,7 +27,7 @@ func (s *session) busyLocked() bool { return s.caller != nil && s.calls > 0 }
 func (s *session) imageLocked(now time.Time) (*imagepb.Session, error) {
 	m := &imagepb.Session{
 		Version: ImageVersion, Id: s.id, Token: s.token, Origin: s.origin, Greeted: s.state != fresh, Frames: int64(s.frames.Left(now)),
-		ViewDeltas: s.deltas, OpenTables: s.openTables,
+		ViewDeltas: s.deltas, OpenTables: s.openTables, TableMoves: s.tableMoves,
 	}
 	if s.framer != (wire.Framer)(wire.Binary{}) {
 		f, ok := s.framer.(encoding.BinaryMarshaler)
@@ -74,6 +74,9 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 		Reading: &imagepb.Reading{Unread: uint32(c.reading.unread), Before: uint32(c.reading.before), Nonce: c.reading.nonce},
 		Lag:     &imagepb.Lag{Asked: c.lag.asked, Out: c.lag.out, Taken: c.lag.measured},
 	}
+	if c.deferred.of(c.stream.table) { // the next process fetches it again
+		m.Stream.Last--
+	}
 	if c.lag.asked > 0 {
 		m.Lag.Sent = int64(now.Sub(c.lag.sent))
 	}
@@ -106,6 +109,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 	}
 	s := newSession(h, from, via, nil)
 	s.id, s.origin, s.deltas, s.openTables = m.Id, m.Origin, m.ViewDeltas, m.OpenTables
+	s.tableMoves = m.TableMoves
 	s.frames = limit.Used(time.Duration(m.Frames), now)
 	at := h.moment(now)
 	before := func(ago int64) moment { return at - moment(ago) }

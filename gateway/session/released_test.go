@@ -42,7 +42,7 @@ func TestMoveGivesTheSessionATicket(t *testing.T) {
 		payload, _ := proto.Marshal(m)
 		var lost, overtaken binding
 		lost.matched(8, 1)
-		lost.moved(ticketAfterMove(kind, payload), time.Time{})
+		lost.moved(releaseIn(kind, payload).GetTicket(), time.Time{})
 		if !lost.waits(9) || !lost.read(9, 0, 1) {
 			t.Errorf("%v: a lost Matched is not replaced: %+v", kind, lost)
 		}

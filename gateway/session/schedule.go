@@ -92,6 +92,9 @@ func (s *session) dueLocked() moment {
 	if s.holdsLocked().anything() && !s.binding.asking {
 		due = min(due, h.deadline(s.binding.next))
 	}
+	if s.deferred != nil {
+		due = min(due, h.deadline(s.deferred.check))
+	}
 	if !s.family.asking {
 		due = min(due, h.deadline(s.family.next))
 	}

@@ -43,6 +43,7 @@ type session struct {
 	deltas     bool          // Hello.view_deltas; guarded by mu
 	secure     bool          // over TLS
 	openTables bool          // Hello.open_tables; guarded by mu
+	tableMoves bool          // Hello.table_moves, or the client has asked for a move; guarded by mu
 	bucket     atomic.Int64  // of the schedule; 0 = in none
 
 	watches atomic.Uint64 // the table at which the client watches; 0 = none. Changed under Hub.stands.mu
@@ -70,6 +71,7 @@ type caller struct {
 	asked      moment // when the log-in in flight began
 	calls      int    // the client's own unanswered calls
 	stream     stream
+	deferred   *deferral // nil = none
 	alias      alias
 	base       []byte // of view deltas; nil = none
 	binding    binding
@@ -203,6 +205,7 @@ func (s *session) hello(h *wirepb.Hello, now time.Time) {
 	s.mu.Lock()
 	defer s.unlock()
 	s.state, s.deltas, s.openTables = greeted, h.GetViewDeltas(), h.GetOpenTables()
+	s.tableMoves = h.GetTableMoves()
 	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{
 		Version:     min(h.Version, wire.Version),
 		Gateway:     s.hub.cfg.Gateway,
@@ -400,6 +403,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 		s.hub.stats.heartbeats.Add(1)
 		s.pingLocked(0, now)
 	}
+	s.sweepDeferralLocked(now)
 	if s.state == open && s.binding.due(now, s.room.code != 0) {
 		held = s.holdsLocked()
 	}
@@ -445,7 +449,7 @@ func (s *session) push(p *linkpb.Push) {
 			send = true
 			s.stream.released = releases(p.Payload)
 			if s.stream.released {
-				s.binding.moved(ticketAfterMove(p.Kind, p.Payload), now)
+				s.binding.moved(releaseIn(p.Kind, p.Payload).GetTicket(), now)
 			}
 			if s.stream.hear() {
 				s.waitingLocked(s.stream.table, true, now)
@@ -467,7 +471,7 @@ func (s *session) push(p *linkpb.Push) {
 		if p.Kind != wirepb.Push_NOTICE {
 			s.measureLocked(now)
 		}
-		s.forwardLocked(wire.Push{
+		s.forwardOrDeferLocked(wire.Push{
 			Kind: p.Kind, Table: p.Table, Number: p.Number, Payload: p.Payload, TimeMs: ago(now, p.AgeMs),
 		}, now)
 		if s.stream.released {
@@ -501,6 +505,9 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 			return false
 		}
 		s.measureLocked(now)
+	}
+	if n.GetUnqueued() != nil {
+		s.sendDeferredLocked(now) // it names the ticket
 	}
 	if m := n.GetRoom(); m != nil {
 		return s.roomLocked(m, now)

@@ -136,7 +136,7 @@ func (c *Client) connect(life, ctx context.Context) (_ *conn, err error) {
 		hello.ViewDeltas = new(true)
 	}
 	if c.cfg.OpenTables {
-		hello.OpenTables = new(true)
+		hello.OpenTables, hello.TableMoves = new(true), new(true)
 	}
 	if err := conn.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: hello}}); err != nil {
 		return nil, err

@@ -44,6 +44,7 @@ type Session struct {
 	Caller        *Caller                `protobuf:"bytes,14,opt,name=caller,proto3" json:"caller,omitempty"`                            // absent = it has made no call
 	ViewDeltas    bool                   `protobuf:"varint,15,opt,name=view_deltas,json=viewDeltas,proto3" json:"view_deltas,omitempty"` // as in Hello; the next process starts with a new base
 	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Hello
+	TableMoves    bool                   `protobuf:"varint,17,opt,name=table_moves,json=tableMoves,proto3" json:"table_moves,omitempty"` // as in Hello
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -186,6 +187,13 @@ func (x *Session) GetViewDeltas() bool {
 func (x *Session) GetOpenTables() bool {
 	if x != nil {
 		return x.OpenTables
+	}
+	return false
+}
+
+func (x *Session) GetTableMoves() bool {
+	if x != nil {
+		return x.TableMoves
 	}
 	return false
 }
@@ -728,7 +736,7 @@ var File_gateway_session_imagepb_image_proto protoreflect.FileDescriptor
 
 const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\n" +
-	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\x1apkg/link/linkpb/link.proto\"\xa4\x03\n" +
+	"#gateway/session/imagepb/image.proto\x12\x13teahouse.session.v1\x1a\x1apkg/link/linkpb/link.proto\"\xc5\x03\n" +
 	"\aSession\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\rR\aversion\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
@@ -748,7 +756,9 @@ const file_gateway_session_imagepb_image_proto_rawDesc = "" +
 	"\vview_deltas\x18\x0f \x01(\bR\n" +
 	"viewDeltas\x12\x1f\n" +
 	"\vopen_tables\x18\x10 \x01(\bR\n" +
-	"openTables\"\x82\x05\n" +
+	"openTables\x12\x1f\n" +
+	"\vtable_moves\x18\x11 \x01(\bR\n" +
+	"tableMoves\"\x82\x05\n" +
 	"\x06Caller\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x14\n" +

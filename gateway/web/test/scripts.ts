@@ -243,7 +243,7 @@ class Player {
     const got = clone(EnvelopeSchema, e);
     if (got.body.case === "hello" && want.body.case === "hello") {
       got.body.value.client = "";
-      got.body.value.openTables = undefined;
+      got.body.value.openTables = got.body.value.tableMoves = undefined;
       if (want.body.value.version === 0) got.body.value.version = 0;
     }
     return equals(EnvelopeSchema, got, want);

@@ -68,7 +68,7 @@ export class Line {
     this.socket = open({
       opened: () => {
         if (this.over) return;
-        this.send({ case: "hello", value: { $typeName: "teahouse.v1.Hello", version, client: program, openTables: true, ...(viewDeltas && { viewDeltas }) } });
+        this.send({ case: "hello", value: { $typeName: "teahouse.v1.Hello", version, client: program, openTables: true, tableMoves: true, ...(viewDeltas && { viewDeltas }) } });
         owner.opened?.(this);
       },
       received: (data) => this.received(data),

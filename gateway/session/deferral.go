@@ -1,0 +1,96 @@
+package session
+
+import (
+	"bytes"
+	"time"
+
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// An open table that moves a player releases the player first, and a client without Hello.table_moves may take that Released for the
+// end of the round. Such a client gets Matched first. If it then attaches to the new table, it never gets the Released. If it keeps
+// reading the old table, as a Go program does, the Released follows.
+
+const (
+	// followWithin is the least time that a client gets to attach after Matched.
+	followWithin = time.Second
+	// maxDeferral bounds the wait for Matched.
+	maxDeferral = time.Minute
+)
+
+// deferral is the Released of a move, which the stream has passed but the client has not received.
+type deferral struct {
+	push   wire.Push
+	check  time.Time // when to look at the ticket again
+	limit  time.Time
+	queued bool // the client had a ticket at the last check
+}
+
+// of reports whether d, which may be nil, belongs to a table's stream.
+func (d *deferral) of(table game.TableID) bool { return d != nil && d.push.Table == uint64(table) }
+
+// over makes a check if one is due, and reports whether to send the push.
+func (d *deferral) over(queued bool, now time.Time) bool {
+	if now.Before(d.check) {
+		return false
+	}
+	waits := queued || d.queued
+	d.queued, d.check = queued, now.Add(followWithin)
+	return !waits || !now.Before(d.limit)
+}
+
+// forwardOrDeferLocked sends a node's push, unless it is a Released that has to wait.
+func (s *session) forwardOrDeferLocked(p wire.Push, now time.Time) {
+	if !s.stream.released || s.tableMoves || releaseIn(p.Kind, p.Payload).GetReason() != game.LeftMoved {
+		s.forwardLocked(p, now)
+		return
+	}
+	p.Payload = bytes.Clone(p.Payload)
+	s.deferred = &deferral{push: p, check: now.Add(followWithin), limit: now.Add(maxDeferral), queued: true}
+}
+
+// sendDeferredLocked ends a deferral, if there is one.
+func (s *session) sendDeferredLocked(now time.Time) {
+	if s.deferred != nil {
+		s.pushLocked(s.deferred.push, now)
+		s.deferred = nil
+	}
+}
+
+// sweepDeferralLocked ends a deferral whose time is up.
+func (s *session) sweepDeferralLocked(now time.Time) {
+	switch {
+	case s.state != open:
+	case !s.deferred.of(s.stream.table):
+		s.deferred = nil
+	case s.deferred.over(s.binding.ticket != 0, now):
+		s.sendDeferredLocked(now)
+	}
+}
+
+// updateDeferralLocked takes an admitted call. The answer to one about the seat or the ticket makes no sense without the Released.
+func (s *session) updateDeferralLocked(req *linkpb.Request, now time.Time) {
+	switch req.Method {
+	case wirepb.MethodTableAttach:
+		s.deferred = nil
+	case wirepb.MethodTableMove:
+		if s.openTables && !s.tableMoves {
+			s.tableMoves = asksForTable(req.Payload)
+		}
+		s.sendDeferredLocked(now)
+	case wirepb.MethodTableLeave, wirepb.MethodQueueJoin, wirepb.MethodQueueCancel:
+		s.sendDeferredLocked(now)
+	}
+}
+
+// asksForTable reports whether a MoveRequest has the action MOVE_TABLE. It runs for every move, so it allocates nothing.
+func asksForTable(payload []byte) bool {
+	const fieldAction = 9
+	action, _ := protowire.ConsumeVarint(findField(payload, fieldAction))
+	return action == uint64(wirepb.TableAction_MOVE_TABLE)
+}
