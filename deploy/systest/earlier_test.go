@@ -22,33 +22,10 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	list := releases(t)
 	commit := list[len(list)-1].commit
 	needHistory(t, commit)
-	dir := t.TempDir()
-	source, program, state := t.TempDir(), filepath.Join(dir, "local"), filepath.Join(dir, "state.json")
-	unpack := exec.Command("bash", "-euo", "pipefail", "-c", `git -C "$(git rev-parse --show-toplevel)" archive "$2" | tar -x -C "$1"`, "unpack", source, commit)
-	if out, err := unpack.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
+	dir, source := t.TempDir(), t.TempDir()
+	unpackCommit(t, commit, source)
 	compile(t, source, dir, "./deploy/local", "./bench")
-
-	ctx, cancel := context.WithCancel(context.Background())
-	earlier := exec.CommandContext(ctx, program, "--nodes", "3", "--gateways", "2", "--listen", "127.0.0.1:0", "--state", state, "--data", filepath.Join(dir, "data"))
-	earlier.Cancel = func() error { return earlier.Process.Signal(syscall.SIGTERM) }
-	var said bytes.Buffer
-	earlier.Stdout, earlier.Stderr = &said, &said
-	if err := earlier.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		cancel()
-		if earlier.Wait(); t.Failed() {
-			t.Logf("the earlier build said:\n%s", &said)
-		}
-		complaints(t, filepath.Join(dir, "data"))
-	})
-	c := await(t, state)
-	if err := c.AwaitHealthy(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	c, state := startEarlierBuild(t, dir, "--nodes", "3", "--gateways", "2")
 	crowd := startCrowd(t, state)
 	this, err := os.Executable()
 	if err != nil {
@@ -78,6 +55,43 @@ func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 			t.Errorf("the release's swarm in the mode %s: %v\n%s", mode, err, out)
 		}
 	}
+}
+
+// unpackCommit writes the files of a commit into dir: all of them, or those below paths.
+func unpackCommit(t *testing.T, commit, dir string, paths ...string) {
+	t.Helper()
+	unpack := exec.Command("bash", "-euo", "pipefail", "-c", `git -C "$(git rev-parse --show-toplevel)" archive "${@:2}" | tar -x -C "$1"`, "unpack", dir, commit)
+	unpack.Args = append(unpack.Args, paths...)
+	if out, err := unpack.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+}
+
+// startEarlierBuild runs the program local in dir until the test ends, and returns a client and the state file.
+func startEarlierBuild(t *testing.T, dir string, flags ...string) (c *cluster.Client, state string) {
+	t.Helper()
+	state = filepath.Join(dir, "state.json")
+	ctx, cancel := context.WithCancel(context.Background())
+	earlier := exec.CommandContext(ctx, filepath.Join(dir, "local"), "--listen", "127.0.0.1:0", "--state", state, "--data", filepath.Join(dir, "data"))
+	earlier.Args = append(earlier.Args, flags...)
+	earlier.Cancel = func() error { return earlier.Process.Signal(syscall.SIGTERM) }
+	var said bytes.Buffer
+	earlier.Stdout, earlier.Stderr = &said, &said
+	if err := earlier.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		cancel()
+		if earlier.Wait(); t.Failed() {
+			t.Logf("the earlier build said:\n%s", &said)
+		}
+		complaints(t, filepath.Join(dir, "data"))
+	})
+	c = await(t, state)
+	if err := c.AwaitHealthy(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return c, state
 }
 
 // runs checks that nodes and gateways run a program.
