@@ -26,11 +26,11 @@
             msg: No machine was changed. First run site.yml and level.yml with these programs and this game, and an inventory of this server alone.
           vars:
             levels: "{{ level.stdout | default('{}') | from_json }}"
-          when: plan.upgrades or (levels and levels.level < levels.nodes[0].max_level)
+          when: plan.upgrades or (levels | length > 0 and levels.level < levels.nodes[0].max_level)
 
     - name: Set up
       ansible.builtin.include_tasks: tasks/setup.yml
-      when: planned.grows and plan.setup is defined
+      when: planned.grows | length > 0 and plan.setup is defined
 
     - name: Copy the database
       ansible.builtin.include_tasks: tasks/copy.yml

@@ -39,3 +39,6 @@
             levels: "{{ level.stdout | from_json }}"
           loop: "{{ range(levels.level + 1, levels.nodes | map(attribute='max_level') | max + 1) | list }}"
           changed_when: true
+      rescue:
+        - name: Show the cause
+          ansible.builtin.import_tasks: tasks/explain.yml

@@ -1,30 +1,6 @@
 # The start of site.yml and grow.yml: checks the inventory, makes the keys, and plans the changes to the machines.
-- name: Inspect the machines
-  hosts: teahouse
-  gather_facts: false
-  become: true
-  tasks:
-    - name: Refuse --limit
-      ansible.builtin.fail:
-        msg: The playbook needs all machines to decide what is safe. It skips those that match the inventory.
-      when: ansible_limit is defined
-
-    - name: Read the files and units
-      teahouse_state:
-        ssh_port: "{{ ansible_port | default(22) }}"
-      register: inspection
-      no_log: true # it has the checksums of secrets; the next play reports a failure
-      ignore_unreachable: true
-      failed_when: false
-
-    - name: List the cluster's members
-      ansible.builtin.command:
-        argv: "{{ ['timeout', '20'] + inspection.state | teahouse_admin + ['members', '--json'] }}"
-      register: member_list
-      check_mode: false
-      changed_when: false
-      failed_when: false
-      when: "'teahouse-gateway.service' in inspection.state.active | default([])"
+- name: Inspect
+  ansible.builtin.import_playbook: inspect.yml
 
 - name: Prepare on this computer
   hosts: localhost
@@ -55,10 +31,15 @@
       changed_when: false
       when: preparation.go_game
 
-    - name: Compare the machines with the inventory
-      ansible.builtin.set_fact:
-        changes: "{{ hostvars | teahouse_changes(groups.teahouse) }}"
-      no_log: "{{ preparation.secret_settings }}"
+    - name: Plan
+      block:
+        - name: Compare the machines with the inventory
+          ansible.builtin.set_fact:
+            changes: "{{ hostvars | teahouse_changes(groups.teahouse) }}"
+          no_log: "{{ preparation.secret_settings }}"
+      rescue:
+        - name: Show the cause
+          ansible.builtin.import_tasks: tasks/explain.yml
 
     - name: Show the plan
       ansible.builtin.debug:
@@ -78,4 +59,4 @@
       ansible.builtin.command:
         argv: ["{{ preparation.tools }}/teahouse-node", database, migrate, --db, "file:{{ preparation.home }}/accounts/migration.dsn"]
       changed_when: true
-      when: preparation.database and changes.migrates and not changes.grows
+      when: preparation.database | length > 0 and changes.migrates and not changes.grows

@@ -12,6 +12,10 @@
       ansible.builtin.include_tasks: tasks/setup.yml
       when: plan.setup is defined
 
+    - name: Try the release on the open matches
+      ansible.builtin.include_tasks: tasks/matches-before.yml
+      when: inventory_hostname == planned.matches.host and not ansible_check_mode
+
     - name: Start
       ansible.builtin.include_tasks: tasks/rollout.yml
       when: plan.stage == 'start'
@@ -27,23 +31,27 @@
       ansible.builtin.include_tasks: tasks/rollout.yml
       when: inventory_hostname in planned.order
 
-- name: Remove machines
+- name: Check the matches, and remove machines
   hosts: teahouse
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
+    - name: Check that no match was paused
+      ansible.builtin.include_tasks: tasks/matches-after.yml
+      when: inventory_hostname == planned.matches.host and restoring is not defined and not ansible_check_mode
+
     - name: Remove
       ansible.builtin.include_tasks: tasks/remove.yml
       when: plan.stage == 'remove'
 
     - name: Wait until the cluster is balanced
       ansible.builtin.command:
-        argv: "{{ ['timeout', patience] + planned.admin + ['members', '--wait'] }}"
+        argv: "{{ ['timeout', '-v', patience] + planned.admin + ['members', '--wait'] }}"
       changed_when: false
       when: planned.rebalances and inventory_hostname == planned.first
 
     - name: Warn about members that the inventory lacks
       ansible.builtin.debug:
         msg: "{{ planned.unlisted }}"
-      when: planned.unlisted and inventory_hostname == planned.first
+      when: planned.unlisted | length > 0 and inventory_hostname == planned.first

@@ -10,6 +10,8 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import yaml
+
 from planner import checks, credentials, files, game, inventory, plan, settings, takeover
 
 ELF = b"\x7fELF" + bytes(14) + b"\x3e\x00"
@@ -17,8 +19,9 @@ STOCK = ELF + b"\xe6path\tteahouse/node\nmod\t"
 YAML = inventory.SETTINGS_FILE
 
 
-def certificate(name, days=700):
-    command = shlex.split("openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=t")
+def certificate(name, days=700, cluster="C"):
+    command = shlex.split("openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null")
+    command += ["-subj", f"/CN=t/O={cluster}"]
     command += ["-days", str(days), "-addext", f"subjectAltName=URI:teahouse://C/node/{name}"]
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout
 
@@ -52,6 +55,7 @@ class Case(unittest.TestCase):
             state |= {"boot_id": str(n), "architecture": "x86_64", "addresses": [f"10.0.0.{n}"]}
             state |= {"ssh_ports": [22], "node_js": 0, "files": {}, "texts": {}, "node_package": ""}
             state["consul"] = {"origin": "", "server": False, "name": ""}
+            state["has_data"] = False
             self.hosts[f"node-{n}"] = {
                 "ansible_host": f"10.0.0.{n}",
                 "inspection": {"state": state},
@@ -64,6 +68,7 @@ class Case(unittest.TestCase):
 
     def cluster(self, growing=False):
         files.checksum.cache_clear()
+        files.has_rejoin_key.cache_clear()
         game.directory.cache_clear()
         shared = {f"teahouse_{k}": v for k, v in self.shared.items()} | {"inventory_dir": self.home}
         hostvars = {name: shared | own for name, own in self.hosts.items()}
@@ -95,6 +100,7 @@ class Case(unittest.TestCase):
             state["active"] = state["enabled"] = work["rollout"]["enable"] + (
                 [files.TIMER] if work["setup"]["starts_timer"] else []
             )
+            state["has_data"] = True
             state["commands"] = list(plan.PACKAGES)
             is_server = "server = true" in state["texts"].get("/etc/consul.d/consul.hcl", "")
             state["consul"] = {"origin": "playbook", "server": is_server, "name": name}
@@ -121,6 +127,8 @@ class WrongInventory(Case):
         self.write("js/node_modules/x", b"")
         self.write("bare/main.js", b"")
         self.write("main.py", b"")
+        self.write("used/main.go", b"")
+        self.write("used/data/authority.pem", b"")
         self.changes()
         for name, value, text in [
             ("database", "", "SQLite serves one machine"),
@@ -160,6 +168,8 @@ class WrongInventory(Case):
             ("game", "bin", "must have one of"),
             ("game", "bare", "run npm install"),
             ("game", "js", "install Node.js 20"),
+            ("game", "used", "used/data has a cluster's keys"),
+            ("check_matches", "never", "must be true or false"),
             ("game", ".", "move the inventory"),
         ]:
             with self.subTest(name=name, value=value), mock.patch.dict(self.shared, {name: value}):
@@ -307,6 +317,39 @@ class InstalledCluster(Case):
         self.assertEqual(changes["order"], ["node-5"])
         self.assertTrue(all(line.startswith("node-5") for line in changes["summary"]))
 
+    def test_consul_rejoins_at_any_age_if_it_has_the_setting(self):
+        def has_key():
+            cluster = self.cluster()
+            return any("rejoin_age" in f.text for f in files.consul(cluster, cluster.machines[0]))
+
+        self.assertFalse(has_key())
+        self.write("consul", STOCK + b'mapstructure:"server_rejoin_age_max"')
+        self.assertTrue(has_key())
+        del self.shared["consul"]
+        for knows in (True, False):
+            self.state(1)["consul"]["limits_rejoin"] = knows
+            self.assertEqual(has_key(), knows)
+
+    def test_matches_are_tried_with_the_new_release(self):
+        self.assertEqual(self.changes()["matches"]["host"], "")
+        self.shared["settings"] = {"node": {"game": ["a b", "c"], "game-timeout": "9s"}}
+        command = self.changes()["matches"]["trial"]["command"]
+        self.assertEqual(command[0], "/usr/bin/teahouse-node")
+        self.assertEqual(command[3:], ["--game=a b", "--game=c", "--game-timeout=9s"])
+        self.write("bin/teahouse-node", STOCK + b"new")
+        self.assertNotEqual(self.changes()["matches"]["trial"]["command"][0], command[0])
+        self.shared["check_matches"] = "false"
+        self.assertEqual(self.changes()["matches"], {"host": "node-1", "trial": {}, "wait": 30})
+
+    def test_matches_are_checked_until_a_run_passes(self):
+        self.state(3)["files"]["/etc/teahouse/paused-before.json"] = []
+        self.assertEqual(self.changes()["matches"], {"host": "node-3", "trial": {}, "wait": 30})
+
+    def test_stopped_cluster_starts_without_a_trial(self):
+        for n in range(1, 5):
+            self.state(n)["active"] = []
+        self.assertEqual(self.changes()["matches"], {"host": "node-1", "trial": {}, "wait": 0})
+
     def test_missing_line_removes_nothing(self):
         del self.hosts["node-4"]
         self.assertEqual(self.changes()["order"], [])
@@ -442,6 +485,24 @@ class NodeValidation(unittest.TestCase):
             self.assertNotIn("--print-config", run.call_args.args[0])
 
 
+class HiddenFailures(unittest.TestCase):
+    def unexplained(self, tasks):
+        for task in tasks:
+            if "no_log" in task and not task.get("ignore_errors"):
+                yield task["name"]
+            if "explain.yml" not in str(task.get("rescue")):
+                yield from self.unexplained(task.get("tasks", []) + task.get("block", []))
+
+    def test_every_hidden_task_shows_its_cause(self):
+        here = Path(__file__).parent
+        for file in [*here.glob("*.yml"), *here.glob("tasks/*.yml")]:
+            self.assertEqual(list(self.unexplained(yaml.safe_load(file.read_text()))), [])
+
+    def test_cause_has_no_data(self):
+        items = [{"content": "secret", "msg": "OK"}, {"failed": True, "item": "key", "msg": "full"}]
+        self.assertEqual(inventory.causes({"msg": "An item failed", "results": items}), ["full"])
+
+
 class Formats(Case):
     def test_backup_options(self):
         for dsn in (
@@ -451,7 +512,21 @@ class Formats(Case):
             self.write("x.dsn", dsn)
             options = credentials.client_options(self.home / "x.dsn").decode().split()
             want = ['user="u"', 'password="a\\"@b\\\\"', 'host="db"', 'port="3306"']
-            self.assertEqual(options[1:], [*want, 'ssl-ca="/c.pem"', "ssl-verify-server-cert"])
+            self.assertEqual(options[1:], [*want, 'ssl-ca="/c.pem"', "ssl-verify-server-cert=1"])
+
+    def test_backup_verifies_only_if_the_dsn_does(self):
+        for query, want in [("", 0), ("ssl-mode=required", 0), ("tls=preferred", 0), ("tls=1", 1)]:
+            self.write("x.dsn", f"mysql://u:p@db/x?{query}".encode())
+            options = credentials.client_options(self.home / "x.dsn").decode().split()
+            self.assertIn(f"ssl-verify-server-cert={want}", options, query)
+
+    def test_backup_pins_a_certificate_without_a_host_name(self):
+        self.shared["database"] = "admin.dsn"
+        pinned = "=bash /etc/teahouse/verify-ca.sh db:3306 /c.pem mariadb-dump "
+        for mode, want in [("VERIFY_CA", pinned), ("VERIFY_IDENTITY", "=mariadb-dump ")]:
+            dsn = f"mysql:u:p@tcp(db:3306)/x?ssl-ca=%2Fc.pem&ssl-mode={mode}"
+            self.write("accounts/service.dsn", dsn.encode())
+            self.assertIn(want, files.backup(self.cluster())[-1].text)
 
     def test_urls_with_secrets(self):
         self.assertTrue(settings.may_hold_secret("https://u:p@example.org/"))
@@ -459,11 +534,15 @@ class Formats(Case):
         self.assertFalse(settings.may_hold_secret("redis-sentinel://master@10.0.0.9:1"))
 
     def test_game_leaves_local_files_behind(self):
-        for name in ("main.py", "web/index.html", ".env", "data/key", "__pycache__/main.pyc"):
+        for name in ("main.py", "web/index.html", ".env", "data/words", "__pycache__/main.pyc"):
             self.write(f"game/{name}", b"")
+        self.write("art/logo", b"")
+        (self.home / "game/web/art").symlink_to("../../art")
+        (self.home / "game/web/loop").symlink_to("..")
         before = game.directory(self.home / "game")
         game.pack(self.home / "game", self.home / "game.tar")
         with tarfile.open(self.home / "game.tar") as archive:
-            self.assertEqual(archive.getnames(), [".", "main.py", "web", "web/index.html"])
+            packed = [entry.name for entry in archive if entry.isfile()]
+        self.assertEqual(packed, ["data/words", "main.py", "web/art/logo", "web/index.html"])
         self.write("game/web/index.html", b"new")
         self.assertNotEqual(game.directory.__wrapped__(self.home / "game"), before)

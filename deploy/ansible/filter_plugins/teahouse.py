@@ -12,7 +12,7 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
-from planner import files, inventory, plan, settings
+from planner import files, inventory, plan, recover, restore, settings
 
 
 def preparation(hostvars: Mapping[str, Any], names: list[str], growing: bool) -> plan.Plan:
@@ -21,6 +21,26 @@ def preparation(hostvars: Mapping[str, Any], names: list[str], growing: bool) ->
 
 def changes(hostvars: Mapping[str, Any], names: list[str]) -> plan.Plan:
     return plan.changes(inventory.read(hostvars, names, growing=False))
+
+
+def restoration(hostvars: Mapping[str, Any], names: list[str]) -> plan.Plan:
+    return restore.plan(inventory.read(hostvars, names, growing=False))
+
+
+def lost_files(hostvars: Mapping[str, Any], names: list[str]) -> plan.Plan:
+    return recover.lost_files(inventory.read(hostvars, names, growing=False))
+
+
+def rotation(hostvars: Mapping[str, Any], names: list[str]) -> plan.Plan:
+    return recover.rotation(inventory.read(hostvars, names, growing=False))
+
+
+def copies(slurped: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the argument of library/teahouse_files.py for what tasks/fetch.yml has read."""
+    return [
+        {"path": read["item"]["to"], "content": read["content"], "mode": "0600", "secret": True}
+        for read in slurped
+    ]
 
 
 def admin(state: dict[str, Any]) -> list[str]:
@@ -53,5 +73,6 @@ def consul_secrets(old_configuration: str) -> dict[str, str]:
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        every: list[Callable[..., Any]] = [preparation, changes, admin, contents, consul_secrets]
+        every: list[Callable[..., Any]] = [preparation, changes, restoration, lost_files, rotation]
+        every += [inventory.causes, copies, admin, contents, consul_secrets]
         return {f"teahouse_{function.__name__}": function for function in every}

@@ -11,7 +11,7 @@ from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-not-
 FILE = {
     "path": {"required": True},
     "content": {"required": True, "no_log": True},  # in base64
-    "owner": {"required": True},
+    "owner": {"default": ""},  # empty for the operator's own files, whose directory is private
     "mode": {"required": True},
     "secret": {"type": "bool", "default": False, "no_log": False},  # --diff does not show it
 }
@@ -19,12 +19,13 @@ FILE = {
 
 def write(path: Path, content: bytes, owner: str, mode: str) -> None:
     """Replace a file atomically."""
-    path.parent.mkdir(parents=True, exist_ok=True)
+    path.parent.mkdir(0o755 if owner else 0o700, parents=True, exist_ok=True)
     with tempfile.NamedTemporaryFile(dir=path.parent, prefix=".new-", delete=False) as file:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-    shutil.chown(file.name, owner, owner)
+    if owner:
+        shutil.chown(file.name, owner, owner)
     os.chmod(file.name, int(mode, 8))
     os.replace(file.name, path)
 

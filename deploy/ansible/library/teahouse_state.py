@@ -14,6 +14,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule  # type: ignore[import-not-found]
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # systemd's
+COMMANDS = ("nft", "sqlite3", "mariadb-dump", "openssl")
 CHECKSUMS = (
     "etc/teahouse/**/*",
     "etc/consul.d/*",
@@ -70,6 +71,9 @@ def units() -> dict[str, list[str]]:
             found["active"].append(unit)
         if "UnitFileState=enabled" in properties.split():
             found["enabled"].append(unit)
+    # An agent that refuses its data keeps running, but never listens.
+    if "consul.service" in found["active"] and ":8510 " not in output("ss", "-Hltn"):
+        found["active"].remove("consul.service")
     return found
 
 
@@ -87,7 +91,7 @@ def ssh_ports(used: int) -> list[int]:
 
 
 def consul() -> dict[str, Any]:
-    """Return the agent's role, and what wrote its configuration."""
+    """Return the agent's role, what wrote its configuration, and what its binary accepts."""
     text = "".join(path.read_text() for path in find(("etc/consul.d/*.hcl", "etc/consul.d/*.json")))
     active = re.sub(r"(?m)^\s*(#|//).*", "", text)
     name = re.search(r'^node_name = "(.*)"', active, re.MULTILINE)
@@ -97,7 +101,13 @@ def consul() -> dict[str, Any]:
         origin = "guide"
     else:
         origin = "other" if active.strip() else ""
-    return {"origin": origin, "server": "server = true" in active, "name": name[1] if name else ""}
+    programs = find(("usr/bin/consul",))
+    return {
+        "origin": origin,
+        "server": "server = true" in active,
+        "name": name[1] if name else "",
+        "limits_rejoin": any(b"server_rejoin_age_max" in p.read_bytes() for p in programs),
+    }
 
 
 def node_package() -> str:
@@ -120,11 +130,12 @@ def main() -> None:
         "addresses": [address["local"] for link in links for address in link["addr_info"]],
         "ssh_ports": ssh_ports(module.params["ssh_port"]),
         "users": [u.pw_name for u in pwd.getpwall() if u.pw_name in ("teahouse", "consul")],
-        "commands": [c for c in ("nft", "sqlite3", "mariadb-dump") if shutil.which(c, path=PATH)],
+        "commands": [c for c in COMMANDS if shutil.which(c, path=PATH)],
         "node_js": int(node_js[1]) if node_js else 0,
         "files": {str(path): describe(path) for path in find(CHECKSUMS)},
         "texts": {str(path): path.read_text(errors="replace") for path in find(TEXTS)},
         "games": [str(path) for path in Path("/opt/teahouse").glob("game-*")],
+        "has_data": any(Path("/var/lib/teahouse-node").glob("*")),
         "node_package": node_package(),
         "consul": consul(),
     }

@@ -7,13 +7,14 @@ import os
 import re
 import subprocess
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
 from . import credentials, files, game, settings, takeover
 from .inventory import PREFIX, ROLES, SHARED, VARIABLES, Cluster, Machine, as_list
 
 Problems = Iterator[str]
+Check = Callable[[Cluster], Problems]
 
 ARCHITECTURES = {"x86_64": ("amd64", 62), "aarch64": ("arm64", 183)}  # Go's name, and ELF's number
 OLDEST_NODE_JS = 20
@@ -144,13 +145,16 @@ def inputs(cluster: Cluster) -> Problems:
         yield f"{PREFIX}database must name a file that contains the administrator's DSN"
     elif database and not credentials.parse_dsn(cluster.path(database)):
         yield f"{PREFIX}database: the file must contain mysql://USER:PASSWORD@HOST:PORT/DATABASE"
+    has_keys = cluster.keys.exists() or takeover.key_holder(cluster)
+    is_lost = takeover.installed(cluster) and not has_keys
+    remedy = f"; restore {cluster.home} from your backup, or run recover.yml" if is_lost else ""
     for name in ("redis_password", "registry_token", "consul"):
         if cluster.shared(name) and not cluster.path(cluster.shared(name)).is_file():
-            yield f"{PREFIX}{name} must name a file, relative to the inventory"
+            yield f"{PREFIX}{name} must name a file, relative to the inventory{remedy}"
     for machine in cluster.staying:
         for path, source in machine.variables.get("files", {}).items():
             if not cluster.path(source).is_file():
-                yield f"{PREFIX}files: the file for {path} does not exist"
+                yield f"{PREFIX}files: the file for {path} does not exist{remedy}"
     for directory in (cluster.programs, cluster.tools):
         if not all((directory / f"teahouse-{name}").is_file() for name in files.PROGRAMS):
             yield f"{directory} lacks Teahouse's programs; build them, or set {PREFIX}programs"
@@ -161,6 +165,9 @@ def inputs(cluster: Cluster) -> Problems:
             yield "move the inventory out of the game project, or the machines would get its keys"
         elif game.mains(project) == ["main.js"] and not (project / "node_modules").is_dir():
             yield f"{PREFIX}game: run npm install in {project}"
+        else:
+            for directory in game.cluster_directories(project):
+                yield f"{directory} has a cluster's keys or data; move it out of the game project"
 
 
 def shared_services(cluster: Cluster) -> Problems:
@@ -215,7 +222,9 @@ def unreachable(cluster: Cluster, machine: Machine) -> Problems:
     if machine.variables.get("remove") == "dead" or (machine.leaving and is_gone):
         return
     advice = "Check its ansible_host, its ansible_user and your SSH access"
-    if not is_gone and any(m.installed for m in cluster.machines):
+    if "sudo" in machine.error:
+        advice = "Its ansible_user needs sudo; if that asks for a password, add --ask-become-pass"
+    elif not is_gone and any(m.installed for m in cluster.machines):
         advice = f"If it is lost for good, set {PREFIX}remove: dead"
     yield f"cannot inspect {machine.name}: {machine.error.rstrip('.')}. {advice}"
 
@@ -301,19 +310,24 @@ def named_files(cluster: Cluster) -> Problems:
                         yield f"the setting {name} names {path}; add that to {PREFIX}files"
 
 
-def problems(cluster: Cluster) -> list[str]:
+def first_problems(cluster: Cluster, *stages: list[Check]) -> list[str]:
     """Return the problems of the first stage that has any."""
-    stages = (
+    for stage in stages:
+        if found := [problem for check in stage for problem in check(cluster)]:
+            return list(dict.fromkeys(found))
+    return []
+
+
+def problems(cluster: Cluster, keys: Check = takeover.keys) -> list[str]:
+    """Return the reasons to refuse the inventory. A recovery has its own check of the keys."""
+    return first_problems(
+        cluster,
         [variables],
         [values],
         [shape, inputs],
         [shared_services, machines],
         [given_settings],
         [combinations, named_files],
-        [takeover.identity, takeover.keys, takeover.layout],
+        [takeover.identity, keys, takeover.layout],
         [consul_binary, takeover.removals, takeover.losses],
     )
-    for stage in stages:
-        if found := [problem for check in stage for problem in check(cluster)]:
-            return list(dict.fromkeys(found))
-    return []

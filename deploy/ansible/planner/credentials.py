@@ -22,6 +22,11 @@ def installed_file(machine: Machine, name: str) -> str:
     return f"{machine.current['node'].get('certs')}/{name}"
 
 
+def trusted(machine: Machine) -> str:
+    """Return the CAs that the machine's node trusts now, as a PEM file."""
+    return machine.text(installed_file(machine, "ca.crt"))
+
+
 def node_name(machine: Machine) -> str | None:
     """Return the name in the certificate that the machine's node has now."""
     for text in certificates(machine.text(installed_file(machine, "tls.crt"))):
@@ -29,6 +34,15 @@ def node_name(machine: Machine) -> str | None:
         names = extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         return str(names.get_values_for_type(x509.UniformResourceIdentifier)[0]).split("/")[-1]
     return None
+
+
+def cluster_id(authority: str) -> str:
+    """Return the ID of the cluster whose CA is in a PEM file."""
+    for text in certificates(authority):
+        subject = x509.load_pem_x509_certificate(text.encode()).subject
+        for name in subject.get_attributes_for_oid(x509.NameOID.ORGANIZATION_NAME):
+            return str(name.value)
+    return ""
 
 
 def identities(cluster: Cluster, machine: Machine) -> dict[str, str]:
@@ -74,15 +88,33 @@ def parse_dsn(file: Path) -> dict[str, str]:
     }
 
 
+def tls_mode(parts: dict[str, str]) -> str:
+    """Return the ssl-mode that a DSN names or implies."""
+    verified = parts.get("tls", "").lower() in ("true", "1")
+    verified |= any(name.startswith("ssl-") for name in parts)
+    return parts.get("ssl-mode", "VERIFY_IDENTITY" if verified else "PREFERRED").upper()
+
+
+def verifier(dsn_file: Path, script: Path | str) -> list[str]:
+    """Return what runs a client through templates/verify-ca.sh, if the DSN needs that."""
+    parts = parse_dsn(dsn_file)
+    if "ssl-ca" not in parts or tls_mode(parts) == "VERIFY_IDENTITY":
+        return []
+    host = f"[{parts['host']}]" if ":" in parts["host"] else parts["host"]
+    return ["bash", str(script), f"{host}:{parts['port']}", parts["ssl-ca"]]
+
+
 def client_options(dsn_file: Path) -> bytes:
-    """Return the option file with which mariadb-dump uses a DSN."""
+    """Return the option file with which MariaDB's clients use a DSN."""
     parts = parse_dsn(dsn_file)
     lines = ["[client]"]
     for name in ("user", "password", "host", "port", "ssl-ca", "ssl-cert", "ssl-key"):
         if name in parts:
             escaped = parts[name].replace("\\", "\\\\").replace('"', '\\"')
             lines.append(f'{name}="{escaped}"')
-    verified = parts.get("tls") == "true" or any(name.startswith("ssl-") for name in parts)
-    if verified and parts.get("ssl-mode", "VERIFY_IDENTITY").upper() == "VERIFY_IDENTITY":
-        lines.append("ssl-verify-server-cert")
+    # The client's default differs between versions, so the file always decides.
+    mode = tls_mode(parts)
+    lines.append(f"ssl-verify-server-cert={int(mode == 'VERIFY_IDENTITY')}")
+    if mode == "DISABLED":
+        lines.append("skip-ssl")
     return "".join(line + "\n" for line in lines).encode()

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import shlex
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
@@ -16,6 +17,9 @@ SOCKET, TIMER = "teahouse-gateway.socket", "teahouse-backup.timer"
 RELOAD = "reload"  # stands for the gateway's hot restart in a list of units to restart
 PROGRAMS = {"node": NODE, "gateway": RELOAD, "local": REGISTRY, "bench": ""}
 TEMPLATES = DEPLOY / "ansible/templates"
+VERIFY_CA = TEMPLATES / "verify-ca.sh"
+# By default a Consul server refuses its own data after a week offline. Older ones refuse this key.
+REJOIN_KEY = "server_rejoin_age_max"
 
 
 @cache
@@ -102,11 +106,27 @@ def backup(cluster: Cluster) -> list[File]:
     database = credentials.parse_dsn(dsn)["database"] if dsn.exists() else "DATABASE"
     text = (TEMPLATES / "backup-mariadb.conf").read_text()
     text = text.replace("OPTIONS", options.path).replace("DATABASE", database)
+    script = File("/etc/teahouse/verify-ca.sh", VERIFY_CA.read_text())
+    if dsn.exists() and (verifier := credentials.verifier(dsn, script.path)):
+        files.append(script)
+        text = text.replace("=mariadb-dump", f"={shlex.join(verifier)} mariadb-dump")
     return [*files, options, File(f"{UNITS}/teahouse-backup.service.d/mariadb.conf", text)]
 
 
 def consul_name(machine: Machine) -> str:
     return str(machine.state.get("consul", {}).get("name") or machine.name)
+
+
+@cache
+def has_rejoin_key(program: Path) -> bool:
+    return REJOIN_KEY.encode() in program.read_bytes()
+
+
+def limits_rejoin(cluster: Cluster, machine: Machine) -> bool:
+    """Report whether Consul knows REJOIN_KEY. Its binary may not run on this computer."""
+    if program := cluster.shared("consul"):
+        return has_rejoin_key(cluster.path(program))
+    return bool(machine.state["consul"].get("limits_rejoin", True))
 
 
 def consul(cluster: Cluster, machine: Machine) -> list[File]:
@@ -122,6 +142,8 @@ def consul(cluster: Cluster, machine: Machine) -> list[File]:
         "disable_update_check = true",
         "ports { http = 8510, dns = -1, serf_wan = -1, grpc_tls = -1 }",
     ]
+    if server and limits_rejoin(cluster, machine):
+        lines.append(f'{REJOIN_KEY} = "87600h"')
     peers = [m.endpoint(8301) for m in cluster.consul_servers]
     private = secret("/etc/consul.d/secrets.json", cluster.home / "consul-keys/secrets.json")
     files = [
@@ -145,7 +167,8 @@ def node_program(cluster: Cluster) -> Path:
 
 def services(cluster: Cluster, machine: Machine) -> list[File]:
     """Return the programs and units."""
-    files = [unit(NODE), unit(GATEWAY)]
+    working = f"WorkingDirectory={game.directory(cluster.game)}\n" if cluster.game else ""
+    files = [unit(NODE, "[Service]\n", f"[Service]\n{working}"), unit(GATEWAY)]
     for name, restarts in PROGRAMS.items():
         source = node_program(cluster) if name == "node" else cluster.programs / f"teahouse-{name}"
         files.append(

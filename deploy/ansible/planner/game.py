@@ -4,6 +4,7 @@ import hashlib
 import os
 import sys
 import tarfile
+from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
@@ -19,15 +20,29 @@ def is_go(project: Path | None) -> bool:
     return project is not None and mains(project) == ["main.go"]
 
 
+def tree(path: Path, above: tuple[Path, ...]) -> Iterator[Path]:
+    """Yield a path and everything below it. It follows links, except back to a directory above."""
+    if path.name == "__pycache__" or path.resolve() in above:
+        return
+    yield path
+    for entry in sorted(path.iterdir()) if path.is_dir() else []:
+        yield from tree(entry, (*above, path.resolve()))
+
+
 def contents(project: Path) -> list[Path]:
-    """Return what the machines need: no hidden files or local data, and no Go source."""
+    """Return what the machines need: no hidden files at the top, and no Go source."""
     found: list[Path] = []
     for top in sorted(project.iterdir()):
-        local = top.name.startswith(".") or top.name == "data"
-        compiled = is_go(project) and top.name not in ("web", "queues.json")
-        if not local and not compiled:
-            found += [top, *sorted(top.rglob("*"))]
-    return [path for path in found if "__pycache__" not in path.relative_to(project).parts]
+        compiled = is_go(project) and top.name not in ("data", "web", "queues.json")
+        if not top.name.startswith(".") and not compiled:
+            found += tree(top, (project.resolve(),))
+    return found
+
+
+def cluster_directories(project: Path) -> list[Path]:
+    """Return the directories among the contents that hold a cluster's keys or database."""
+    private = ("authority.pem", "teahouse.db")
+    return sorted({path.parent for path in contents(project) if path.name in private})
 
 
 @cache

@@ -19,7 +19,14 @@ HTTPS_PORT = 443
 
 # The variables without their prefix, and their types. Shared ones are the same on every machine.
 Types = dict[str, tuple[type, ...]]
-SHARED: Types = {
+ARGUMENTS: Types = {  # of one run, given with -e
+    "check_matches": (bool,),
+    "accept_paused": (bool,),
+    "dump": (str, bool),
+    "objects": (str, bool),
+    "replace": (bool,),
+}
+SHARED: Types = ARGUMENTS | {
     "programs": (str,),
     "tools": (str,),
     "game": (str, bool),
@@ -59,10 +66,15 @@ def by_role(sections: Mapping[str, Any]) -> Settings:
     return {role: {**(sections.get("all") or {}), **(sections.get(role) or {})} for role in ROLES}
 
 
+@cache
+def documents(text: str) -> list[Any]:
+    return list(yaml.load_all(text, yaml.BaseLoader))
+
+
 def parse_settings(text: str) -> Settings:
     """Read a settings file. Values stay text, as they do for the programs."""
     sections: Settings = {}
-    for document in yaml.load_all(text, yaml.BaseLoader):
+    for document in documents(text):
         for name, section in dict(document or {}).items():
             sections.setdefault(name, {}).update(section or {})
     return by_role(sections)
@@ -246,6 +258,21 @@ class Cluster:
         return None
 
 
+def variables(own: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a machine's variables, without their prefix."""
+    found = {key.removeprefix(PREFIX): own[key] for key in own if key.startswith(PREFIX)}
+    for name in found.keys() & ARGUMENTS:  # -e NAME=VALUE always gives text
+        found[name] = {"true": True, "false": False}.get(str(found[name]).lower(), found[name])
+    return found
+
+
+def causes(result: Mapping[str, Any]) -> list[str]:
+    """Return why a task failed, without its arguments and its output, which may hold secrets."""
+    failures = [item for item in result.get("results", []) if item.get("failed")] or [result]
+    fields = ("msg", "stderr", "module_stderr")
+    return [str(f[field]).strip() for f in failures for field in fields if f.get(field)]
+
+
 def read(hostvars: Mapping[str, Any], names: list[str], growing: bool) -> Cluster:
     """Collect the machines from Ansible's variables."""
     machines = []
@@ -260,12 +287,10 @@ def read(hostvars: Mapping[str, Any], names: list[str], growing: bool) -> Cluste
             Machine(
                 name=str(name),
                 host=str(own.get("ansible_host", name)),
-                variables={
-                    key.removeprefix(PREFIX): own[key] for key in own if key.startswith(PREFIX)
-                },
-                unprefixed=[key for key in own if key in VARIABLES],
+                variables=variables(own),
+                unprefixed=[key for key in own if key in VARIABLES and key not in ARGUMENTS],
                 state=state,
-                error=str(result.get("msg", "")).strip(),
+                error="; ".join(causes(result)),
             )
         )
     home = hostvars[names[0]]["inventory_dir"] if names else "."

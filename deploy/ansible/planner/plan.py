@@ -3,24 +3,29 @@
 from dataclasses import asdict
 from typing import Any
 
-from . import checks, credentials, files, game, settings, takeover
+from . import checks, credentials, files, game, matches, restore, settings, takeover
 from .files import CONSUL, GATEWAY, NODE, REGISTRY, RELOAD, SOCKET, TIMER, UNITS, File
 from .inventory import SETTINGS_FILE, Cluster, Machine, as_list, parse_settings
 
 # Lists the restarts that a rollout still owes, so that the next run makes them up.
 PENDING_FILE = "/etc/teahouse/pending"
-PACKAGES = {"nft": "nftables", "sqlite3": "sqlite3", "mariadb-dump": "mariadb-client"}
+PACKAGES = {
+    "nft": "nftables",
+    "sqlite3": "sqlite3",
+    "mariadb-dump": "mariadb-client",
+    "openssl": "openssl",
+}
 
 Plan = dict[str, Any]
 
 
 def preparation(cluster: Cluster) -> Plan:
     """Return the problems, or else the work on the operator's computer."""
+    if (cluster.home / restore.UNFINISHED_FILE).exists():
+        return {"problems": ["a restore has not finished; run restore.yml again"]}
     if problems := checks.problems(cluster):
         return {"problems": problems}
     holder = takeover.key_holder(cluster)
-    guide_keys = [f"{takeover.GUIDE_KEYS}/{f}" for f in (*takeover.KEY_FILES, "authority.pem")]
-    must_fetch = holder and not (cluster.keys / "authority.pem").exists()
     guided = [m.name for m in cluster.staying if m.state["consul"]["origin"] == "guide"]
     database = cluster.shared("database")
     texts = [m.text(SETTINGS_FILE) + str(m.variables) for m in cluster.staying]
@@ -29,7 +34,7 @@ def preparation(cluster: Cluster) -> Plan:
         "home": str(cluster.home),
         "tools": str(cluster.tools),
         "key_holder": holder.name if holder else "",
-        "fetch": [path for path in guide_keys if holder and must_fetch and holder.has(path)],
+        "fetch": guide_keys(cluster, holder) if holder else [],
         "certificates": credentials.due(cluster),
         "own_consul": cluster.own_consul,
         "consul_by_hand": guided[:1],
@@ -39,6 +44,18 @@ def preparation(cluster: Cluster) -> Plan:
         "goarch": checks.ARCHITECTURES[cluster.staying[0].state["architecture"]][0],
         "secret_settings": any(settings.may_hold_secret(text) for text in texts),
     }
+
+
+def guide_keys(cluster: Cluster, holder: Machine) -> list[dict[str, str]]:
+    """Return the argument of tasks/fetch.yml for the keys of the one-server guide."""
+    if (cluster.keys / "authority.pem").exists():
+        return []
+    paths = {f: f"{takeover.GUIDE_KEYS}/{f}" for f in (*takeover.KEY_FILES, "authority.pem")}
+    return [
+        {"host": holder.name, "path": path, "to": str(cluster.keys / name)}
+        for name, path in paths.items()
+        if holder.has(path)
+    ]
 
 
 def outdated(machine: Machine, wanted: list[File]) -> list[File]:
@@ -72,7 +89,7 @@ def setup(cluster: Cluster, machine: Machine) -> Plan:
     enabled = ["nftables.service"] if commands else []
     makes_backups = machine is cluster.backup_machine
     if makes_backups:
-        commands.append("mariadb-dump" if cluster.shared("database") else "sqlite3")
+        commands += ["mariadb-dump", "openssl"] if cluster.shared("database") else ["sqlite3"]
         if not is_growing(cluster, machine):  # its last backup is still of SQLite
             wanted += files.backup(cluster)
     starts_consul = cluster.own_consul and not machine.runs(CONSUL)
@@ -221,6 +238,7 @@ def machine_plan(cluster: Cluster, machine: Machine) -> Plan:
         "firewall": firewall(cluster, machine),
         "rollout": work,
         "check": checker(cluster, machine) if needs_check else {},
+        "admin": settings.admin_command(settings.wanted(cluster, machine)["gateway"]),
         # For grow.yml:
         "upgrades": bool(work["game"] or outdated(machine, files.services(cluster, machine))),
         "on_sqlite": str(machine.current["node"].get("db")).startswith("sqlite:"),
@@ -268,6 +286,7 @@ def changes(cluster: Cluster) -> Plan:
         if name not in plans
     ]
     first = cluster.staying[0]
+    restarting = [m for m in cluster.staying if NODE in plans[m.name]["rollout"]["restart"]]
     programs = [f for m in cluster.staying for f in plans[m.name]["rollout"]["files"]["programs"]]
     return {
         "machines": plans,
@@ -275,10 +294,11 @@ def changes(cluster: Cluster) -> Plan:
         "unlisted": unlisted,
         # An interrupted machine would block the others' checks, and a new one can only help them.
         "order": at("resume", "add", "update"),
+        "matches": matches.plan(cluster, restarting),
         "grows": at("grow"),
         "rebalances": bool(at("add", "remove")),
         "migrates": any(file["restarts"] == NODE for file in programs),
         "packs": any(plans[m.name]["rollout"]["game"] for m in cluster.staying),
         "first": first.name,
-        "admin": settings.admin_command(settings.wanted(cluster, first)["gateway"]),
+        "admin": plans[first.name]["admin"],
     }

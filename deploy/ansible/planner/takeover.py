@@ -12,12 +12,13 @@ Problems = Iterator[str]
 GUIDE_KEYS = "/root/teahouse"  # where the one-server guide keeps the keys
 KEY_FILES = ("session.key", "session.pub", "registry.token", "status.token", "tls.tickets")
 FIREWALL_FILE = "/etc/nftables.conf"
-# What a firewall of Debian's or of the guides' consists of.
+# What a firewall of Debian's, of the guides' or of the playbook's consists of.
 KNOWN_RULE = re.compile(
     r"|}|flush ruleset|(delete )?table inet (filter|teahouse)( {)?|chain \w+ {|type \w+ hook .*"
     r"|ct state established,related accept|iif lo accept|meta l4proto { icmp, ipv6-icmp } accept"
     r"|ip6 saddr fe80::/10 udp dport 546 accept|tcp dport { \d+, 443 } accept"
-    r"|tcp dport 80 redirect to :443|ip saddr \S+ .* { 7700, 7701, 7780, 7781, 8300, 8301 } accept"
+    r"|(fib daddr type local )?tcp dport 80 redirect to :443"
+    r"|ip6? saddr \S+ .* { 7700, 7701, 7780, 7781, 8300, 8301(, 8500)? } accept"
 )
 # The main package in a Go program's build information; library/teahouse_state.py reads the same.
 GO_PACKAGE = re.compile(rb"\xe6path\t([^\n]+)\nmod\t")
@@ -46,27 +47,40 @@ def identity(cluster: Cluster) -> Problems:
             yield f"{machine.name} already runs on another machine; give this one a new name"
 
 
+def foreign_keys(cluster: Cluster) -> Problems:
+    """Check that the machines trust the operator's CA, if there is one."""
+    authority = cluster.keys / "authority.pem"
+    if not authority.exists():
+        return
+    ours = set(credentials.certificates(authority.read_text()))
+    for machine in installed(cluster):
+        if ours.isdisjoint(credentials.certificates(credentials.trusted(machine))):
+            yield (
+                f"{machine.name} belongs to another cluster or CA than the keys in {cluster.keys}; "
+                "if its own keys are lost, move that directory away and run recover.yml"
+            )
+
+
 def keys(cluster: Cluster) -> Problems:
     """Check that the operator has the cluster's keys, so that the playbook replaces none."""
-    authority = cluster.keys / "authority.pem"
-    holder = key_holder(cluster)
+
+    def remedy(directory: str) -> str:
+        return f"restore {cluster.home / directory} from your backup, or run recover.yml"
+
+    yield from foreign_keys(cluster)
+    has_keys = all((cluster.keys / name).exists() for name in ("authority.pem", "session.key"))
     for machine in installed(cluster):
-        if authority.exists():
-            ours = set(credentials.certificates(authority.read_text()))
-            trusted = machine.text(credentials.installed_file(machine, "ca.crt"))
-            if ours.isdisjoint(credentials.certificates(trusted)):
-                yield f"{machine.name} belongs to another cluster than the keys in {cluster.keys}"
-        elif holder is None:
-            yield f"the cluster's keys are missing; restore {cluster.keys} from your backup"
+        if not has_keys and key_holder(cluster) is None:
+            yield f"the cluster's keys are missing; {remedy('keys')}"
         on_mysql = str(machine.current["node"].get("db")).startswith("file:")
         if on_mysql and not (cluster.home / "accounts/service.dsn").exists():
-            yield f"the database accounts are missing; restore {cluster.home / 'accounts'}"
+            yield f"the database accounts are missing; {remedy('accounts')}"
     for machine in cluster.staying if cluster.own_consul else []:
         origin = machine.state["consul"]["origin"]
         if origin == "other":
             yield f"{machine.name} has a Consul agent of yours; name it in {PREFIX}registry"
         if origin == "playbook" and not (cluster.home / "consul-keys/secrets.json").exists():
-            yield f"Consul's secrets are missing; restore {cluster.home / 'consul-keys'}"
+            yield f"Consul's secrets are missing; {remedy('consul-keys')}"
 
 
 def layout(cluster: Cluster) -> Problems:
@@ -116,7 +130,8 @@ def removals(cluster: Cluster) -> Problems:
 def losses(cluster: Cluster) -> Problems:
     """Check that the inventory has everything that was set up by hand."""
     for machine in cluster.staying:
-        yield from lost_rules(machine)
+        if HEADER not in machine.text(FIREWALL_FILE):
+            yield from lost_rules(cluster, machine)
         if machine.installed and cluster.shared("game") is None:
             yield from lost_game(cluster, machine)
         if machine.by_hand and cluster.growing and machine.standalone:
@@ -168,14 +183,16 @@ def lost_secrets(cluster: Cluster, machine: Machine) -> Problems:
             yield f"{file.path} on {machine.name} differs from {source}; copy it there"
 
 
-def lost_rules(machine: Machine) -> Problems:
-    text = machine.text(FIREWALL_FILE)
-    if HEADER in text or not machine.variables.get("firewall", True):
+def lost_rules(cluster: Cluster, machine: Machine) -> Problems:
+    if not machine.variables.get("firewall", True):
         return
-    for line in text.splitlines():
+    kept = [*machine.variables.get("firewall_rules", [])]
+    kept.append(f"tcp dport {{ {', '.join(map(str, machine.state['ssh_ports']))} }} accept")
+    if settings.is_public(cluster, machine):
+        kept.append(f"tcp dport {settings.port(cluster, machine)} accept")
+    for line in machine.text(FIREWALL_FILE).splitlines():
         rule = " ".join(line.partition("#")[0].split())
-        is_listed = rule in machine.variables.get("firewall_rules", [])
-        if not is_listed and not KNOWN_RULE.fullmatch(rule):
+        if rule not in kept and not KNOWN_RULE.fullmatch(rule):
             yield (
                 f'{machine.name} has the firewall rule "{rule}"; '
                 f"copy it to {PREFIX}firewall_rules, or set {PREFIX}firewall: false"

@@ -13,7 +13,6 @@
 
 - name: Give the cluster its ACL token
   when: inventory_hostname == planned.first and not ansible_check_mode
-  no_log: true
   vars:
     token: "{{ '' if ansible_check_mode else lookup('file', prepared.home ~ '/consul-keys/teahouse.token') }}"
   block:
@@ -22,6 +21,7 @@
         url: "{{ consul_api }}/acl/tokens"
         headers: "{{ consul_headers }}"
       register: tokens
+      no_log: true
       until: tokens.status == 200
       retries: "{{ patience | int // 3 }}"
       delay: 2
@@ -40,6 +40,10 @@
         - kind: token
           body: {SecretID: "{{ token }}", Policies: [{Name: teahouse}]}
       register: created
+      no_log: true
       changed_when: created.status == 200
-      failed_when: created.status != 200 and 'already exists' not in created.content
+      failed_when: created.status != 200 and 'already exists' not in created.content | default('')
       when: token not in tokens.json | map(attribute='SecretID')
+  rescue:
+    - name: Show the cause
+      ansible.builtin.import_tasks: explain.yml

@@ -54,5 +54,5 @@
       rmdir data
     fi
     mv /etc/teahouse/next.yaml /etc/teahouse/teahouse.yaml
-    timeout {{ patience }} systemctl start teahouse-node teahouse-gateway
+    timeout -v {{ patience }} systemctl start teahouse-node teahouse-gateway
   changed_when: true

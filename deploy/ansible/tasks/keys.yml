@@ -6,25 +6,10 @@
   loop: "{{ ['keys'] + ['consul-keys'] * preparation.own_consul }}"
 
 - name: Take over the keys of the one-server guide
-  when: preparation.fetch and not ansible_check_mode
-  block:
-    - name: Read them from the server
-      ansible.builtin.slurp:
-        src: "{{ item }}"
-      loop: "{{ preparation.fetch }}"
-      delegate_to: "{{ preparation.key_holder }}"
-      become: true
-      register: fetched
-      no_log: true
-
-    - name: Write them to this computer
-      ansible.builtin.copy:
-        content: "{{ item.content | b64decode }}"
-        dest: "{{ keys }}/{{ item.item | basename }}"
-        mode: "0600"
-      loop: "{{ fetched.results }}"
-      diff: false
-      no_log: true
+  ansible.builtin.include_tasks: fetch.yml
+  vars:
+    wanted: "{{ preparation.fetch }}"
+  when: preparation.fetch | length > 0 and not ansible_check_mode
 
 - name: Create the keys of a new cluster
   ansible.builtin.command:
@@ -38,26 +23,32 @@
   loop: "{{ preparation.certificates }}"
   changed_when: true
 
-- name: Read the secrets of a Consul that was set up by hand
-  ansible.builtin.slurp:
-    src: /etc/consul.d/consul.hcl
-  loop: "{{ preparation.consul_by_hand }}"
-  delegate_to: "{{ item }}"
-  become: true
-  register: by_hand
-  no_log: true
-  when: preparation.own_consul
+- name: Make Consul's secrets
+  block:
+    - name: Read the secrets of a Consul that was set up by hand
+      ansible.builtin.slurp:
+        src: /etc/consul.d/consul.hcl
+      loop: "{{ preparation.consul_by_hand }}"
+      delegate_to: "{{ item }}"
+      vars:
+        ansible_become: true
+      register: by_hand
+      no_log: true
+      when: preparation.own_consul
 
-- name: Store Consul's secrets
-  ansible.builtin.copy:
-    content: "{{ item.value }}"
-    dest: "{{ preparation.home }}/consul-keys/{{ item.key }}"
-    mode: "0600"
-    force: false
-  loop: "{{ by_hand.results[0].content | default('') | b64decode | teahouse_consul_secrets | dict2items }}"
-  diff: false
-  no_log: true
-  when: preparation.own_consul
+    - name: Store Consul's secrets
+      ansible.builtin.copy:
+        content: "{{ item.value }}"
+        dest: "{{ preparation.home }}/consul-keys/{{ item.key }}"
+        mode: "0600"
+        force: false
+      loop: "{{ by_hand.results[0].content | default('') | b64decode | teahouse_consul_secrets | dict2items }}"
+      diff: false
+      no_log: true
+      when: preparation.own_consul
+  rescue:
+    - name: Show the cause
+      ansible.builtin.import_tasks: explain.yml
 
 - name: Create the database accounts
   ansible.builtin.command:

@@ -1,6 +1,6 @@
 - name: Drain the node
   ansible.builtin.command:
-    argv: "{{ ['timeout', patience] + planned.admin + ['drain', inventory_hostname, '--wait'] + ['--dead'] * plan.dead }}"
+    argv: "{{ ['timeout', '-v', patience] + planned.admin + ['drain', inventory_hostname, '--wait'] + ['--dead'] * plan.dead }}"
   delegate_to: "{{ planned.first }}"
   throttle: 1
   changed_when: true
@@ -13,14 +13,19 @@
   changed_when: true
   when: plan.units | length > 0
 
-- name: Leave Consul
-  ansible.builtin.shell: CONSUL_HTTP_TOKEN=$(cat) consul leave -http-addr 127.0.0.1:8510 && systemctl disable --now consul
-  args:
-    stdin: "{{ consul_headers['X-Consul-Token'] }}"
-  throttle: 1
-  changed_when: true
-  no_log: true
-  when: prepared.own_consul and 'consul.service' in inspection.state.active | default([]) and not ansible_check_mode
+- name: Remove the Consul agent
+  block:
+    - name: Leave Consul
+      ansible.builtin.shell: CONSUL_HTTP_TOKEN=$(cat) consul leave -http-addr 127.0.0.1:8510 && systemctl disable --now consul
+      args:
+        stdin: "{{ consul_headers['X-Consul-Token'] }}"
+      throttle: 1
+      changed_when: true
+      no_log: true
+      when: prepared.own_consul and 'consul.service' in inspection.state.active | default([]) and not ansible_check_mode
+  rescue:
+    - name: Show the cause
+      ansible.builtin.import_tasks: explain.yml
 
 - name: Set the node's data aside, so that the machine can join again
   ansible.builtin.command:

@@ -12,32 +12,11 @@
       retries: "{{ patience | int // 3 }}"
       delay: 2
       changed_when: false
-      when: plan.check and not ansible_check_mode
+      when: plan.check | length > 0 and not ansible_check_mode
 
     - name: Install the game
-      when: rollout.game and not ansible_check_mode
-      block:
-        - name: Make the game's directory
-          ansible.builtin.file:
-            path: "{{ rollout.game }}"
-            state: directory
-            mode: "0755"
-
-        - name: Unpack the game
-          ansible.builtin.unarchive:
-            src: "{{ prepared.home }}/build/game.tar"
-            dest: "{{ rollout.game }}"
-          diff: false
-
-        # A worker loads the game, and exits at the end of its requests. Descriptors 3 and 4 must be pipes.
-        - name: Try the game before the node stops
-          ansible.builtin.command:
-            argv: [timeout, "{{ patience }}", runuser, -u, teahouse, --, bash, -c, "{{ script }}"]
-            chdir: /
-          vars:
-            script: TEAHOUSE_WORKER=1 exec {{ rollout.worker }} 3< <(true) 4> >(cat >/dev/null)
-          changed_when: false
-          when: rollout.worker | length > 0
+      ansible.builtin.include_tasks: game.yml
+      when: rollout.game | length > 0 and not ansible_check_mode
 
     - name: Write the programs, units and settings
       ansible.builtin.import_tasks: write.yml
@@ -59,7 +38,7 @@
 
     - name: Restart the registry and the node
       ansible.builtin.command:
-        argv: "{{ ['timeout', patience, 'systemctl', 'restart', item] + ['--no-block'] * (plan.stage == 'start') }}"
+        argv: "{{ ['timeout', '-v', patience, 'systemctl', 'restart', item] + ['--no-block'] * (plan.stage == 'start') }}"
       loop: "{{ rollout.restart | reject('search', 'gateway|reload') }}"
       changed_when: true
 
@@ -70,7 +49,7 @@
       when: "'teahouse-node.service' in rollout.restart"
 
     - name: Restart or reload the gateway
-      ansible.builtin.command: timeout {{ patience }} systemctl {{ item }}
+      ansible.builtin.command: timeout -v {{ patience }} systemctl {{ item }}
       loop: "{{ rollout.restart | select('in', commands) | map('extract', commands) | flatten }}"
       vars:
         commands:

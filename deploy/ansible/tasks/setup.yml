@@ -3,7 +3,7 @@
   ansible.builtin.apt:
     name: "{{ plan.setup.packages + ['netbase'] }}"
     update_cache: true
-  when: plan.setup.packages and not ansible_check_mode
+  when: plan.setup.packages | length > 0 and not ansible_check_mode
 
 - name: Add users
   ansible.builtin.user:

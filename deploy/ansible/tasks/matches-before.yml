@@ -1,0 +1,63 @@
+# Runs on one machine, before any node stops.
+- name: Try the release
+  vars:
+    trial: "{{ planned.matches.trial }}"
+  when: trial | length > 0
+  block:
+    - name: Install the game
+      ansible.builtin.include_tasks: game.yml
+      when: plan.rollout.game | length > 0
+
+    - name: Put the new node beside the one that runs
+      ansible.builtin.copy:
+        src: "{{ trial.upload }}"
+        dest: "{{ trial.command[0] }}"
+        mode: "0755"
+      diff: false
+      when: trial.upload | length > 0
+
+    - name: Run check-matches
+      ansible.builtin.shell:
+        cmd: |
+          commands=$({{ trial.command[0] }} --help) || exit
+          case $commands in
+          *check-matches*) timeout -v {{ patience }} runuser -u teahouse -- {{ trial.command | map('quote') | join(' ') }} ;;
+          *) echo "NOT checked: this release has no check-matches" ;;
+          esac
+        chdir: "{{ trial.directory }}"
+      register: tried
+      changed_when: false
+      failed_when: false
+
+    - name: Delete the copy of the node, and a game that has failed
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop: "{{ [trial.command[0] if trial.upload else '', plan.rollout.game if tried.rc != 0 else ''] | select | list }}"
+      diff: false
+
+    - name: Refuse a release that fails the check
+      ansible.builtin.fail:
+        msg: "{{ tried.stdout_lines + tried.stderr_lines | default([tried.msg], true) + advice }}"
+      vars:
+        advice:
+          - No node was stopped. Correct the cause, and run site.yml again.
+          - For a rollback, an intended break, or matches that are paused already, add -e teahouse_check_matches=false.
+      when: tried.rc != 0
+
+    - name: Show the result of check-matches
+      ansible.builtin.debug:
+        msg: "{{ tried.stdout_lines }}"
+
+# A cluster that cannot answer may need this very run. Then every match that is paused afterwards counts.
+- name: Note the matches that are paused already
+  ansible.builtin.shell:
+    cmd: |
+      is_whole() { python3 -c 'import json, sys; sys.exit(bool(json.load(sys.stdin).get("unreachable_shards")))'; }
+      until games=$(timeout 20 {{ inspection.state | teahouse_admin | map('quote') | join(' ') }} games --json) && is_whole <<<"$games"; do
+        [ $SECONDS -lt {{ planned.matches.wait }} ] || { games='{}'; break; }
+        sleep 1
+      done
+      echo "$games" >{{ paused_before }}.new && mv {{ paused_before }}.new {{ paused_before }}
+    executable: /bin/bash
+    creates: "{{ paused_before }}"
