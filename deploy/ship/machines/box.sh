@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# PID 1 of the box that run.sh makes: box.sh WORK IMAGE SCENARIO. It is the operator's computer, at 10.0.0.254, and has the
+# PID 1 of the box that run.sh makes: box.sh WORK IMAGE SYSTEM SCENARIO. It is the operator's computer, at 10.0.0.254, and has the
 # database, Redis and the ACME CA. Machine N is at 10.0.0.N, and play.example.org leads to machine 1.
 set -Eeuo pipefail
 [ $$ = 1 ] || { echo "start this script with run.sh" >&2; exit 2; }
-work=$1 image=$2 scenario=$3
+work=$1 image=$2 system=$3 scenario=$4
 input=$work/input box=$work/box log=$work/log/$scenario
 export HOME=$box/home
 mkdir "$HOME" "$log"
 cd "$input/teahouse"
-for file in checks server cluster; do source "deploy/ship/machines/$file.sh"; done
+for file in deploy/ship/machines/*.sh; do [[ $file =~ /(run|box|image)\.sh$ ]] || source "$file"; done
 
 # isolate shows the box only its own cgroups, makes the kernel's settings read-only, and adds a bridge that leads nowhere.
 isolate() {
@@ -32,7 +32,7 @@ isolate() {
 set_up_ssh() {
   local program
   ssh-keygen -q -t ed25519 -N '' -f "$box/key"
-  echo "10.0.0.* $(cat "$image/root/etc/ssh/ssh_host_ed25519_key.pub")" >"$box/known_hosts"
+  echo "10.0.0.* $(cat "$system/etc/ssh/ssh_host_ed25519_key.pub")" >"$box/known_hosts"
   printf '%s\n' "IdentityFile $box/key" "IdentitiesOnly yes" "UserKnownHostsFile $box/known_hosts" "BatchMode yes" \
     "ControlMaster auto" "ControlPath /run/ssh-%h-%p" "ControlPersist 60" "ServerAliveInterval 20" >"$box/ssh_config"
   mkdir "$box/path"
@@ -41,6 +41,7 @@ set_up_ssh() {
     chmod +x "$box/path/$program"
   done
   export PATH=$box/path:$PATH ANSIBLE_SSH_CONTROL_PATH_DIR=/run/ansible
+  export ANSIBLE_SSH_ARGS='-o ControlMaster=auto -o ControlPersist=60s' # the default, without compression
 }
 
 start_ca() {
@@ -71,7 +72,7 @@ sql() { mariadb --no-defaults --socket=/run/db.socket -N "$@"; }
 make_machine() {
   local dir=$box/m$1 root=$box/m$1/root
   mkdir -p "$dir"/{root,upper,work} /sys/fs/cgroup/{systemd,unified}/m$1
-  mount -t overlay overlay -o "lowerdir=$image/root,upperdir=$dir/upper,workdir=$dir/work" "$root"
+  mount -t overlay overlay -o "lowerdir=$system,upperdir=$dir/upper,workdir=$dir/work" "$root"
   echo "m$1" >"$root/etc/hostname"
   { cat /etc/hosts; echo "127.0.1.1 m$1"; } >"$root/etc/hosts"
   tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id" # without one, the first boot enables every unit
@@ -100,7 +101,24 @@ power_on() {
       exec "$image/tools/usr/bin/systemd-nspawn" --boot --directory "$box/m$1/root" --machine "m$1" --network-bridge lan --register no \
         --keep-unit --link-journal no --resolv-conf off --timezone off --settings no --console read-only --rlimit "NOFILE=$(ulimit -Hn)"
     ) || status=$?
+    if [ -e "$box/m$1/lost" ]; then
+      umount "$box/m$1/root"
+      rm -rf --one-file-system "$box/m$1"
+      make_machine "$1"
+      ip neighbour flush dev lan
+      status=133
+    fi
   done
+}
+
+# wipe N... cuts the machines' power, and puts blank ones at their addresses.
+wipe() {
+  local n
+  for n; do
+    touch "$box/m$n/lost"
+    on "$n" 'touch /lost && systemctl poweroff --force --force' 2>/dev/null || true
+  done
+  for n; do eventually on "$n" test ! -e /lost; done
 }
 
 # boot N... starts fresh machines.
@@ -120,8 +138,9 @@ scenario_empty() { # five empty machines, MariaDB and Redis, to try the guides b
     echo '#!/bin/sh'
     echo "exec nsenter --target \$(pgrep -P $(cat "$box/pid")) --net --mount --pid --wd env -i $(env | xargs -d '\n' printf '%q ') \"\$@\""
   } >"$work/enter"
-  chmod +x "$work/enter"
-  echo "Ready. Run commands on the operator's computer with: $work/enter COMMAND, such as bash"
+  printf '%s\n' '#!/bin/bash' "$(declare -p box patience && declare -f on eventually wipe)" 'wipe "$@"' >"$box/path/wipe"
+  chmod +x "$work/enter" "$box/path/wipe"
+  echo "Ready. Run commands on the operator's computer with: $work/enter COMMAND, such as bash. There, wipe N makes machine N blank again."
   sleep infinity
 }
 

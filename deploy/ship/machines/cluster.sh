@@ -10,7 +10,9 @@ type_here() {
   quietly env ANSIBLE_CONFIG=deploy/ansible/ansible.cfg PATH="$PWD/bin:$PATH" bash -e "$box/block"
 }
 
-site() { ANSIBLE_CONFIG=deploy/ansible/ansible.cfg quietly ansible-playbook deploy/ansible/site.yml "$@"; }
+playbook() { ANSIBLE_CONFIG=deploy/ansible/ansible.cfg quietly ansible-playbook "deploy/ansible/$1.yml" "${@:2}"; }
+
+site() { playbook site "$@"; }
 
 # refused TEXT [ARGUMENT...] expects site.yml to fail with a message.
 refused() { fails site "${@:2}" >/dev/null && said "$1"; }
@@ -47,7 +49,7 @@ check_unchanged() {
 check_secrets() {
   local n
   {
-    printf '%s\n' secret-oolong secret-sencha
+    printf '%s\n' secret-oolong secret-sencha secret-matcha
     find ~/teahouse -type f \( -name '*.key' -o -name '*.token' -o -name authority.pem \) -exec grep -hv -e ----- {} +
     find ~/teahouse -name '*.dsn' -exec sed -E 's/^mysql:[^:]*:(.*)@.*/\1/' {} +
     find ~/teahouse -name secrets.json -exec jq -r '.encrypt, .acl.tokens.agent' {} +
@@ -58,23 +60,28 @@ check_secrets() {
   done
 }
 
+add_sudoer() {
+  on "$1" 'useradd -m -G sudo deploy && chpasswd <<<deploy:secret-matcha && cp -r .ssh ~deploy && chown -R deploy: ~deploy'
+}
+
 # take_over_server is the short test of the playbook, on the machine that scenario_server has installed by hand.
 take_over_server() {
   local before
   step "the playbook takes over"
   inventory Install
   cp -r "$input/python" ~/mygame
-  on 1 'sed -i "/^node:/a\  watch-delay: 1m" /etc/teahouse/teahouse.yaml'
-  refused 'has the setting node.watch-delay'
-  set_variable teahouse_settings '{node: {watch-delay: 1m}}'
+  install -D /dev/stdin ~/mygame/data/words.txt <<<oolong
+  echo 'open("data/words.txt").close()' >>~/mygame/rules.py
+  add_sudoer 1
+  set_variable ansible_user deploy
+  refused 'Missing sudo password.*--ask-become-pass'
+  set_variable ansible_become_password secret-matcha
   before=$(processes 1)
   site --check --diff
   said '\+ game: \["python3 /opt/teahouse/game-'
   [ "$(processes 1)" = "$before" ]
   [ ! -e ~/teahouse/keys ]
   type_here Install 2
-  check_unchanged 1
-  check_secrets 1
 }
 
 scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an upgrade, three machines, five, a failed upgrade, and three
@@ -100,13 +107,12 @@ scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an 
   stop_swarm
 
   step "three machines"
-  admin 1 queues | jq '.queues += [{name: "correspondence", correspondence: true, modes: [{name: "gomoku", game: "gomoku"}]}]' | admin 1 queues set - >/dev/null
-  players before wss://play.example.org https://play.example.org "$box/players.json"
+  open_matches
   inventory "Three machines"
   refused 'run grow.yml'
   type_here "Grow one server"
   has_members 1 2 3
-  quietly players spread wss://play.example.org https://play.example.org "$box/players.json"
+  visit spread
   start_swarm wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn"
 
   step "five machines"
@@ -138,7 +144,7 @@ scenario_cluster() { # the Ansible guide with a JavaScript game: one server, an 
   sql -e 'CREATE DATABASE restored'
   on 1 'cat /var/lib/teahouse-backup/[1-7].sql' | sql restored
   [ "$(sql -e 'SELECT count(*) FROM restored.accounts')" = 2 ]
-  quietly players after wss://play.example.org https://play.example.org "$box/players.json"
+  visit after
   inventory "Three machines"
   check_restore
   check_secrets 1 2 3
@@ -163,8 +169,8 @@ check_restore() {
   keys=$(admin 1 objects key make us 2>/dev/null | sed -n 's/^AWS_[A-Z_]*KEY[A-Z_]*=//p' | paste -sd:)
   s3() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$keys" -H x-amz-content-sha256:UNSIGNED-PAYLOAD "$@" --connect-to ::10.0.0.3: https://play.example.org/objects/notes/page; }
   eventually s3 -T $guide
-  type_here "Back up and restore" 1
-  type_here "Back up and restore" 2
+  back_up 1 2 3
+  playbook restore -e teahouse_dump=false -e teahouse_objects=backup/objects -e teahouse_replace=true
   eventually s3 -o "$box/page"
   cmp "$box/page" $guide
   quietly bin/teahouse-bench swarm --addr wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn" --players 8 --pace 10ms --duration 5s

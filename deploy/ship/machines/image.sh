@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Builds the test machines' root file system once, and prints its directory: root/ is a small Debian 12, and tools/ has systemd-nspawn.
+# Builds the test machines' root file system once, and prints its directory: root/ is a small Debian, and tools/ has systemd-nspawn.
+# An argument names another release than bookworm.
 set -euo pipefail
 
 # The machines cannot download, so they get every package that the guides and the playbook install.
 packages=systemd,systemd-sysv,dbus,openssh-server,sudo,python3,python3-apt,iproute2,procps,netbase,ca-certificates,curl,nftables,sqlite3,mariadb-client
-image=${XDG_CACHE_HOME:-$HOME/.cache}/teahouse-ci/machines-$(cksum <<<"$packages" | cut -d' ' -f1)
+image=${XDG_CACHE_HOME:-$HOME/.cache}/teahouse-ci/machines-$(cksum <<<"$packages" | cut -d' ' -f1)${1:+-$1}
+release=${1:-bookworm}
 
 build() {
   local mirror package
@@ -19,7 +21,7 @@ build() {
   done
   # The namespaces end debootstrap's mounts with it.
   DEBOOTSTRAP_DIR=$PWD/tools/usr/share/debootstrap unshare --mount --pid --fork --kill-child --mount-proc \
-    tools/usr/sbin/debootstrap --variant=minbase --include="$packages" bookworm root "${mirror:?apt has no Debian 12 mirror}"
+    tools/usr/sbin/debootstrap --variant=minbase --include="$packages" "$release" root "${mirror:?apt has no Debian 12 mirror}"
   chroot root systemctl -q enable systemd-networkd
   chroot root systemctl -q mask apt-daily.timer apt-daily-upgrade.timer
   rm root/var/cache/apt/archives/*.deb

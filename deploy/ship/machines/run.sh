@@ -6,6 +6,8 @@
 # Pebble. Where a box is impossible, the script prints "SKIP: " and the reason, and succeeds.
 #
 #   TEAHOUSE_BIN, TEAHOUSE_PREVIOUS_BIN  directories with node, gateway, bench and local of this tree and of release 0.5.0 (default: built)
+#   TEAHOUSE_DEBIAN                      the machines' release, such as trixie (default: bookworm)
+#   TEAHOUSE_ANSIBLE                     the directory of ansible-playbook (default: on PATH)
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 here=deploy/ship/machines
@@ -28,7 +30,7 @@ grep -qsx VERSION_CODENAME=bookworm /etc/os-release || skip "it needs Debian 12,
 [ -w /sys/fs/cgroup/systemd/cgroup.procs ] && [ -w /sys/fs/cgroup/unified/cgroup.procs ] || skip "it needs the hybrid cgroup layout"
 [ -e .git ] || skip "no git history, which lists the files of a release"
 needed=(ansible-playbook ssh ip curl jq openssl node)
-if wanted 'cluster|takeover|embedded|fresh|domain|empty'; then needed+=(mariadbd redis-server consul); fi
+if wanted 'cluster|takeover|embedded|fresh|domain|recovery|empty'; then needed+=(mariadbd redis-server consul); fi
 for program in "${needed[@]}"; do
   command -v "$program" >/dev/null || skip "$program is not on PATH"
 done
@@ -37,6 +39,7 @@ refusal=$(unshare --net --mount --pid --cgroup --fork sh -ec \
   skip "it needs namespaces, bridges, nftables and overlayfs: $refusal"
 
 image=$(bash $here/image.sh)
+system=$(bash $here/image.sh "${TEAHOUSE_DEBIAN-}")/root
 work=$(mktemp -d "${TMPDIR:-/tmp}/teahouse-machines-XXXXXX")
 input=$work/input
 cgroups=("/sys/fs/cgroup/systemd$(sed -n 's/^[0-9]*:name=systemd://p' /proc/self/cgroup)/${work##*/}"
@@ -82,14 +85,15 @@ programs() {
 mkdir -p "$work/log" "$input/teahouse" "$input/tools"
 git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$input/teahouse"
 programs "$input/teahouse" "${TEAHOUSE_BIN-}"
+[ -z "${TEAHOUSE_ANSIBLE-}" ] || ln -s "$TEAHOUSE_ANSIBLE/ansible-playbook" "$input/tools/"
 go build -C deploy/ship -o "$input/tools/" github.com/letsencrypt/pebble/v2/cmd/pebble
 if wanted 'cluster|takeover|embedded'; then
   release=$(awk '$1 == "0.5.0" { print $2 }' deploy/RELEASES) # the last one whose guides installed a cluster by hand
   git cat-file -e "$release^{commit}" || skip "no git history that contains release 0.5.0"
   git archive --prefix=previous/ "$release" | tar -x -C "$input"
   programs "$input/previous" "${TEAHOUSE_PREVIOUS_BIN-}"
-  go build -o "$input/tools/" ./deploy/systest/testdata/players
 fi
+CGO_ENABLED=0 go build -trimpath -o "$input/tools/" ./deploy/systest/testdata/players
 new_game() { "$1/bin/teahouse-local" new "$input/$2" --language "${@:2}" >>"$work/log/new.log" 2>&1; }
 new_game "$input/teahouse" python
 if wanted cluster; then
@@ -107,7 +111,7 @@ for name in "${scenarios[@]}"; do
     exec setpriv --pdeathsig KILL env -i PATH="$input/tools:$PATH" LANG=C.UTF-8 \
       GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" GOFLAGS="$(go env GOFLAGS)" \
       unshare --net --mount --pid --ipc --uts --cgroup --propagation private --fork --kill-child --mount-proc \
-      bash "$input/teahouse/$here/box.sh" "$work" "$image" "$name" </dev/null
+      bash "$input/teahouse/$here/box.sh" "$work" "$image" "$system" "$name" </dev/null
   ) &
   box=$!
   echo "$box" >"$work/box/pid"

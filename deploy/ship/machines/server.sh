@@ -2,7 +2,7 @@
 
 server_guide=deploy/docs/en/guides/one-server.md
 
-scenario_server() { # the one-server guide; a reload, a typo and a reboot under an audited swarm; a takeover by the playbook
+scenario_server() { # the one-server guide; a reload, a typo and a reboot under an audited swarm; a takeover by the playbook, lost keys and a restore
   boot 1
   check_out 1 .
   step "install"
@@ -27,9 +27,22 @@ scenario_server() { # the one-server guide; a reload, a typo and a reboot under 
   check_reboot
   stop_swarm
 
+  open_matches
   take_over_server
+  check_refused_release 1
+  lose_directory
+  type_recovery "Lost directory" 1
+  check_unchanged 1
+  back_up 1
   check_backup_of_nothing
   [ "$(grep -c 'Added order' "$log/pebble")" = 1 ]
+
+  step "a restore onto a blank machine"
+  wipe 1
+  add_sudoer 1
+  type_recovery Restore
+  visit restored
+  check_secrets 1
 }
 
 # check_sandbox N UNIT fails if the unit's process can read the node's signing key, data or backups.

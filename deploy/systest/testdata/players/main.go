@@ -1,7 +1,7 @@
-// Command players is the players of a server that grows into a cluster: players STEP GATEWAY URL FILE.
+// Command players is the players of a server that grows into a cluster or is restored: players STEP GATEWAY URL FILE.
 //
 // The step "before" fills the server and notes in FILE what the players saw. "spread" waits until their matches are on several
-// shards. "after" checks that everything is as they left it, and finishes the matches.
+// shards. "after" checks that everything is as they left it, and finishes the matches. "restored" does so after a restore.
 package main
 
 import (
@@ -64,11 +64,17 @@ func main() {
 		for _, p := range pairs {
 			p.play(ctx)
 		}
+		openQuiz(ctx)
 	case "spread":
 		retry(ctx, func() error { return checkSpread(ctx, pairs) })
 	case "after":
 		for _, p := range pairs {
-			p.comeBack(ctx)
+			p.checkLeaderboard(ctx)
+			p.comeBack(ctx, false)
+		}
+	case "restored":
+		for _, p := range pairs {
+			p.comeBack(ctx, true)
 		}
 	default:
 		log.Fatalf("unknown step %q", step)
@@ -136,6 +142,20 @@ func (p *pair) play(ctx context.Context) {
 	p.ClipID = stored.ID
 }
 
+// openQuiz leaves a match of the scripted game open, between two new guests.
+func openQuiz(ctx context.Context) {
+	var p pair
+	for i := range p.clients {
+		retry(ctx, func() (err error) { p.clients[i], err = client.Dial(ctx, client.Config{Addr: gateway}); return err })
+		defer p.clients[i].Close()
+		retry(ctx, func() error {
+			_, err := p.clients[i].JoinMatch(ctx, &wirepb.MatchJoinRequest{Queue: "daily-quiz"})
+			return err
+		})
+	}
+	p.await(ctx, wirepb.Match_OPEN, 1)
+}
+
 func checkSpread(ctx context.Context, pairs []*pair) error {
 	byShard := make(map[game.GroupID]int)
 	for _, p := range pairs {
@@ -150,13 +170,7 @@ func checkSpread(ctx context.Context, pairs []*pair) error {
 	return nil
 }
 
-func (p *pair) comeBack(ctx context.Context) {
-	var replay, clip []byte
-	retry(ctx, func() (err error) { replay, err = p.clients[1].Archive(ctx, p.Finished, 1); return err })
-	retry(ctx, func() (err error) { clip, err = p.request(ctx, http.MethodGet, "/clips/"+p.ClipID, nil); return err })
-	if !bytes.Equal(replay, p.Replay) || !bytes.Equal(clip, p.Clip) {
-		log.Fatalf("the replay or the clip of %s has changed", p.Name)
-	}
+func (p *pair) checkLeaderboard(ctx context.Context) {
 	retry(ctx, func() error {
 		var board wirepb.BoardReply
 		if err := p.clients[0].Call(ctx, "board.show", 0, new(wirepb.BoardRequest), &board); err != nil || board.Own != nil {
@@ -164,9 +178,18 @@ func (p *pair) comeBack(ctx context.Context) {
 		}
 		return fmt.Errorf("%s is not on the leaderboard", p.Name)
 	})
+}
+
+func (p *pair) comeBack(ctx context.Context, restored bool) {
+	var replay, clip []byte
+	retry(ctx, func() (err error) { replay, err = p.clients[1].Archive(ctx, p.Finished, 1); return err })
+	retry(ctx, func() (err error) { clip, err = p.request(ctx, http.MethodGet, "/clips/"+p.ClipID, nil); return err })
+	if !bytes.Equal(replay, p.Replay) || !bytes.Equal(clip, p.Clip) {
+		log.Fatalf("the replay or the clip of %s has changed", p.Name)
+	}
 	for id, board := range p.Boards {
 		p.turn(ctx, id, func(ctx context.Context, t *client.Table, view *wirepb.TableView) error {
-			if !bytes.Equal(view.Game, board) || view.RestoredUnixMs != 0 {
+			if !bytes.Equal(view.Game, board) || (view.RestoredUnixMs != 0) != restored {
 				log.Fatalf("match %d is not as it was left: %v", id, view)
 			}
 			return move(ctx, t, view)
