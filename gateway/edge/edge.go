@@ -109,7 +109,7 @@ type Status struct {
 	Upstream []upstream.NodeStats `json:"upstream"`
 	Drained  bool                 `json:"drained" help:"1 while the gateway refuses new clients because an operator has drained it."`
 
-	PublicCertificateUntil time.Time `json:"public_certificate_until,omitzero" help:"When the first of the gateway's TLS certificates for clients expires."`
+	PublicCertificateUntil time.Time `json:"public_certificate_until,omitzero" help:"When the first of the gateway's TLS certificates for clients expires, in Unix seconds."`
 }
 
 // Run is New and Edge.Run.
