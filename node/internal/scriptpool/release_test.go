@@ -24,7 +24,7 @@ func TestChecksumOfARelease(t *testing.T) {
 	first := checksumOf(plain)
 	for name, counts := range map[string]bool{
 		"lib/rules.py": true, "requirements.txt": true, "data/maps/one": true,
-		"node.log": false, ".own.json": false, "state.json": false, "data/teahouse.db": false, "data/__pycache__/a.pyc": false,
+		"node.log": false, "old.json/log": false, ".own.json": false, "state.json": false, "data/teahouse.db": false, "data/__pycache__/a.pyc": false,
 	} {
 		if got := checksumOf(install(name)); got == 0 || (got != first) != counts {
 			t.Errorf("with %s: %x, and without: %x", name, got, first)

@@ -91,6 +91,17 @@ func TestTrialOfViews(t *testing.T) {
 	}
 }
 
+type withoutTwins struct{ release }
+
+func (withoutTwins) CallTwins(*Request) []*Reply { return nil }
+
+func TestFailedTwinsExcuseNothing(t *testing.T) {
+	trial := storedBy(t, release{view: `{"pid":0}`}, true).Check("")
+	if err := trial(t.Context(), withoutTwins{release{view: `{"pid":$}`}}, true); !errors.Is(err, ErrFailed) {
+		t.Error(err)
+	}
+}
+
 func TestTrialOfReleases(t *testing.T) {
 	const first, next = 1 << 63, 7
 	all := func(*Request) bool { return true }
