@@ -16,6 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"teahouse/bench/origin"
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
@@ -152,7 +153,8 @@ func TestRefusalsAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // time stands still, so every silent client that is being told is still waited for
 		const told, untold = 256, 20
 		ln := make(pipeListener)
-		d, err := New(Config{Listener: ln, MaxConns: 1, Serve: func(net.Conn, *Visit) {}})
+		records := new(access.Recorder)
+		d, err := New(Config{Listener: ln, MaxConns: 1, Access: records, Serve: func(net.Conn, *Visit) {}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -174,6 +176,9 @@ func TestRefusalsAreBounded(t *testing.T) {
 		}
 		ln.Close()
 		running.Wait()
+		if got := records.Stats().Closed; got["full"] != told+untold || got["handshake_timeout"] != 1 {
+			t.Errorf("close reasons: %v", got)
+		}
 	})
 }
 
