@@ -17,6 +17,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sys/unix"
+
+	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
 )
 
 var (
@@ -56,7 +59,7 @@ var frontDoors = []frontDoor{
 	},
 	{
 		name: "keepalived", schemes: []string{"tls", "wss"}, steers: true, inCI: "expired",
-		evicts: []string{"draining", "descriptors", "expired"}, stays: []string{"full"},
+		evicts: []string{"draining", "drained", "descriptors", "expired"}, stays: []string{"full"},
 		open: func(s *site) {
 			s.addr = siteVirtual + ":7700"
 			s.startKeepalived(s.victim)
@@ -75,6 +78,7 @@ var frontDoors = []frontDoor{
 	{
 		name: "reuseport", schemes: []string{"tls", "wss"}, flags: []string{"--reuseport"}, inCI: "killed",
 		impossible: []string{"unplugged"}, coinToss: []string{"frozen"},
+		evicts: []string{"drained"}, // a player may meet the drained gateway at every attempt to move
 		open:   func(s *site) { s.addr = s.victim.addr },
 		extend: func(s *site) { s.survivor.machine, s.survivor.status = s.victim.machine, "127.0.0.1:7781" },
 	},
@@ -105,6 +109,14 @@ var gatewayFaults = []gatewayFault{
 		name: "draining", title: "Shutting down", harmless: true,
 		inject: func(s *site) { s.must(s.victim.cmd.Process.Signal(syscall.SIGTERM)) },
 		finish: func(s *site) { s.must(s.victim.cmd.Wait()) },
+	},
+	{
+		name: "drained", title: "Drained by an operator", harmless: true,
+		inject: func(s *site) { s.drain(&linkpb.DrainGateway{Gateway: s.victim.name}) },
+		finish: func(s *site) {
+			eventually(s.T, "the last player to move", func() bool { return strings.Contains(s.victim.get("/metrics"), "\nteahouse_clients_sessions 0\n") })
+		},
+		repair: func(s *site) { s.drain(&linkpb.DrainGateway{Gateway: s.victim.name, Undo: true}) },
 	},
 	{
 		name: "cut-off", title: "Cut off from the nodes",
@@ -155,6 +167,14 @@ var gatewayFaults = []gatewayFault{
 			s.startGateway(s.survivor)
 		},
 	},
+}
+
+// drain repeats the request until the second gateway has reported its room.
+func (s *site) drain(req *linkpb.DrainGateway) {
+	links := operate(s.T, s.state())
+	eventually(s.T, req.String(), func() bool {
+		return links.Ask(s.Context(), link.MethodDrainGateway, req, new(linkpb.DrainGatewayReply)) == nil
+	})
 }
 
 // limitDescriptors lets the first gateway open so many more files.
@@ -271,6 +291,7 @@ func (door frontDoor) survive(s *site, fault gatewayFault) {
 	}
 	if fault.finish != nil {
 		fault.finish(s)
+		s.must(connected.served())
 	}
 	if fault.harmless && !among(door.evicts) {
 		s.keepsConnections(connected, 0)
