@@ -29,6 +29,7 @@ func TestReleasedOfAMoveWaitsForMatched(t *testing.T) {
 		"moved unqueued RELEASED UNQUEUED",
 		"moved ticketGone RELEASED UNQUEUED",
 		"moved tableGone RELEASED DETACHED",
+		"moved matched MATCHED sweep sweep 1s 1s RELEASED",
 		"closed RELEASED",
 		"changeTable moved RELEASED",
 		"declared moved RELEASED",
@@ -93,6 +94,7 @@ func (c mover) do(step string) {
 	push := func(kind wirepb.Push_Kind, m proto.Message) {
 		payload, _ := proto.Marshal(m)
 		c.d.hub.Push(&linkpb.Push{Session: c.session.id, Epoch: 3, Kind: kind, Table: uint64(table), Number: 5, Payload: payload})
+		clear(payload) // the link may reuse it
 	}
 	switch step {
 	case "moved", "closed":
@@ -103,6 +105,8 @@ func (c mover) do(step string) {
 		push(wirepb.Push_NOTICE, &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 9, Table: uint64(table + 1), Open: true}}})
 	case "unqueued":
 		push(wirepb.Push_NOTICE, &wirepb.Notice{Body: &wirepb.Notice_Unqueued{Unqueued: &wirepb.Unqueued{Ticket: 9}}})
+	case "sweep":
+		c.session.sweep(*c.now, 0)
 	case "ticketGone":
 		c.session.bindingRead(9, &linkpb.Response{})
 	case "tableGone":
