@@ -98,14 +98,14 @@ func unpackPrograms(t *testing.T, r release) releasedPrograms {
 
 func (p releasedPrograms) playOnThisBuild(t *testing.T) map[string][]string {
 	scripts := host.Scripts{Workers: 1, Timeout: 30 * time.Second, Commands: p.commands}
-	return p.play(t, start(t, cluster.Config{Nodes: 1, Queues: p.queues, Scripts: scripts}), true)
+	return p.play(t, start(t, cluster.Config{Nodes: 1, BotPace: "none", Queues: p.queues, Scripts: scripts}), true)
 }
 
 func (p releasedPrograms) playOnRelease(t *testing.T) map[string][]string {
 	source, dir := t.TempDir(), t.TempDir() // local reloads the scripts after a change in p.dir
 	unpackCommit(t, p.commit, source)
 	compile(t, source, dir, "./deploy/local")
-	flags := []string{"--nodes", "1", "--queues", p.queues, "--game-workers", "1", "--game-timeout", "30s"}
+	flags := []string{"--nodes", "1", "--bot-pace", "none", "--queues", p.queues, "--game-workers", "1", "--game-timeout", "30s"}
 	for _, command := range p.commands {
 		flags = append(flags, "--game", command)
 	}
