@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-tArZnU2c.js";
+export { n as PUBLIC, r as Reject, t as serve } from "./worker-BGHOydo3.js";

@@ -36,6 +36,8 @@ export interface Match {
     drawn?: boolean;
     /** The match was voided because a player aborted it or never moved. */
     aborted?: boolean;
+    /** The seats that have lost on time, whatever the ending. */
+    lostOnTime?: number[];
     /** A draw offer waits for the player's answer. */
     drawOffered?: boolean;
     rated?: boolean;

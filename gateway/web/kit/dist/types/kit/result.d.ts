@@ -28,8 +28,12 @@ export interface Result<View = unknown> {
     ending?: Ending;
     /** The final public view. */
     view?: View;
-    /** The game has left the result out of the ratings. Rooms are unrated in any case. */
+    /** The round changes no rating. Rooms are unrated in any case. */
     unrated?: boolean;
+    /** With unrated, unless the game has decided it: "queue", "bots" (of no declared strength) or "idle" (no player has moved). */
+    unratedReason?: string;
+    /** The seats that have lost on time, whatever the ending. */
+    lostOnTime?: number[];
 }
 /** The end of a round that the player has left with a finished seat. */
 export interface LateResult extends Pick<Result, "seat" | "standings" | "voided"> {

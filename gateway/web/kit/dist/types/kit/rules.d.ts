@@ -155,6 +155,8 @@ export interface Settings<O extends Options = Options> {
     drawOffers?: boolean;
     /** The game hides nothing from any seat, so a player can abort the round before moving. */
     perfectInformation?: boolean;
+    /** How well the bot plays, where "middle" is an average player. Without it, a round with bots changes no rating. */
+    botStrength?: "weak" | "middle" | "strong";
     options?: O;
 }
 type Awaitable<T> = T | Promise<T>;
@@ -191,7 +193,10 @@ export interface Game<S extends object, M = unknown, V extends object = object, 
     expire?(table: Table<O>, state: S): Awaitable<void>;
     /** Throws Reject if a table cannot start with these seats, options and data. Without it, only a backend can pass data. */
     validate?(table: Table<O>): Awaitable<void>;
-    /** Reports whether the result of a finished hand must leave the ratings unchanged. */
+    /**
+     * Reports whether the result of a finished hand must leave the ratings unchanged. It is not called if a resignation or a loss on
+     * time leaves the hand without a result, so that quitting is never free. A casual queue sets `"rated": false` instead.
+     */
     unrated?(state: S): Awaitable<boolean>;
     /**
      * Is called for each hand, whatever has ended it, unless the table is voided. The state may have no result. Settings.hands is then only

@@ -56,6 +56,8 @@ export interface TableState {
     reason?: string;
     ending?: Ending;
     unrated?: boolean;
+    unratedReason?: string;
+    lostOnTime?: number[];
     finalView?: unknown;
     released: boolean;
 }

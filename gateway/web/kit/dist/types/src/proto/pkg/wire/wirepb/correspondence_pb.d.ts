@@ -128,6 +128,12 @@ export type Match = Message<"teahouse.v1.Match"> & {
      */
     ratingChange?: bigint | undefined;
     /**
+     * as in RoundEnded
+     *
+     * @generated from field: repeated uint32 lost_on_time = 27;
+     */
+    lostOnTime: number[];
+    /**
      * These describe any match.
      *
      * @generated from field: bool rated = 23;

@@ -114,6 +114,12 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      * @generated from field: optional bool open_tables = 5;
      */
     openTables?: boolean | undefined;
+    /**
+     * the client takes a Released with the reason "moved" for no ending; without it, that event is deferred
+     *
+     * @generated from field: optional bool table_moves = 6;
+     */
+    tableMoves?: boolean | undefined;
 };
 /**
  * Describes the message teahouse.v1.Hello.

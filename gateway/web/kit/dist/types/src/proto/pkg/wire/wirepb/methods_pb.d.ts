@@ -803,7 +803,7 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
      */
     turnMs: number;
     /**
-     * its rounds change ratings, except at open tables
+     * its rounds change ratings, except at open tables and with RoundEnded.unrated
      *
      * @generated from field: bool rated = 13;
      */

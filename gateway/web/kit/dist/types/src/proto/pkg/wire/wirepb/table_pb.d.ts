@@ -1707,7 +1707,7 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
      */
     view: Uint8Array;
     /**
-     * the game has declared the result unrated
+     * the round changes no rating; rooms, open tables and untimed tables need not say so
      *
      * @generated from field: bool unrated = 8;
      */
@@ -1724,6 +1724,20 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
      * @generated from field: bool aborted = 10;
      */
     aborted: boolean;
+    /**
+     * With unrated: "queue" = the queue is unrated, "bots" = a bot without a declared strength has played, "idle" = no player has
+     * moved. Empty = the game has declared the result unrated.
+     *
+     * @generated from field: string unrated_reason = 11;
+     */
+    unratedReason: string;
+    /**
+     * The seats that a missed deadline has resigned, or whose timeout has ended the last hand and left them behind. Ending can
+     * have any value but ENDING_VOIDED.
+     *
+     * @generated from field: repeated uint32 lost_on_time = 12;
+     */
+    lostOnTime: number[];
 };
 /**
  * Describes the message teahouse.v1.RoundEnded.
@@ -1994,6 +2008,16 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      * @generated from field: teahouse.v1.Released release = 33;
      */
     release?: Released | undefined;
+    /**
+     * as in RoundEnded, like lost_on_time
+     *
+     * @generated from field: string unrated_reason = 34;
+     */
+    unratedReason: string;
+    /**
+     * @generated from field: repeated uint32 lost_on_time = 35;
+     */
+    lostOnTime: number[];
 };
 /**
  * Describes the message teahouse.v1.TableView.
