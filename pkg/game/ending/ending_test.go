@@ -54,6 +54,19 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
+func TestEachResignedSeatGetsItsOwnFine(t *testing.T) {
+	r := Round{Seats: []Seat{{Resigned: 1, Fined: true}, {}, {Resigned: 2}}}
+	if got := r.Withdrawals(); !slices.Equal(got, []int{2, 0}) {
+		t.Errorf("a new hand learns of the seats %v", got)
+	}
+	for _, reason := range []game.EndReason{game.ByResignation, game.ByForfeit} {
+		o := Outcome{Ending: game.Ending{Reason: reason, Seats: []int{2}}}
+		if o.Fines(1) || o.Fines(2) != (reason == game.ByResignation) {
+			t.Errorf("a %s of seat 2 fines seat 1: %t, and seat 2: %t", reason, o.Fines(1), o.Fines(2))
+		}
+	}
+}
+
 func describe(o Outcome) string {
 	text := fmt.Sprintf("%s %v: %v, totals %v, places %v, dealer %d, carries %q", o.Reason, o.Seats, o.Scores, o.Totals, o.Places, o.Result.NextDealer, o.Carried)
 	for i, set := range []bool{o.Cut, o.Reused, o.Ranked, o.Conceded, o.Over} {
@@ -102,6 +115,10 @@ func TestEnd(t *testing.T) {
 		{three, hand{result: game.Result{Scores: []int64{1, 1, -2}, TimedOut: true, Forfeited: []int{2}}, conclusion: &game.Conclusion{EndsRound: true}}, Cause{},
 			`forfeit [2]: [1 1 -2], totals [1 1 -2], places [1 1 3], dealer 0, carries "1", over`},
 		{with(fined), scored(-6, 3, 3), resignation, `resignation [0]: [0 0 0], totals [0 0 0], places [3 1 2], dealer 0, carries "1", cut, ranked, conceded, over`},
+		{with(func(r *Round) { fined(r); r.Ranking = nil }), scored(-6, 3, 3), resignation,
+			`resignation [0]: [0 0 0], totals [0 0 0], places [3 1 1], dealer 0, carries "1", cut, conceded, over`},
+		{with(resigns), scored(-6, 3, 3), Cause{Reason: game.ByResignation}, // the deal has decided the hand of an older table
+			`resignation []: [-6 3 3], totals [-6 3 3], places [3 1 1], dealer 0, carries "", conceded, over`},
 		{with(fined), scored(-6, 3, 3), Cause{}, `result []: [-6 3 3], totals [-6 3 3], places [3 1 1], dealer 0, carries ""`},
 		{with(func(r *Round) { fined(r); r.Seats[1].Resigned = 2 }), scored(-6, 3, 3), resignation,
 			`resignation [0]: [0 0 0], totals [0 0 0], places [3 2 1], dealer 0, carries "1", cut, conceded, over`},
