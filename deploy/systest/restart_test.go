@@ -14,6 +14,7 @@ import (
 	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/edge"
+	"teahouse/pkg/client"
 )
 
 // TestRestart restarts a gateway ten times in a row under clients who are in the midst of their messages. None is closed, nothing is lost or comes twice, and each process
@@ -63,10 +64,28 @@ func TestRestartWithoutPassingOn(t *testing.T) {
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, Engine: edge.EngineStd, Drain: cluster.MaxDrain, State: state})
 	crowd := startLeisurely(t, state)
+	now, err := c.State(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	player, err := client.Dial(t.Context(), client.Config{Addr: now.Address})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer player.Close()
 	if err := c.Restart(t.Context(), "gateway-1"); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "all clients to come", func() bool { return gatewayStatus(t, c, "gateway-1").Clients.Sessions >= 40 })
+	eventually(t, "the old process's close reasons", func() bool { return gatewayStatus(t, c, "gateway-1").Access.Closed["drained"] > 40 })
+	eventually(t, "the player's connections from both processes", func() bool {
+		w, err := operate(t, now).Why(t.Context(), player.Player())
+		if err != nil {
+			return false
+		}
+		recent := w.Connections.Recent
+		return len(recent) == 2 && recent[0].Closed.IsZero() && recent[1].Reason == "drained"
+	})
 	crowd.plays(t)
 	if sum := crowd.audited(t); sum.Disconnects != 0 || sum.Departures < 40 {
 		t.Errorf("%d disconnects, %d have changed as planned", sum.Disconnects, sum.Departures)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/gateway/certs"
 	"teahouse/gateway/front"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/peer"
@@ -152,5 +153,12 @@ func TestGatewayWithoutTLSComparesOnlyRoom(t *testing.T) {
 		if e.roomElsewhere.Load() != want || e.flags.Load() != 0 {
 			t.Errorf("a peer with %q: room elsewhere is %v, %q", accepting, e.roomElsewhere.Load(), e.flags.Load().Reasons())
 		}
+	}
+}
+
+func TestGatewayThatAwaitsItsFirstCertificateHasNoExpiry(t *testing.T) {
+	e := Edge{cfg: Config{TLS: new(certs.Keeper)}}
+	if until := e.certificateExpiry(); !until.IsZero() {
+		t.Error(until)
 	}
 }
