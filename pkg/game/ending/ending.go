@@ -158,12 +158,23 @@ func (r Round) equalScores() []int64 {
 	return make([]int64, len(r.Seats))
 }
 
+// scoresAgainst scores a hand that some seats have given up. One that has already paid its fine neither pays nor receives.
 func (r Round) scoresAgainst(seats []int) []int64 {
-	lost := make([]bool, len(r.Seats))
-	for _, seat := range seats {
-		lost[seat] = true
+	var scored []int
+	var lost []bool
+	for seat, s := range r.Seats {
+		gaveUp := slices.Contains(seats, seat)
+		if gaveUp && s.Fined && r.Scoring == game.ZeroSum {
+			continue
+		}
+		scored = append(scored, seat)
+		lost = append(lost, gaveUp)
 	}
-	return r.Scoring.Forfeit(lost, max(r.Penalty, 1))
+	scores := make([]int64, len(r.Seats))
+	for i, score := range r.Scoring.Forfeit(lost, max(r.Penalty, 1)) {
+		scores[scored[i]] = score
+	}
+	return scores
 }
 
 // ask lets the rules decide the carried value, the end of the round and the places.

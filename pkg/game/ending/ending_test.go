@@ -67,6 +67,14 @@ func TestEachResignedSeatGetsItsOwnFine(t *testing.T) {
 	}
 }
 
+func TestFinedSeatDoesNotPayForAnotherResignation(t *testing.T) {
+	r := Round{Scoring: game.ZeroSum, Seats: []Seat{{Resigned: 1, Fined: true}, {Resigned: 2}, {}}}
+	o, err := r.End(hand{}, Cause{game.ByResignation, []int{0, 1}})
+	if want := []int64{0, -1, 1}; err != nil || !slices.Equal(o.Scores, want) {
+		t.Errorf("scores %v, %v; want %v", o.Scores, err, want)
+	}
+}
+
 func describe(o Outcome) string {
 	text := fmt.Sprintf("%s %v: %v, totals %v, places %v, dealer %d, carries %q", o.Reason, o.Seats, o.Scores, o.Totals, o.Places, o.Result.NextDealer, o.Carried)
 	for i, set := range []bool{o.Cut, o.Reused, o.Ranked, o.Conceded, o.Over} {
