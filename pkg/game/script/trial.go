@@ -66,8 +66,11 @@ func (h *Hand) Check(table string) Trial {
 		}
 		finding := r.checkFrame(&now)
 		for seat := range now.Seats {
-			if Playable(finding) {
-				finding = cmp.Or(r.checkMoves(&now, seat, tryMove), finding)
+			if !Playable(finding) {
+				break
+			}
+			if err := r.checkMoves(&now, seat, tryMove); finding == nil || !Playable(err) {
+				finding = err
 			}
 		}
 		return finding
