@@ -122,7 +122,14 @@ func parse(text string) (a address, err error) {
 }
 
 // handshakeWithin bounds the TLS handshake and the WebSocket upgrade together. The kernel of a frozen gateway still accepts connections.
-const handshakeWithin = 5 * time.Second
+// The limit is a quarter of the time until ctx's deadline, and at least 5 s.
+func handshakeWithin(ctx context.Context) time.Duration {
+	const least = 5 * time.Second
+	if deadline, ok := ctx.Deadline(); ok {
+		return max(least, time.Until(deadline)/4)
+	}
+	return least
+}
 
 // Dial connects to the next address. ctx bounds that only.
 func (d *Dialer) Dial(ctx context.Context) (net.Conn, error) {
@@ -132,7 +139,7 @@ func (d *Dialer) Dial(ctx context.Context) (net.Conn, error) {
 		return nil, err
 	}
 	defer context.AfterFunc(ctx, func() { tcp.Close() })()
-	tcp.SetDeadline(time.Now().Add(handshakeWithin))
+	tcp.SetDeadline(time.Now().Add(handshakeWithin(ctx)))
 	conn, err := a.open(ctx, tcp)
 	if err != nil {
 		tcp.Close()

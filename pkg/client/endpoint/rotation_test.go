@@ -96,3 +96,17 @@ func TestRotationForgetsTheOldestAddress(t *testing.T) {
 		t.Errorf("it remembers %v", r.used)
 	}
 }
+
+func TestHandshakeTimeoutGrowsWithTheDeadline(t *testing.T) {
+	for timeout, want := range map[time.Duration]time.Duration{8: 5, 20: 5, 60: 15} {
+		synctest.Test(t, func(t *testing.T) {
+			d, _ := named(t, "wss://play.test", func() []string { return nil })
+			ctx, cancel := context.WithTimeout(t.Context(), timeout*time.Second)
+			defer cancel()
+			begun := time.Now()
+			if _, err := d.Dial(ctx); err == nil || time.Since(begun) != want*time.Second {
+				t.Errorf("with %d s: %v after %v", timeout, err, time.Since(begun))
+			}
+		})
+	}
+}
