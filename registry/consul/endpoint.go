@@ -14,7 +14,8 @@ import (
 
 const (
 	endpointRole = "clients"
-	// deniedPause keeps a token without the permission from filling the agent's log.
+	// deniedPause keeps a token without the permission from filling the agent's log. It does not apply once the address has been
+	// published: a denial during a token rotation must not let the check expire.
 	deniedPause = time.Minute
 )
 
@@ -32,7 +33,9 @@ func (r *Registry) Publish(ctx context.Context, gateway string, listen netip.Add
 		pause := r.cfg.TTL / 5
 		err := e.update(ctx, unready())
 		if isDenied(err) { // the gateway's own registration reports any other failure
-			pause = deniedPause
+			if !e.published {
+				pause = deniedPause
+			}
 			if !warned {
 				r.log.Warn("client address not published in Consul: the token lacks service:write; the cluster is not affected", "service", r.service(endpointRole))
 			}
@@ -50,6 +53,7 @@ type endpoint struct {
 	id, gateway string
 	listen      netip.AddrPort
 
+	published  bool // at any time
 	registered bool
 	token      string // of the last registration; see registration.keep
 }
@@ -67,7 +71,7 @@ func (e *endpoint) update(ctx context.Context, unready string) error {
 		if err := e.register(ctx, status); err != nil {
 			return err
 		}
-		e.token = token
+		e.token, e.published = token, true
 	}
 	err := r.client.Agent().UpdateTTLOpts(checkID(e.id), unready, status, new(api.QueryOptions).WithContext(ctx))
 	e.registered = err == nil

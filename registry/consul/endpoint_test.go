@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"net/netip"
 	"os"
 	"os/exec"
@@ -144,4 +146,31 @@ func TestPublish(t *testing.T) {
 	_, err = narrow.Register(t.Context(), registry.Instance{ID: "gateway-1", Name: "gateway-1", Role: registry.RoleGateway})
 	a.must(err)
 	a.lists("teahouse-b-gateway", "127.0.0.1:0 passing")
+}
+
+func TestPublishRetriesSoonAfterATransientDenial(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second) // less than the pause for a token that never worked
+	defer cancel()
+	var updates atomic.Int32
+	agent := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasPrefix(r.URL.Path, "/v1/agent/check/update/") {
+			return
+		}
+		switch updates.Add(1) {
+		case 2:
+			http.Error(w, "ACL not found", http.StatusForbidden)
+		case 3:
+			cancel()
+		}
+	}))
+	defer agent.Close()
+	r, err := consul.New(consul.Config{Addr: agent.URL, TTL: 500 * time.Millisecond})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Close()
+	r.Publish(ctx, "gateway-1", netip.MustParseAddrPort("127.0.0.1:7700"), func() string { return "" })
+	if updates.Load() < 3 {
+		t.Error("the check was not updated after the denial")
+	}
 }
