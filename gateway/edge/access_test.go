@@ -247,7 +247,8 @@ func TestAccessLogWithoutLogin(t *testing.T) {
 	exchange(g, "", "unknown gateway handshake_timeout")
 
 	g = startLogged(t, Config{TLSOnly: true})
-	exchange(g, get+"\r\n", "http gateway protocol_error")
+	exchange(g, get+"\r\n", "http gateway http_done")
+	exchange(g, "POST / HTTP/1.0\r\n\r\n", "http gateway protocol_error")
 	exchange(g, check, "http gateway health_check")
 
 	g = startLogged(t, Config{MaxUnread: 1})

@@ -67,6 +67,12 @@ func TestChecksPassACrowdOfRefusedClients(t *testing.T) {
 	})
 }
 
+func inReserve(d *Door) int {
+	d.reserve.mu.Lock()
+	defer d.reserve.mu.Unlock()
+	return len(d.reserve.files)
+}
+
 func TestSpentReserveRefusesClientsUntilRefilled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, connect := pipeDoor(t, Config{MaxConns: 10})
@@ -74,13 +80,13 @@ func TestSpentReserveRefusesClientsUntilRefilled(t *testing.T) {
 		for path, status := range map[string]string{"/livez": "200", "/servez": "503", "/acceptz": "404", "/ws": "503"} {
 			expectStatus(t, connect("GET "+path+" HTTP/1.0\r\n\r\n"), status)
 		}
-		if held := len(d.reserve.files); held != 0 {
+		if held := inReserve(d); held != 0 {
 			t.Errorf("%d descriptors were not released", held)
 		}
 		time.Sleep(reserveEvery)
 		synctest.Wait()
 		connect("\x00")
-		if held := len(d.reserve.files); held != reserved || d.Availability() != 0 || d.Stats().Conns != 1 {
+		if held := inReserve(d); held != reserved || d.Availability() != 0 || d.Stats().Conns != 1 {
 			t.Errorf("%d descriptors in reserve, %q, %+v", held, d.Availability().Reasons(), d.Stats())
 		}
 	})

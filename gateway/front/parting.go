@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"time"
 
+	"teahouse/gateway/internal/access"
 	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/wire"
@@ -98,6 +99,7 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	if !reads || r.Host == "" {
 		return parting(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https."))
 	}
+	defer visit.record.End(access.Cause{Reason: access.HTTPDone})
 	challenge := d.cfg.Authority(r)
 	conn.SetDeadline(time.Now().Add(telling)) // Authority may have waited for the nodes
 	if challenge != nil {

@@ -2,8 +2,10 @@ package availability
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
+	"testing/iotest"
 )
 
 func TestWhichChecksAConditionFails(t *testing.T) {
@@ -40,4 +42,22 @@ func TestReadRequest(t *testing.T) {
 			t.Errorf("%q: %q, %v", request, got.Path, ok)
 		}
 	}
+}
+
+func FuzzReadRequest(f *testing.F) {
+	for _, seed := range []string{"GET /livez", "HEAD /acceptz", "GET /readyz?x", "GET /servez/", "POST /livez", ""} {
+		f.Add(seed)
+	}
+	checks := regexp.MustCompile(`^(GET|HEAD) (/(?:live|ready|serve|accept)z)[ ?]`)
+	f.Fuzz(func(t *testing.T, start string) {
+		request := start + " HTTP/1.1"
+		want := checks.FindStringSubmatch(request)
+		check, method, ok := ReadRequest(iotest.OneByteReader(strings.NewReader(request)))
+		if ok != (want != nil) {
+			t.Fatalf("%q: taken for a check: %v", request, ok)
+		}
+		if ok && method+check.Path != want[1]+want[2] {
+			t.Errorf("%q: read as %s %s", request, method, check.Path)
+		}
+	})
 }
