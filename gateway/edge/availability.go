@@ -15,7 +15,7 @@ import (
 
 // Keys of a gateway's registry entry. Release 0.6.0 writes neither.
 const (
-	metaAccepting   = "accepting"   // "true" or "false"
+	metaAccepting   = "accepting"   // see accepting; package reach reads it too
 	metaCertificate = "certificate" // when the first public certificate expires, in Unix seconds
 )
 
@@ -67,11 +67,20 @@ func (e *Edge) divert(groups []game.GroupID, newcomers bool) {
 func (e *Edge) advertise() map[string]string {
 	// An election must not cause a write to the registry. Package reach reports the groups that stay unreachable.
 	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)
-	meta := map[string]string{metaAccepting: strconv.FormatBool(availability.Accepting.Failures(lasting) == 0)}
+	meta := map[string]string{metaAccepting: accepting(lasting, e.drain.Order().GetForced())}
 	if until := e.certificateExpiry(); !until.IsZero() {
 		meta[metaCertificate] = strconv.FormatInt(until.Unix(), 10)
 	}
 	return meta
+}
+
+// accepting returns "true", "false", or "standby" for a gateway that suspends its drain if the others refuse clients.
+func accepting(state availability.State, forcedDrain bool) string {
+	failures := availability.Accepting.Failures(state)
+	if failures == availability.Drained && !forcedDrain {
+		return "standby"
+	}
+	return strconv.FormatBool(failures == 0)
 }
 
 // compare implements reach.Config.Peers.

@@ -14,10 +14,13 @@ import (
 
 	"teahouse/gateway/certs"
 	"teahouse/gateway/front"
+	"teahouse/gateway/internal/availability"
 	"teahouse/gateway/limit"
 	"teahouse/pkg/peer"
 	"teahouse/pkg/peer/peertest"
 	"teahouse/pkg/status"
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
 	"teahouse/registry"
 )
 
@@ -120,6 +123,23 @@ func TestLeavingGatewayAnswersItsProxyWhileItHasClients(t *testing.T) {
 	stop()
 	receive(t, reg.left)
 	awaitChecks(t, e.Addr(), header, "[200 503 503 404]")
+
+	newcomer := must(net.Dial("tcp", e.Addr()))
+	defer newcomer.Close()
+	io.WriteString(newcomer, header)
+	newcomer.Write(must(wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})))
+	got := must(wire.ParseEnvelope(must(wire.NewReader(newcomer, 1<<10, 1<<10).Next())))
+	if bye := got.GetBye(); bye.GetCode() != wirepb.Code_SHUTTING_DOWN || !bye.GetReconnect() {
+		t.Errorf("a new client got %v", got)
+	}
+}
+
+func TestOnlyADrainThatCanBeSuspendedIsStandby(t *testing.T) {
+	const drained = availability.Drained
+	got := []string{accepting(0, false), accepting(drained, false), accepting(drained, true), accepting(drained|availability.Full, false)}
+	if fmt.Sprint(got) != "[true standby false false]" {
+		t.Error(got)
+	}
 }
 
 func TestExpiredCertificateCountsOnlyBesideAValidOne(t *testing.T) {

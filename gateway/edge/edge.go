@@ -77,6 +77,7 @@ type Edge struct {
 
 	readiness     readiness
 	flags         availability.Flags // the conditions that neither readiness nor door tracks
+	checksOnly    atomic.Bool        // the gateway is shutting down, and listens only for health checks
 	roomElsewhere atomic.Bool        // another gateway accepts new clients
 }
 
@@ -193,7 +194,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	e.hub, err = session.NewHub(session.Config{
 		Gateway: who, Verifier: cfg.Verifier.For(cfg.Transport.Self().Cluster), Keys: cfg.Verifier.IDs, Limits: cfg.Limits,
 		Calls: cfg.Calls, Frames: cfg.Frames, MaxOutbound: cfg.MaxOutbound, Loops: e.loop, Framer: websocket.Restore, Nodes: late, Logger: cfg.Logger,
-		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.drained,
+		VerifyWorkers: max(1, runtime.GOMAXPROCS(0)/2), Drained: e.refusesClients,
 	}, gated)
 	if err != nil {
 		return nil, err

@@ -29,6 +29,11 @@ func (e *Edge) newDrain() *load.Drain {
 
 func (e *Edge) drained() bool { return e.drain.InEffect() }
 
+// refusesClients implements session.Config.Drained.
+func (e *Edge) refusesClients() bool { return e.checksOnly.Load() || e.drained() }
+
+func (e *Edge) advise(advice *linkpb.LoadReply) { e.drain.Advise(advice, e.door.Stats().Conns) }
+
 // currentLoad is what the gateway reports to the nodes.
 func (e *Edge) currentLoad() *linkpb.Load {
 	door, failures := e.door.Stats(), availability.Accepting.Failures(e.door.Availability())

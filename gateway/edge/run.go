@@ -77,7 +77,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	}
 	reporting, stopReporting := context.WithCancelCause(inner)
 	defer stopReporting(nil)
-	background.Go(func() { load.Report(reporting, e.up, e.currentLoad, e.drain.Advise) })
+	background.Go(func() { load.Report(reporting, e.up, e.currentLoad, e.advise) })
 	vacant := make(chan struct{}) // nobody is let in any more, and all have gone
 	background.Go(func() {
 		defer close(vacant)
@@ -146,6 +146,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	// Network first: no new clients, then the farewell, and the links last, because they carry the
 	// news of who has left to the tables.
 	if next == nil && !e.cfg.ReusePort && e.door.Watched() {
+		e.checksOnly.Store(true)
 		background.Go(func() { e.closeWhenVacant(taking) })
 	} else {
 		e.ln.Close()

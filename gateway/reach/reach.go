@@ -36,6 +36,10 @@ const (
 	none, all = "none", "all"
 )
 
+// acceptingKey is part of Config.Meta. A gateway that sets it to "false" takes no clients, so none are diverted to it. Once it takes
+// them again, divertAfter starts anew, which keeps a briefly free slot from causing a diversion. Release 0.6.0 lacks the key.
+const acceptingKey = "accepting"
+
 // Config configures Register. Stalled, Meta and Peers are optional.
 type Config struct {
 	Registry registry.Registry
@@ -82,7 +86,7 @@ type entry struct {
 	registration registry.Registration
 	told         map[string]string
 	peers        []registry.Instance // the other gateways
-	others       []string            // their words
+	others       []string            // the words of those that take clients
 	lacks, alone streaks             // groups that this gateway does not reach; those of them that another one does
 }
 
@@ -108,8 +112,11 @@ func (e *entry) run(ctx context.Context, snapshots <-chan registry.Snapshot) {
 			}
 			e.peers, e.others = nil, nil
 			for _, i := range s.Instances {
-				if i.Name != e.cfg.Instance.Name {
-					e.peers = append(e.peers, i)
+				if i.Name == e.cfg.Instance.Name {
+					continue
+				}
+				e.peers = append(e.peers, i)
+				if i.Meta[acceptingKey] != "false" {
 					e.others = append(e.others, i.Meta[metaKey])
 				}
 			}

@@ -111,3 +111,28 @@ func TestWhoIsDiverted(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyPeersThatTakeClientsCount(t *testing.T) {
+	const stays, diverts = "[] false", "[1] true"
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{entries: map[string]registry.Instance{}, diverted: map[string]string{}, unreached: map[string][]game.GroupID{"a": {1}}}
+		w.start(t, "a")
+		for i, step := range []struct {
+			accepting string
+			seconds   time.Duration
+			want      string
+		}{
+			{"false", 60, stays}, {"true", 4, stays}, {"false", 1, stays}, {"true", 4, stays}, {"true", 2, diverts},
+			{"false", 1, stays}, {"", 6, diverts}, {"standby", 6, diverts},
+		} {
+			w.Register(t.Context(), registry.Instance{ID: "b", Name: "b", Meta: map[string]string{metaKey: none, "accepting": step.accepting}})
+			time.Sleep(step.seconds * time.Second)
+			synctest.Wait()
+			w.mu.Lock()
+			if got := w.diverted["a"]; got != step.want {
+				t.Errorf("step %d: %s, want %s", i, got, step.want)
+			}
+			w.mu.Unlock()
+		}
+	})
+}

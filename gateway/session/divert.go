@@ -9,17 +9,27 @@ import (
 
 const tryAnother = "this gateway cannot reach the nodes: connect to another one"
 
-// Divert sends the clients away who need one of these groups, which another gateway reaches: those at its tables, and for the
-// coordinator those at none. Until the next call, newcomers says whether the same is told to whoever connects.
+// Divert disconnects the clients that need one of these groups, which another gateway reaches: those at its tables, and for the
+// coordinator those at none. Until the next call, newcomers says whether new clients are refused too.
 func (h *Hub) Divert(groups []game.GroupID, newcomers bool) {
 	h.diverting.Store(newcomers)
 	if len(groups) == 0 {
+		h.forgetDiverted()
 		return
 	}
 	all := h.all()
 	h.sent.Store(int64(len(all)))
 	for _, s := range all {
 		s.divert(groups)
+	}
+}
+
+// forgetDiverted keeps a finished diversion from lengthening the retry delay of later refusals. The count of Drain stays.
+func (h *Hub) forgetDiverted() {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	if !h.draining {
+		h.sent.Store(0)
 	}
 }
 

@@ -31,3 +31,14 @@ func TestDivert(t *testing.T) {
 	d.hub.Divert(nil, false)
 	d.client().hello()
 }
+
+func TestFinishedDiversionDoesNotDelayRefusedClients(t *testing.T) {
+	d := newTestHub(t, func(c *Config) { c.Drained = func() bool { return true } }).listen()
+	d.hub.sent.Store(1e9)
+	d.hub.Divert(nil, false)
+	c := d.client()
+	c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})
+	if bye := c.next().GetBye(); bye.GetCode() != wirepb.Code_SHUTTING_DOWN || bye.GetAfterMs() > 500 {
+		t.Errorf("got %v", bye)
+	}
+}

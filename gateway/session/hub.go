@@ -85,7 +85,7 @@ type Config struct {
 	Framer func(state []byte) (wire.Framer, error)
 	// Nodes are told who is here, and tell these what concerns them beside tables and queues. Default: nobody is told anything.
 	Nodes Nodes
-	// Drained reports whether an operator has taken the gateway out of service, so that it refuses new clients. May be nil.
+	// Drained reports whether the gateway is out of service, so that it refuses new clients. May be nil.
 	Drained func() bool
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time

@@ -18,8 +18,8 @@ type Clients interface {
 	StopShedding()
 }
 
-// Drain moves the clients of a drained gateway to the others. Unless it is forced, it is suspended while no other gateway has room.
-// Set the exported fields before the first call.
+// Drain moves the clients of a drained gateway to the others. Unless it is forced, it is suspended when no other gateway has room,
+// until they have room for all its clients. Set the exported fields before the first call.
 type Drain struct {
 	Order   func() *linkpb.DrainedGateway // this gateway's entry in the member list, or nil
 	Clients Clients
@@ -47,13 +47,17 @@ func (d *Drain) InEffect() bool {
 // Suspended reports whether the gateway serves although it is drained. It may be called from any goroutine.
 func (d *Drain) Suspended() bool { return d.suspended.Load() }
 
-// Advise takes the drain one step further with the answer to a load report.
-func (d *Drain) Advise(advice *linkpb.LoadReply) {
+// Advise takes the drain one step further with the answer to a load report and this gateway's number of clients.
+func (d *Drain) Advise(advice *linkpb.LoadReply, clients int) {
 	room := int(advice.Room)
 	if d.Order().GetForced() {
 		room = math.MaxInt32
 	}
-	hasRoom := room > 0 || !advice.Drained
+	needed := 1
+	if d.suspended.Load() {
+		needed = max(1, clients) // with less, the drain would fill the others and be suspended again
+	}
+	hasRoom := room >= needed || !advice.Drained
 	suspend := !hasRoom && !d.hadRoom // one late report of another gateway must not flap the balancers
 	d.hadRoom = hasRoom
 	wasSuspended := d.suspended.Swap(suspend)

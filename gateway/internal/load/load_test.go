@@ -41,14 +41,18 @@ func TestDrain(t *testing.T) {
 			{plain, 400, 100, true, "150 into 400"},
 			{plain, 0, 0, true, ""}, // the others die
 			{plain, 0, 0, false, "stop"},
+			{plain, 1, 0, false, ""}, // too little for its 9 clients
+			{plain, 8, 0, false, ""},
 			{plain, 9, 0, true, ""},
-			{forced, 0, 0, true, ""},
-			{forced, 0, 0, true, "500 into 2147483647"},
+			{plain, 1, 0, true, ""}, // a running drain uses any room
+			{plain, 1, 0, true, "500 into 1"},
+			{forced, 0, 0, true, "250 into 2147483647"},
+			{forced, 0, 0, true, "250 into 2147483647"},
 			{nil, 0, 0, false, "stop"},
 		} {
 			hub.did = ""
 			d.Order = func() *linkpb.DrainedGateway { return step.order }
-			d.Advise(&linkpb.LoadReply{Drained: step.order != nil, Room: step.room, Waiting: step.waiting})
+			d.Advise(&linkpb.LoadReply{Drained: step.order != nil, Room: step.room, Waiting: step.waiting}, 9)
 			if d.InEffect() != step.inEffect || hub.did != step.does {
 				t.Errorf("step %d: in effect %v, did %q", i, d.InEffect(), hub.did)
 			}
