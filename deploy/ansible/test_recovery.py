@@ -148,6 +148,10 @@ class RestoreCluster(Restore):
         load_backup.load(self.plan())
         self.assertEqual(self.steps, ["save", "load", "accounts", "renew"])
         self.assertTrue((self.home / "accounts/service.dsn").exists())
+        self.write("admin.dsn", b"mysql://boss:tea@10.0.0.9/other")  # which nodes may be using
+        self.steps = []
+        load_backup.load(self.plan())
+        self.assertEqual(self.steps[:3], ["save", "renew", "load"])
 
     def test_accounts_follow_the_database(self):
         self.occupy()
@@ -195,6 +199,14 @@ class Recover(Case):
         self.write("keys/authority.pem", CA.encode())
         self.changes()
         self.assertEqual(self.recover()["machines"], {})
+
+    def test_old_ca_is_trusted_until_the_last_step(self):
+        steps = self.recover()["machines"]["node-2"]
+        self.write("keys/next/both.crt", b"both")
+        for name in ("node-2", "gateway-2", "operator"):
+            self.write(f"keys/next/certs/{name}/ca.crt", b"new")
+        for step, want in [("trust_both", b"both"), ("trust_new", b"new")]:
+            self.assertEqual([files.File(**file).content() for file in steps[step]], [want] * 3)
 
     def test_inventory_must_be_complete(self):
         with mock.patch.dict(self.shared, settings={}, firewall_rules=[]):
