@@ -23,6 +23,7 @@ var calendars = []string{
 	"node/internal/admin/banmatches.go", "node/internal/matches/talk.go", "node/table/missed.go",
 	"node/internal/restore/restore.go", "node/shard/restore.go", "node/internal/idp/traits.go", "pkg/gormstore/stamp.go", "node/host/carryover.go",
 	"node/internal/admin/moderation.go", "pkg/gormstore/cases.go", "pkg/gormstore/search.go",
+	"gateway/edge/availability.go", "gateway/internal/access/conn.go",
 	"gateway/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/account/account.go", "node/archive/links.go", "node/buckets/content.go", "node/chat/chat.go", "node/coordinator/matches.go", "node/coordinator/members.go", "node/daily/daily.go", "node/coordinator/operate.go", "node/internal/admin/audit.go", "node/internal/admin/data.go", "node/host/connect.go",
 	"node/internal/membership/serve.go", "node/people/news.go", "node/people/people.go", "node/rank/periods.go", "node/rank/rank.go", "node/shard/talk.go", "node/shard/cheer.go", "node/coordinator/roomtalk.go", "node/shard/settlement.go",
