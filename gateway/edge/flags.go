@@ -80,7 +80,7 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&f.tls.Tickets, "tls-tickets", "", "`FILE` with TLS session ticket keys shared by all gateways, created with: teahouse-local tickets (default: keys private to this process)")
 	fs.StringVar(&f.tls.Clients, "tls-client-ca", "", "`FILE` with the CA certificates that verify client certificates")
 	fs.BoolVar(&f.tls.Required, "tls-client-required", false, "reject clients without a valid certificate")
-	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "reject clear-text clients and redirect browsers to https; /livez and /readyz still answer")
+	fs.BoolVar(&f.cfg.TLSOnly, "tls-only", false, "reject clear-text clients and redirect browsers to https; /livez, /readyz, /servez and /acceptz still answer")
 	fs.Var((*networks)(&f.cfg.Proxies), "proxy-from", "`NETWORK` of TCP proxies that start each connection with a PROXY protocol header (version 1 or 2); limits apply to the client address in it; may be repeated")
 	fs.Var((*networks)(&f.cfg.TrustedProxies), "trusted-proxy", "`NETWORK` of HTTP reverse proxies, such as nginx, whose X-Forwarded-For, -Proto and -Host or Forwarded headers are believed; limits apply to the client address in them; may be repeated")
 	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")

@@ -92,8 +92,8 @@ func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time
 	}
 }
 
-// identify goes through what may stand before a client's own bytes, a proxy's header and TLS, to the connection that he
-// means. On an error it returns what he can still be told by.
+// identify handles an optional PROXY header and TLS handshake, and returns the client's protocol and connection. On an error
+// it returns the connection on which to send the refusal.
 func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks protocol, conn net.Conn, err error) {
 	speaks, conn, err = hear(raw)
 	if err == nil && visit.proxy {
@@ -129,6 +129,9 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 	}
 	if speaks == isFrames || speaks == isHTTP && d.cfg.HTTP != nil {
 		return speaks, conn, nil
+	}
+	if speaks == isProxy || speaks == isProxyV1 {
+		d.noteUnlistedProxy(addressOf(raw.RemoteAddr()))
 	}
 	return speaks, conn, misunderstood(speaks)
 }

@@ -94,6 +94,7 @@ type Door struct {
 	stats        Stats
 	shared       sharedAddress
 	watchedUntil time.Time // see Watched
+	proxyWarned  time.Time // see noteUnlistedProxy
 }
 
 // Stats counts who came, and why who was refused. An address is that of one home, see package limit.

@@ -136,7 +136,7 @@ func (e *entry) look(ctx context.Context) {
 	}))
 	diverted := e.alone.atLeast(divertAfter)
 	if len(diverted) > 0 {
-		e.cfg.Logger.Warn("diverting clients to other gateways because this one cannot reach some leaders; check its network path to the nodes", "groups", diverted)
+		e.cfg.Logger.Warn("diverting clients to other gateways because this one cannot reach some leaders; check its network path to the nodes, and whether its cluster certificate is revoked or expired", "groups", diverted)
 	}
 	e.cfg.Divert(diverted, slices.ContainsFunc(e.others, func(word string) bool { return e.surpassedBy(word, diverted) }))
 

@@ -2,6 +2,9 @@ package consul_test
 
 import (
 	"errors"
+	"log/slog"
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,7 +48,10 @@ func testOmitted(t *testing.T, addr string) {
 	operator, err := api.NewClient(&api.Config{Address: addr})
 	must(err)
 	agent := operator.Agent()
-	reg, err := consul.New(consul.Config{Addr: addr, Cluster: "omitted", TTL: time.Second, Wait: time.Second})
+	log, err := os.CreateTemp(t.TempDir(), "log")
+	must(err)
+	defer log.Close()
+	reg, err := consul.New(consul.Config{Addr: addr, Cluster: "omitted", Logger: slog.New(slog.NewTextHandler(log, nil)), TTL: time.Second, Wait: time.Second})
 	must(err)
 	defer reg.Close()
 	_, err = reg.Register(t.Context(), registry.Instance{ID: "n1", Name: "n1", Role: registry.RoleNode})
@@ -76,6 +82,11 @@ func testOmitted(t *testing.T, addr string) {
 	await("maintenance", 0)
 	must(agent.DisableServiceMaintenance("omitted.n1"))
 	await("", 1)
+	logged, err := os.ReadFile(log.Name())
+	must(err)
+	if !strings.Contains(string(logged), "service_id=omitted.n1") {
+		t.Errorf("the log lacks the service id:\n%s", logged)
+	}
 
 	must(agent.CheckRegister(&api.AgentCheckRegistration{Name: "disk", AgentServiceCheck: api.AgentServiceCheck{TTL: "1h", Status: api.HealthWarning}}))
 	await("unhealthy", 0)

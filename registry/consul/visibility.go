@@ -38,7 +38,7 @@ func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
 	case filtered:
 		log.Warn("Consul ACLs hide instances from this process; give the token service:read for this service and node:read for all nodes")
 	case found == maintenance:
-		log.Warn("Consul maintenance mode is on for this process or its machine; it keeps serving and is not drained, but new processes cannot discover it until consul maint -disable", "instance", own.instance)
+		log.Warn("Consul maintenance mode is on for this process or its machine; it keeps serving and is not drained, but new processes cannot discover it until consul maint -disable", "instance", own.instance, "service_id", own.serviceID)
 	case found == failingCheck:
 		log.Warn("a Consul health check fails for this process or its machine; it keeps serving, but new processes cannot discover it", "instance", own.instance, "check", own.check)
 	default:
@@ -48,9 +48,10 @@ func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
 
 // standing says why an instance is left out of snapshots. The zero value means that it is listed.
 type standing struct {
-	problem  problem
-	instance string
-	check    string // with failingCheck
+	problem   problem
+	instance  string
+	check     string // with failingCheck
+	serviceID string // with maintenance: the argument of `consul maint -service`
 }
 
 // ownStanding returns the standing of this process's instance of the service. The catalog lags behind the agent, so anything but
@@ -68,7 +69,7 @@ func (r *Registry) ownStanding(service string, entries []*api.ServiceEntry) stan
 		switch {
 		case slices.ContainsFunc(own, func(e *api.ServiceEntry) bool { return failing(e) == nil }):
 		case slices.ContainsFunc(own, func(e *api.ServiceEntry) bool { return e.Checks.AggregatedStatus() == api.HealthMaint }):
-			return standing{problem: maintenance, instance: id}
+			return standing{problem: maintenance, instance: id, serviceID: g.service.ID}
 		case since == nil || time.Since(*since) <= 2*r.cfg.TTL:
 		case len(own) == 0:
 			return standing{problem: filteredOut, instance: id}

@@ -274,7 +274,7 @@ def changes(cluster: Cluster) -> Plan:
 
     summary = [line for name, plan in plans.items() for line in describe(name, plan)]
     withheld = [
-        f"{m.name}: does not serve {domain}; add its address record, or set teahouse_port: 443"
+        f"{m.name}: does not serve {domain}; set teahouse_port: 443, rerun, then add its record"
         for m in cluster.staying
         for domain in m.named_domains
         if cluster.withholds(domain, m)
