@@ -12,6 +12,7 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/latency"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -51,6 +52,9 @@ func (c *Coordinator) shown(now time.Time) *shown {
 	o.list = sync.OnceValues(func() ([]byte, error) {
 		list := o.Reply()
 		for _, q := range slices.Concat(list.Queues, list.Correspondence) {
+			if c.cfg.alwaysSeatsUnratedBots(q) && c.allows(versions.FairResults) {
+				q.Rated = false
+			}
 			for _, m := range q.Modes {
 				if mode := c.cfg.Mode(m.Game, m.Rules); mode != m.Game {
 					m.RatingMode = mode
@@ -62,6 +66,22 @@ func (c *Coordinator) shown(now time.Time) *shown {
 	c.seen.latest.Store(o)
 	c.seen.made.Add(1)
 	return o
+}
+
+// alwaysSeatsUnratedBots reports whether every table of a queue has a bot whose game declares no strength.
+func (c Config) alwaysSeatsUnratedBots(q *wirepb.QueueInfo) bool {
+	if !q.Alone {
+		return false
+	}
+	for _, m := range q.Modes {
+		if cmp.Or(m.MinSeats, m.Seats) == 1 || !slices.Contains(c.Games, m.Game) {
+			return false
+		}
+		if policy := c.Traits(m.Game).Policy; policy != nil && len(policy.BotStrengths) > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // progress returns how far a ticket has come; nil if it has not been seen waiting.

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -217,5 +218,26 @@ func TestSettingsFollowTheLevel(t *testing.T) {
 	run()
 	if len(written) != 3 || !proto.Equal(written[1], written[2]) {
 		t.Fatalf("the next leadership: %v", written)
+	}
+}
+
+func TestQueueWithUnratedBots(t *testing.T) {
+	traits := map[string]game.Traits{"declared": {Policy: &game.Policy{BotStrengths: []game.Strength{game.Weak}}}}
+	cfg := Config{Games: []string{"declared", "random"}, Traits: func(name string) game.Traits { return traits[name] }}
+	for _, c := range []struct {
+		game           string
+		seats          uint32
+		alone, unrated bool
+	}{
+		{"random", 2, true, true},
+		{"random", 2, false, false},
+		{"random", 1, true, false},
+		{"declared", 2, true, false},
+		{"unknown", 2, true, false},
+	} {
+		q := &wirepb.QueueInfo{Alone: c.alone, Modes: []*wirepb.ModeInfo{{Game: c.game, Seats: c.seats}}}
+		if got := cfg.alwaysSeatsUnratedBots(q); got != c.unrated {
+			t.Errorf("%+v: got %t", c, got)
+		}
 	}
 }

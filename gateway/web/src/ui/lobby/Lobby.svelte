@@ -60,7 +60,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
   const picture = ({ queue, mode }: Offer) => (mode.json ? "json" : mode.game !== "mahjong" ? mode.game : queue.alone ? "practice" : mode.name);
   function says(o: Offer): string {
     if (o.queue.openToBots) return t("arenaSays");
-    return o.queue.alone ? t(newcomer && o.mode.game === "mahjong" ? "newcomerSays" : "practiceSays") : summary(o);
+    return o.queue.alone && o.queue.untimed ? t(newcomer && o.mode.game === "mahjong" ? "newcomerSays" : "practiceSays") : summary(o);
   }
 </script>
 

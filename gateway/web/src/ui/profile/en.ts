@@ -10,7 +10,7 @@ export const en = {
   stay: "Cancel",
   when: "Date",
   standing: "Your stats",
-  counted: "Practice, private and other unrated games do not count here.",
+  counted: "Practice, private rooms and unrated queues do not count here.",
   lastHands: "Recent hands",
   noHands: "No hands played yet.",
   against: "with",

@@ -10,7 +10,7 @@ export const zh = {
   stay: "取消",
   when: "时间",
   standing: "我的战绩",
-  counted: "练习、私人对局等不计等级分的对局不计入战绩。",
+  counted: "练习、私人对局和不计等级分的队列不计入战绩。",
   lastHands: "最近对局",
   noHands: "暂无对局记录。",
   against: "对手：",
