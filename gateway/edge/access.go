@@ -26,7 +26,7 @@ func (e *Edge) openRecorder() (err error) {
 	if log.File == "-" {
 		log.File, log.Out = "", os.Stdout
 	}
-	e.access, err = access.NewRecorder(e.name, log)
+	e.access, err = access.NewRecorder(e.name, log, e.cfg.Logger)
 	if err != nil {
 		return fmt.Errorf("edge: --access-log: %w", err)
 	}

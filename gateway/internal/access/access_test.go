@@ -2,9 +2,11 @@ package access
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"io"
+	"log/slog"
 	"math/rand/v2"
 	"net"
 	"net/netip"
@@ -25,7 +27,7 @@ import (
 )
 
 func newRecorder(t *testing.T, log logging.Config) *Recorder {
-	r, err := NewRecorder("g", log)
+	r, err := NewRecorder("g", log, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,6 +195,18 @@ func TestAcrossProcesses(t *testing.T) {
 		}}}
 		if got := next.Recent(7); !proto.Equal(got, want) || next.Stats().Closed["reset"] != 1 {
 			t.Errorf("got %v and %v", got, next.Stats())
+		}
+	})
+}
+
+func TestLostLinesAreWarnedOfOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		var out strings.Builder
+		warnOfLosses(ctx, func() uint64 { return 3 }, slog.New(slog.NewTextHandler(&out, nil)))
+		if strings.Count(out.String(), "WARN") != 1 || !strings.Contains(out.String(), "lost=3") {
+			t.Errorf("logged %q", &out)
 		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"strconv"
 	"sync"
+	"time"
 
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/logging"
@@ -13,10 +14,14 @@ import (
 // logBurst is the number of lines that may wait for the disk. A shutdown or a failed balancer ends all connections at once.
 const logBurst = 1 << 16
 
+// lossCheckEvery is the least time between two warnings about lost lines.
+const lossCheckEvery = 10 * time.Second
+
 // Recorder takes the closed connections of a gateway process. It is safe for concurrent use.
 type Recorder struct {
 	gateway string
-	log     *logging.Log // nil = off
+	log     *logging.Log       // nil = off
+	stop    context.CancelFunc // ends warnOfLosses
 
 	mu       sync.Mutex
 	closed   [len(reasonNames)]uint64
@@ -30,8 +35,9 @@ type Stats struct {
 	LogLinesLost uint64            `help:"Lines of the access log that were dropped because its disk or pipe was slow, full or failing."`
 }
 
-// NewRecorder returns a Recorder, which writes an access log if log has a File or an Out. The caller must Close it.
-func NewRecorder(gateway string, log logging.Config) (*Recorder, error) {
+// NewRecorder returns a Recorder, which writes an access log if log has a File or an Out, and warns logger of lost lines.
+// The caller must Close it.
+func NewRecorder(gateway string, log logging.Config, logger *slog.Logger) (*Recorder, error) {
 	r := &Recorder{gateway: gateway}
 	if log.File == "" && log.Out == nil {
 		return r, nil
@@ -39,12 +45,35 @@ func NewRecorder(gateway string, log logging.Config) (*Recorder, error) {
 	log.Burst = logBurst
 	var err error
 	r.log, err = logging.Open(log)
-	return r, err
+	if err != nil {
+		return r, err
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	r.stop = stop
+	go warnOfLosses(ctx, r.log.Lost, logger)
+	return r, nil
+}
+
+// warnOfLosses logs the growth of lost until ctx ends.
+func warnOfLosses(ctx context.Context, lost func() uint64, logger *slog.Logger) {
+	var reported uint64
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(lossCheckEvery):
+		}
+		if total := lost(); total > reported {
+			logger.Warn("the access log is losing lines", "lost", total-reported)
+			reported = total
+		}
+	}
 }
 
 // Close flushes the access log, for at most a second.
 func (r *Recorder) Close() {
 	if r.log != nil {
+		r.stop()
 		r.log.Close()
 	}
 }

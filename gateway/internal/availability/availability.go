@@ -40,7 +40,7 @@ var conditions = []struct {
 	{Isolated, "no group is reachable"},
 	{CertificateExpired, "the public certificate is expired or missing, and another gateway has a valid one"},
 	{OutOfDescriptors, "out of file descriptors"},
-	{Full, "--max-conns or --max-unread is reached"},
+	{Full, "full: --max-conns or --max-unread is reached"},
 }
 
 // Has reports whether any of the given conditions holds.

@@ -147,7 +147,11 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		gone := evicted(members, name) != "" || m.Successor != "" && replaced(members, name)
 		removesAgain := name == m.Drain && gone
 		if servers(members)[name] == "" && !removesAgain {
-			return wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(servers(members))), ", "))
+			detail := fmt.Sprintf("unknown node %q: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(servers(members))), ", "))
+			if name == m.Drain || name == m.Undrain {
+				detail += "; for a gateway, use admin gateway drain or undrain"
+			}
+			return wirepb.Code_NOT_FOUND, detail
 		}
 	}
 	if m.Successor != "" && (m.Successor == m.Drain || isDraining(members, m.Successor) || slices.Contains(silent, m.Successor)) {

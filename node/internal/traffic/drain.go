@@ -74,7 +74,7 @@ func (f fleet) without(name string) (h headroom) {
 		case g.Drained:
 			h.drains += min(1, clients)
 			h.reserved += clients
-			h.excluded = append(h.excluded, fmt.Sprintf("%s: drained, with %d clients left", g.Gateway, clients))
+			h.excluded = append(h.excluded, fmt.Sprintf("%s: drained, with %s left", g.Gateway, clientCount(g.Load.GetClients())))
 		case g.Load == nil:
 			h.excluded = append(h.excluded, g.Gateway+": no load report")
 		case g.Load.Refusal != "":
@@ -91,7 +91,7 @@ func (f fleet) without(name string) (h headroom) {
 func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
 	g := f.find(m.Gateway)
 	if g == nil {
-		return service.Refuse(wirepb.Code_NOT_FOUND, "no gateway %.64q is linked to the coordinator's leader or drained; admin gateway list shows the gateways", m.Gateway)
+		return service.Refuse(wirepb.Code_NOT_FOUND, "gateway %.64q is stopped, cannot reach the coordinator's leader, or does not exist; admin gateway list shows the running ones", m.Gateway)
 	}
 	others := f.without(m.Gateway)
 	reply := &linkpb.DrainGatewayReply{Clients: g.Load.GetClients(), Room: clamp(others.free - others.reserved)}
@@ -100,13 +100,16 @@ func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
 	}
 	repeated := g.Drained && !m.DryRun
 	switch {
-	case m.Undo, m.Force, repeated:
+	case m.Undo, m.Force:
+	case repeated && g.Forced:
+		return service.Refuse(wirepb.Code_BAD_REQUEST, "%s is already drained with --force; repeat --force to keep that, or undrain it first", m.Gateway)
+	case repeated:
 	case g.Load == nil:
 		return refuse(m.Gateway + " does not report its load: it is down, is starting, or runs release 0.6.0 or earlier")
 	case others.free == 0:
 		return refuse("no gateway other than " + m.Gateway + " takes new clients")
 	case reply.Room < reply.Clients:
-		return refuse(fmt.Sprintf("%s has %d clients, and the other gateways have room for %d", m.Gateway, reply.Clients, reply.Room))
+		return refuse(fmt.Sprintf("%s has %s, and the other gateways have room for %d", m.Gateway, clientCount(reply.Clients), reply.Room))
 	}
 	return service.OK(reply)
 }
@@ -122,3 +125,10 @@ func (f fleet) advice(name string) *linkpb.LoadReply {
 }
 
 func clamp(n int64) uint32 { return uint32(min(max(0, n), math.MaxInt32)) }
+
+func clientCount(n uint32) string {
+	if n == 1 {
+		return "1 client"
+	}
+	return fmt.Sprintf("%d clients", n)
+}

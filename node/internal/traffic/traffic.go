@@ -15,6 +15,7 @@ import (
 	"teahouse/node/internal/service"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // reportLifetime is how long a report counts. A gateway sends one about every second.
@@ -34,6 +35,7 @@ type Service struct {
 
 	mu      sync.Mutex
 	reports map[string]report // by gateway
+	since   time.Time         // when reports began to arrive, after the start or an interruption
 }
 
 type report struct {
@@ -57,11 +59,23 @@ func (s *Service) Summary() *linkpb.Traffic {
 	return &linkpb.Traffic{Nodes: latencies(s.recent()), Gateways: s.gateways(s.cfg.Members())}
 }
 
+// report stores a gateway's load and advises it. A node that has just started or been cut off may not have heard from the other
+// gateways yet. It gives no advice instead of "no room", which would suspend a drain.
 func (s *Service) report(c service.Call[linkpb.Load]) {
+	first := len(s.recent()) == 0
 	s.mu.Lock()
+	if first {
+		s.since = time.Now()
+	}
+	incomplete := time.Since(s.since) < reportLifetime
 	s.reports[c.From] = report{c.Body, time.Now()}
 	s.mu.Unlock()
-	c.Reply(service.OK(s.gateways(s.cfg.Members()).advice(c.From)))
+	advice := s.gateways(s.cfg.Members()).advice(c.From)
+	if incomplete && advice.Drained && advice.Room == 0 {
+		c.Reply(service.Refuse(wirepb.Code_NOT_FOUND, "the other gateways may not have reported yet"))
+		return
+	}
+	c.Reply(service.OK(advice))
 }
 
 // recent drops the expired reports and returns the others by gateway.

@@ -78,6 +78,7 @@ func TestCheckForRoom(t *testing.T) {
 		"check only":    {func(r *rig) { r.members.Level = 13 }, &request{Gateway: "a", DryRun: true}, "OK", 0},
 		"follower":      {func(r *rig) { r.cfg.Leads = func() bool { return false } }, &request{Gateway: "a"}, "NOT_LEADER", 0},
 		"repeated":      {func(r *rig) { r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "d"}} }, &request{Gateway: "d"}, "OK", 1},
+		"drops force":   {func(r *rig) { r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "a", Forced: true}} }, &request{Gateway: "a"}, "BAD_REQUEST a is already drained with --force", 0},
 		"drained check": {func(r *rig) { r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "d"}} }, &request{Gateway: "d", DryRun: true}, "UNAVAILABLE", 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -143,4 +144,21 @@ func TestOutliers(t *testing.T) {
 			t.Errorf("%v: outliers %q, want %q", c.meansMS, got, c.want)
 		}
 	}
+}
+
+func TestNoRoomIsAdvisedOnlyAfterAllCouldReport(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig()
+		r.members.DrainedGateways = []*linkpb.DrainedGateway{{Name: "a"}}
+		for _, after := range []string{"the start", "an interruption"} {
+			for second := range 6 {
+				resp := r.call("a", link.MethodLoad, new(linkpb.Load))
+				if advised := resp.Code == wirepb.Code_OK; advised != (second >= 4) {
+					t.Errorf("%d s after %s: %v", second, after, resp.Code)
+				}
+				time.Sleep(time.Second)
+			}
+			time.Sleep(reportLifetime)
+		}
+	})
 }

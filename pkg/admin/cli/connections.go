@@ -20,7 +20,7 @@ func connectionsText(c *operator.Connections) string {
 	if len(c.Recent) > 0 {
 		fmt.Fprintln(table, "\nCLOSED\tGATEWAY\tCLIENT\tTRANSPORT\tDURATION\tSILENT\tIDLE\tBY\tREASON")
 	} else if len(c.Missing) == 0 {
-		fmt.Fprintln(table, "no gateway has an open connection or a recent disconnect of this player")
+		fmt.Fprintln(table, "no gateway has an open connection or a recent disconnect of this player; a gateway's restart clears its history, unless it is a hot restart")
 	}
 	span := func(ms int64) time.Duration {
 		return (time.Duration(ms) * time.Millisecond).Round(100 * time.Millisecond)

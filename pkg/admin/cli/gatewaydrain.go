@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/pkg/admin"
 	"teahouse/pkg/link"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
@@ -54,10 +56,10 @@ func drainCall(t *target, req *linkpb.DrainGateway, show func(io.Writer, *linkpb
 func checkGatewayCommand(t *target) *cobra.Command {
 	req := &linkpb.DrainGateway{DryRun: true}
 	return &cobra.Command{
-		Use: "check NAME", Short: "Check whether the other gateways have room for a gateway's clients", Args: cobra.ExactArgs(1),
+		Use: "check NAME", Short: "Check whether the other gateways have room for a gateway's clients", Args: oneGateway,
 		Long: `Exits with status 0 if the gateways that take new clients have enough free connections for this gateway's clients.`,
 		RunE: drainCall(t, req, func(w io.Writer, r *linkpb.DrainGatewayReply) {
-			fmt.Fprintf(w, "%s is safe to drain or stop: it has %d clients, and the other gateways have room for %d\n", req.Gateway, r.Clients, r.Room)
+			fmt.Fprintf(w, "%s is safe to drain or stop: it has %s, and the other gateways have room for %d\n", req.Gateway, clientCount(r.Clients), r.Room)
 		}),
 	}
 }
@@ -66,10 +68,10 @@ func drainGatewayCommand(t *target) *cobra.Command {
 	var wait bool
 	req := new(linkpb.DrainGateway)
 	drain := drainCall(t, req, func(w io.Writer, r *linkpb.DrainGatewayReply) {
-		fmt.Fprintf(w, "%s is draining: it has %d clients, and the other gateways have room for %d\n", req.Gateway, r.Clients, r.Room)
+		fmt.Fprintf(w, "%s is draining: it has %s, and the other gateways have room for %d\n", req.Gateway, clientCount(r.Clients), r.Room)
 	})
 	cmd := &cobra.Command{
-		Use: "drain NAME", Short: "Take a gateway out of service while it keeps running", Args: cobra.ExactArgs(1),
+		Use: "drain NAME", Short: "Take a gateway out of service while it keeps running", Args: oneGateway,
 		Long: `The gateway refuses new clients and moves its own to the other gateways, up to 500 a second. It stays drained, also across
 restarts, until "admin gateway undrain". The drain is refused if the others lack room, and is suspended while none has any.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -77,12 +79,18 @@ restarts, until "admin gateway undrain". The drain is refused if the others lack
 			if refusal, _ := errors.AsType[operator.Refusal](err); refusal.Code == wirepb.Code_UNAVAILABLE && !req.Force {
 				return fmt.Errorf("%w; --force drains it anyway", err)
 			}
-			if err != nil || !wait {
+			if err != nil {
 				return err
 			}
 			asked, err := t.open(cmd.Context())
 			if err != nil {
 				return err
+			}
+			if req.Force {
+				fmt.Fprint(cmd.ErrOrStderr(), outageHint(cmd.Context(), asked))
+			}
+			if !wait {
+				return nil
 			}
 			if _, err := await(cmd, asked, func(n operator.Nodes) (string, error) { return drainProgress(n, req.Gateway) }); err != nil {
 				return err
@@ -108,7 +116,7 @@ func drainProgress(n operator.Nodes, name string) (string, error) {
 	case g.Suspended:
 		return "no other gateway has room", nil
 	case g.Clients > 0:
-		return fmt.Sprintf("%s has %d clients", name, g.Clients), nil
+		return fmt.Sprintf("%s has %s", name, clientCount(g.Clients)), nil
 	case !g.Confirmed:
 		return name + " has yet to confirm the drain", nil
 	}
@@ -118,8 +126,54 @@ func drainProgress(n operator.Nodes, name string) (string, error) {
 func undrainGatewayCommand(t *target) *cobra.Command {
 	req := &linkpb.DrainGateway{Undo: true}
 	return &cobra.Command{
-		Use: "undrain NAME", Short: "Put a drained gateway back in service", Args: cobra.ExactArgs(1),
+		Use: "undrain NAME", Short: "Put a drained gateway back in service", Args: oneGateway,
 		Long: `The gateway takes new clients again. Clients that have moved stay where they are.`,
-		RunE: drainCall(t, req, func(w io.Writer, _ *linkpb.DrainGatewayReply) { fmt.Fprintf(w, "%s is not drained now\n", req.Gateway) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			asked, err := t.open(cmd.Context())
+			if err != nil {
+				return err
+			}
+			before, err := asked.Nodes(cmd.Context(), nil)
+			if err != nil {
+				return err
+			}
+			result := "is not drained now"
+			if slices.ContainsFunc(before.Gateways, func(g operator.Gateway) bool { return g.Name == args[0] && !g.Drained }) {
+				result = "is not drained; nothing changed"
+			}
+			undrain := drainCall(t, req, func(w io.Writer, _ *linkpb.DrainGatewayReply) { fmt.Fprintln(w, req.Gateway, result) })
+			return undrain(cmd, args)
+		},
 	}
+}
+
+// outageHint returns a line if drains leave no gateway for new clients. It returns "" if that is unknown, as with a moderator's token.
+func outageHint(ctx context.Context, cluster admin.Cluster) string {
+	n, err := cluster.Nodes(ctx, nil)
+	if err != nil {
+		return ""
+	}
+	drained := func(g operator.Gateway) bool {
+		inEffect := g.Forced || !g.Suspended
+		return g.Drained && inEffect
+	}
+	mayAccept := func(g operator.Gateway) bool { return !drained(g) && g.Refusal == "" }
+	if !slices.ContainsFunc(n.Gateways, drained) || slices.ContainsFunc(n.Gateways, mayAccept) {
+		return ""
+	}
+	return "hint: no client can connect now: every gateway is drained or refuses new clients; see admin gateway list and admin gateway undrain\n"
+}
+
+func oneGateway(_ *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return errors.New("want the name of one gateway; admin gateway list shows the names")
+	}
+	return nil
+}
+
+func clientCount(n uint32) string {
+	if n == 1 {
+		return "1 client"
+	}
+	return fmt.Sprintf("%d clients", n)
 }

@@ -1,9 +1,14 @@
 package cli
 
 import (
+	"context"
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/pkg/admin"
+	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/operator"
 )
@@ -34,7 +39,7 @@ func TestGatewayStates(t *testing.T) {
 		{operator.Gateway{Drained: true}, "-\t-\tdrained, no report", "g does not report its load"},
 		{operator.Gateway{Drained: true, Reported: true}, "drained", "g has yet to confirm the drain"},
 		{operator.Gateway{Drained: true, Reported: true, Suspended: true}, "suspended: no other gateway has room", "no other gateway has room"},
-		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Clients: 1}, "draining", "g has 1 clients"},
+		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Clients: 1}, "draining", "g has 1 client"},
 		{operator.Gateway{Drained: true, Reported: true, Confirmed: true, Forced: true}, "drained, forced", ""},
 	} {
 		c.gateway.Name = "g"
@@ -44,6 +49,49 @@ func TestGatewayStates(t *testing.T) {
 		waits, err := drainProgress(nodes, "g")
 		if !strings.HasSuffix(out.String(), c.row+"\n") || waits != c.waits || (err == nil) != c.gateway.Drained {
 			t.Errorf("%+v: %q, waits for %q, %v", c.gateway, &out, waits, err)
+		}
+	}
+}
+
+// fixedGateways is a cluster that accepts every request and never changes.
+type fixedGateways struct {
+	admin.Cluster
+	list []operator.Gateway
+}
+
+func (f fixedGateways) Nodes(context.Context, *linkpb.Nodes) (operator.Nodes, error) {
+	return operator.Nodes{Gateways: f.list}, nil
+}
+
+func (fixedGateways) Ask(context.Context, string, proto.Message, proto.Message) error { return nil }
+
+func (fixedGateways) Why(context.Context, game.PlayerID) (operator.Whereabouts, error) {
+	return operator.Whereabouts{Connections: new(operator.Connections)}, nil
+}
+
+func TestGatewayMessages(t *testing.T) {
+	for _, c := range []struct {
+		line, want string
+		other      operator.Gateway
+		outage     bool
+	}{
+		{"gateway drain", "want the name of one gateway", operator.Gateway{}, false},
+		{"gateway drain --force a", "is draining", operator.Gateway{}, false},
+		{"gateway drain --force a", "is draining", operator.Gateway{Refusal: "full"}, true},
+		{"gateway undrain a", "not drained now", operator.Gateway{}, false},
+		{"gateway undrain b", "nothing changed", operator.Gateway{Name: "b"}, false},
+		{"why 7", "clears its history", operator.Gateway{Drained: true}, true},
+		{"why 7", "clears its history", operator.Gateway{Drained: true, Suspended: true}, false},
+	} {
+		cluster := fixedGateways{list: []operator.Gateway{{Name: "a", Drained: true, Forced: true}, c.other}}
+		cmd := New(func(context.Context) (admin.Cluster, error) { return cluster, nil })
+		var out strings.Builder
+		cmd.SetArgs(strings.Fields(c.line))
+		cmd.SetOut(&out)
+		cmd.SetErr(&out)
+		err := cmd.ExecuteContext(t.Context())
+		if !strings.Contains(out.String(), c.want) || strings.Contains(out.String(), "no client can connect") != c.outage {
+			t.Errorf("%+v: %q, %v", c, &out, err)
 		}
 	}
 }

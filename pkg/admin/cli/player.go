@@ -136,7 +136,8 @@ from the memory of all gateways. It names any gateway that did not answer.`,
 			if asJSON {
 				return writeJSON(cmd.OutOrStdout(), w)
 			}
-			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s %s\n%s", playerLabel(uint64(w.Player), w.Name), w.Says, connectionsText(w.Connections))
+			details := connectionsText(w.Connections) + outageHint(cmd.Context(), asked)
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s %s\n%s", playerLabel(uint64(w.Player), w.Name), w.Says, details)
 			return err
 		},
 	}
