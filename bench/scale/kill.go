@@ -39,8 +39,8 @@ const (
 	awayFor = 3 * time.Second
 )
 
-// kill kills a node at a random moment before moving ends, or right then, and starts it again a little later. It returns whom; "" if nobody
-// fits.
+// kill kills a node at a random moment before moving ends, or right then, and starts it again a little later. It returns the node's
+// name, or "" if no node fits.
 func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 	if s.cfg.Kill == "" {
 		return "", nil
@@ -76,11 +76,20 @@ func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 	if err := sleep(ctx, away); err != nil {
 		return name, err
 	}
-	err = s.client.Start(ctx, name)
-	if errors.Is(err, cluster.ErrRunning) || errors.Is(err, cluster.ErrUnknownProcess) {
-		err = nil // the supervisor was faster, or the cluster has let it go meanwhile
+	return name, s.restart(ctx, name)
+}
+
+// restart starts a killed node, unless the supervisor has done so or the node's drain has ended meanwhile.
+func (s *Scale) restart(ctx context.Context, name string) error {
+	err := s.client.Start(ctx, name)
+	if err == nil || errors.Is(err, cluster.ErrRunning) || errors.Is(err, cluster.ErrUnknownProcess) {
+		return nil
 	}
-	return name, err
+	now, listErr := s.client.Nodes(ctx, nil)
+	if _, member := now.Find(name); listErr == nil && !member {
+		return nil
+	}
+	return err
 }
 
 func (s *Scale) upTo(d time.Duration) time.Duration { return time.Duration(s.rand.Int64N(int64(d))) }
