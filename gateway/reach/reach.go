@@ -37,7 +37,7 @@ const (
 )
 
 // acceptingKey is part of Config.Meta. A gateway that sets it to "false" takes no clients, so none are diverted to it. Once it takes
-// them again, divertAfter starts anew, which keeps a briefly free slot from causing a diversion. Release 0.6.0 lacks the key.
+// them again, divertAfter restarts, which keeps a briefly free slot from causing a diversion. Release 0.6.0 lacks the key.
 const acceptingKey = "accepting"
 
 // Config configures Register. Stalled, Meta and Peers are optional.
