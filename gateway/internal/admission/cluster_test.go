@@ -185,6 +185,14 @@ func (c *cluster) p99() time.Duration {
 	return moves[len(moves)*99/100]
 }
 
+// admissions returns the logins and joins that have reached the nodes, in order.
+func (c *cluster) admissions() []*linkpb.Request {
+	synctest.Wait()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Clone(c.admitted)
+}
+
 // count returns how many of the sessions have had exactly these answers.
 func (c *cluster) count(first, n uint64, codes ...wirepb.Code) (count uint64) {
 	synctest.Wait()

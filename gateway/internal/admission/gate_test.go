@@ -75,8 +75,8 @@ func TestWaitsHaveALimit(t *testing.T) {
 		if c.count(0, 1, wirepb.Code_BUSY)+c.count(1, 100, wirepb.Code_SERVER_FULL)+c.count(1001, 100, wirepb.Code_BUSY) != 201 {
 			t.Errorf("answers: %v", c.answers)
 		}
-		if s := c.Stats(); s != (Stats{Delayed: 201, Rejected: 201}) || len(c.admitted) != 0 {
-			t.Errorf("%+v, and %d were sent", s, len(c.admitted))
+		if s := c.Stats(); s != (Stats{Delayed: 201, Rejected: 201}) || len(c.admissions()) != 0 {
+			t.Errorf("%+v, and %d were sent", s, len(c.admissions()))
 		}
 	})
 }
@@ -91,8 +91,8 @@ func TestARetryKeepsItsPlace(t *testing.T) {
 		time.Sleep(joinWait/2 + time.Second + tick)
 		c.arrive("queue.join", 1, 1)
 		time.Sleep(3 * time.Second)
-		if c.count(1, 1, wirepb.Code_BUSY, wirepb.Code_OK) != 1 || c.admitted[0].Session != 1 {
-			t.Errorf("answers %v, admitted %v", c.answers[1], c.admitted)
+		if c.count(1, 1, wirepb.Code_BUSY, wirepb.Code_OK) != 1 || c.admissions()[0].Session != 1 {
+			t.Errorf("answers %v, admitted %v", c.answers[1], c.admissions())
 		}
 	})
 }

@@ -30,6 +30,7 @@ func TestSlowCoordinatorGetsOneLookupAtATime(t *testing.T) {
 				g.Call(&linkpb.Request{Method: wirepb.MethodAuthResume, Session: session, Player: session}, wirepb.Scope_CLUSTER, func(*linkpb.Response) {})
 			}
 			time.Sleep(2 * tick)
+			synctest.Wait()
 		}
 		for range 3 {
 			resumeAndWait()
@@ -40,6 +41,7 @@ func TestSlowCoordinatorGetsOneLookupAtATime(t *testing.T) {
 		answer := <-lookups
 		answer(&linkpb.Response{})
 		time.Sleep(2 * tick)
+		synctest.Wait()
 		if len(lookups) != 1 {
 			t.Errorf("%d lookups follow the answer", len(lookups))
 		}

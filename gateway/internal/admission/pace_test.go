@@ -129,7 +129,7 @@ func TestTheNextCrowdStartsSlowly(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		c.arrive("queue.join", 1, capacity)
 		time.Sleep(time.Second)
-		for i, req := range c.admitted {
+		for i, req := range c.admissions() {
 			if req.Session != uint64(i+1) {
 				t.Fatalf("session %d was admitted as number %d", req.Session, i+1)
 			}
