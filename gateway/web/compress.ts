@@ -1,11 +1,9 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import type { Plugin } from "vite";
 
-const compressible = /\.(html|js|css|svg|json|webmanifest|txt)$/;
-
-/** Writes FILE.br and FILE.gz beside what is built, so that the gateway compresses nothing. */
+/** Writes FILE.br for the first load: the page and the assets that it names. The gateway has no Brotli encoder, and uses gzip for the rest. */
 export function precompressed(): Plugin {
   let dir = "";
   return {
@@ -15,12 +13,12 @@ export function precompressed(): Plugin {
       dir = resolve(config.root, config.build.outDir);
     },
     closeBundle() {
-      for (const name of readdirSync(dir, { recursive: true, encoding: "utf8" })) {
-        if (!compressible.test(name)) continue;
+      const page = readFileSync(join(dir, "index.html"), "utf8");
+      const assets = page.match(/assets\/[^"]+/g) ?? [];
+      for (const name of ["index.html", ...assets]) {
         const path = join(dir, name);
         const data = readFileSync(path);
         writeFileSync(`${path}.br`, brotliCompressSync(data, { params: { [constants.BROTLI_PARAM_SIZE_HINT]: data.length } }));
-        writeFileSync(`${path}.gz`, gzipSync(data, { level: 9 }));
       }
     },
   };

@@ -7,6 +7,8 @@
 package web
 
 import (
+	"bytes"
+	"compress/gzip"
 	"crypto/sha256"
 	"embed"
 	"encoding/base64"
@@ -14,8 +16,10 @@ import (
 	"io/fs"
 	"net/http"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 //go:embed all:dist
@@ -24,8 +28,11 @@ var dist embed.FS
 //go:embed all:dashboard/dist
 var dashboard embed.FS
 
-// encodings are what a file may be stored in beside itself, the best first.
-var encodings = []struct{ name, suffix string }{{"br", ".br"}, {"gzip", ".gz"}}
+// encodings lists the content encodings in order of preference.
+var encodings = []string{"br", "gzip"}
+
+// compressedTypes lists the extensions of formats that gzip cannot shrink.
+var compressedTypes = []string{".png", ".webp", ".woff2"}
 
 // types are what the client consists of. The machine's own table of types decides nothing.
 var types = map[string]string{
@@ -42,7 +49,7 @@ type file struct {
 
 type variant struct {
 	etag string
-	data []byte
+	data func() []byte
 }
 
 // Handler serves the client. What has no file extension is a page of it, whose address the client reads itself.
@@ -65,7 +72,7 @@ func built(files embed.FS, dir string) http.Handler {
 func handler(root fs.FS) (http.Handler, error) {
 	files := map[string]file{}
 	err := fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || strings.HasSuffix(name, ".br") || strings.HasSuffix(name, ".gz") {
+		if err != nil || d.IsDir() || strings.HasSuffix(name, ".br") {
 			return err
 		}
 		kind, ok := types[path.Ext(name)]
@@ -82,11 +89,12 @@ func handler(root fs.FS) (http.Handler, error) {
 		}
 		sum := sha256.Sum256(data)
 		tag := base64.RawURLEncoding.EncodeToString(sum[:12])
-		f.variants[""] = variant{`"` + tag + `"`, data}
-		for _, e := range encodings {
-			if data, err := fs.ReadFile(root, name+e.suffix); err == nil {
-				f.variants[e.name] = variant{`"` + tag + "-" + e.name + `"`, data}
-			}
+		f.variants[""] = variant{`"` + tag + `"`, func() []byte { return data }}
+		if !slices.Contains(compressedTypes, path.Ext(name)) {
+			f.variants["gzip"] = variant{`"` + tag + `-gzip"`, sync.OnceValue(func() []byte { return gzipped(data) })}
+		}
+		if brotli, err := fs.ReadFile(root, name+".br"); err == nil { // only the files of the first load have one
+			f.variants["br"] = variant{`"` + tag + `-br"`, func() []byte { return brotli }}
 		}
 		files["/"+name] = f
 		return nil
@@ -115,11 +123,19 @@ func handler(root fs.FS) (http.Handler, error) {
 	}), nil
 }
 
+func gzipped(data []byte) []byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out) // writes to a buffer cannot fail
+	w.Write(data)
+	w.Close()
+	return out.Bytes()
+}
+
 func (f file) serve(w http.ResponseWriter, r *http.Request) {
 	encoding, v := "", f.variants[""]
 	for _, e := range encodings {
-		if stored, ok := f.variants[e.name]; ok && accepts(r.Header.Values("Accept-Encoding"), e.name) {
-			encoding, v = e.name, stored
+		if stored, ok := f.variants[e]; ok && accepts(r.Header.Values("Accept-Encoding"), e) {
+			encoding, v = e, stored
 			break
 		}
 	}
@@ -134,12 +150,12 @@ func (f file) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.Set("Content-Type", f.kind)
-	h.Set("Content-Length", strconv.Itoa(len(v.data)))
+	h.Set("Content-Length", strconv.Itoa(len(v.data())))
 	if encoding != "" {
 		h.Set("Content-Encoding", encoding)
 	}
 	if r.Method != http.MethodHead {
-		w.Write(v.data)
+		w.Write(v.data())
 	}
 }
 

@@ -1,11 +1,9 @@
 package web
 
 import (
-	"bytes"
 	"compress/gzip"
 	"embed"
 	"io"
-	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -23,9 +21,17 @@ func get(h http.Handler, method, path string, header ...string) *http.Response {
 	return w.Result()
 }
 
+// body returns the content of a response, with gzip decoded.
 func body(t *testing.T, r *http.Response) string {
 	t.Helper()
-	b, err := io.ReadAll(r.Body)
+	content := io.Reader(r.Body)
+	if r.Header.Get("Content-Encoding") == "gzip" {
+		var err error
+		if content, err = gzip.NewReader(r.Body); err != nil {
+			t.Fatal(err)
+		}
+	}
+	b, err := io.ReadAll(content)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +43,6 @@ func small(t *testing.T) http.Handler {
 	h, err := handler(fstest.MapFS{
 		"index.html":         {Data: []byte("page")},
 		"index.html.br":      {Data: []byte("page, br")},
-		"index.html.gz":      {Data: []byte("page, gz")},
 		"assets/main-1.js":   {Data: []byte("script")},
 		"assets/tile-2.png":  {Data: []byte("picture")},
 		"assets/other-3.css": {Data: []byte("")},
@@ -74,21 +79,26 @@ func TestPaths(t *testing.T) {
 
 func TestEncodings(t *testing.T) {
 	h := small(t)
-	for accept, want := range map[string]string{
-		"":                      "page",
-		"gzip, deflate, br":     "page, br",
-		"gzip":                  "page, gz",
-		"br;q=0, gzip;q=0.5":    "page, gz",
-		"BR ; q=0.1":            "page, br",
-		"br;q=0,gzip;q=0.0":     "page",
-		"br;q=x":                "page",
-		"identity, *;q=0, zstd": "page",
+	for _, c := range []struct{ path, accept, encoding, body string }{
+		{"/", "", "", "page"},
+		{"/", "gzip, deflate, br", "br", "page, br"},
+		{"/", "gzip", "gzip", "page"},
+		{"/", "br;q=0, gzip;q=0.5", "gzip", "page"},
+		{"/", "BR ; q=0.1", "br", "page, br"},
+		{"/", "br;q=0,gzip;q=0.0", "", "page"},
+		{"/", "br;q=x", "", "page"},
+		{"/", "identity, *;q=0, zstd", "", "page"},
+		{"/assets/main-1.js", "gzip, br", "gzip", "script"},
+		{"/assets/main-1.js", "br", "", "script"},
+		{"/assets/other-3.css", "gzip", "gzip", ""},
 	} {
-		r := get(h, "GET", "/", "Accept-Encoding", accept)
-		encoding := map[string]string{"page, br": "br", "page, gz": "gzip"}[want]
-		if got := body(t, r); got != want || r.Header.Get("Content-Encoding") != encoding || r.Header.Get("Vary") != "Accept-Encoding" {
-			t.Errorf("%q: %q, %v", accept, got, r.Header)
+		r := get(h, "GET", c.path, "Accept-Encoding", c.accept)
+		if got := body(t, r); got != c.body || r.Header.Get("Content-Encoding") != c.encoding || r.Header.Get("Vary") != "Accept-Encoding" {
+			t.Errorf("%+v: %q, %v", c, got, r.Header)
 		}
+	}
+	if r := get(h, "GET", "/assets/tile-2.png", "Accept-Encoding", "gzip, br"); r.Header.Get("Content-Encoding") != "" {
+		t.Errorf("a PNG is compressed again: %v", r.Header)
 	}
 }
 
@@ -120,8 +130,8 @@ func TestIncomplete(t *testing.T) {
 	}
 }
 
-// TestBuilt checks what is committed: the page can be had, all that it names is there, nothing of it is inline, which the
-// gateway's Content-Security-Policy forbids, and what is compressed says the same.
+// TestBuilt checks the committed build: the page and its assets are served, and nothing is inline, which the gateway's
+// Content-Security-Policy forbids.
 func TestBuilt(t *testing.T) {
 	for dir, files := range map[string]embed.FS{"dist": dist, "dashboard/dist": dashboard} {
 		t.Run(dir, func(t *testing.T) { testBuilt(t, files, dir) })
@@ -141,32 +151,5 @@ func testBuilt(t *testing.T, files embed.FS, dir string) {
 	}
 	if named == 0 || strings.Contains(page, "<script>") || strings.Contains(page, "<style") || strings.Contains(page, "style=") {
 		t.Errorf("the page names %d assets: %s", named, page)
-	}
-	compressed := 0
-	err := fs.WalkDir(files, dir, func(name string, _ fs.DirEntry, err error) error {
-		plain, ok := strings.CutSuffix(name, ".gz")
-		if err != nil || !ok {
-			return err
-		}
-		compressed++
-		want, err := files.ReadFile(plain)
-		if err != nil {
-			return err
-		}
-		data, err := files.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		unzipped, err := gzip.NewReader(bytes.NewReader(data))
-		if err != nil {
-			return err
-		}
-		if got, err := io.ReadAll(unzipped); err != nil || !bytes.Equal(got, want) {
-			t.Errorf("%s is not %s: %v", name, plain, err)
-		}
-		return nil
-	})
-	if err != nil || compressed < 2 {
-		t.Errorf("%d files are compressed: %v", compressed, err)
 	}
 }
