@@ -159,6 +159,7 @@ func (r *run) processFields() []string {
 }
 
 // checkMoves checks that a seat can still move. Its table offers only the stored list, whatever the script lists now.
+// The release that wrote the position never fails: its list may vary, and no rollback could satisfy the check.
 func (r *run) checkMoves(now *turns.Frame, seat int, always bool) error {
 	stored := r.frame.Seats[seat].Moves
 	sameList := sameMoves(stored, now.Seats[seat].Moves)
@@ -168,11 +169,11 @@ func (r *run) checkMoves(now *turns.Frame, seat int, always bool) error {
 	}
 	err := r.tryMoves(seat, stored)
 	onlyHints := r.d.PartialMoves && rejected(err) // the player is not limited to the list
-	excused := r.sameRelease(now) || onlyHints
+	excused := r.sameRelease(now) || sameList && onlyHints
 	switch {
 	case err == nil, errors.Is(err, ErrUnavailable):
 		return err
-	case sameList && excused:
+	case excused:
 		return ErrInconclusive
 	case rejected(err):
 		return fmt.Errorf("%w: it rejects every stored move of a prompted seat", ErrFailed)
