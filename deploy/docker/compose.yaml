@@ -28,6 +28,12 @@ x-node: &node
   <<: *program
   command: [/bin/teahouse-node]
   tmpfs: ["/tmp:size=64m"]
+  stop_grace_period: 60s # to transfer its leaderships
+
+x-gateway: &gateway
+  <<: *program
+  environment: {TEAHOUSE_KNOWN_NODES: /data/known-nodes.json} # lets it start while Consul is down
+  stop_grace_period: 20s
 
 x-s3: &s3 {AWS_ACCESS_KEY_ID: teahouse, AWS_SECRET_ACCESS_KEY: teahouse}
 
@@ -71,21 +77,19 @@ services:
     volumes: ["keys:/keys:ro", "node-3:/data"]
 
   gateway-1:
-    <<: *program
+    <<: *gateway
     command: [/bin/teahouse-gateway, --certs, /keys/cluster/certs/gateway-1, --listen, "0.0.0.0:7700", --status, "0.0.0.0:7780", --status-token-file, /keys/cluster/status.token,
       --token-public-file, /keys/cluster/session.pub, --registry, "consul:8500",
       --admin-cert, /keys/cluster/certs/operator, --admin, "127.0.0.1:7710"] # for "docker compose exec"
     ports: ["127.0.0.1:7700:7700"]
-    volumes: ["keys:/keys:ro"]
-    stop_grace_period: 20s
+    volumes: ["keys:/keys:ro", "gateway-1:/data"]
   gateway-2:
-    <<: *program
+    <<: *gateway
     command: [/bin/teahouse-gateway, --certs, /keys/cluster/certs/gateway-2, --listen, "0.0.0.0:7700", --status, "0.0.0.0:7780", --status-token-file, /keys/cluster/status.token,
       --token-public-file, /keys/cluster/session.pub, --registry, "consul:8500",
       --admin-cert, /keys/cluster/certs/operator, --admin, "0.0.0.0:7710", --admin-token-file, /keys/cluster/admin.token] # for the dashboard
     ports: ["127.0.0.1:7701:7700", "127.0.0.1:7710:7710"]
-    volumes: ["keys:/keys:ro"]
-    stop_grace_period: 20s
+    volumes: ["keys:/keys:ro", "gateway-2:/data"]
 
   database:
     image: mariadb:11.4
@@ -134,4 +138,4 @@ services:
     ports: ["127.0.0.1:3000:3000"]
     volumes: ["../monitoring:/monitoring:ro", "../monitoring/grafana.yaml:/etc/grafana/provisioning/datasources/teahouse.yaml:ro"]
 
-volumes: {keys: {}, node-1: {}, node-2: {}, node-3: {}, database: {}, s3: {}}
+volumes: {keys: {}, node-1: {}, node-2: {}, node-3: {}, gateway-1: {}, gateway-2: {}, database: {}, s3: {}}

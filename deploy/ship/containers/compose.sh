@@ -11,7 +11,7 @@ aim_at_compose() {
   target=(--addr "${1-}127.0.0.1:7700,${1-}127.0.0.1:7701" --db "mysql:teahouse:teahouse@tcp($(container_address database):3306)/teahouse")
 }
 
-scenario_compose() { # the guide, and a killed node
+scenario_compose() { # the guide, a killed node, and a new gateway container while Consul is down
   compose_stand_ins golang
   compose_guide 1
   aim_at_compose
@@ -29,7 +29,14 @@ scenario_compose() { # the guide, and a killed node
   audit
 
   check_monitoring
+  check_start_without_consul
   compose_guide 4
+}
+
+check_start_without_consul() {
+  compose kill consul gateway-1
+  compose up --detach --no-deps --force-recreate gateway-1
+  await prints node-3 admin members
 }
 
 published_hosts() { compose config --format json | jq -r '[.services[].ports[]?.host_ip] | unique | join(" ")'; }
