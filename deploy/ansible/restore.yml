@@ -82,7 +82,7 @@
           kept={{ restore.kept_there }}/$(basename $old)
           mkdir -p $kept
           find $old -mindepth 1 -maxdepth 1 -exec mv -t $kept {} +
-          [ ! -d $kept/objects ] || cp -Rlu $kept/objects {{ next_data }}
+          [ ! -d $kept/objects ] || cp -Rln $kept/objects {{ next_data }}
           echo "The previous $old is in $kept."
         done
         install -d -m 0700 -o root -g root /var/lib/teahouse-node
@@ -122,6 +122,13 @@
     - name: Ask the first machine
       when: inventory_hostname == planned.first and not ansible_check_mode
       block:
+        - name: Note that no match may be paused, so that site.yml fails too until none is
+          ansible.builtin.copy:
+            content: "{}"
+            dest: "{{ paused_before }}"
+            mode: "0644"
+          diff: false
+
         - name: Wait until every open match is restored or has failed
           ansible.builtin.shell:
             cmd: |

@@ -14,7 +14,7 @@
 
     - name: Try the release on the open matches
       ansible.builtin.include_tasks: tasks/matches-before.yml
-      when: inventory_hostname == planned.matches.host and not ansible_check_mode
+      when: inventory_hostname == planned.matches.host and restoring is not defined and not ansible_check_mode
 
     - name: Start
       ansible.builtin.include_tasks: tasks/rollout.yml
