@@ -160,4 +160,4 @@ isolate
 set_up_ssh
 start_ca
 "scenario_$scenario"
-step "$scenario passed; the box used $(awk '$1 == "usage_usec" { print int($2 / 1e6) }' /sys/fs/cgroup/unified/cpu.stat) CPU seconds"
+step "$scenario passed"

@@ -2,7 +2,8 @@
 
 patience=300 # seconds
 
-step() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
+# step TEXT prints a line with the time and the CPU time that the box has used so far.
+step() { printf '%4d s %4d s of CPU  %s\n' "$SECONDS" "$(awk '$1 == "usage_usec" { print int($2 / 1e6) }' /sys/fs/cgroup/unified/cpu.stat)" "$*"; }
 
 # on N COMMAND runs a command on a machine.
 on() { ssh "root@10.0.0.$1" "${@:2}"; }
