@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import os
 import shlex
 import subprocess
 import tarfile
@@ -433,6 +434,27 @@ class Domain(Case):
         served = [m.served_domains for m in self.cluster().machines]
         self.assertEqual(served, [["play.example.org"]] * 4)
         self.assertEqual(self.public_ports(), [443] * 4)
+
+    def test_gateways_with_tls_share_ticket_keys(self):
+        def tickets():
+            return [m.current["gateway"].get("tls-tickets") for m in self.cluster().machines]
+
+        def adds_key():
+            return plan.preparation(self.cluster())["adds_ticket_key"]
+
+        self.assertFalse(adds_key())
+        self.shared["domain"] = "play.example.org"
+        self.hosts["node-4"]["teahouse_domain"] = []
+        self.assertTrue(adds_key())
+        self.write("keys/tls.tickets", b"key")
+        self.install()
+        self.assertEqual(tickets(), ["/etc/teahouse/gateway/tls.tickets"] * 3 + [None])
+        self.assertIn(tickets()[0], self.state(3)["files"])
+        self.assertFalse(adds_key())
+        os.utime(self.home / "keys/tls.tickets", (0, 0))
+        self.assertTrue(adds_key())
+        self.shared["settings"] = {"gateway": {"tls-tickets": ""}}
+        self.assertFalse(adds_key())
 
     def test_first_domain_reaches_every_gateway(self):
         self.install()

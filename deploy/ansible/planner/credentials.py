@@ -10,6 +10,7 @@ from cryptography import x509  # type: ignore[import-not-found]
 from .inventory import Cluster, Machine
 
 RENEW_WITHIN = timedelta(days=90)
+TICKET_KEY_LIFE = timedelta(days=1)
 
 
 def certificates(text: str) -> list[str]:
@@ -65,6 +66,15 @@ def due(cluster: Cluster) -> list[str]:
     every = {pair for m in cluster.staying for pair in identities(cluster, m).items()}
     certs = cluster.keys / "certs"
     return sorted(f"{role}/{name}" for role, name in every if is_due(certs / name / "tls.crt"))
+
+
+def needs_ticket_key(cluster: Cluster) -> bool:
+    """Report whether the newest TLS session ticket key is missing or due for rotation."""
+    file = cluster.keys / "tls.tickets"
+    if not file.exists():
+        return True
+    written = datetime.fromtimestamp(file.stat().st_mtime, timezone.utc)
+    return written < datetime.now(timezone.utc) - TICKET_KEY_LIFE
 
 
 def parse_dsn(file: Path) -> dict[str, str]:

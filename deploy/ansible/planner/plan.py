@@ -29,6 +29,8 @@ def preparation(cluster: Cluster) -> Plan:
     guided = [m.name for m in cluster.staying if m.state["consul"]["origin"] == "guide"]
     database = cluster.shared("database")
     texts = [m.text(SETTINGS_FILE) + str(m.variables) for m in cluster.staying]
+    gateways = [settings.wanted(cluster, m)["gateway"] for m in cluster.staying]
+    shares_tickets = any(gateway.get("tls-tickets") for gateway in gateways)
     return {
         "problems": [],
         "home": str(cluster.home),
@@ -36,6 +38,7 @@ def preparation(cluster: Cluster) -> Plan:
         "key_holder": holder.name if holder else "",
         "fetch": guide_keys(cluster, holder) if holder else [],
         "certificates": credentials.due(cluster),
+        "adds_ticket_key": shares_tickets and credentials.needs_ticket_key(cluster),
         "own_consul": cluster.own_consul,
         "consul_by_hand": guided[:1],
         "database": str(cluster.path(database)) if database else "",

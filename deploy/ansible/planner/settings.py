@@ -133,6 +133,10 @@ def wanted(cluster: Cluster, machine: Machine) -> Settings:
     if has_domain(cluster) and "domain" not in gateway:  # shared settings for the domain's gateway
         unused = ("acme-",) if "tls-cert" in gateway else ("acme-", "tls-")
         settings["gateway"] = {k: v for k, v in gateway.items() if not k.startswith(unused)}
+    has_tls = gateway.get("domain") or gateway.get("tls-cert")
+    if has_tls and not cluster.single:
+        tickets = f"{directories(cluster)['gateway']}/tls.tickets"
+        settings["gateway"].setdefault("tls-tickets", tickets)
     return settings
 
 

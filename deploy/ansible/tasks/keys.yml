@@ -23,6 +23,12 @@
   loop: "{{ preparation.certificates }}"
   changed_when: true
 
+- name: Rotate the TLS session ticket keys
+  ansible.builtin.command:
+    argv: ["{{ preparation.tools }}/teahouse-local", tickets, "{{ keys }}/tls.tickets"]
+  changed_when: true
+  when: preparation.adds_ticket_key
+
 - name: Make Consul's secrets
   block:
     - name: Read the secrets of a Consul that was set up by hand

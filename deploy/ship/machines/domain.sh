@@ -15,6 +15,14 @@ check_certificates() {
   [ "$(sort -u <<<"$keys" | wc -l)" = $# ]
 }
 
+# check_resumption FIRST SECOND resumes a TLS session of one machine at another.
+check_resumption() {
+  local connect=(openssl s_client -tls1_2 -servername play.example.org -connect)
+  "${connect[@]}" "10.0.0.$1:443" -sess_out "$box/session" </dev/null >/dev/null 2>&1
+  quietly "${connect[@]}" "10.0.0.$2:443" -sess_in "$box/session" </dev/null
+  said 'Reused, TLS'
+}
+
 # cut_power N disconnects a machine before it kills the processes, so that no peer sees a connection close.
 cut_power() {
   ssh -O exit "root@10.0.0.$1" 2>/dev/null || true
@@ -51,6 +59,7 @@ scenario_domain() { # a new cluster with an address record for each machine: a s
   step "install"
   site
   check_certificates 1 2 3
+  check_resumption 1 2
   type_here "The domain"
   start_swarm wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn"
 
