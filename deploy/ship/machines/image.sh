@@ -14,17 +14,16 @@ build() {
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' 'Codename: bookworm' | sort -u | sed -n 1p)
   rm -rf --one-file-system root tools
   # Only unpacked, so that this host gets no systemd.
-  apt-get download -q debootstrap systemd-container libsystemd-shared
+  apt-get download -q mmdebstrap systemd-container libsystemd-shared
   for package in *.deb; do
     dpkg -x "$package" tools
     rm "$package"
   done
-  # The namespaces end debootstrap's mounts with it.
-  DEBOOTSTRAP_DIR=$PWD/tools/usr/share/debootstrap unshare --mount --pid --fork --kill-child --mount-proc \
-    tools/usr/sbin/debootstrap --variant=minbase --include="$packages" "$release" root "${mirror:?apt has no Debian 12 mirror}"
+  # The namespaces end mmdebstrap's mounts with it.
+  unshare --mount --pid --fork --kill-child --mount-proc \
+    tools/usr/bin/mmdebstrap --mode=root --variant=minbase --include="$packages" "$release" root "${mirror:?apt has no Debian 12 mirror}"
   chroot root systemctl -q enable systemd-networkd
   chroot root systemctl -q mask apt-daily.timer apt-daily-upgrade.timer
-  rm root/var/cache/apt/archives/*.deb
   : >root/etc/resolv.conf
 }
 
