@@ -61,6 +61,8 @@ func exchanges() map[string]exchange {
 	started.Room.Ticket = exampleTicket
 	seated := roomExample(5, host, guest)
 	seated.Room.Play.OpenSeats, seated.Room.Table, seated.Room.Ticket = new(true), exampleTable, exampleTicket
+	listed := roomExample(2, host)
+	listed.Room.Listed = true
 	byID := &wirepb.ChallengeRequest{Id: exampleChallenge}
 	rematch := challengeExample(wirepb.Challenge_WAITING)
 	rematch.Challenge.Rematch = exampleTable
@@ -124,7 +126,13 @@ func exchanges() map[string]exchange {
 		"room.leave":    {request: &wirepb.RoomLeaveRequest{Number: 3}, reply: &wirepb.RoomReply{Room: &wirepb.Room{Revision: 5}}},
 		"room.rematch":  {request: &wirepb.RoomRematchRequest{Number: 2, Table: exampleTable}, reply: roomExample(1, host)},
 		"room.show":     {request: &wirepb.RoomShowRequest{}, reply: roomExample(2, host, guest)},
-		"room.decline":  {request: &wirepb.RoomDeclineRequest{Table: exampleTable}, reply: &wirepb.RoomDeclineReply{}},
+		"room.publish":  {request: &wirepb.RoomPublishRequest{Number: 2, Listed: true}, reply: listed},
+		"room.list": {request: &wirepb.RoomListRequest{Game: "mahjong"}, reply: &wirepb.RoomListReply{Total: 1, Rooms: []*wirepb.ListedRoom{{
+			Code: exampleRoom, Host: &wirepb.Person{Player: exampleFriend, Name: "Zhou"}, Taken: 1,
+			Play: &wirepb.RoomPlay{Game: "mahjong", Hands: 4, Bots: true, Seats: 4},
+		}}}},
+		"room.invitation": {request: &wirepb.RoomInvitationRequest{Code: exampleRoom}, reply: &wirepb.RoomInvitationReply{Host: "Zhou", Game: "mahjong"}},
+		"room.decline":    {request: &wirepb.RoomDeclineRequest{Table: exampleTable}, reply: &wirepb.RoomDeclineReply{}},
 		"room.screen": {
 			request: &wirepb.ScreenRequest{Screen: &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100}}, reply: &wirepb.ScreenReply{Screen: screenExample()},
 		},

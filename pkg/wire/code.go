@@ -18,11 +18,11 @@ func HTTPStatus(code wirepb.Code) int {
 		return 400
 	case wirepb.Code_NOT_LOGGED_IN, wirepb.Code_TOKEN_INVALID, wirepb.Code_TOKEN_EXPIRED, wirepb.Code_LOGGED_OUT, wirepb.Code_SESSION_FORGOTTEN:
 		return 401
-	case wirepb.Code_UNKNOWN_METHOD, wirepb.Code_NOT_FOUND:
+	case wirepb.Code_UNKNOWN_METHOD, wirepb.Code_NOT_FOUND, wirepb.Code_ROOM_UNKNOWN:
 		return 404
 	case wirepb.Code_FRAME_TOO_LONG:
 		return 413
-	case wirepb.Code_TOO_OFTEN:
+	case wirepb.Code_TOO_OFTEN, wirepb.Code_ROOM_TRIES:
 		return 429
 	case wirepb.Code_INTERNAL:
 		return 500

@@ -15,6 +15,7 @@ import (
 	reflect "reflect"
 	sync "sync"
 	linkpb "teahouse/pkg/link/linkpb"
+	wirepb "teahouse/pkg/wire/wirepb"
 	unsafe "unsafe"
 )
 
@@ -188,7 +189,7 @@ func (x Shard_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Shard_State.Descriptor instead.
 func (Shard_State) EnumDescriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72, 0}
 }
 
 // Batch is one log entry: log time advances, then the commands run in order.
@@ -4148,16 +4149,20 @@ type RoomAct struct {
 	//	*RoomAct_Rematch
 	//	*RoomAct_Seat
 	//	*RoomAct_Sit
+	//	*RoomAct_Publish
 	What   isRoomAct_What `protobuf_oneof:"what"`
-	Random uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // of which a new room's code is made
+	Random uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // of which a new or renewed code is made
 	Purses []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: of those in the room whose points are known
 	// From level 11 on:
 	Correspondence bool   `protobuf:"varint,60,opt,name=correspondence,proto3" json:"correspondence,omitempty"`            // with ready or start: the client can play a correspondence match
 	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`              // with both start and correspondence: as in MatchJoin
 	OpenTables     bool   `protobuf:"varint,141,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Join
 	// From level 13 on, with rematch: the players of that table that have blocked the player, or were blocked by it.
-	Avoids        []uint64 `protobuf:"varint,180,rep,packed,name=avoids,proto3" json:"avoids,omitempty"`
-	MinMembers    uint32   `protobuf:"varint,181,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"` // from level 13 on, with start: as in RoomStartRequest
+	Avoids     []uint64 `protobuf:"varint,180,rep,packed,name=avoids,proto3" json:"avoids,omitempty"`
+	MinMembers uint32   `protobuf:"varint,181,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"` // from level 13 on, with start: as in RoomStartRequest
+	// From level 14 on, with enter:
+	Listed        bool     `protobuf:"varint,231,opt,name=listed,proto3" json:"listed,omitempty"`          // as in RoomEnterRequest
+	Checked       []uint64 `protobuf:"varint,232,rep,packed,name=checked,proto3" json:"checked,omitempty"` // the members of a listed room whose blocks the leader has looked up; avoids is a subset
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4310,6 +4315,15 @@ func (x *RoomAct) GetSit() bool {
 	return false
 }
 
+func (x *RoomAct) GetPublish() bool {
+	if x != nil {
+		if x, ok := x.What.(*RoomAct_Publish); ok {
+			return x.Publish
+		}
+	}
+	return false
+}
+
 func (x *RoomAct) GetRandom() uint64 {
 	if x != nil {
 		return x.Random
@@ -4359,6 +4373,20 @@ func (x *RoomAct) GetMinMembers() uint32 {
 	return 0
 }
 
+func (x *RoomAct) GetListed() bool {
+	if x != nil {
+		return x.Listed
+	}
+	return false
+}
+
+func (x *RoomAct) GetChecked() []uint64 {
+	if x != nil {
+		return x.Checked
+	}
+	return nil
+}
+
 type isRoomAct_What interface {
 	isRoomAct_What()
 }
@@ -4403,6 +4431,10 @@ type RoomAct_Sit struct {
 	Sit bool `protobuf:"varint,140,opt,name=sit,proto3,oneof"` // from level 12 on
 }
 
+type RoomAct_Publish struct {
+	Publish bool `protobuf:"varint,230,opt,name=publish,proto3,oneof"` // false = unlist; from level 14 on
+}
+
 func (*RoomAct_Create) isRoomAct_What() {}
 
 func (*RoomAct_Enter) isRoomAct_What() {}
@@ -4422,6 +4454,8 @@ func (*RoomAct_Rematch) isRoomAct_What() {}
 func (*RoomAct_Seat) isRoomAct_What() {}
 
 func (*RoomAct_Sit) isRoomAct_What() {}
+
+func (*RoomAct_Publish) isRoomAct_What() {}
 
 type SeatChoice struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5366,9 +5400,12 @@ type Ended struct {
 	Continues bool     `protobuf:"varint,141,opt,name=continues,proto3" json:"continues,omitempty"`
 	AbortedBy uint64   `protobuf:"varint,142,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"`
 	// From level 13 on, likewise:
-	Reasons       []string           `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`
-	Attendance    *linkpb.Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"`
-	Aborters      []*linkpb.Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`
+	Reasons    []string           `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`
+	Attendance *linkpb.Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"`
+	Aborters   []*linkpb.Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`
+	// From level 14 on, likewise:
+	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"`
+	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5462,6 +5499,20 @@ func (x *Ended) GetAttendance() *linkpb.Attendance {
 func (x *Ended) GetAborters() []*linkpb.Position {
 	if x != nil {
 		return x.Aborters
+	}
+	return nil
+}
+
+func (x *Ended) GetAbsent() []uint64 {
+	if x != nil {
+		return x.Absent
+	}
+	return nil
+}
+
+func (x *Ended) GetResult() *wirepb.RoundResult {
+	if x != nil {
+		return x.Result
 	}
 	return nil
 }
@@ -6610,7 +6661,7 @@ func (x *Snapshot) GetForgottenRevocation() uint64 {
 // Room is one in which people meet.
 type Room struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
-	Code           uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"`
+	Code           uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"` // the first one, by which tickets, tables and lineups name the room
 	Revision       uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
 	Members        []*RoomMember          `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"` // by their coming; the first is the host
 	Play           *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
@@ -6621,8 +6672,13 @@ type Room struct {
 	RematchUntilMs uint64                 `protobuf:"varint,9,opt,name=rematch_until_ms,json=rematchUntilMs,proto3" json:"rematch_until_ms,omitempty"`
 	Table          uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"` // to which the last ticket has led, while one of them is there or it is the room's open table
 	// From level 12 on:
-	Next          *Lineup `protobuf:"bytes,140,opt,name=next,proto3" json:"next,omitempty"`        // for the next round; its table is that of the last one
-	Rotates       bool    `protobuf:"varint,141,opt,name=rotates,proto3" json:"rotates,omitempty"` // the members' seats follow next, and are not their own choice
+	Next    *Lineup `protobuf:"bytes,140,opt,name=next,proto3" json:"next,omitempty"`        // for the next round; its table is that of the last one
+	Rotates bool    `protobuf:"varint,141,opt,name=rotates,proto3" json:"rotates,omitempty"` // the members' seats follow next, and are not their own choice
+	// From level 14 on:
+	RenewedCode   uint32       `protobuf:"varint,230,opt,name=renewed_code,json=renewedCode,proto3" json:"renewed_code,omitempty"` // that players enter with; 0 = code
+	Listing       *RoomListing `protobuf:"bytes,231,opt,name=listing,proto3" json:"listing,omitempty"`                             // absent = the room is private
+	Claim         *RoomClaim   `protobuf:"bytes,232,opt,name=claim,proto3" json:"claim,omitempty"`                                 // a room without members has one
+	Absent        []uint64     `protobuf:"varint,233,rep,packed,name=absent,proto3" json:"absent,omitempty"`                       // players that were removed for absence and are told the code, oldest first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6741,6 +6797,217 @@ func (x *Room) GetRotates() bool {
 	return false
 }
 
+func (x *Room) GetRenewedCode() uint32 {
+	if x != nil {
+		return x.RenewedCode
+	}
+	return 0
+}
+
+func (x *Room) GetListing() *RoomListing {
+	if x != nil {
+		return x.Listing
+	}
+	return nil
+}
+
+func (x *Room) GetClaim() *RoomClaim {
+	if x != nil {
+		return x.Claim
+	}
+	return nil
+}
+
+func (x *Room) GetAbsent() []uint64 {
+	if x != nil {
+		return x.Absent
+	}
+	return nil
+}
+
+// RoomListing is a room's place in room.list.
+type RoomListing struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Origin        uint64                 `protobuf:"fixed64,1,opt,name=origin,proto3" json:"origin,omitempty"` // that it counts against; 0 = none
+	Order         uint64                 `protobuf:"varint,2,opt,name=order,proto3" json:"order,omitempty"`    // the revision at which it was listed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomListing) Reset() {
+	*x = RoomListing{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomListing) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomListing) ProtoMessage() {}
+
+func (x *RoomListing) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomListing.ProtoReflect.Descriptor instead.
+func (*RoomListing) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+}
+
+func (x *RoomListing) GetOrigin() uint64 {
+	if x != nil {
+		return x.Origin
+	}
+	return 0
+}
+
+func (x *RoomListing) GetOrder() uint64 {
+	if x != nil {
+		return x.Order
+	}
+	return 0
+}
+
+// RoomClaim keeps a room for a host that was removed for absence.
+type RoomClaim struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Origin        uint64                 `protobuf:"fixed64,2,opt,name=origin,proto3" json:"origin,omitempty"`                 // as in RoomListing
+	UntilMs       uint64                 `protobuf:"varint,3,opt,name=until_ms,json=untilMs,proto3" json:"until_ms,omitempty"` // log time
+	Order         uint64                 `protobuf:"varint,4,opt,name=order,proto3" json:"order,omitempty"`                    // the revision at which until_ms was set
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomClaim) Reset() {
+	*x = RoomClaim{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomClaim) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomClaim) ProtoMessage() {}
+
+func (x *RoomClaim) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomClaim.ProtoReflect.Descriptor instead.
+func (*RoomClaim) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+}
+
+func (x *RoomClaim) GetPlayer() uint64 {
+	if x != nil {
+		return x.Player
+	}
+	return 0
+}
+
+func (x *RoomClaim) GetOrigin() uint64 {
+	if x != nil {
+		return x.Origin
+	}
+	return 0
+}
+
+func (x *RoomClaim) GetUntilMs() uint64 {
+	if x != nil {
+		return x.UntilMs
+	}
+	return 0
+}
+
+func (x *RoomClaim) GetOrder() uint64 {
+	if x != nil {
+		return x.Order
+	}
+	return 0
+}
+
+// RoomRemoval is a disconnected player's removal from a room.
+type RoomRemoval struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          uint32                 `protobuf:"varint,1,opt,name=room,proto3" json:"room,omitempty"`     // Room.code
+	Kicked        bool                   `protobuf:"varint,2,opt,name=kicked,proto3" json:"kicked,omitempty"` // otherwise for absence
+	Revision      uint64                 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomRemoval) Reset() {
+	*x = RoomRemoval{}
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomRemoval) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomRemoval) ProtoMessage() {}
+
+func (x *RoomRemoval) ProtoReflect() protoreflect.Message {
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomRemoval.ProtoReflect.Descriptor instead.
+func (*RoomRemoval) Descriptor() ([]byte, []int) {
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *RoomRemoval) GetRoom() uint32 {
+	if x != nil {
+		return x.Room
+	}
+	return 0
+}
+
+func (x *RoomRemoval) GetKicked() bool {
+	if x != nil {
+		return x.Kicked
+	}
+	return false
+}
+
+func (x *RoomRemoval) GetRevision() uint64 {
+	if x != nil {
+		return x.Revision
+	}
+	return 0
+}
+
 type RoomMember struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -6753,7 +7020,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6765,7 +7032,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[67]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6778,7 +7045,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{67}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -6826,7 +7093,7 @@ type Revocation struct {
 
 func (x *Revocation) Reset() {
 	*x = Revocation{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6838,7 +7105,7 @@ func (x *Revocation) String() string {
 func (*Revocation) ProtoMessage() {}
 
 func (x *Revocation) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[68]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6851,7 +7118,7 @@ func (x *Revocation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Revocation.ProtoReflect.Descriptor instead.
 func (*Revocation) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{68}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Revocation) GetNumber() uint64 {
@@ -6932,7 +7199,7 @@ type Shard struct {
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6944,7 +7211,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[69]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6957,7 +7224,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{69}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Shard) GetId() uint32 {
@@ -7056,7 +7323,7 @@ type Replacement struct {
 
 func (x *Replacement) Reset() {
 	*x = Replacement{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7068,7 +7335,7 @@ func (x *Replacement) String() string {
 func (*Replacement) ProtoMessage() {}
 
 func (x *Replacement) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[70]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7081,7 +7348,7 @@ func (x *Replacement) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replacement.ProtoReflect.Descriptor instead.
 func (*Replacement) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{70}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Replacement) GetName() string {
@@ -7117,7 +7384,7 @@ type Pending struct {
 
 func (x *Pending) Reset() {
 	*x = Pending{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7129,7 +7396,7 @@ func (x *Pending) String() string {
 func (*Pending) ProtoMessage() {}
 
 func (x *Pending) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[71]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7142,7 +7409,7 @@ func (x *Pending) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pending.ProtoReflect.Descriptor instead.
 func (*Pending) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{71}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Pending) GetCreate() *linkpb.CreateTable {
@@ -7189,7 +7456,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7201,7 +7468,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[72]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7214,7 +7481,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{72}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Ticket) GetId() uint64 {
@@ -7333,7 +7600,7 @@ type Table struct {
 
 func (x *Table) Reset() {
 	*x = Table{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7345,7 +7612,7 @@ func (x *Table) String() string {
 func (*Table) ProtoMessage() {}
 
 func (x *Table) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[73]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7358,7 +7625,7 @@ func (x *Table) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Table.ProtoReflect.Descriptor instead.
 func (*Table) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{73}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Table) GetId() uint64 {
@@ -7446,13 +7713,16 @@ type Player struct {
 	UnseatedTable  uint64          `protobuf:"varint,170,opt,name=unseated_table,json=unseatedTable,proto3" json:"unseated_table,omitempty"` // as in teahouse.v1.Unseated, both
 	UnseatedReason string          `protobuf:"bytes,171,opt,name=unseated_reason,json=unseatedReason,proto3" json:"unseated_reason,omitempty"`
 	Aborted        []*AbortedRound `protobuf:"bytes,172,rep,name=aborted,proto3" json:"aborted,omitempty"` // oldest first
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// From level 14 on:
+	Removal       *RoomRemoval        `protobuf:"bytes,230,opt,name=removal,proto3" json:"removal,omitempty"`
+	MissedResult  *wirepb.RoundResult `protobuf:"bytes,231,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"` // as in Ended.result
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Player) Reset() {
 	*x = Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7464,7 +7734,7 @@ func (x *Player) String() string {
 func (*Player) ProtoMessage() {}
 
 func (x *Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[74]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7477,7 +7747,7 @@ func (x *Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Player.ProtoReflect.Descriptor instead.
 func (*Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{74}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Player) GetId() uint64 {
@@ -7648,6 +7918,20 @@ func (x *Player) GetAborted() []*AbortedRound {
 	return nil
 }
 
+func (x *Player) GetRemoval() *RoomRemoval {
+	if x != nil {
+		return x.Removal
+	}
+	return nil
+}
+
+func (x *Player) GetMissedResult() *wirepb.RoundResult {
+	if x != nil {
+		return x.MissedResult
+	}
+	return nil
+}
+
 // Played is a table of a queue at which a player has sat.
 type Played struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -7665,7 +7949,7 @@ type Played struct {
 
 func (x *Played) Reset() {
 	*x = Played{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7677,7 +7961,7 @@ func (x *Played) String() string {
 func (*Played) ProtoMessage() {}
 
 func (x *Played) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[75]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7690,7 +7974,7 @@ func (x *Played) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Played.ProtoReflect.Descriptor instead.
 func (*Played) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{75}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Played) GetTable() uint64 {
@@ -7758,7 +8042,7 @@ type Pair struct {
 
 func (x *Pair) Reset() {
 	*x = Pair{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7770,7 +8054,7 @@ func (x *Pair) String() string {
 func (*Pair) ProtoMessage() {}
 
 func (x *Pair) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[76]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7783,7 +8067,7 @@ func (x *Pair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pair.ProtoReflect.Descriptor instead.
 func (*Pair) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{76}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Pair) GetNumber() uint64 {
@@ -7855,7 +8139,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7867,7 +8151,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[77]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7880,7 +8164,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{77}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *View) GetCluster() string {
@@ -7966,7 +8250,7 @@ type Fetch struct {
 
 func (x *Fetch) Reset() {
 	*x = Fetch{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7978,7 +8262,7 @@ func (x *Fetch) String() string {
 func (*Fetch) ProtoMessage() {}
 
 func (x *Fetch) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[78]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7991,7 +8275,7 @@ func (x *Fetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
 func (*Fetch) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{78}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Fetch) GetServer() string {
@@ -8026,7 +8310,7 @@ type FetchReply struct {
 
 func (x *FetchReply) Reset() {
 	*x = FetchReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8038,7 +8322,7 @@ func (x *FetchReply) String() string {
 func (*FetchReply) ProtoMessage() {}
 
 func (x *FetchReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[79]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8051,7 +8335,7 @@ func (x *FetchReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FetchReply.ProtoReflect.Descriptor instead.
 func (*FetchReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{79}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *FetchReply) GetView() *View {
@@ -8085,7 +8369,7 @@ type Who struct {
 
 func (x *Who) Reset() {
 	*x = Who{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8097,7 +8381,7 @@ func (x *Who) String() string {
 func (*Who) ProtoMessage() {}
 
 func (x *Who) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[80]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8110,7 +8394,7 @@ func (x *Who) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Who.ProtoReflect.Descriptor instead.
 func (*Who) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{80}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Who) GetPlayers() []uint64 {
@@ -8129,7 +8413,7 @@ type WhoReply struct {
 
 func (x *WhoReply) Reset() {
 	*x = WhoReply{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8141,7 +8425,7 @@ func (x *WhoReply) String() string {
 func (*WhoReply) ProtoMessage() {}
 
 func (x *WhoReply) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[81]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8154,7 +8438,7 @@ func (x *WhoReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply.ProtoReflect.Descriptor instead.
 func (*WhoReply) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *WhoReply) GetPlayers() []*WhoReply_Player {
@@ -8175,7 +8459,7 @@ type KeptView struct {
 
 func (x *KeptView) Reset() {
 	*x = KeptView{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8187,7 +8471,7 @@ func (x *KeptView) String() string {
 func (*KeptView) ProtoMessage() {}
 
 func (x *KeptView) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[82]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8200,7 +8484,7 @@ func (x *KeptView) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptView.ProtoReflect.Descriptor instead.
 func (*KeptView) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{82}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *KeptView) GetServer() string {
@@ -8229,7 +8513,7 @@ type AbortedRound struct {
 
 func (x *AbortedRound) Reset() {
 	*x = AbortedRound{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8241,7 +8525,7 @@ func (x *AbortedRound) String() string {
 func (*AbortedRound) ProtoMessage() {}
 
 func (x *AbortedRound) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[83]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8254,7 +8538,7 @@ func (x *AbortedRound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortedRound.ProtoReflect.Descriptor instead.
 func (*AbortedRound) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{83}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *AbortedRound) GetQueue() string {
@@ -8289,7 +8573,7 @@ type TransferStep_Begin struct {
 
 func (x *TransferStep_Begin) Reset() {
 	*x = TransferStep_Begin{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8301,7 +8585,7 @@ func (x *TransferStep_Begin) String() string {
 func (*TransferStep_Begin) ProtoMessage() {}
 
 func (x *TransferStep_Begin) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[84]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8347,7 +8631,7 @@ type TransferStep_Decide struct {
 
 func (x *TransferStep_Decide) Reset() {
 	*x = TransferStep_Decide{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8359,7 +8643,7 @@ func (x *TransferStep_Decide) String() string {
 func (*TransferStep_Decide) ProtoMessage() {}
 
 func (x *TransferStep_Decide) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[85]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8393,7 +8677,7 @@ type WhoReply_Player struct {
 
 func (x *WhoReply_Player) Reset() {
 	*x = WhoReply_Player{}
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8405,7 +8689,7 @@ func (x *WhoReply_Player) String() string {
 func (*WhoReply_Player) ProtoMessage() {}
 
 func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
-	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[86]
+	mi := &file_node_coordinator_coordpb_coordinator_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8418,7 +8702,7 @@ func (x *WhoReply_Player) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhoReply_Player.ProtoReflect.Descriptor instead.
 func (*WhoReply_Player) Descriptor() ([]byte, []int) {
-	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{81, 0}
+	return file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *WhoReply_Player) GetName() string {
@@ -8446,7 +8730,7 @@ var File_node_coordinator_coordpb_coordinator_proto protoreflect.FileDescriptor
 
 const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
-	"*node/coordinator/coordpb/coordinator.proto\x12\x17teahouse.coordinator.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\"d\n" +
+	"*node/coordinator/coordpb/coordinator.proto\x12\x17teahouse.coordinator.v1\x1a\x1dpkg/link/linkpb/cluster.proto\x1a$pkg/link/linkpb/correspondence.proto\x1a\x1apkg/link/linkpb/link.proto\x1a\x1bpkg/wire/wirepb/table.proto\"d\n" +
 	"\x05Batch\x12\x1d\n" +
 	"\n" +
 	"advance_ms\x18\x01 \x01(\rR\tadvanceMs\x12<\n" +
@@ -8777,7 +9061,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x03 \x01(\x04R\x05table\x12\x16\n" +
 	"\x06ticket\x18\x04 \x01(\x04R\x06ticket\x12\x13\n" +
 	"\x05at_ms\x18\x05 \x01(\x04R\x04atMs\x12\x14\n" +
-	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xa1\x05\n" +
+	"\x05owner\x18\x06 \x01(\tR\x05owner\"\xf2\x05\n" +
 	"\aRoomAct\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\x12\x16\n" +
@@ -8792,7 +9076,8 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	" \x01(\bH\x00R\x05start\x12\x1a\n" +
 	"\arematch\x18\v \x01(\x04H\x00R\arematch\x129\n" +
 	"\x04seat\x18\x0e \x01(\v2#.teahouse.coordinator.v1.SeatChoiceH\x00R\x04seat\x12\x13\n" +
-	"\x03sit\x18\x8c\x01 \x01(\bH\x00R\x03sit\x12\x16\n" +
+	"\x03sit\x18\x8c\x01 \x01(\bH\x00R\x03sit\x12\x1b\n" +
+	"\apublish\x18\xe6\x01 \x01(\bH\x00R\apublish\x12\x16\n" +
 	"\x06random\x18\f \x01(\x06R\x06random\x126\n" +
 	"\x06purses\x18\r \x03(\v2\x1e.teahouse.coordinator.v1.PurseR\x06purses\x12&\n" +
 	"\x0ecorrespondence\x18< \x01(\bR\x0ecorrespondence\x12\x17\n" +
@@ -8801,7 +9086,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"openTables\x12\x17\n" +
 	"\x06avoids\x18\xb4\x01 \x03(\x04R\x06avoids\x12 \n" +
 	"\vmin_members\x18\xb5\x01 \x01(\rR\n" +
-	"minMembersB\x06\n" +
+	"minMembers\x12\x17\n" +
+	"\x06listed\x18\xe7\x01 \x01(\bR\x06listed\x12\x19\n" +
+	"\achecked\x18\xe8\x01 \x03(\x04R\acheckedB\x06\n" +
 	"\x04what\" \n" +
 	"\n" +
 	"SeatChoice\x12\x12\n" +
@@ -8885,7 +9172,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\arefused\x18\x02 \x01(\bR\arefused\x12\x1c\n" +
 	"\tpermanent\x18\x03 \x01(\bR\tpermanent\x12\x12\n" +
-	"\x04full\x18x \x01(\bR\x04full\"\xc2\x02\n" +
+	"\x04full\x18x \x01(\bR\x04full\"\x8e\x03\n" +
 	"\x05Ended\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
 	"\aplayers\x18\x02 \x03(\x04R\aplayers\x12\x1c\n" +
@@ -8898,7 +9185,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"attendance\x18\xab\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
 	"attendance\x127\n" +
-	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\"\x97\x01\n" +
+	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\x12\x17\n" +
+	"\x06absent\x18\xe6\x01 \x03(\x04R\x06absent\x121\n" +
+	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\"\x97\x01\n" +
 	"\aReplace\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x126\n" +
@@ -9034,7 +9323,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\n" +
 	"challenges\x18\xa0\x01 \x01(\v2#.teahouse.coordinator.v1.ChallengesR\n" +
 	"challenges\x121\n" +
-	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocationJ\x04\b\x0f\x10\x10\"\xac\x03\n" +
+	"\x14forgotten_revocation\x18_ \x01(\x04R\x13forgottenRevocationJ\x04\b\x0f\x10\x10\"\xe5\x04\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12=\n" +
@@ -9048,7 +9337,23 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05table\x18\n" +
 	" \x01(\x04R\x05table\x124\n" +
 	"\x04next\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.LineupR\x04next\x12\x19\n" +
-	"\arotates\x18\x8d\x01 \x01(\bR\arotates\"b\n" +
+	"\arotates\x18\x8d\x01 \x01(\bR\arotates\x12\"\n" +
+	"\frenewed_code\x18\xe6\x01 \x01(\rR\vrenewedCode\x12?\n" +
+	"\alisting\x18\xe7\x01 \x01(\v2$.teahouse.coordinator.v1.RoomListingR\alisting\x129\n" +
+	"\x05claim\x18\xe8\x01 \x01(\v2\".teahouse.coordinator.v1.RoomClaimR\x05claim\x12\x17\n" +
+	"\x06absent\x18\xe9\x01 \x03(\x04R\x06absent\";\n" +
+	"\vRoomListing\x12\x16\n" +
+	"\x06origin\x18\x01 \x01(\x06R\x06origin\x12\x14\n" +
+	"\x05order\x18\x02 \x01(\x04R\x05order\"l\n" +
+	"\tRoomClaim\x12\x16\n" +
+	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
+	"\x06origin\x18\x02 \x01(\x06R\x06origin\x12\x19\n" +
+	"\buntil_ms\x18\x03 \x01(\x04R\auntilMs\x12\x14\n" +
+	"\x05order\x18\x04 \x01(\x04R\x05order\"U\n" +
+	"\vRoomRemoval\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\rR\x04room\x12\x16\n" +
+	"\x06kicked\x18\x02 \x01(\bR\x06kicked\x12\x1a\n" +
+	"\brevision\x18\x03 \x01(\x04R\brevision\"b\n" +
 	"\n" +
 	"RoomMember\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x14\n" +
@@ -9120,7 +9425,7 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\x05owner\x18\x05 \x01(\tR\x05owner\x12\x1c\n" +
 	"\tunwatched\x18\x06 \x01(\bR\tunwatched\x12\x10\n" +
 	"\x03key\x18\a \x01(\tR\x03key\x128\n" +
-	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\"\xbb\x06\n" +
+	"\x06chairs\x18\x8c\x01 \x01(\v2\x1f.teahouse.coordinator.v1.ChairsR\x06chairs\"\xbc\a\n" +
 	"\x06Player\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -9148,7 +9453,9 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\arevoked\x18= \x01(\bR\arevoked\x12&\n" +
 	"\x0eunseated_table\x18\xaa\x01 \x01(\x04R\runseatedTable\x12(\n" +
 	"\x0funseated_reason\x18\xab\x01 \x01(\tR\x0eunseatedReason\x12@\n" +
-	"\aaborted\x18\xac\x01 \x03(\v2%.teahouse.coordinator.v1.AbortedRoundR\aaborted\"\xc7\x01\n" +
+	"\aaborted\x18\xac\x01 \x03(\v2%.teahouse.coordinator.v1.AbortedRoundR\aaborted\x12?\n" +
+	"\aremoval\x18\xe6\x01 \x01(\v2$.teahouse.coordinator.v1.RoomRemovalR\aremoval\x12>\n" +
+	"\rmissed_result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\fmissedResult\"\xc7\x01\n" +
 	"\x06Played\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\tR\x05queue\x12\x12\n" +
@@ -9214,7 +9521,7 @@ func file_node_coordinator_coordpb_coordinator_proto_rawDescGZIP() []byte {
 }
 
 var file_node_coordinator_coordpb_coordinator_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
+var file_node_coordinator_coordpb_coordinator_proto_msgTypes = make([]protoimpl.MessageInfo, 90)
 var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(ChallengeAct_Answer)(0),       // 0: teahouse.coordinator.v1.ChallengeAct.Answer
 	(Challenge_Stage)(0),           // 1: teahouse.coordinator.v1.Challenge.Stage
@@ -9286,37 +9593,41 @@ var file_node_coordinator_coordpb_coordinator_proto_goTypes = []any{
 	(*Mode)(nil),                   // 67: teahouse.coordinator.v1.Mode
 	(*Snapshot)(nil),               // 68: teahouse.coordinator.v1.Snapshot
 	(*Room)(nil),                   // 69: teahouse.coordinator.v1.Room
-	(*RoomMember)(nil),             // 70: teahouse.coordinator.v1.RoomMember
-	(*Revocation)(nil),             // 71: teahouse.coordinator.v1.Revocation
-	(*Shard)(nil),                  // 72: teahouse.coordinator.v1.Shard
-	(*Replacement)(nil),            // 73: teahouse.coordinator.v1.Replacement
-	(*Pending)(nil),                // 74: teahouse.coordinator.v1.Pending
-	(*Ticket)(nil),                 // 75: teahouse.coordinator.v1.Ticket
-	(*Table)(nil),                  // 76: teahouse.coordinator.v1.Table
-	(*Player)(nil),                 // 77: teahouse.coordinator.v1.Player
-	(*Played)(nil),                 // 78: teahouse.coordinator.v1.Played
-	(*Pair)(nil),                   // 79: teahouse.coordinator.v1.Pair
-	(*View)(nil),                   // 80: teahouse.coordinator.v1.View
-	(*Fetch)(nil),                  // 81: teahouse.coordinator.v1.Fetch
-	(*FetchReply)(nil),             // 82: teahouse.coordinator.v1.FetchReply
-	(*Who)(nil),                    // 83: teahouse.coordinator.v1.Who
-	(*WhoReply)(nil),               // 84: teahouse.coordinator.v1.WhoReply
-	(*KeptView)(nil),               // 85: teahouse.coordinator.v1.KeptView
-	(*AbortedRound)(nil),           // 86: teahouse.coordinator.v1.AbortedRound
-	(*TransferStep_Begin)(nil),     // 87: teahouse.coordinator.v1.TransferStep.Begin
-	(*TransferStep_Decide)(nil),    // 88: teahouse.coordinator.v1.TransferStep.Decide
-	(*WhoReply_Player)(nil),        // 89: teahouse.coordinator.v1.WhoReply.Player
-	(*linkpb.Certificate)(nil),     // 90: teahouse.link.v1.Certificate
-	(*linkpb.MatchClocks)(nil),     // 91: teahouse.link.v1.MatchClocks
-	(*linkpb.CreateTable)(nil),     // 92: teahouse.link.v1.CreateTable
-	(*linkpb.Attendance)(nil),      // 93: teahouse.link.v1.Attendance
-	(*linkpb.ChallengeFilter)(nil), // 94: teahouse.link.v1.ChallengeFilter
-	(*linkpb.Member)(nil),          // 95: teahouse.link.v1.Member
-	(*linkpb.Timers)(nil),          // 96: teahouse.link.v1.Timers
-	(*linkpb.Position)(nil),        // 97: teahouse.link.v1.Position
-	(*linkpb.Versions)(nil),        // 98: teahouse.link.v1.Versions
-	(*linkpb.Members)(nil),         // 99: teahouse.link.v1.Members
-	(*linkpb.RevokedReply)(nil),    // 100: teahouse.link.v1.RevokedReply
+	(*RoomListing)(nil),            // 70: teahouse.coordinator.v1.RoomListing
+	(*RoomClaim)(nil),              // 71: teahouse.coordinator.v1.RoomClaim
+	(*RoomRemoval)(nil),            // 72: teahouse.coordinator.v1.RoomRemoval
+	(*RoomMember)(nil),             // 73: teahouse.coordinator.v1.RoomMember
+	(*Revocation)(nil),             // 74: teahouse.coordinator.v1.Revocation
+	(*Shard)(nil),                  // 75: teahouse.coordinator.v1.Shard
+	(*Replacement)(nil),            // 76: teahouse.coordinator.v1.Replacement
+	(*Pending)(nil),                // 77: teahouse.coordinator.v1.Pending
+	(*Ticket)(nil),                 // 78: teahouse.coordinator.v1.Ticket
+	(*Table)(nil),                  // 79: teahouse.coordinator.v1.Table
+	(*Player)(nil),                 // 80: teahouse.coordinator.v1.Player
+	(*Played)(nil),                 // 81: teahouse.coordinator.v1.Played
+	(*Pair)(nil),                   // 82: teahouse.coordinator.v1.Pair
+	(*View)(nil),                   // 83: teahouse.coordinator.v1.View
+	(*Fetch)(nil),                  // 84: teahouse.coordinator.v1.Fetch
+	(*FetchReply)(nil),             // 85: teahouse.coordinator.v1.FetchReply
+	(*Who)(nil),                    // 86: teahouse.coordinator.v1.Who
+	(*WhoReply)(nil),               // 87: teahouse.coordinator.v1.WhoReply
+	(*KeptView)(nil),               // 88: teahouse.coordinator.v1.KeptView
+	(*AbortedRound)(nil),           // 89: teahouse.coordinator.v1.AbortedRound
+	(*TransferStep_Begin)(nil),     // 90: teahouse.coordinator.v1.TransferStep.Begin
+	(*TransferStep_Decide)(nil),    // 91: teahouse.coordinator.v1.TransferStep.Decide
+	(*WhoReply_Player)(nil),        // 92: teahouse.coordinator.v1.WhoReply.Player
+	(*linkpb.Certificate)(nil),     // 93: teahouse.link.v1.Certificate
+	(*linkpb.MatchClocks)(nil),     // 94: teahouse.link.v1.MatchClocks
+	(*linkpb.CreateTable)(nil),     // 95: teahouse.link.v1.CreateTable
+	(*linkpb.Attendance)(nil),      // 96: teahouse.link.v1.Attendance
+	(*linkpb.ChallengeFilter)(nil), // 97: teahouse.link.v1.ChallengeFilter
+	(*linkpb.Member)(nil),          // 98: teahouse.link.v1.Member
+	(*linkpb.Timers)(nil),          // 99: teahouse.link.v1.Timers
+	(*linkpb.Position)(nil),        // 100: teahouse.link.v1.Position
+	(*wirepb.RoundResult)(nil),     // 101: teahouse.v1.RoundResult
+	(*linkpb.Versions)(nil),        // 102: teahouse.link.v1.Versions
+	(*linkpb.Members)(nil),         // 103: teahouse.link.v1.Members
+	(*linkpb.RevokedReply)(nil),    // 104: teahouse.link.v1.RevokedReply
 }
 var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	4,   // 0: teahouse.coordinator.v1.Batch.commands:type_name -> teahouse.coordinator.v1.Command
@@ -9336,7 +9647,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	55,  // 14: teahouse.coordinator.v1.Command.presence:type_name -> teahouse.coordinator.v1.Presence
 	57,  // 15: teahouse.coordinator.v1.Command.queues:type_name -> teahouse.coordinator.v1.Queues
 	51,  // 16: teahouse.coordinator.v1.Command.revoke:type_name -> teahouse.coordinator.v1.Revoke
-	90,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
+	93,  // 17: teahouse.coordinator.v1.Command.distrust:type_name -> teahouse.link.v1.Certificate
 	33,  // 18: teahouse.coordinator.v1.Command.arrange:type_name -> teahouse.coordinator.v1.Arrange
 	34,  // 19: teahouse.coordinator.v1.Command.arranged:type_name -> teahouse.coordinator.v1.Arranged
 	35,  // 20: teahouse.coordinator.v1.Command.tend:type_name -> teahouse.coordinator.v1.Tend
@@ -9349,7 +9660,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	12,  // 27: teahouse.coordinator.v1.Command.match_cancel:type_name -> teahouse.coordinator.v1.MatchCancel
 	13,  // 28: teahouse.coordinator.v1.Command.match_tickets:type_name -> teahouse.coordinator.v1.MatchTickets
 	14,  // 29: teahouse.coordinator.v1.Command.restore:type_name -> teahouse.coordinator.v1.RestoreMatch
-	91,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	94,  // 30: teahouse.coordinator.v1.Command.match_clocks:type_name -> teahouse.link.v1.MatchClocks
 	15,  // 31: teahouse.coordinator.v1.Command.transfer:type_name -> teahouse.coordinator.v1.TransferStep
 	10,  // 32: teahouse.coordinator.v1.Command.stalled:type_name -> teahouse.coordinator.v1.Stalled
 	5,   // 33: teahouse.coordinator.v1.Command.unseat:type_name -> teahouse.coordinator.v1.Unseat
@@ -9358,19 +9669,19 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	24,  // 36: teahouse.coordinator.v1.Command.block:type_name -> teahouse.coordinator.v1.Block
 	25,  // 37: teahouse.coordinator.v1.Command.withdraw_challenges:type_name -> teahouse.coordinator.v1.WithdrawChallenges
 	9,   // 38: teahouse.coordinator.v1.Command.gateway_drain:type_name -> teahouse.coordinator.v1.GatewayDrain
-	92,  // 39: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
+	95,  // 39: teahouse.coordinator.v1.Chairs.spec:type_name -> teahouse.link.v1.CreateTable
 	7,   // 40: teahouse.coordinator.v1.Chairs.stays:type_name -> teahouse.coordinator.v1.Stay
-	93,  // 41: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
-	92,  // 42: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
-	87,  // 43: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
-	88,  // 44: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
+	96,  // 41: teahouse.coordinator.v1.Chairs.attendance:type_name -> teahouse.link.v1.Attendance
+	95,  // 42: teahouse.coordinator.v1.RestoreMatch.spec:type_name -> teahouse.link.v1.CreateTable
+	90,  // 43: teahouse.coordinator.v1.TransferStep.begin:type_name -> teahouse.coordinator.v1.TransferStep.Begin
+	91,  // 44: teahouse.coordinator.v1.TransferStep.decide:type_name -> teahouse.coordinator.v1.TransferStep.Decide
 	16,  // 45: teahouse.coordinator.v1.Transfer.moves:type_name -> teahouse.coordinator.v1.MatchMove
 	17,  // 46: teahouse.coordinator.v1.Transfers.open:type_name -> teahouse.coordinator.v1.Transfer
 	20,  // 47: teahouse.coordinator.v1.OpenMatch.seats:type_name -> teahouse.coordinator.v1.MatchSeat
 	27,  // 48: teahouse.coordinator.v1.ChallengeAct.send:type_name -> teahouse.coordinator.v1.Challenge
 	0,   // 49: teahouse.coordinator.v1.ChallengeAct.answer:type_name -> teahouse.coordinator.v1.ChallengeAct.Answer
 	23,  // 50: teahouse.coordinator.v1.ChallengeAct.parties:type_name -> teahouse.coordinator.v1.ChallengeParty
-	94,  // 51: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
+	97,  // 51: teahouse.coordinator.v1.WithdrawChallenges.filter:type_name -> teahouse.link.v1.ChallengeFilter
 	1,   // 52: teahouse.coordinator.v1.Challenge.stage:type_name -> teahouse.coordinator.v1.Challenge.Stage
 	28,  // 53: teahouse.coordinator.v1.Challenge.seats:type_name -> teahouse.coordinator.v1.ChallengeSeat
 	49,  // 54: teahouse.coordinator.v1.Challenge.play:type_name -> teahouse.coordinator.v1.RoomPlay
@@ -9379,7 +9690,7 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	30,  // 57: teahouse.coordinator.v1.Challenges.rated:type_name -> teahouse.coordinator.v1.RatedChallenge
 	29,  // 58: teahouse.coordinator.v1.Challenges.events:type_name -> teahouse.coordinator.v1.ChallengeEvent
 	32,  // 59: teahouse.coordinator.v1.Arrange.replicas:type_name -> teahouse.coordinator.v1.Replicas
-	95,  // 60: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
+	98,  // 60: teahouse.coordinator.v1.Birth.members:type_name -> teahouse.link.v1.Member
 	64,  // 61: teahouse.coordinator.v1.TookOver.settings:type_name -> teahouse.coordinator.v1.Settings
 	38,  // 62: teahouse.coordinator.v1.Guest.place:type_name -> teahouse.coordinator.v1.Place
 	38,  // 63: teahouse.coordinator.v1.Resume.place:type_name -> teahouse.coordinator.v1.Place
@@ -9391,67 +9702,72 @@ var file_node_coordinator_coordpb_coordinator_proto_depIdxs = []int32{
 	49,  // 69: teahouse.coordinator.v1.RoomAct.change:type_name -> teahouse.coordinator.v1.RoomPlay
 	48,  // 70: teahouse.coordinator.v1.RoomAct.seat:type_name -> teahouse.coordinator.v1.SeatChoice
 	50,  // 71: teahouse.coordinator.v1.RoomAct.purses:type_name -> teahouse.coordinator.v1.Purse
-	96,  // 72: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
+	99,  // 72: teahouse.coordinator.v1.RoomPlay.timers:type_name -> teahouse.link.v1.Timers
 	45,  // 73: teahouse.coordinator.v1.RoomPlay.order:type_name -> teahouse.coordinator.v1.Order
 	56,  // 74: teahouse.coordinator.v1.Presence.away:type_name -> teahouse.coordinator.v1.Holder
 	56,  // 75: teahouse.coordinator.v1.Presence.back:type_name -> teahouse.coordinator.v1.Holder
 	56,  // 76: teahouse.coordinator.v1.Presence.ended:type_name -> teahouse.coordinator.v1.Holder
 	56,  // 77: teahouse.coordinator.v1.Presence.left:type_name -> teahouse.coordinator.v1.Holder
 	66,  // 78: teahouse.coordinator.v1.Queues.queues:type_name -> teahouse.coordinator.v1.Queue
-	93,  // 79: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
-	97,  // 80: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
-	98,  // 81: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
-	66,  // 82: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
-	65,  // 83: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
-	67,  // 84: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
-	96,  // 85: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
-	64,  // 86: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
-	99,  // 87: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
-	72,  // 88: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
-	77,  // 89: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
-	75,  // 90: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
-	76,  // 91: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
-	73,  // 92: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	71,  // 93: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
-	69,  // 94: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
-	42,  // 95: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
-	46,  // 96: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
-	19,  // 97: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
-	75,  // 98: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
-	91,  // 99: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	18,  // 100: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
-	31,  // 101: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
-	70,  // 102: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
-	49,  // 103: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	8,   // 104: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
-	74,  // 105: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
-	2,   // 106: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
-	92,  // 107: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
-	75,  // 108: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
-	49,  // 109: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
-	20,  // 110: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
-	6,   // 111: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
-	38,  // 112: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
-	79,  // 113: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
-	78,  // 114: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
-	21,  // 115: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
-	86,  // 116: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
-	8,   // 117: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
-	99,  // 118: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
-	72,  // 119: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
-	73,  // 120: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
-	91,  // 121: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
-	80,  // 122: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
-	100, // 123: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
-	89,  // 124: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
-	80,  // 125: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
-	97,  // 126: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
-	16,  // 127: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
-	128, // [128:128] is the sub-list for method output_type
-	128, // [128:128] is the sub-list for method input_type
-	128, // [128:128] is the sub-list for extension type_name
-	128, // [128:128] is the sub-list for extension extendee
-	0,   // [0:128] is the sub-list for field type_name
+	96,  // 79: teahouse.coordinator.v1.Ended.attendance:type_name -> teahouse.link.v1.Attendance
+	100, // 80: teahouse.coordinator.v1.Ended.aborters:type_name -> teahouse.link.v1.Position
+	101, // 81: teahouse.coordinator.v1.Ended.result:type_name -> teahouse.v1.RoundResult
+	102, // 82: teahouse.coordinator.v1.Replace.versions:type_name -> teahouse.link.v1.Versions
+	66,  // 83: teahouse.coordinator.v1.Settings.queues:type_name -> teahouse.coordinator.v1.Queue
+	65,  // 84: teahouse.coordinator.v1.Settings.games:type_name -> teahouse.coordinator.v1.Declaration
+	67,  // 85: teahouse.coordinator.v1.Queue.modes:type_name -> teahouse.coordinator.v1.Mode
+	99,  // 86: teahouse.coordinator.v1.Queue.timers:type_name -> teahouse.link.v1.Timers
+	64,  // 87: teahouse.coordinator.v1.Snapshot.settings:type_name -> teahouse.coordinator.v1.Settings
+	103, // 88: teahouse.coordinator.v1.Snapshot.members:type_name -> teahouse.link.v1.Members
+	75,  // 89: teahouse.coordinator.v1.Snapshot.shards:type_name -> teahouse.coordinator.v1.Shard
+	80,  // 90: teahouse.coordinator.v1.Snapshot.players:type_name -> teahouse.coordinator.v1.Player
+	78,  // 91: teahouse.coordinator.v1.Snapshot.waiting:type_name -> teahouse.coordinator.v1.Ticket
+	79,  // 92: teahouse.coordinator.v1.Snapshot.tables:type_name -> teahouse.coordinator.v1.Table
+	76,  // 93: teahouse.coordinator.v1.Snapshot.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	74,  // 94: teahouse.coordinator.v1.Snapshot.revocations:type_name -> teahouse.coordinator.v1.Revocation
+	69,  // 95: teahouse.coordinator.v1.Snapshot.rooms:type_name -> teahouse.coordinator.v1.Room
+	42,  // 96: teahouse.coordinator.v1.Snapshot.maintenance:type_name -> teahouse.coordinator.v1.Maintenance
+	46,  // 97: teahouse.coordinator.v1.Snapshot.receipts:type_name -> teahouse.coordinator.v1.Receipt
+	19,  // 98: teahouse.coordinator.v1.Snapshot.matches:type_name -> teahouse.coordinator.v1.OpenMatch
+	78,  // 99: teahouse.coordinator.v1.Snapshot.match_tickets:type_name -> teahouse.coordinator.v1.Ticket
+	94,  // 100: teahouse.coordinator.v1.Snapshot.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	18,  // 101: teahouse.coordinator.v1.Snapshot.transfers:type_name -> teahouse.coordinator.v1.Transfers
+	31,  // 102: teahouse.coordinator.v1.Snapshot.challenges:type_name -> teahouse.coordinator.v1.Challenges
+	73,  // 103: teahouse.coordinator.v1.Room.members:type_name -> teahouse.coordinator.v1.RoomMember
+	49,  // 104: teahouse.coordinator.v1.Room.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	8,   // 105: teahouse.coordinator.v1.Room.next:type_name -> teahouse.coordinator.v1.Lineup
+	70,  // 106: teahouse.coordinator.v1.Room.listing:type_name -> teahouse.coordinator.v1.RoomListing
+	71,  // 107: teahouse.coordinator.v1.Room.claim:type_name -> teahouse.coordinator.v1.RoomClaim
+	77,  // 108: teahouse.coordinator.v1.Shard.outbox:type_name -> teahouse.coordinator.v1.Pending
+	2,   // 109: teahouse.coordinator.v1.Shard.state:type_name -> teahouse.coordinator.v1.Shard.State
+	95,  // 110: teahouse.coordinator.v1.Pending.create:type_name -> teahouse.link.v1.CreateTable
+	78,  // 111: teahouse.coordinator.v1.Pending.tickets:type_name -> teahouse.coordinator.v1.Ticket
+	49,  // 112: teahouse.coordinator.v1.Ticket.play:type_name -> teahouse.coordinator.v1.RoomPlay
+	20,  // 113: teahouse.coordinator.v1.Ticket.seats:type_name -> teahouse.coordinator.v1.MatchSeat
+	6,   // 114: teahouse.coordinator.v1.Table.chairs:type_name -> teahouse.coordinator.v1.Chairs
+	38,  // 115: teahouse.coordinator.v1.Player.place:type_name -> teahouse.coordinator.v1.Place
+	82,  // 116: teahouse.coordinator.v1.Player.last:type_name -> teahouse.coordinator.v1.Pair
+	81,  // 117: teahouse.coordinator.v1.Player.played:type_name -> teahouse.coordinator.v1.Played
+	21,  // 118: teahouse.coordinator.v1.Player.match_keys:type_name -> teahouse.coordinator.v1.MatchKey
+	89,  // 119: teahouse.coordinator.v1.Player.aborted:type_name -> teahouse.coordinator.v1.AbortedRound
+	72,  // 120: teahouse.coordinator.v1.Player.removal:type_name -> teahouse.coordinator.v1.RoomRemoval
+	101, // 121: teahouse.coordinator.v1.Player.missed_result:type_name -> teahouse.v1.RoundResult
+	8,   // 122: teahouse.coordinator.v1.Played.lineup:type_name -> teahouse.coordinator.v1.Lineup
+	103, // 123: teahouse.coordinator.v1.View.members:type_name -> teahouse.link.v1.Members
+	75,  // 124: teahouse.coordinator.v1.View.shards:type_name -> teahouse.coordinator.v1.Shard
+	76,  // 125: teahouse.coordinator.v1.View.replacement:type_name -> teahouse.coordinator.v1.Replacement
+	94,  // 126: teahouse.coordinator.v1.View.match_clocks:type_name -> teahouse.link.v1.MatchClocks
+	83,  // 127: teahouse.coordinator.v1.FetchReply.view:type_name -> teahouse.coordinator.v1.View
+	104, // 128: teahouse.coordinator.v1.FetchReply.revoked:type_name -> teahouse.link.v1.RevokedReply
+	92,  // 129: teahouse.coordinator.v1.WhoReply.players:type_name -> teahouse.coordinator.v1.WhoReply.Player
+	83,  // 130: teahouse.coordinator.v1.KeptView.view:type_name -> teahouse.coordinator.v1.View
+	100, // 131: teahouse.coordinator.v1.AbortedRound.position:type_name -> teahouse.link.v1.Position
+	16,  // 132: teahouse.coordinator.v1.TransferStep.Decide.moves:type_name -> teahouse.coordinator.v1.MatchMove
+	133, // [133:133] is the sub-list for method output_type
+	133, // [133:133] is the sub-list for method input_type
+	133, // [133:133] is the sub-list for extension type_name
+	133, // [133:133] is the sub-list for extension extendee
+	0,   // [0:133] is the sub-list for field type_name
 }
 
 func init() { file_node_coordinator_coordpb_coordinator_proto_init() }
@@ -9516,6 +9832,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 		(*RoomAct_Rematch)(nil),
 		(*RoomAct_Seat)(nil),
 		(*RoomAct_Sit)(nil),
+		(*RoomAct_Publish)(nil),
 	}
 	file_node_coordinator_coordpb_coordinator_proto_msgTypes[46].OneofWrappers = []any{}
 	file_node_coordinator_coordpb_coordinator_proto_msgTypes[49].OneofWrappers = []any{}
@@ -9526,7 +9843,7 @@ func file_node_coordinator_coordpb_coordinator_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_node_coordinator_coordpb_coordinator_proto_rawDesc), len(file_node_coordinator_coordpb_coordinator_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   87,
+			NumMessages:   90,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

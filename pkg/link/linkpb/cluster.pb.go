@@ -1169,9 +1169,12 @@ type TableEnded struct {
 	Continues bool     `protobuf:"varint,5,opt,name=continues,proto3" json:"continues,omitempty"`                  // the open table still takes players
 	AbortedBy uint64   `protobuf:"varint,6,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player that has aborted the round
 	// From level 13 on:
-	Reasons       []string    `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`       // at an open table: by player, as in teahouse.v1.Released
-	Attendance    *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // with continues and without players
-	Aborters      []*Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`     // of an aborted round: the player that has aborted it, or those that never moved
+	Reasons    []string    `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`       // at an open table: by player, as in teahouse.v1.Released
+	Attendance *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // with continues and without players
+	Aborters   []*Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`     // of an aborted round: the player that has aborted it, or those that never moved
+	// From level 14 on, of a live table that is not open:
+	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"` // the players that may not have seen the round end
+	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`         // with absent; its seat is not set
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1265,6 +1268,20 @@ func (x *TableEnded) GetAttendance() *Attendance {
 func (x *TableEnded) GetAborters() []*Position {
 	if x != nil {
 		return x.Aborters
+	}
+	return nil
+}
+
+func (x *TableEnded) GetAbsent() []uint64 {
+	if x != nil {
+		return x.Absent
+	}
+	return nil
+}
+
+func (x *TableEnded) GetResult() *wirepb.RoundResult {
+	if x != nil {
+		return x.Result
 	}
 	return nil
 }
@@ -6964,7 +6981,7 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x10CreateTableReply\x12\x18\n" +
 	"\arefused\x18\x01 \x01(\bR\arefused\x12\x10\n" +
 	"\x03why\x18\x02 \x01(\tR\x03why\x12\x1c\n" +
-	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\xc4\x02\n" +
+	"\tpermanent\x18\x03 \x01(\bR\tpermanent\"\x90\x03\n" +
 	"\n" +
 	"TableEnded\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x18\n" +
@@ -6978,7 +6995,9 @@ const file_pkg_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
 	"attendance\x18\xab\x01 \x01(\v2\x1c.teahouse.link.v1.AttendanceR\n" +
 	"attendance\x127\n" +
-	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\"\x8c\x01\n" +
+	"\baborters\x18\xac\x01 \x03(\v2\x1a.teahouse.link.v1.PositionR\baborters\x12\x17\n" +
+	"\x06absent\x18\xe6\x01 \x03(\x04R\x06absent\x121\n" +
+	"\x06result\x18\xe7\x01 \x01(\v2\x18.teahouse.v1.RoundResultR\x06result\"\x8c\x01\n" +
 	"\n" +
 	"Attendance\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x12\n" +
@@ -7553,14 +7572,15 @@ var file_pkg_link_linkpb_cluster_proto_goTypes = []any{
 	(*Restoring_Failure)(nil),  // 101: teahouse.link.v1.Restoring.Failure
 	(*Records_Record)(nil),     // 102: teahouse.link.v1.Records.Record
 	(*ObjectReply_Listed)(nil), // 103: teahouse.link.v1.ObjectReply.Listed
-	(*Versions)(nil),           // 104: teahouse.link.v1.Versions
-	(*Certificate)(nil),        // 105: teahouse.link.v1.Certificate
-	(*Members)(nil),            // 106: teahouse.link.v1.Members
-	(*Traffic)(nil),            // 107: teahouse.link.v1.Traffic
-	(*wirepb.Progress)(nil),    // 108: teahouse.v1.Progress
-	(*wirepb.Unqueued)(nil),    // 109: teahouse.v1.Unqueued
-	(*PlayerMatchesReply)(nil), // 110: teahouse.link.v1.PlayerMatchesReply
-	(*wirepb.Removed)(nil),     // 111: teahouse.v1.Removed
+	(*wirepb.RoundResult)(nil), // 104: teahouse.v1.RoundResult
+	(*Versions)(nil),           // 105: teahouse.link.v1.Versions
+	(*Certificate)(nil),        // 106: teahouse.link.v1.Certificate
+	(*Members)(nil),            // 107: teahouse.link.v1.Members
+	(*Traffic)(nil),            // 108: teahouse.link.v1.Traffic
+	(*wirepb.Progress)(nil),    // 109: teahouse.v1.Progress
+	(*wirepb.Unqueued)(nil),    // 110: teahouse.v1.Unqueued
+	(*PlayerMatchesReply)(nil), // 111: teahouse.link.v1.PlayerMatchesReply
+	(*wirepb.Removed)(nil),     // 112: teahouse.v1.Removed
 }
 var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	94,  // 0: teahouse.link.v1.Reattach.sessions:type_name -> teahouse.link.v1.Reattach.Session
@@ -7572,52 +7592,53 @@ var file_pkg_link_linkpb_cluster_proto_depIdxs = []int32{
 	12,  // 6: teahouse.link.v1.Arrival.seats:type_name -> teahouse.link.v1.Seat
 	15,  // 7: teahouse.link.v1.TableEnded.attendance:type_name -> teahouse.link.v1.Attendance
 	16,  // 8: teahouse.link.v1.TableEnded.aborters:type_name -> teahouse.link.v1.Position
-	104, // 9: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
-	105, // 10: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
-	106, // 11: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
-	95,  // 12: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
-	32,  // 13: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
-	32,  // 14: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
-	38,  // 15: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
-	1,   // 16: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
-	96,  // 17: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
-	97,  // 18: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
-	98,  // 19: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
-	106, // 20: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
-	59,  // 21: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
-	58,  // 22: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
-	89,  // 23: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
-	54,  // 24: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
-	55,  // 25: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
-	99,  // 26: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
-	107, // 27: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
-	100, // 28: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
-	101, // 29: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
-	102, // 30: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
-	64,  // 31: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
-	108, // 32: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
-	109, // 33: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
-	110, // 34: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
-	77,  // 35: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
-	79,  // 36: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
-	0,   // 37: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
-	81,  // 38: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
-	111, // 39: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
-	79,  // 40: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
-	2,   // 41: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
-	3,   // 42: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
-	103, // 43: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
-	91,  // 44: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
-	92,  // 45: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
-	53,  // 46: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
-	90,  // 47: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
-	89,  // 48: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
-	93,  // 49: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
-	50,  // [50:50] is the sub-list for method output_type
-	50,  // [50:50] is the sub-list for method input_type
-	50,  // [50:50] is the sub-list for extension type_name
-	50,  // [50:50] is the sub-list for extension extendee
-	0,   // [0:50] is the sub-list for field type_name
+	104, // 9: teahouse.link.v1.TableEnded.result:type_name -> teahouse.v1.RoundResult
+	105, // 10: teahouse.link.v1.Join.versions:type_name -> teahouse.link.v1.Versions
+	106, // 11: teahouse.link.v1.Distrust.certificate:type_name -> teahouse.link.v1.Certificate
+	107, // 12: teahouse.link.v1.LevelReply.members:type_name -> teahouse.link.v1.Members
+	95,  // 13: teahouse.link.v1.LevelReply.gateways:type_name -> teahouse.link.v1.LevelReply.GatewaysEntry
+	32,  // 14: teahouse.link.v1.Present.here:type_name -> teahouse.link.v1.Holder
+	32,  // 15: teahouse.link.v1.Present.gone:type_name -> teahouse.link.v1.Holder
+	38,  // 16: teahouse.link.v1.RevokedReply.revocations:type_name -> teahouse.link.v1.Revocation
+	1,   // 17: teahouse.link.v1.Ban.what:type_name -> teahouse.link.v1.Ban.What
+	96,  // 18: teahouse.link.v1.OldReply.kinds:type_name -> teahouse.link.v1.OldReply.Kind
+	97,  // 19: teahouse.link.v1.Nodes.move:type_name -> teahouse.link.v1.Nodes.Move
+	98,  // 20: teahouse.link.v1.Nodes.zone:type_name -> teahouse.link.v1.Nodes.Zone
+	107, // 21: teahouse.link.v1.NodesReply.members:type_name -> teahouse.link.v1.Members
+	59,  // 22: teahouse.link.v1.NodesReply.shards:type_name -> teahouse.link.v1.Placement
+	58,  // 23: teahouse.link.v1.NodesReply.applicants:type_name -> teahouse.link.v1.Applicant
+	89,  // 24: teahouse.link.v1.NodesReply.stores:type_name -> teahouse.link.v1.Stores
+	54,  // 25: teahouse.link.v1.NodesReply.restoring:type_name -> teahouse.link.v1.Restoring
+	55,  // 26: teahouse.link.v1.NodesReply.loss:type_name -> teahouse.link.v1.Loss
+	99,  // 27: teahouse.link.v1.NodesReply.probation:type_name -> teahouse.link.v1.NodesReply.ProbationEntry
+	108, // 28: teahouse.link.v1.NodesReply.traffic:type_name -> teahouse.link.v1.Traffic
+	100, // 29: teahouse.link.v1.NodesReply.database_behind:type_name -> teahouse.link.v1.NodesReply.DatabaseBehindEntry
+	101, // 30: teahouse.link.v1.Restoring.failures:type_name -> teahouse.link.v1.Restoring.Failure
+	102, // 31: teahouse.link.v1.Records.records:type_name -> teahouse.link.v1.Records.Record
+	64,  // 32: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
+	109, // 33: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
+	110, // 34: teahouse.link.v1.WhyReply.unqueued:type_name -> teahouse.v1.Unqueued
+	111, // 35: teahouse.link.v1.WhyReply.correspondence:type_name -> teahouse.link.v1.PlayerMatchesReply
+	77,  // 36: teahouse.link.v1.CollectReply.files:type_name -> teahouse.link.v1.CollectedFile
+	79,  // 37: teahouse.link.v1.Follow.followers:type_name -> teahouse.link.v1.Follower
+	0,   // 38: teahouse.link.v1.Follower.doing:type_name -> teahouse.link.v1.Doing
+	81,  // 39: teahouse.link.v1.FollowReply.told:type_name -> teahouse.link.v1.Told
+	112, // 40: teahouse.link.v1.Stale.removed:type_name -> teahouse.v1.Removed
+	79,  // 41: teahouse.link.v1.TellReply.here:type_name -> teahouse.link.v1.Follower
+	2,   // 42: teahouse.link.v1.Object.verb:type_name -> teahouse.link.v1.Object.Verb
+	3,   // 43: teahouse.link.v1.ObjectReply.fault:type_name -> teahouse.link.v1.ObjectReply.Fault
+	103, // 44: teahouse.link.v1.ObjectReply.objects:type_name -> teahouse.link.v1.ObjectReply.Listed
+	91,  // 45: teahouse.link.v1.LiveReply.groups:type_name -> teahouse.link.v1.LiveGroup
+	92,  // 46: teahouse.link.v1.LiveReply.tables:type_name -> teahouse.link.v1.LiveTable
+	53,  // 47: teahouse.link.v1.LiveReply.nodes:type_name -> teahouse.link.v1.NodesReply
+	90,  // 48: teahouse.link.v1.LiveReply.gateways:type_name -> teahouse.link.v1.LiveGateway
+	89,  // 49: teahouse.link.v1.LiveReply.stores:type_name -> teahouse.link.v1.Stores
+	93,  // 50: teahouse.link.v1.LiveTable.seats:type_name -> teahouse.link.v1.LiveSeat
+	51,  // [51:51] is the sub-list for method output_type
+	51,  // [51:51] is the sub-list for method input_type
+	51,  // [51:51] is the sub-list for extension type_name
+	51,  // [51:51] is the sub-list for extension extendee
+	0,   // [0:51] is the sub-list for field type_name
 }
 
 func init() { file_pkg_link_linkpb_cluster_proto_init() }

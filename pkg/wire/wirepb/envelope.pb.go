@@ -77,6 +77,8 @@ const (
 	Code_ROOM_TRIES           Code = 87  // too many room codes were tried: wait a minute
 	Code_KICKED               Code = 88  // the host removed the player from the room
 	Code_PARTY_ENDED          Code = 89  // the ticket was canceled because another room member canceled it, left or disconnected
+	Code_ROOM_GONE            Code = 140 // the room has left the list: it has started, closed or become private, or its host is away
+	Code_ROOM_LIST_FULL       Code = 141 // this client address or its network has reached its limit of listed rooms
 	Code_MAINTENANCE          Code = 110 // no new tables start during maintenance: see the Maintenance notice
 	Code_BARRED               Code = 111 // the player abandoned too many rounds; the payload gives the remaining wait
 	Code_NAME_TAKEN           Code = 50  // an account already has this name or a lookalike
@@ -168,6 +170,8 @@ var (
 		87:  "ROOM_TRIES",
 		88:  "KICKED",
 		89:  "PARTY_ENDED",
+		140: "ROOM_GONE",
+		141: "ROOM_LIST_FULL",
 		110: "MAINTENANCE",
 		111: "BARRED",
 		50:  "NAME_TAKEN",
@@ -256,6 +260,8 @@ var (
 		"ROOM_TRIES":           87,
 		"KICKED":               88,
 		"PARTY_ENDED":          89,
+		"ROOM_GONE":            140,
+		"ROOM_LIST_FULL":       141,
 		"MAINTENANCE":          110,
 		"BARRED":               111,
 		"NAME_TAKEN":           50,
@@ -2007,7 +2013,7 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\arequest\x18\x03 \x01(\tR\arequest\x12\x14\n" +
 	"\x05reply\x18\x04 \x01(\tR\x05reply\x12\x18\n" +
 	"\aanybody\x18\x05 \x01(\bR\aanybodyB\x06\n" +
-	"\x04verb*\xbf\r\n" +
+	"\x04verb*\xe4\r\n" +
 	"\x04Code\x12\x06\n" +
 	"\x02OK\x10\x00\x12\x14\n" +
 	"\bINTERNAL\x10\x01\x1a\x06\xaa\xb6\x18\x02\x01\x02\x12\x14\n" +
@@ -2062,7 +2068,9 @@ const file_pkg_wire_wirepb_envelope_proto_rawDesc = "" +
 	"\n" +
 	"ROOM_TRIES\x10W\x12\x11\n" +
 	"\x06KICKED\x10X\x1a\x05\xaa\xb6\x18\x01\x05\x12\x16\n" +
-	"\vPARTY_ENDED\x10Y\x1a\x05\xaa\xb6\x18\x01\x05\x12\x16\n" +
+	"\vPARTY_ENDED\x10Y\x1a\x05\xaa\xb6\x18\x01\x05\x12\x0e\n" +
+	"\tROOM_GONE\x10\x8c\x01\x12\x13\n" +
+	"\x0eROOM_LIST_FULL\x10\x8d\x01\x12\x16\n" +
 	"\vMAINTENANCE\x10n\x1a\x05\xaa\xb6\x18\x01\x05\x12\n" +
 	"\n" +
 	"\x06BARRED\x10o\x12\x0e\n" +

@@ -922,7 +922,7 @@ type AuthOptionsReply struct {
 	Oidc          bool                   `protobuf:"varint,3,opt,name=oidc,proto3" json:"oidc,omitempty"`                                      // auth.oidc is enabled
 	OidcLabel     string                 `protobuf:"bytes,4,opt,name=oidc_label,json=oidcLabel,proto3" json:"oidc_label,omitempty"`            // the first provider's name, for a button
 	OidcLoginUrl  string                 `protobuf:"bytes,5,opt,name=oidc_login_url,json=oidcLoginUrl,proto3" json:"oidc_login_url,omitempty"` // the first provider's login_url
-	Disabled      []string               `protobuf:"bytes,6,rep,name=disabled,proto3" json:"disabled,omitempty"`                               // features that the operator has switched off: chat, friends, clips, daily, ladder, buckets
+	Disabled      []string               `protobuf:"bytes,6,rep,name=disabled,proto3" json:"disabled,omitempty"`                               // features that the operator has switched off: chat, friends, clips, daily, ladder, buckets, room-list
 	Providers     []*OidcProvider        `protobuf:"bytes,10,rep,name=providers,proto3" json:"providers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1106,17 +1106,20 @@ func (x *AppReply) GetJson() string {
 }
 
 type LoginReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Token         string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                         // for auth.resume, or auth.return once it has expired; empty if it is in a cookie
-	Epoch         uint64                 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`                        // increases with each login and resume of the player
-	Ticket        uint64                 `protobuf:"varint,5,opt,name=ticket,proto3" json:"ticket,omitempty"`                      // the player's queue ticket, or 0
-	Table         uint64                 `protobuf:"varint,6,opt,name=table,proto3" json:"table,omitempty"`                        // the player's table, or 0
-	Unqueued      *Unqueued              `protobuf:"bytes,9,opt,name=unqueued,proto3" json:"unqueued,omitempty"`                   // the last ticket, if it ended without the player canceling it
-	Room          uint32                 `protobuf:"varint,11,opt,name=room,proto3" json:"room,omitempty"`                         // code of the player's room, or 0; a notice with the room follows
-	EndsUnix      int64                  `protobuf:"varint,10,opt,name=ends_unix,json=endsUnix,proto3" json:"ends_unix,omitempty"` // when an account's login expires, Unix time in seconds; 0 for a guest
-	Unseated      *Unseated              `protobuf:"bytes,12,opt,name=unseated,proto3" json:"unseated,omitempty"`                  // the last open table, until the player queues again
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Player   uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
+	Name     string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Token    string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                         // for auth.resume, or auth.return once it has expired; empty if it is in a cookie
+	Epoch    uint64                 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`                        // increases with each login and resume of the player
+	Ticket   uint64                 `protobuf:"varint,5,opt,name=ticket,proto3" json:"ticket,omitempty"`                      // the player's queue ticket, or 0
+	Table    uint64                 `protobuf:"varint,6,opt,name=table,proto3" json:"table,omitempty"`                        // the player's table, or 0
+	Unqueued *Unqueued              `protobuf:"bytes,9,opt,name=unqueued,proto3" json:"unqueued,omitempty"`                   // the last ticket, if it ended without the player canceling it
+	Room     uint32                 `protobuf:"varint,11,opt,name=room,proto3" json:"room,omitempty"`                         // code of the player's room, or 0; a notice with the room follows
+	EndsUnix int64                  `protobuf:"varint,10,opt,name=ends_unix,json=endsUnix,proto3" json:"ends_unix,omitempty"` // when an account's login expires, Unix time in seconds; 0 for a guest
+	Unseated *Unseated              `protobuf:"bytes,12,opt,name=unseated,proto3" json:"unseated,omitempty"`                  // the last open table, until the player queues again
+	LeftRoom *RoomLeft              `protobuf:"bytes,13,opt,name=left_room,json=leftRoom,proto3" json:"left_room,omitempty"`  // the last room, until the player enters one or gets a ticket
+	// The last live round, if it ended while the player was disconnected or on auto-play; until the player gets a ticket.
+	MissedResult  *RoundResult `protobuf:"bytes,14,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1217,6 +1220,20 @@ func (x *LoginReply) GetEndsUnix() int64 {
 func (x *LoginReply) GetUnseated() *Unseated {
 	if x != nil {
 		return x.Unseated
+	}
+	return nil
+}
+
+func (x *LoginReply) GetLeftRoom() *RoomLeft {
+	if x != nil {
+		return x.LeftRoom
+	}
+	return nil
+}
+
+func (x *LoginReply) GetMissedResult() *RoundResult {
+	if x != nil {
+		return x.MissedResult
 	}
 	return nil
 }
@@ -4836,7 +4853,7 @@ var File_pkg_wire_wirepb_methods_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\n" +
-	"\x1dpkg/wire/wirepb/methods.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1bpkg/wire/wirepb/daily.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/hints.proto\x1a\x1cpkg/wire/wirepb/ladder.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1cpkg/wire/wirepb/social.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\"\n" +
+	"\x1dpkg/wire/wirepb/methods.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1bpkg/wire/wirepb/daily.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1bpkg/wire/wirepb/hints.proto\x1a\x1cpkg/wire/wirepb/ladder.proto\x1a\x1cpkg/wire/wirepb/people.proto\x1a\x1cpkg/wire/wirepb/replay.proto\x1a\x1apkg/wire/wirepb/room.proto\x1a\x1cpkg/wire/wirepb/social.proto\x1a\x1bpkg/wire/wirepb/table.proto\"\"\n" +
 	"\fGuestRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\"m\n" +
 	"\rResumeRequest\x12\x14\n" +
@@ -4903,7 +4920,7 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04json\x18\x01 \x01(\tR\x04json\x12'\n" +
 	"\x0fidempotency_key\x18\x02 \x01(\tR\x0eidempotencyKey\"\x1e\n" +
 	"\bAppReply\x12\x12\n" +
-	"\x04json\x18\x01 \x01(\tR\x04json\"\xa9\x02\n" +
+	"\x04json\x18\x01 \x01(\tR\x04json\"\x9c\x03\n" +
 	"\n" +
 	"LoginReply\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -4916,7 +4933,9 @@ const file_pkg_wire_wirepb_methods_proto_rawDesc = "" +
 	"\x04room\x18\v \x01(\rR\x04room\x12\x1b\n" +
 	"\tends_unix\x18\n" +
 	" \x01(\x03R\bendsUnix\x121\n" +
-	"\bunseated\x18\f \x01(\v2\x15.teahouse.v1.UnseatedR\bunseated\"\f\n" +
+	"\bunseated\x18\f \x01(\v2\x15.teahouse.v1.UnseatedR\bunseated\x122\n" +
+	"\tleft_room\x18\r \x01(\v2\x15.teahouse.v1.RoomLeftR\bleftRoom\x12=\n" +
+	"\rmissed_result\x18\x0e \x01(\v2\x18.teahouse.v1.RoundResultR\fmissedResult\"\f\n" +
 	"\n" +
 	"HttpResume\"V\n" +
 	"\fHttpRegister\x12\x12\n" +
@@ -5465,235 +5484,239 @@ var file_pkg_wire_wirepb_methods_proto_goTypes = []any{
 	(*EchoReply)(nil),          // 82: teahouse.v1.EchoReply
 	(*Unqueued)(nil),           // 83: teahouse.v1.Unqueued
 	(*Unseated)(nil),           // 84: teahouse.v1.Unseated
-	(*Progress)(nil),           // 85: teahouse.v1.Progress
-	(*Watched)(nil),            // 86: teahouse.v1.Watched
-	(*Person)(nil),             // 87: teahouse.v1.Person
-	(*HintsRequest)(nil),       // 88: teahouse.v1.HintsRequest
-	(*TalkRequest)(nil),        // 89: teahouse.v1.TalkRequest
-	(*EnterChatRequest)(nil),   // 90: teahouse.v1.EnterChatRequest
-	(*LeaveChatRequest)(nil),   // 91: teahouse.v1.LeaveChatRequest
-	(*SayRequest)(nil),         // 92: teahouse.v1.SayRequest
-	(*LinesRequest)(nil),       // 93: teahouse.v1.LinesRequest
-	(*SaidRequest)(nil),        // 94: teahouse.v1.SaidRequest
-	(*TalksRequest)(nil),       // 95: teahouse.v1.TalksRequest
-	(*ReadTalkRequest)(nil),    // 96: teahouse.v1.ReadTalkRequest
-	(*BlockRequest)(nil),       // 97: teahouse.v1.BlockRequest
-	(*BlockedRequest)(nil),     // 98: teahouse.v1.BlockedRequest
-	(*ReportLineRequest)(nil),  // 99: teahouse.v1.ReportLineRequest
-	(*FriendsRequest)(nil),     // 100: teahouse.v1.FriendsRequest
-	(*AskFriendRequest)(nil),   // 101: teahouse.v1.AskFriendRequest
-	(*DropFriendRequest)(nil),  // 102: teahouse.v1.DropFriendRequest
-	(*InviteRequest)(nil),      // 103: teahouse.v1.InviteRequest
-	(*PersonRequest)(nil),      // 104: teahouse.v1.PersonRequest
-	(*NewsRequest)(nil),        // 105: teahouse.v1.NewsRequest
-	(*EventsRequest)(nil),      // 106: teahouse.v1.EventsRequest
-	(*AnalyseRequest)(nil),     // 107: teahouse.v1.AnalyseRequest
-	(*AgainRequest)(nil),       // 108: teahouse.v1.AgainRequest
-	(*ShareRequest)(nil),       // 109: teahouse.v1.ShareRequest
-	(*LinksRequest)(nil),       // 110: teahouse.v1.LinksRequest
-	(*UnshareRequest)(nil),     // 111: teahouse.v1.UnshareRequest
-	(*SharedRequest)(nil),      // 112: teahouse.v1.SharedRequest
-	(*UploadRequest)(nil),      // 113: teahouse.v1.UploadRequest
-	(*HideRequest)(nil),        // 114: teahouse.v1.HideRequest
-	(*DailyRequest)(nil),       // 115: teahouse.v1.DailyRequest
-	(*DailyPlayRequest)(nil),   // 116: teahouse.v1.DailyPlayRequest
-	(*LadderRequest)(nil),      // 117: teahouse.v1.LadderRequest
-	(*LadderPlayRequest)(nil),  // 118: teahouse.v1.LadderPlayRequest
-	(*HintsReply)(nil),         // 119: teahouse.v1.HintsReply
-	(*TalkReply)(nil),          // 120: teahouse.v1.TalkReply
-	(*EnterChatReply)(nil),     // 121: teahouse.v1.EnterChatReply
-	(*LeaveChatReply)(nil),     // 122: teahouse.v1.LeaveChatReply
-	(*SayReply)(nil),           // 123: teahouse.v1.SayReply
-	(*LinesReply)(nil),         // 124: teahouse.v1.LinesReply
-	(*SaidReply)(nil),          // 125: teahouse.v1.SaidReply
-	(*TalksReply)(nil),         // 126: teahouse.v1.TalksReply
-	(*ReadTalkReply)(nil),      // 127: teahouse.v1.ReadTalkReply
-	(*BlockReply)(nil),         // 128: teahouse.v1.BlockReply
-	(*BlockedReply)(nil),       // 129: teahouse.v1.BlockedReply
-	(*ReportLineReply)(nil),    // 130: teahouse.v1.ReportLineReply
-	(*FriendsReply)(nil),       // 131: teahouse.v1.FriendsReply
-	(*AskFriendReply)(nil),     // 132: teahouse.v1.AskFriendReply
-	(*DropFriendReply)(nil),    // 133: teahouse.v1.DropFriendReply
-	(*InviteReply)(nil),        // 134: teahouse.v1.InviteReply
-	(*PersonReply)(nil),        // 135: teahouse.v1.PersonReply
-	(*NewsReply)(nil),          // 136: teahouse.v1.NewsReply
-	(*EventsReply)(nil),        // 137: teahouse.v1.EventsReply
-	(*AnalyseReply)(nil),       // 138: teahouse.v1.AnalyseReply
-	(*AgainReply)(nil),         // 139: teahouse.v1.AgainReply
-	(*ShareReply)(nil),         // 140: teahouse.v1.ShareReply
-	(*LinksReply)(nil),         // 141: teahouse.v1.LinksReply
-	(*UnshareReply)(nil),       // 142: teahouse.v1.UnshareReply
-	(*UploadReply)(nil),        // 143: teahouse.v1.UploadReply
-	(*HideReply)(nil),          // 144: teahouse.v1.HideReply
-	(*DailyReply)(nil),         // 145: teahouse.v1.DailyReply
-	(*DailyPlayReply)(nil),     // 146: teahouse.v1.DailyPlayReply
-	(*LadderReply)(nil),        // 147: teahouse.v1.LadderReply
-	(*LadderPlayReply)(nil),    // 148: teahouse.v1.LadderPlayReply
+	(*RoomLeft)(nil),           // 85: teahouse.v1.RoomLeft
+	(*RoundResult)(nil),        // 86: teahouse.v1.RoundResult
+	(*Progress)(nil),           // 87: teahouse.v1.Progress
+	(*Watched)(nil),            // 88: teahouse.v1.Watched
+	(*Person)(nil),             // 89: teahouse.v1.Person
+	(*HintsRequest)(nil),       // 90: teahouse.v1.HintsRequest
+	(*TalkRequest)(nil),        // 91: teahouse.v1.TalkRequest
+	(*EnterChatRequest)(nil),   // 92: teahouse.v1.EnterChatRequest
+	(*LeaveChatRequest)(nil),   // 93: teahouse.v1.LeaveChatRequest
+	(*SayRequest)(nil),         // 94: teahouse.v1.SayRequest
+	(*LinesRequest)(nil),       // 95: teahouse.v1.LinesRequest
+	(*SaidRequest)(nil),        // 96: teahouse.v1.SaidRequest
+	(*TalksRequest)(nil),       // 97: teahouse.v1.TalksRequest
+	(*ReadTalkRequest)(nil),    // 98: teahouse.v1.ReadTalkRequest
+	(*BlockRequest)(nil),       // 99: teahouse.v1.BlockRequest
+	(*BlockedRequest)(nil),     // 100: teahouse.v1.BlockedRequest
+	(*ReportLineRequest)(nil),  // 101: teahouse.v1.ReportLineRequest
+	(*FriendsRequest)(nil),     // 102: teahouse.v1.FriendsRequest
+	(*AskFriendRequest)(nil),   // 103: teahouse.v1.AskFriendRequest
+	(*DropFriendRequest)(nil),  // 104: teahouse.v1.DropFriendRequest
+	(*InviteRequest)(nil),      // 105: teahouse.v1.InviteRequest
+	(*PersonRequest)(nil),      // 106: teahouse.v1.PersonRequest
+	(*NewsRequest)(nil),        // 107: teahouse.v1.NewsRequest
+	(*EventsRequest)(nil),      // 108: teahouse.v1.EventsRequest
+	(*AnalyseRequest)(nil),     // 109: teahouse.v1.AnalyseRequest
+	(*AgainRequest)(nil),       // 110: teahouse.v1.AgainRequest
+	(*ShareRequest)(nil),       // 111: teahouse.v1.ShareRequest
+	(*LinksRequest)(nil),       // 112: teahouse.v1.LinksRequest
+	(*UnshareRequest)(nil),     // 113: teahouse.v1.UnshareRequest
+	(*SharedRequest)(nil),      // 114: teahouse.v1.SharedRequest
+	(*UploadRequest)(nil),      // 115: teahouse.v1.UploadRequest
+	(*HideRequest)(nil),        // 116: teahouse.v1.HideRequest
+	(*DailyRequest)(nil),       // 117: teahouse.v1.DailyRequest
+	(*DailyPlayRequest)(nil),   // 118: teahouse.v1.DailyPlayRequest
+	(*LadderRequest)(nil),      // 119: teahouse.v1.LadderRequest
+	(*LadderPlayRequest)(nil),  // 120: teahouse.v1.LadderPlayRequest
+	(*HintsReply)(nil),         // 121: teahouse.v1.HintsReply
+	(*TalkReply)(nil),          // 122: teahouse.v1.TalkReply
+	(*EnterChatReply)(nil),     // 123: teahouse.v1.EnterChatReply
+	(*LeaveChatReply)(nil),     // 124: teahouse.v1.LeaveChatReply
+	(*SayReply)(nil),           // 125: teahouse.v1.SayReply
+	(*LinesReply)(nil),         // 126: teahouse.v1.LinesReply
+	(*SaidReply)(nil),          // 127: teahouse.v1.SaidReply
+	(*TalksReply)(nil),         // 128: teahouse.v1.TalksReply
+	(*ReadTalkReply)(nil),      // 129: teahouse.v1.ReadTalkReply
+	(*BlockReply)(nil),         // 130: teahouse.v1.BlockReply
+	(*BlockedReply)(nil),       // 131: teahouse.v1.BlockedReply
+	(*ReportLineReply)(nil),    // 132: teahouse.v1.ReportLineReply
+	(*FriendsReply)(nil),       // 133: teahouse.v1.FriendsReply
+	(*AskFriendReply)(nil),     // 134: teahouse.v1.AskFriendReply
+	(*DropFriendReply)(nil),    // 135: teahouse.v1.DropFriendReply
+	(*InviteReply)(nil),        // 136: teahouse.v1.InviteReply
+	(*PersonReply)(nil),        // 137: teahouse.v1.PersonReply
+	(*NewsReply)(nil),          // 138: teahouse.v1.NewsReply
+	(*EventsReply)(nil),        // 139: teahouse.v1.EventsReply
+	(*AnalyseReply)(nil),       // 140: teahouse.v1.AnalyseReply
+	(*AgainReply)(nil),         // 141: teahouse.v1.AgainReply
+	(*ShareReply)(nil),         // 142: teahouse.v1.ShareReply
+	(*LinksReply)(nil),         // 143: teahouse.v1.LinksReply
+	(*UnshareReply)(nil),       // 144: teahouse.v1.UnshareReply
+	(*UploadReply)(nil),        // 145: teahouse.v1.UploadReply
+	(*HideReply)(nil),          // 146: teahouse.v1.HideReply
+	(*DailyReply)(nil),         // 147: teahouse.v1.DailyReply
+	(*DailyPlayReply)(nil),     // 148: teahouse.v1.DailyPlayReply
+	(*LadderReply)(nil),        // 149: teahouse.v1.LadderReply
+	(*LadderPlayReply)(nil),    // 150: teahouse.v1.LadderPlayReply
 }
 var file_pkg_wire_wirepb_methods_proto_depIdxs = []int32{
 	13,  // 0: teahouse.v1.AuthOptionsReply.providers:type_name -> teahouse.v1.OidcProvider
 	83,  // 1: teahouse.v1.LoginReply.unqueued:type_name -> teahouse.v1.Unqueued
 	84,  // 2: teahouse.v1.LoginReply.unseated:type_name -> teahouse.v1.Unseated
-	24,  // 3: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
-	37,  // 4: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
-	85,  // 5: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
-	83,  // 6: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
-	54,  // 7: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
-	54,  // 8: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
-	55,  // 9: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
-	56,  // 10: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
-	1,   // 11: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
-	0,   // 12: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
-	86,  // 13: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
-	75,  // 14: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
-	87,  // 15: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
-	78,  // 16: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
-	78,  // 17: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
-	2,   // 18: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
-	3,   // 19: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
-	3,   // 20: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
-	4,   // 21: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
-	5,   // 22: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
-	6,   // 23: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
-	7,   // 24: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
-	9,   // 25: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
-	11,  // 26: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
-	14,  // 27: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
-	42,  // 28: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
-	44,  // 29: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
-	46,  // 30: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
-	48,  // 31: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
-	50,  // 32: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
-	52,  // 33: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
-	57,  // 34: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
-	59,  // 35: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
-	61,  // 36: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
-	88,  // 37: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
-	63,  // 38: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
-	89,  // 39: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
-	65,  // 40: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
-	89,  // 41: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
-	67,  // 42: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
-	69,  // 43: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
-	71,  // 44: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
-	73,  // 45: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
-	76,  // 46: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
-	90,  // 47: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
-	91,  // 48: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
-	92,  // 49: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
-	93,  // 50: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
-	94,  // 51: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
-	95,  // 52: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
-	96,  // 53: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
-	97,  // 54: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
-	98,  // 55: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
-	99,  // 56: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
-	100, // 57: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
-	101, // 58: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
-	102, // 59: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
-	103, // 60: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
-	104, // 61: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
-	105, // 62: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
-	22,  // 63: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
-	25,  // 64: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
-	27,  // 65: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
-	29,  // 66: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
-	31,  // 67: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
-	33,  // 68: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
-	35,  // 69: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
-	38,  // 70: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
-	40,  // 71: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
-	79,  // 72: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
-	106, // 73: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
-	107, // 74: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
-	108, // 75: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
-	109, // 76: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
-	110, // 77: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
-	111, // 78: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
-	112, // 79: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
-	113, // 80: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
-	114, // 81: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
-	115, // 82: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
-	116, // 83: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
-	117, // 84: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
-	118, // 85: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
-	16,  // 86: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
-	81,  // 87: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
-	18,  // 88: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
-	18,  // 89: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
-	18,  // 90: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
-	18,  // 91: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
-	18,  // 92: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
-	18,  // 93: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
-	18,  // 94: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
-	10,  // 95: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
-	12,  // 96: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
-	15,  // 97: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
-	43,  // 98: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
-	45,  // 99: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
-	47,  // 100: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
-	49,  // 101: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
-	51,  // 102: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
-	53,  // 103: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
-	58,  // 104: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
-	60,  // 105: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
-	62,  // 106: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
-	119, // 107: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
-	64,  // 108: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
-	120, // 109: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
-	66,  // 110: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
-	120, // 111: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
-	68,  // 112: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
-	70,  // 113: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
-	72,  // 114: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
-	74,  // 115: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
-	77,  // 116: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
-	121, // 117: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
-	122, // 118: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
-	123, // 119: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
-	124, // 120: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
-	125, // 121: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
-	126, // 122: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
-	127, // 123: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
-	128, // 124: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
-	129, // 125: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
-	130, // 126: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
-	131, // 127: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
-	132, // 128: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
-	133, // 129: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
-	134, // 130: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
-	135, // 131: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
-	136, // 132: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
-	23,  // 133: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
-	26,  // 134: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
-	28,  // 135: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
-	30,  // 136: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
-	32,  // 137: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
-	34,  // 138: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
-	36,  // 139: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
-	39,  // 140: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
-	41,  // 141: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
-	80,  // 142: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
-	137, // 143: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
-	138, // 144: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
-	139, // 145: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
-	140, // 146: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
-	141, // 147: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
-	142, // 148: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
-	137, // 149: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
-	143, // 150: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
-	144, // 151: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
-	145, // 152: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
-	146, // 153: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
-	147, // 154: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
-	148, // 155: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
-	17,  // 156: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
-	82,  // 157: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
-	88,  // [88:158] is the sub-list for method output_type
-	18,  // [18:88] is the sub-list for method input_type
-	18,  // [18:18] is the sub-list for extension type_name
-	18,  // [18:18] is the sub-list for extension extendee
-	0,   // [0:18] is the sub-list for field type_name
+	85,  // 3: teahouse.v1.LoginReply.left_room:type_name -> teahouse.v1.RoomLeft
+	86,  // 4: teahouse.v1.LoginReply.missed_result:type_name -> teahouse.v1.RoundResult
+	24,  // 5: teahouse.v1.SettingsReply.devices:type_name -> teahouse.v1.Device
+	37,  // 6: teahouse.v1.BotsReply.bots:type_name -> teahouse.v1.Bot
+	87,  // 7: teahouse.v1.BindingReply.progress:type_name -> teahouse.v1.Progress
+	83,  // 8: teahouse.v1.BindingReply.unqueued:type_name -> teahouse.v1.Unqueued
+	54,  // 9: teahouse.v1.ListReply.queues:type_name -> teahouse.v1.QueueInfo
+	54,  // 10: teahouse.v1.ListReply.correspondence:type_name -> teahouse.v1.QueueInfo
+	55,  // 11: teahouse.v1.QueueInfo.modes:type_name -> teahouse.v1.ModeInfo
+	56,  // 12: teahouse.v1.ModeInfo.forming:type_name -> teahouse.v1.Forming
+	1,   // 13: teahouse.v1.MoveRequest.auto_play:type_name -> teahouse.v1.AutoPlay
+	0,   // 14: teahouse.v1.MoveRequest.action:type_name -> teahouse.v1.TableAction
+	88,  // 15: teahouse.v1.WatchReply.watched:type_name -> teahouse.v1.Watched
+	75,  // 16: teahouse.v1.HandsReply.hands:type_name -> teahouse.v1.HandLine
+	89,  // 17: teahouse.v1.HandLine.opponents:type_name -> teahouse.v1.Person
+	78,  // 18: teahouse.v1.BoardReply.lines:type_name -> teahouse.v1.BoardLine
+	78,  // 19: teahouse.v1.BoardReply.own:type_name -> teahouse.v1.BoardLine
+	2,   // 20: teahouse.v1.Auth.Guest:input_type -> teahouse.v1.GuestRequest
+	3,   // 21: teahouse.v1.Auth.Resume:input_type -> teahouse.v1.ResumeRequest
+	3,   // 22: teahouse.v1.Auth.Return:input_type -> teahouse.v1.ResumeRequest
+	4,   // 23: teahouse.v1.Auth.Register:input_type -> teahouse.v1.RegisterRequest
+	5,   // 24: teahouse.v1.Auth.Login:input_type -> teahouse.v1.LoginRequest
+	6,   // 25: teahouse.v1.Auth.Recover:input_type -> teahouse.v1.RecoverRequest
+	7,   // 26: teahouse.v1.Auth.Oidc:input_type -> teahouse.v1.OidcRequest
+	9,   // 27: teahouse.v1.Auth.Authorize:input_type -> teahouse.v1.AuthorizeRequest
+	11,  // 28: teahouse.v1.Auth.Exchange:input_type -> teahouse.v1.ExchangeRequest
+	14,  // 29: teahouse.v1.Auth.Options:input_type -> teahouse.v1.AuthOptionsRequest
+	42,  // 30: teahouse.v1.Auth.Logout:input_type -> teahouse.v1.LogoutRequest
+	44,  // 31: teahouse.v1.Queue.Join:input_type -> teahouse.v1.JoinRequest
+	46,  // 32: teahouse.v1.Queue.Cancel:input_type -> teahouse.v1.CancelRequest
+	48,  // 33: teahouse.v1.Queue.Withdraw:input_type -> teahouse.v1.WithdrawRequest
+	50,  // 34: teahouse.v1.Queue.Binding:input_type -> teahouse.v1.BindingRequest
+	52,  // 35: teahouse.v1.Queue.List:input_type -> teahouse.v1.ListRequest
+	57,  // 36: teahouse.v1.Table.Attach:input_type -> teahouse.v1.AttachRequest
+	59,  // 37: teahouse.v1.Table.Detach:input_type -> teahouse.v1.DetachRequest
+	61,  // 38: teahouse.v1.Table.Move:input_type -> teahouse.v1.MoveRequest
+	90,  // 39: teahouse.v1.Table.Hints:input_type -> teahouse.v1.HintsRequest
+	63,  // 40: teahouse.v1.Table.Report:input_type -> teahouse.v1.ReportRequest
+	91,  // 41: teahouse.v1.Table.Talk:input_type -> teahouse.v1.TalkRequest
+	65,  // 42: teahouse.v1.Table.Watch:input_type -> teahouse.v1.WatchRequest
+	91,  // 43: teahouse.v1.Table.Cheer:input_type -> teahouse.v1.TalkRequest
+	67,  // 44: teahouse.v1.Table.Unwatch:input_type -> teahouse.v1.UnwatchRequest
+	69,  // 45: teahouse.v1.Table.Leave:input_type -> teahouse.v1.LeaveRequest
+	71,  // 46: teahouse.v1.Account.Profile:input_type -> teahouse.v1.ProfileRequest
+	73,  // 47: teahouse.v1.Account.Hands:input_type -> teahouse.v1.HandsRequest
+	76,  // 48: teahouse.v1.Board.Show:input_type -> teahouse.v1.BoardRequest
+	92,  // 49: teahouse.v1.Chat.Enter:input_type -> teahouse.v1.EnterChatRequest
+	93,  // 50: teahouse.v1.Chat.Leave:input_type -> teahouse.v1.LeaveChatRequest
+	94,  // 51: teahouse.v1.Chat.Say:input_type -> teahouse.v1.SayRequest
+	95,  // 52: teahouse.v1.Chat.Lines:input_type -> teahouse.v1.LinesRequest
+	96,  // 53: teahouse.v1.Chat.Said:input_type -> teahouse.v1.SaidRequest
+	97,  // 54: teahouse.v1.Chat.Talks:input_type -> teahouse.v1.TalksRequest
+	98,  // 55: teahouse.v1.Chat.Read:input_type -> teahouse.v1.ReadTalkRequest
+	99,  // 56: teahouse.v1.Chat.Block:input_type -> teahouse.v1.BlockRequest
+	100, // 57: teahouse.v1.Chat.Blocked:input_type -> teahouse.v1.BlockedRequest
+	101, // 58: teahouse.v1.Chat.Report:input_type -> teahouse.v1.ReportLineRequest
+	102, // 59: teahouse.v1.People.Friends:input_type -> teahouse.v1.FriendsRequest
+	103, // 60: teahouse.v1.People.Ask:input_type -> teahouse.v1.AskFriendRequest
+	104, // 61: teahouse.v1.People.Drop:input_type -> teahouse.v1.DropFriendRequest
+	105, // 62: teahouse.v1.People.Invite:input_type -> teahouse.v1.InviteRequest
+	106, // 63: teahouse.v1.People.Person:input_type -> teahouse.v1.PersonRequest
+	107, // 64: teahouse.v1.People.News:input_type -> teahouse.v1.NewsRequest
+	22,  // 65: teahouse.v1.Settings.Read:input_type -> teahouse.v1.SettingsRequest
+	25,  // 66: teahouse.v1.Settings.Rename:input_type -> teahouse.v1.RenameRequest
+	27,  // 67: teahouse.v1.Settings.Password:input_type -> teahouse.v1.PasswordRequest
+	29,  // 68: teahouse.v1.Settings.Codes:input_type -> teahouse.v1.CodesRequest
+	31,  // 69: teahouse.v1.Settings.SignOut:input_type -> teahouse.v1.SignOutRequest
+	33,  // 70: teahouse.v1.Settings.Delete:input_type -> teahouse.v1.DeleteRequest
+	35,  // 71: teahouse.v1.Bots.List:input_type -> teahouse.v1.BotsRequest
+	38,  // 72: teahouse.v1.Bots.Make:input_type -> teahouse.v1.MakeBotRequest
+	40,  // 73: teahouse.v1.Bots.Drop:input_type -> teahouse.v1.DropBotRequest
+	79,  // 74: teahouse.v1.Archive.Hand:input_type -> teahouse.v1.HandRequest
+	108, // 75: teahouse.v1.Archive.Events:input_type -> teahouse.v1.EventsRequest
+	109, // 76: teahouse.v1.Archive.Analyse:input_type -> teahouse.v1.AnalyseRequest
+	110, // 77: teahouse.v1.Archive.Again:input_type -> teahouse.v1.AgainRequest
+	111, // 78: teahouse.v1.Archive.Share:input_type -> teahouse.v1.ShareRequest
+	112, // 79: teahouse.v1.Archive.Links:input_type -> teahouse.v1.LinksRequest
+	113, // 80: teahouse.v1.Archive.Unshare:input_type -> teahouse.v1.UnshareRequest
+	114, // 81: teahouse.v1.Archive.Shared:input_type -> teahouse.v1.SharedRequest
+	115, // 82: teahouse.v1.Archive.Upload:input_type -> teahouse.v1.UploadRequest
+	116, // 83: teahouse.v1.Archive.Hide:input_type -> teahouse.v1.HideRequest
+	117, // 84: teahouse.v1.Daily.Get:input_type -> teahouse.v1.DailyRequest
+	118, // 85: teahouse.v1.Daily.Play:input_type -> teahouse.v1.DailyPlayRequest
+	119, // 86: teahouse.v1.Ladder.Show:input_type -> teahouse.v1.LadderRequest
+	120, // 87: teahouse.v1.Ladder.Play:input_type -> teahouse.v1.LadderPlayRequest
+	16,  // 88: teahouse.v1.App.Call:input_type -> teahouse.v1.AppRequest
+	81,  // 89: teahouse.v1.Bench.Echo:input_type -> teahouse.v1.EchoRequest
+	18,  // 90: teahouse.v1.Auth.Guest:output_type -> teahouse.v1.LoginReply
+	18,  // 91: teahouse.v1.Auth.Resume:output_type -> teahouse.v1.LoginReply
+	18,  // 92: teahouse.v1.Auth.Return:output_type -> teahouse.v1.LoginReply
+	18,  // 93: teahouse.v1.Auth.Register:output_type -> teahouse.v1.LoginReply
+	18,  // 94: teahouse.v1.Auth.Login:output_type -> teahouse.v1.LoginReply
+	18,  // 95: teahouse.v1.Auth.Recover:output_type -> teahouse.v1.LoginReply
+	18,  // 96: teahouse.v1.Auth.Oidc:output_type -> teahouse.v1.LoginReply
+	10,  // 97: teahouse.v1.Auth.Authorize:output_type -> teahouse.v1.AuthorizeReply
+	12,  // 98: teahouse.v1.Auth.Exchange:output_type -> teahouse.v1.ExchangeReply
+	15,  // 99: teahouse.v1.Auth.Options:output_type -> teahouse.v1.AuthOptionsReply
+	43,  // 100: teahouse.v1.Auth.Logout:output_type -> teahouse.v1.LogoutReply
+	45,  // 101: teahouse.v1.Queue.Join:output_type -> teahouse.v1.JoinReply
+	47,  // 102: teahouse.v1.Queue.Cancel:output_type -> teahouse.v1.CancelReply
+	49,  // 103: teahouse.v1.Queue.Withdraw:output_type -> teahouse.v1.WithdrawReply
+	51,  // 104: teahouse.v1.Queue.Binding:output_type -> teahouse.v1.BindingReply
+	53,  // 105: teahouse.v1.Queue.List:output_type -> teahouse.v1.ListReply
+	58,  // 106: teahouse.v1.Table.Attach:output_type -> teahouse.v1.AttachReply
+	60,  // 107: teahouse.v1.Table.Detach:output_type -> teahouse.v1.DetachReply
+	62,  // 108: teahouse.v1.Table.Move:output_type -> teahouse.v1.MoveReply
+	121, // 109: teahouse.v1.Table.Hints:output_type -> teahouse.v1.HintsReply
+	64,  // 110: teahouse.v1.Table.Report:output_type -> teahouse.v1.ReportReply
+	122, // 111: teahouse.v1.Table.Talk:output_type -> teahouse.v1.TalkReply
+	66,  // 112: teahouse.v1.Table.Watch:output_type -> teahouse.v1.WatchReply
+	122, // 113: teahouse.v1.Table.Cheer:output_type -> teahouse.v1.TalkReply
+	68,  // 114: teahouse.v1.Table.Unwatch:output_type -> teahouse.v1.UnwatchReply
+	70,  // 115: teahouse.v1.Table.Leave:output_type -> teahouse.v1.LeaveReply
+	72,  // 116: teahouse.v1.Account.Profile:output_type -> teahouse.v1.ProfileReply
+	74,  // 117: teahouse.v1.Account.Hands:output_type -> teahouse.v1.HandsReply
+	77,  // 118: teahouse.v1.Board.Show:output_type -> teahouse.v1.BoardReply
+	123, // 119: teahouse.v1.Chat.Enter:output_type -> teahouse.v1.EnterChatReply
+	124, // 120: teahouse.v1.Chat.Leave:output_type -> teahouse.v1.LeaveChatReply
+	125, // 121: teahouse.v1.Chat.Say:output_type -> teahouse.v1.SayReply
+	126, // 122: teahouse.v1.Chat.Lines:output_type -> teahouse.v1.LinesReply
+	127, // 123: teahouse.v1.Chat.Said:output_type -> teahouse.v1.SaidReply
+	128, // 124: teahouse.v1.Chat.Talks:output_type -> teahouse.v1.TalksReply
+	129, // 125: teahouse.v1.Chat.Read:output_type -> teahouse.v1.ReadTalkReply
+	130, // 126: teahouse.v1.Chat.Block:output_type -> teahouse.v1.BlockReply
+	131, // 127: teahouse.v1.Chat.Blocked:output_type -> teahouse.v1.BlockedReply
+	132, // 128: teahouse.v1.Chat.Report:output_type -> teahouse.v1.ReportLineReply
+	133, // 129: teahouse.v1.People.Friends:output_type -> teahouse.v1.FriendsReply
+	134, // 130: teahouse.v1.People.Ask:output_type -> teahouse.v1.AskFriendReply
+	135, // 131: teahouse.v1.People.Drop:output_type -> teahouse.v1.DropFriendReply
+	136, // 132: teahouse.v1.People.Invite:output_type -> teahouse.v1.InviteReply
+	137, // 133: teahouse.v1.People.Person:output_type -> teahouse.v1.PersonReply
+	138, // 134: teahouse.v1.People.News:output_type -> teahouse.v1.NewsReply
+	23,  // 135: teahouse.v1.Settings.Read:output_type -> teahouse.v1.SettingsReply
+	26,  // 136: teahouse.v1.Settings.Rename:output_type -> teahouse.v1.RenameReply
+	28,  // 137: teahouse.v1.Settings.Password:output_type -> teahouse.v1.PasswordReply
+	30,  // 138: teahouse.v1.Settings.Codes:output_type -> teahouse.v1.CodesReply
+	32,  // 139: teahouse.v1.Settings.SignOut:output_type -> teahouse.v1.SignOutReply
+	34,  // 140: teahouse.v1.Settings.Delete:output_type -> teahouse.v1.DeleteReply
+	36,  // 141: teahouse.v1.Bots.List:output_type -> teahouse.v1.BotsReply
+	39,  // 142: teahouse.v1.Bots.Make:output_type -> teahouse.v1.MakeBotReply
+	41,  // 143: teahouse.v1.Bots.Drop:output_type -> teahouse.v1.DropBotReply
+	80,  // 144: teahouse.v1.Archive.Hand:output_type -> teahouse.v1.HandReply
+	139, // 145: teahouse.v1.Archive.Events:output_type -> teahouse.v1.EventsReply
+	140, // 146: teahouse.v1.Archive.Analyse:output_type -> teahouse.v1.AnalyseReply
+	141, // 147: teahouse.v1.Archive.Again:output_type -> teahouse.v1.AgainReply
+	142, // 148: teahouse.v1.Archive.Share:output_type -> teahouse.v1.ShareReply
+	143, // 149: teahouse.v1.Archive.Links:output_type -> teahouse.v1.LinksReply
+	144, // 150: teahouse.v1.Archive.Unshare:output_type -> teahouse.v1.UnshareReply
+	139, // 151: teahouse.v1.Archive.Shared:output_type -> teahouse.v1.EventsReply
+	145, // 152: teahouse.v1.Archive.Upload:output_type -> teahouse.v1.UploadReply
+	146, // 153: teahouse.v1.Archive.Hide:output_type -> teahouse.v1.HideReply
+	147, // 154: teahouse.v1.Daily.Get:output_type -> teahouse.v1.DailyReply
+	148, // 155: teahouse.v1.Daily.Play:output_type -> teahouse.v1.DailyPlayReply
+	149, // 156: teahouse.v1.Ladder.Show:output_type -> teahouse.v1.LadderReply
+	150, // 157: teahouse.v1.Ladder.Play:output_type -> teahouse.v1.LadderPlayReply
+	17,  // 158: teahouse.v1.App.Call:output_type -> teahouse.v1.AppReply
+	82,  // 159: teahouse.v1.Bench.Echo:output_type -> teahouse.v1.EchoReply
+	90,  // [90:160] is the sub-list for method output_type
+	20,  // [20:90] is the sub-list for method input_type
+	20,  // [20:20] is the sub-list for extension type_name
+	20,  // [20:20] is the sub-list for extension extendee
+	0,   // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_methods_proto_init() }
@@ -5708,6 +5731,7 @@ func file_pkg_wire_wirepb_methods_proto_init() {
 	file_pkg_wire_wirepb_ladder_proto_init()
 	file_pkg_wire_wirepb_people_proto_init()
 	file_pkg_wire_wirepb_replay_proto_init()
+	file_pkg_wire_wirepb_room_proto_init()
 	file_pkg_wire_wirepb_social_proto_init()
 	file_pkg_wire_wirepb_table_proto_init()
 	file_pkg_wire_wirepb_methods_proto_msgTypes[19].OneofWrappers = []any{}

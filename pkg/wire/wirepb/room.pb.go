@@ -25,15 +25,18 @@ const (
 
 // Room is the complete state of a room. A higher revision is newer.
 type Room struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Code          uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"` // six digits, displayed with leading zeros; 0 = the player is in no room
-	Revision      uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
-	Members       []*RoomMember          `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"` // in order of joining; the first is the host
-	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
-	PlayRevision  uint64                 `protobuf:"varint,5,opt,name=play_revision,json=playRevision,proto3" json:"play_revision,omitempty"` // the revision at which play last changed
-	Ticket        uint64                 `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`                                 // the members' shared ticket, until it matches; 0 = none
-	Table         uint64                 `protobuf:"varint,8,opt,name=table,proto3" json:"table,omitempty"`                                   // the members' table, or the room's open one; 0 = none, or they are at different tables
-	Left          Code                   `protobuf:"varint,7,opt,name=left,proto3,enum=teahouse.v1.Code" json:"left,omitempty"`               // if code is 0: KICKED or WAS_AWAY; OK = the player left or had no room
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Code         uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"` // six digits, displayed with leading zeros; 0 = the player is in no room
+	Revision     uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
+	Members      []*RoomMember          `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"` // in order of joining; the first is the host
+	Play         *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
+	PlayRevision uint64                 `protobuf:"varint,5,opt,name=play_revision,json=playRevision,proto3" json:"play_revision,omitempty"` // the revision at which play last changed
+	Ticket       uint64                 `protobuf:"varint,6,opt,name=ticket,proto3" json:"ticket,omitempty"`                                 // the members' shared ticket, until it matches; 0 = none
+	Table        uint64                 `protobuf:"varint,8,opt,name=table,proto3" json:"table,omitempty"`                                   // the members' table, or the room's open one; 0 = none, or they are at different tables
+	Left         Code                   `protobuf:"varint,7,opt,name=left,proto3,enum=teahouse.v1.Code" json:"left,omitempty"`               // if code is 0: KICKED or WAS_AWAY; OK = the player left or had no room
+	Listed       bool                   `protobuf:"varint,9,opt,name=listed,proto3" json:"listed,omitempty"`                                 // the host has published the room
+	// The host that the room is kept for, with a seat. The first member stands in until that player enters again.
+	AbsentHost    *Person `protobuf:"bytes,10,opt,name=absent_host,json=absentHost,proto3" json:"absent_host,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -124,6 +127,89 @@ func (x *Room) GetLeft() Code {
 	return Code_OK
 }
 
+func (x *Room) GetListed() bool {
+	if x != nil {
+		return x.Listed
+	}
+	return false
+}
+
+func (x *Room) GetAbsentHost() *Person {
+	if x != nil {
+		return x.AbsentHost
+	}
+	return nil
+}
+
+// RoomLeft says that a player was removed from a room while disconnected.
+type RoomLeft struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Reason        Code                   `protobuf:"varint,1,opt,name=reason,proto3,enum=teahouse.v1.Code" json:"reason,omitempty"` // WAS_AWAY or KICKED
+	Code          uint32                 `protobuf:"varint,2,opt,name=code,proto3" json:"code,omitempty"`                           // for room.enter; 0 = the player was kicked, or the room has closed or has a new code
+	Host          bool                   `protobuf:"varint,3,opt,name=host,proto3" json:"host,omitempty"`                           // the room is kept for the player, who becomes its host again by entering
+	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`                   // of the removal, so that a client can show it once
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomLeft) Reset() {
+	*x = RoomLeft{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomLeft) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomLeft) ProtoMessage() {}
+
+func (x *RoomLeft) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomLeft.ProtoReflect.Descriptor instead.
+func (*RoomLeft) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *RoomLeft) GetReason() Code {
+	if x != nil {
+		return x.Reason
+	}
+	return Code_OK
+}
+
+func (x *RoomLeft) GetCode() uint32 {
+	if x != nil {
+		return x.Code
+	}
+	return 0
+}
+
+func (x *RoomLeft) GetHost() bool {
+	if x != nil {
+		return x.Host
+	}
+	return false
+}
+
+func (x *RoomLeft) GetRevision() uint64 {
+	if x != nil {
+		return x.Revision
+	}
+	return 0
+}
+
 type RoomMember struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -138,7 +224,7 @@ type RoomMember struct {
 
 func (x *RoomMember) Reset() {
 	*x = RoomMember{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[1]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -150,7 +236,7 @@ func (x *RoomMember) String() string {
 func (*RoomMember) ProtoMessage() {}
 
 func (x *RoomMember) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[1]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -163,7 +249,7 @@ func (x *RoomMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomMember.ProtoReflect.Descriptor instead.
 func (*RoomMember) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{1}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *RoomMember) GetPlayer() uint64 {
@@ -244,7 +330,7 @@ type RoomPlay struct {
 
 func (x *RoomPlay) Reset() {
 	*x = RoomPlay{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -256,7 +342,7 @@ func (x *RoomPlay) String() string {
 func (*RoomPlay) ProtoMessage() {}
 
 func (x *RoomPlay) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[2]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -269,7 +355,7 @@ func (x *RoomPlay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomPlay.ProtoReflect.Descriptor instead.
 func (*RoomPlay) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{2}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *RoomPlay) GetGame() string {
@@ -435,7 +521,7 @@ type RoomReply struct {
 
 func (x *RoomReply) Reset() {
 	*x = RoomReply{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -447,7 +533,7 @@ func (x *RoomReply) String() string {
 func (*RoomReply) ProtoMessage() {}
 
 func (x *RoomReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[3]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -460,7 +546,7 @@ func (x *RoomReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomReply.ProtoReflect.Descriptor instead.
 func (*RoomReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{3}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *RoomReply) GetRoom() *Room {
@@ -480,7 +566,7 @@ type RoomCreateRequest struct {
 
 func (x *RoomCreateRequest) Reset() {
 	*x = RoomCreateRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -492,7 +578,7 @@ func (x *RoomCreateRequest) String() string {
 func (*RoomCreateRequest) ProtoMessage() {}
 
 func (x *RoomCreateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[4]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -505,7 +591,7 @@ func (x *RoomCreateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomCreateRequest.ProtoReflect.Descriptor instead.
 func (*RoomCreateRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{4}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *RoomCreateRequest) GetNumber() uint64 {
@@ -526,13 +612,14 @@ type RoomEnterRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
 	Code          uint32                 `protobuf:"varint,2,opt,name=code,proto3" json:"code,omitempty"`
+	Listed        bool                   `protobuf:"varint,3,opt,name=listed,proto3" json:"listed,omitempty"` // the code is from room.list: ROOM_GONE or ROOM_FULL unless the list would still show the room
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoomEnterRequest) Reset() {
 	*x = RoomEnterRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -544,7 +631,7 @@ func (x *RoomEnterRequest) String() string {
 func (*RoomEnterRequest) ProtoMessage() {}
 
 func (x *RoomEnterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[5]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -557,7 +644,7 @@ func (x *RoomEnterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomEnterRequest.ProtoReflect.Descriptor instead.
 func (*RoomEnterRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{5}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *RoomEnterRequest) GetNumber() uint64 {
@@ -574,6 +661,367 @@ func (x *RoomEnterRequest) GetCode() uint32 {
 	return 0
 }
 
+func (x *RoomEnterRequest) GetListed() bool {
+	if x != nil {
+		return x.Listed
+	}
+	return false
+}
+
+type RoomPublishRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
+	Listed        bool                   `protobuf:"varint,2,opt,name=listed,proto3" json:"listed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomPublishRequest) Reset() {
+	*x = RoomPublishRequest{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomPublishRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomPublishRequest) ProtoMessage() {}
+
+func (x *RoomPublishRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomPublishRequest.ProtoReflect.Descriptor instead.
+func (*RoomPublishRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *RoomPublishRequest) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *RoomPublishRequest) GetListed() bool {
+	if x != nil {
+		return x.Listed
+	}
+	return false
+}
+
+type RoomListRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`      // empty = all games
+	Offset        uint32                 `protobuf:"varint,2,opt,name=offset,proto3" json:"offset,omitempty"` // rooms to skip; the list may change between two pages
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`   // 1..50; 0 = 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomListRequest) Reset() {
+	*x = RoomListRequest{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomListRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomListRequest) ProtoMessage() {}
+
+func (x *RoomListRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomListRequest.ProtoReflect.Descriptor instead.
+func (*RoomListRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *RoomListRequest) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *RoomListRequest) GetOffset() uint32 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *RoomListRequest) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type RoomListReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Rooms         []*ListedRoom          `protobuf:"bytes,1,rep,name=rooms,proto3" json:"rooms,omitempty"`  // each network's oldest listing first, then each one's second, and so on
+	Total         uint32                 `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"` // on all pages
+	Next          uint32                 `protobuf:"varint,3,opt,name=next,proto3" json:"next,omitempty"`   // offset of the next page; 0 = this is the last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomListReply) Reset() {
+	*x = RoomListReply{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomListReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomListReply) ProtoMessage() {}
+
+func (x *RoomListReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomListReply.ProtoReflect.Descriptor instead.
+func (*RoomListReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *RoomListReply) GetRooms() []*ListedRoom {
+	if x != nil {
+		return x.Rooms
+	}
+	return nil
+}
+
+func (x *RoomListReply) GetTotal() uint32 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *RoomListReply) GetNext() uint32 {
+	if x != nil {
+		return x.Next
+	}
+	return 0
+}
+
+// ListedRoom is a room as room.list shows it. It has no text from a player except the host's name.
+type ListedRoom struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Code  uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"`
+	Host  *Person                `protobuf:"bytes,2,opt,name=host,proto3" json:"host,omitempty"`
+	Taken uint32                 `protobuf:"varint,3,opt,name=taken,proto3" json:"taken,omitempty"` // of play.seats
+	// Without help. Its rules have only the booleans, numbers and lists of them that differ from the game's defaults.
+	Play          *RoomPlay `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
+	MoreOptions   bool      `protobuf:"varint,5,opt,name=more_options,json=moreOptions,proto3" json:"more_options,omitempty"` // other options differ too, or the host has passed data
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListedRoom) Reset() {
+	*x = ListedRoom{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListedRoom) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListedRoom) ProtoMessage() {}
+
+func (x *ListedRoom) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListedRoom.ProtoReflect.Descriptor instead.
+func (*ListedRoom) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *ListedRoom) GetCode() uint32 {
+	if x != nil {
+		return x.Code
+	}
+	return 0
+}
+
+func (x *ListedRoom) GetHost() *Person {
+	if x != nil {
+		return x.Host
+	}
+	return nil
+}
+
+func (x *ListedRoom) GetTaken() uint32 {
+	if x != nil {
+		return x.Taken
+	}
+	return 0
+}
+
+func (x *ListedRoom) GetPlay() *RoomPlay {
+	if x != nil {
+		return x.Play
+	}
+	return nil
+}
+
+func (x *ListedRoom) GetMoreOptions() bool {
+	if x != nil {
+		return x.MoreOptions
+	}
+	return false
+}
+
+type RoomInvitationRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomInvitationRequest) Reset() {
+	*x = RoomInvitationRequest{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomInvitationRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomInvitationRequest) ProtoMessage() {}
+
+func (x *RoomInvitationRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomInvitationRequest.ProtoReflect.Descriptor instead.
+func (*RoomInvitationRequest) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *RoomInvitationRequest) GetCode() uint32 {
+	if x != nil {
+		return x.Code
+	}
+	return 0
+}
+
+type RoomInvitationReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Host          string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"` // the host's name
+	Game          string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`
+	Title         string                 `protobuf:"bytes,3,opt,name=title,proto3" json:"title,omitempty"` // as in ModeInfo
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomInvitationReply) Reset() {
+	*x = RoomInvitationReply{}
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomInvitationReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomInvitationReply) ProtoMessage() {}
+
+func (x *RoomInvitationReply) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomInvitationReply.ProtoReflect.Descriptor instead.
+func (*RoomInvitationReply) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *RoomInvitationReply) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+func (x *RoomInvitationReply) GetGame() string {
+	if x != nil {
+		return x.Game
+	}
+	return ""
+}
+
+func (x *RoomInvitationReply) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
 type RoomLeaveRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -583,7 +1031,7 @@ type RoomLeaveRequest struct {
 
 func (x *RoomLeaveRequest) Reset() {
 	*x = RoomLeaveRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -595,7 +1043,7 @@ func (x *RoomLeaveRequest) String() string {
 func (*RoomLeaveRequest) ProtoMessage() {}
 
 func (x *RoomLeaveRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[6]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -608,7 +1056,7 @@ func (x *RoomLeaveRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomLeaveRequest.ProtoReflect.Descriptor instead.
 func (*RoomLeaveRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{6}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *RoomLeaveRequest) GetNumber() uint64 {
@@ -630,7 +1078,7 @@ type RoomReadyRequest struct {
 
 func (x *RoomReadyRequest) Reset() {
 	*x = RoomReadyRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -642,7 +1090,7 @@ func (x *RoomReadyRequest) String() string {
 func (*RoomReadyRequest) ProtoMessage() {}
 
 func (x *RoomReadyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[7]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -655,7 +1103,7 @@ func (x *RoomReadyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomReadyRequest.ProtoReflect.Descriptor instead.
 func (*RoomReadyRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{7}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *RoomReadyRequest) GetNumber() uint64 {
@@ -696,7 +1144,7 @@ type RoomChangeRequest struct {
 
 func (x *RoomChangeRequest) Reset() {
 	*x = RoomChangeRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -708,7 +1156,7 @@ func (x *RoomChangeRequest) String() string {
 func (*RoomChangeRequest) ProtoMessage() {}
 
 func (x *RoomChangeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[8]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -721,7 +1169,7 @@ func (x *RoomChangeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomChangeRequest.ProtoReflect.Descriptor instead.
 func (*RoomChangeRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{8}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *RoomChangeRequest) GetNumber() uint64 {
@@ -748,7 +1196,7 @@ type RoomSeatRequest struct {
 
 func (x *RoomSeatRequest) Reset() {
 	*x = RoomSeatRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -760,7 +1208,7 @@ func (x *RoomSeatRequest) String() string {
 func (*RoomSeatRequest) ProtoMessage() {}
 
 func (x *RoomSeatRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[9]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -773,7 +1221,7 @@ func (x *RoomSeatRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSeatRequest.ProtoReflect.Descriptor instead.
 func (*RoomSeatRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{9}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *RoomSeatRequest) GetNumber() uint64 {
@@ -800,7 +1248,7 @@ type RoomKickRequest struct {
 
 func (x *RoomKickRequest) Reset() {
 	*x = RoomKickRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -812,7 +1260,7 @@ func (x *RoomKickRequest) String() string {
 func (*RoomKickRequest) ProtoMessage() {}
 
 func (x *RoomKickRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[10]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -825,7 +1273,7 @@ func (x *RoomKickRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomKickRequest.ProtoReflect.Descriptor instead.
 func (*RoomKickRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{10}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *RoomKickRequest) GetNumber() uint64 {
@@ -854,7 +1302,7 @@ type RoomStartRequest struct {
 
 func (x *RoomStartRequest) Reset() {
 	*x = RoomStartRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -866,7 +1314,7 @@ func (x *RoomStartRequest) String() string {
 func (*RoomStartRequest) ProtoMessage() {}
 
 func (x *RoomStartRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[11]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -879,7 +1327,7 @@ func (x *RoomStartRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomStartRequest.ProtoReflect.Descriptor instead.
 func (*RoomStartRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{11}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RoomStartRequest) GetNumber() uint64 {
@@ -913,7 +1361,7 @@ type RoomRematchRequest struct {
 
 func (x *RoomRematchRequest) Reset() {
 	*x = RoomRematchRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -925,7 +1373,7 @@ func (x *RoomRematchRequest) String() string {
 func (*RoomRematchRequest) ProtoMessage() {}
 
 func (x *RoomRematchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[12]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -938,7 +1386,7 @@ func (x *RoomRematchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRematchRequest.ProtoReflect.Descriptor instead.
 func (*RoomRematchRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{12}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RoomRematchRequest) GetNumber() uint64 {
@@ -964,7 +1412,7 @@ type RoomDeclineRequest struct {
 
 func (x *RoomDeclineRequest) Reset() {
 	*x = RoomDeclineRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -976,7 +1424,7 @@ func (x *RoomDeclineRequest) String() string {
 func (*RoomDeclineRequest) ProtoMessage() {}
 
 func (x *RoomDeclineRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[13]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -989,7 +1437,7 @@ func (x *RoomDeclineRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomDeclineRequest.ProtoReflect.Descriptor instead.
 func (*RoomDeclineRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{13}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RoomDeclineRequest) GetTable() uint64 {
@@ -1007,7 +1455,7 @@ type RoomDeclineReply struct {
 
 func (x *RoomDeclineReply) Reset() {
 	*x = RoomDeclineReply{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1019,7 +1467,7 @@ func (x *RoomDeclineReply) String() string {
 func (*RoomDeclineReply) ProtoMessage() {}
 
 func (x *RoomDeclineReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[14]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1032,7 +1480,7 @@ func (x *RoomDeclineReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomDeclineReply.ProtoReflect.Descriptor instead.
 func (*RoomDeclineReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{14}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{21}
 }
 
 type RoomSitRequest struct {
@@ -1044,7 +1492,7 @@ type RoomSitRequest struct {
 
 func (x *RoomSitRequest) Reset() {
 	*x = RoomSitRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1056,7 +1504,7 @@ func (x *RoomSitRequest) String() string {
 func (*RoomSitRequest) ProtoMessage() {}
 
 func (x *RoomSitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[15]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1069,7 +1517,7 @@ func (x *RoomSitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSitRequest.ProtoReflect.Descriptor instead.
 func (*RoomSitRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{15}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *RoomSitRequest) GetNumber() uint64 {
@@ -1087,7 +1535,7 @@ type RoomShowRequest struct {
 
 func (x *RoomShowRequest) Reset() {
 	*x = RoomShowRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1099,7 +1547,7 @@ func (x *RoomShowRequest) String() string {
 func (*RoomShowRequest) ProtoMessage() {}
 
 func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[16]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1112,7 +1560,7 @@ func (x *RoomShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomShowRequest.ProtoReflect.Descriptor instead.
 func (*RoomShowRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{16}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{23}
 }
 
 // Screen is the playback state that a room shares.
@@ -1130,7 +1578,7 @@ type Screen struct {
 
 func (x *Screen) Reset() {
 	*x = Screen{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1142,7 +1590,7 @@ func (x *Screen) String() string {
 func (*Screen) ProtoMessage() {}
 
 func (x *Screen) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[17]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1155,7 +1603,7 @@ func (x *Screen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screen.ProtoReflect.Descriptor instead.
 func (*Screen) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{17}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Screen) GetLink() string {
@@ -1209,7 +1657,7 @@ type ScreenRequest struct {
 
 func (x *ScreenRequest) Reset() {
 	*x = ScreenRequest{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1221,7 +1669,7 @@ func (x *ScreenRequest) String() string {
 func (*ScreenRequest) ProtoMessage() {}
 
 func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[18]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1234,7 +1682,7 @@ func (x *ScreenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenRequest.ProtoReflect.Descriptor instead.
 func (*ScreenRequest) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{18}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ScreenRequest) GetScreen() *Screen {
@@ -1253,7 +1701,7 @@ type ScreenReply struct {
 
 func (x *ScreenReply) Reset() {
 	*x = ScreenReply{}
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1265,7 +1713,7 @@ func (x *ScreenReply) String() string {
 func (*ScreenReply) ProtoMessage() {}
 
 func (x *ScreenReply) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[19]
+	mi := &file_pkg_wire_wirepb_room_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1278,7 +1726,7 @@ func (x *ScreenReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScreenReply.ProtoReflect.Descriptor instead.
 func (*ScreenReply) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{19}
+	return file_pkg_wire_wirepb_room_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ScreenReply) GetScreen() *Screen {
@@ -1292,7 +1740,7 @@ var File_pkg_wire_wirepb_room_proto protoreflect.FileDescriptor
 
 const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\n" +
-	"\x1apkg/wire/wirepb/room.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\"\x8e\x02\n" +
+	"\x1apkg/wire/wirepb/room.proto\x12\vteahouse.v1\x1a\x1apkg/wire/wirepb/chat.proto\x1a\x1epkg/wire/wirepb/envelope.proto\x1a\x1cpkg/wire/wirepb/people.proto\"\xdc\x02\n" +
 	"\x04Room\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\rR\x04code\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x121\n" +
@@ -1301,7 +1749,16 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rplay_revision\x18\x05 \x01(\x04R\fplayRevision\x12\x16\n" +
 	"\x06ticket\x18\x06 \x01(\x04R\x06ticket\x12\x14\n" +
 	"\x05table\x18\b \x01(\x04R\x05table\x12%\n" +
-	"\x04left\x18\a \x01(\x0e2\x11.teahouse.v1.CodeR\x04left\"\x9e\x01\n" +
+	"\x04left\x18\a \x01(\x0e2\x11.teahouse.v1.CodeR\x04left\x12\x16\n" +
+	"\x06listed\x18\t \x01(\bR\x06listed\x124\n" +
+	"\vabsent_host\x18\n" +
+	" \x01(\v2\x13.teahouse.v1.PersonR\n" +
+	"absentHost\"y\n" +
+	"\bRoomLeft\x12)\n" +
+	"\x06reason\x18\x01 \x01(\x0e2\x11.teahouse.v1.CodeR\x06reason\x12\x12\n" +
+	"\x04code\x18\x02 \x01(\rR\x04code\x12\x12\n" +
+	"\x04host\x18\x03 \x01(\bR\x04host\x12\x1a\n" +
+	"\brevision\x18\x04 \x01(\x04R\brevision\"\x9e\x01\n" +
 	"\n" +
 	"RoomMember\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x12\n" +
@@ -1348,10 +1805,35 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\x04room\x18\x01 \x01(\v2\x11.teahouse.v1.RoomR\x04room\"V\n" +
 	"\x11RoomCreateRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12)\n" +
-	"\x04play\x18\x02 \x01(\v2\x15.teahouse.v1.RoomPlayR\x04play\">\n" +
+	"\x04play\x18\x02 \x01(\v2\x15.teahouse.v1.RoomPlayR\x04play\"V\n" +
 	"\x10RoomEnterRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
-	"\x04code\x18\x02 \x01(\rR\x04code\"*\n" +
+	"\x04code\x18\x02 \x01(\rR\x04code\x12\x16\n" +
+	"\x06listed\x18\x03 \x01(\bR\x06listed\"D\n" +
+	"\x12RoomPublishRequest\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x16\n" +
+	"\x06listed\x18\x02 \x01(\bR\x06listed\"S\n" +
+	"\x0fRoomListRequest\x12\x12\n" +
+	"\x04game\x18\x01 \x01(\tR\x04game\x12\x16\n" +
+	"\x06offset\x18\x02 \x01(\rR\x06offset\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"h\n" +
+	"\rRoomListReply\x12-\n" +
+	"\x05rooms\x18\x01 \x03(\v2\x17.teahouse.v1.ListedRoomR\x05rooms\x12\x14\n" +
+	"\x05total\x18\x02 \x01(\rR\x05total\x12\x12\n" +
+	"\x04next\x18\x03 \x01(\rR\x04next\"\xad\x01\n" +
+	"\n" +
+	"ListedRoom\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\rR\x04code\x12'\n" +
+	"\x04host\x18\x02 \x01(\v2\x13.teahouse.v1.PersonR\x04host\x12\x14\n" +
+	"\x05taken\x18\x03 \x01(\rR\x05taken\x12)\n" +
+	"\x04play\x18\x04 \x01(\v2\x15.teahouse.v1.RoomPlayR\x04play\x12!\n" +
+	"\fmore_options\x18\x05 \x01(\bR\vmoreOptions\"+\n" +
+	"\x15RoomInvitationRequest\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\rR\x04code\"S\n" +
+	"\x13RoomInvitationReply\x12\x12\n" +
+	"\x04host\x18\x01 \x01(\tR\x04host\x12\x12\n" +
+	"\x04game\x18\x02 \x01(\tR\x04game\x12\x14\n" +
+	"\x05title\x18\x03 \x01(\tR\x05title\"*\n" +
 	"\x10RoomLeaveRequest\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\"\x89\x01\n" +
 	"\x10RoomReadyRequest\x12\x16\n" +
@@ -1393,21 +1875,30 @@ const file_pkg_wire_wirepb_room_proto_rawDesc = "" +
 	"\rScreenRequest\x12+\n" +
 	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen\":\n" +
 	"\vScreenReply\x12+\n" +
-	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xb5\x15\n" +
+	"\x06screen\x18\x01 \x01(\v2\x13.teahouse.v1.ScreenR\x06screen2\xc2\x1c\n" +
 	"\x05Rooms\x12\xb0\x02\n" +
 	"\x06Create\x12\x1e.teahouse.v1.RoomCreateRequest\x1a\x16.teahouse.v1.RoomReply\"\xed\x01\x88\xb5\x18\x03\x92\xb5\x18\vroom.create\xa2\xb5\x18\xce\x01\n" +
-	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xc7\x01\n" +
-	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x86\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.enter\xa2\xb5\x18i\n" +
-	"\f\x1a?@R)PQW,%\x04!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xeb\x01\n" +
-	"\x05Leave\x12\x1d.teahouse.v1.RoomLeaveRequest\x1a\x16.teahouse.v1.RoomReply\"\xaa\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
-	"room.leave\xa2\xb5\x18\x8c\x01\n" +
-	"\a\x1a?@S*%!\x12\x80\x01A member is removed after 2 minutes disconnected. Leaving does not end a table. AT_TABLE means that one is being created: retry.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xaa\x01\n" +
+	"\r\x1a?@R)K(-.,%\x04!\x12\xbc\x01Room commands are numbered with queue commands, and only one may be in flight. Rules have at most 4096 bytes, data at most 8192, and a round at most 16 hands, or 10000 if it is open-ended.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xca\x01\n" +
+	"\x05Enter\x12\x1d.teahouse.v1.RoomEnterRequest\x1a\x16.teahouse.v1.RoomReply\"\x89\x01\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.enter\xa2\xb5\x18l\n" +
+	"\x0f\x1a?@R)P\x8c\x01QWo,%\x04!\x12YA burst of 10 codes, then one every 10 s. Per address: a burst of 60, then one every 5 s.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x83\x03\n" +
+	"\x05Leave\x12\x1d.teahouse.v1.RoomLeaveRequest\x1a\x16.teahouse.v1.RoomReply\"\xc2\x02\x88\xb5\x18\x03\x92\xb5\x18\n" +
+	"room.leave\xa2\xb5\x18\xa4\x02\n" +
+	"\a\x1a?@S*%!\x12\x98\x02A member is removed after 2 minutes disconnected, which do not count while the room's round runs. If that removes the host and no connected member remains, the room is kept for the host for 30 minutes. Leaving does not end a table. AT_TABLE means that one is being created: retry.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xaa\x01\n" +
 	"\x05Ready\x12\x1d.teahouse.v1.RoomReadyRequest\x1a\x16.teahouse.v1.RoomReply\"j\x88\xb5\x18\x03\x92\xb5\x18\n" +
 	"room.ready\xa2\xb5\x18M\n" +
 	"\t\x1a?@S*V%\x04!\x12@Readiness is reset when the host changes the settings or starts.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x86\x01\n" +
 	"\x06Change\x12\x1e.teahouse.v1.RoomChangeRequest\x1a\x16.teahouse.v1.RoomReply\"D\x88\xb5\x18\x03\x92\xb5\x18\vroom.change\xa2\xb5\x18&\n" +
-	"\x0f\x1a?@S*T)K(-.Q%\x04!\x12\x13As for room.create.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xa4\x02\n" +
+	"\x0f\x1a?@S*T)K(-.Q%\x04!\x12\x13As for room.create.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x95\x02\n" +
+	"\aPublish\x12\x1f.teahouse.v1.RoomPublishRequest\x1a\x16.teahouse.v1.RoomReply\"\xd0\x01\x88\xb5\x18\x03\x92\xb5\x18\froom.publish\xa2\xb5\x18\xb0\x01\n" +
+	"\v\x1a?@S*TK\x8d\x01%!\x12\xa0\x014 listed rooms per address. A listed room plays at a private table: RULES_INVALID with a queue, also in room.change. NOT_HOST while the room has an absent host.\xb2\xb5\x18\x03\x1a\x01\x02\x12\xf5\x01\n" +
+	"\x04List\x12\x1c.teahouse.v1.RoomListRequest\x1a\x1a.teahouse.v1.RoomListReply\"\xb2\x01\x88\xb5\x18\x03\x92\xb5\x18\troom.list\xa2\xb5\x18\x86\x01\n" +
+	"\x01%\x12\x80\x01All callers share one list of at most 1000 rooms, which is up to 2 s old. UNKNOWN_METHOD if the operator has disabled room-list.\xaa\xb5\x18\x0f\n" +
+	"\r/api/v1/rooms\x90\x02\x01\x12\xdf\x01\n" +
+	"\n" +
+	"Invitation\x12\".teahouse.v1.RoomInvitationRequest\x1a .teahouse.v1.RoomInvitationReply\"\x8a\x01\x88\xb5\x18\x03\x92\xb5\x18\x0froom.invitation\xa2\xb5\x18E\n" +
+	"\x02PW\x12?A wrong code counts toward the limit per address of room.enter.\xaa\xb5\x18\x1c(\x01\n" +
+	"\x18/api/v1/rooms/invitation\xb2\xb5\x18\x03\x1a\x01\x04\x90\x02\x01\x12\xa4\x02\n" +
 	"\x04Seat\x12\x1c.teahouse.v1.RoomSeatRequest\x1a\x16.teahouse.v1.RoomReply\"\xe5\x01\x88\xb5\x18\x03\x92\xb5\x18\troom.seat\xa2\xb5\x18\xc8\x01\n" +
 	"\t\x1a?@S*)Q%!\x12\xba\x01ROOM_FULL means that another member has the seat. Bots fill the table up to the highest chosen seat; without bots, room.start refuses such a gap. A change of the game clears all choices.\xb2\xb5\x18\x03\x1a\x01\x02\x12\x93\x01\n" +
 	"\x04Kick\x12\x1c.teahouse.v1.RoomKickRequest\x1a\x16.teahouse.v1.RoomReply\"U\x88\xb5\x18\x03\x92\xb5\x18\troom.kick\xa2\xb5\x189\n" +
@@ -1440,74 +1931,93 @@ func file_pkg_wire_wirepb_room_proto_rawDescGZIP() []byte {
 	return file_pkg_wire_wirepb_room_proto_rawDescData
 }
 
-var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_pkg_wire_wirepb_room_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
 var file_pkg_wire_wirepb_room_proto_goTypes = []any{
-	(*Room)(nil),               // 0: teahouse.v1.Room
-	(*RoomMember)(nil),         // 1: teahouse.v1.RoomMember
-	(*RoomPlay)(nil),           // 2: teahouse.v1.RoomPlay
-	(*RoomReply)(nil),          // 3: teahouse.v1.RoomReply
-	(*RoomCreateRequest)(nil),  // 4: teahouse.v1.RoomCreateRequest
-	(*RoomEnterRequest)(nil),   // 5: teahouse.v1.RoomEnterRequest
-	(*RoomLeaveRequest)(nil),   // 6: teahouse.v1.RoomLeaveRequest
-	(*RoomReadyRequest)(nil),   // 7: teahouse.v1.RoomReadyRequest
-	(*RoomChangeRequest)(nil),  // 8: teahouse.v1.RoomChangeRequest
-	(*RoomSeatRequest)(nil),    // 9: teahouse.v1.RoomSeatRequest
-	(*RoomKickRequest)(nil),    // 10: teahouse.v1.RoomKickRequest
-	(*RoomStartRequest)(nil),   // 11: teahouse.v1.RoomStartRequest
-	(*RoomRematchRequest)(nil), // 12: teahouse.v1.RoomRematchRequest
-	(*RoomDeclineRequest)(nil), // 13: teahouse.v1.RoomDeclineRequest
-	(*RoomDeclineReply)(nil),   // 14: teahouse.v1.RoomDeclineReply
-	(*RoomSitRequest)(nil),     // 15: teahouse.v1.RoomSitRequest
-	(*RoomShowRequest)(nil),    // 16: teahouse.v1.RoomShowRequest
-	(*Screen)(nil),             // 17: teahouse.v1.Screen
-	(*ScreenRequest)(nil),      // 18: teahouse.v1.ScreenRequest
-	(*ScreenReply)(nil),        // 19: teahouse.v1.ScreenReply
-	(Code)(0),                  // 20: teahouse.v1.Code
-	(*TalkRequest)(nil),        // 21: teahouse.v1.TalkRequest
-	(*TalkReply)(nil),          // 22: teahouse.v1.TalkReply
+	(*Room)(nil),                  // 0: teahouse.v1.Room
+	(*RoomLeft)(nil),              // 1: teahouse.v1.RoomLeft
+	(*RoomMember)(nil),            // 2: teahouse.v1.RoomMember
+	(*RoomPlay)(nil),              // 3: teahouse.v1.RoomPlay
+	(*RoomReply)(nil),             // 4: teahouse.v1.RoomReply
+	(*RoomCreateRequest)(nil),     // 5: teahouse.v1.RoomCreateRequest
+	(*RoomEnterRequest)(nil),      // 6: teahouse.v1.RoomEnterRequest
+	(*RoomPublishRequest)(nil),    // 7: teahouse.v1.RoomPublishRequest
+	(*RoomListRequest)(nil),       // 8: teahouse.v1.RoomListRequest
+	(*RoomListReply)(nil),         // 9: teahouse.v1.RoomListReply
+	(*ListedRoom)(nil),            // 10: teahouse.v1.ListedRoom
+	(*RoomInvitationRequest)(nil), // 11: teahouse.v1.RoomInvitationRequest
+	(*RoomInvitationReply)(nil),   // 12: teahouse.v1.RoomInvitationReply
+	(*RoomLeaveRequest)(nil),      // 13: teahouse.v1.RoomLeaveRequest
+	(*RoomReadyRequest)(nil),      // 14: teahouse.v1.RoomReadyRequest
+	(*RoomChangeRequest)(nil),     // 15: teahouse.v1.RoomChangeRequest
+	(*RoomSeatRequest)(nil),       // 16: teahouse.v1.RoomSeatRequest
+	(*RoomKickRequest)(nil),       // 17: teahouse.v1.RoomKickRequest
+	(*RoomStartRequest)(nil),      // 18: teahouse.v1.RoomStartRequest
+	(*RoomRematchRequest)(nil),    // 19: teahouse.v1.RoomRematchRequest
+	(*RoomDeclineRequest)(nil),    // 20: teahouse.v1.RoomDeclineRequest
+	(*RoomDeclineReply)(nil),      // 21: teahouse.v1.RoomDeclineReply
+	(*RoomSitRequest)(nil),        // 22: teahouse.v1.RoomSitRequest
+	(*RoomShowRequest)(nil),       // 23: teahouse.v1.RoomShowRequest
+	(*Screen)(nil),                // 24: teahouse.v1.Screen
+	(*ScreenRequest)(nil),         // 25: teahouse.v1.ScreenRequest
+	(*ScreenReply)(nil),           // 26: teahouse.v1.ScreenReply
+	(Code)(0),                     // 27: teahouse.v1.Code
+	(*Person)(nil),                // 28: teahouse.v1.Person
+	(*TalkRequest)(nil),           // 29: teahouse.v1.TalkRequest
+	(*TalkReply)(nil),             // 30: teahouse.v1.TalkReply
 }
 var file_pkg_wire_wirepb_room_proto_depIdxs = []int32{
-	1,  // 0: teahouse.v1.Room.members:type_name -> teahouse.v1.RoomMember
-	2,  // 1: teahouse.v1.Room.play:type_name -> teahouse.v1.RoomPlay
-	20, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
-	0,  // 3: teahouse.v1.RoomReply.room:type_name -> teahouse.v1.Room
-	2,  // 4: teahouse.v1.RoomCreateRequest.play:type_name -> teahouse.v1.RoomPlay
-	2,  // 5: teahouse.v1.RoomChangeRequest.play:type_name -> teahouse.v1.RoomPlay
-	17, // 6: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
-	17, // 7: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
-	4,  // 8: teahouse.v1.Rooms.Create:input_type -> teahouse.v1.RoomCreateRequest
-	5,  // 9: teahouse.v1.Rooms.Enter:input_type -> teahouse.v1.RoomEnterRequest
-	6,  // 10: teahouse.v1.Rooms.Leave:input_type -> teahouse.v1.RoomLeaveRequest
-	7,  // 11: teahouse.v1.Rooms.Ready:input_type -> teahouse.v1.RoomReadyRequest
-	8,  // 12: teahouse.v1.Rooms.Change:input_type -> teahouse.v1.RoomChangeRequest
-	9,  // 13: teahouse.v1.Rooms.Seat:input_type -> teahouse.v1.RoomSeatRequest
-	10, // 14: teahouse.v1.Rooms.Kick:input_type -> teahouse.v1.RoomKickRequest
-	11, // 15: teahouse.v1.Rooms.Start:input_type -> teahouse.v1.RoomStartRequest
-	15, // 16: teahouse.v1.Rooms.Sit:input_type -> teahouse.v1.RoomSitRequest
-	12, // 17: teahouse.v1.Rooms.Rematch:input_type -> teahouse.v1.RoomRematchRequest
-	13, // 18: teahouse.v1.Rooms.Decline:input_type -> teahouse.v1.RoomDeclineRequest
-	21, // 19: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
-	18, // 20: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
-	16, // 21: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
-	3,  // 22: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
-	3,  // 23: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
-	3,  // 24: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
-	3,  // 25: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
-	3,  // 26: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
-	3,  // 27: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
-	3,  // 28: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
-	3,  // 29: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
-	3,  // 30: teahouse.v1.Rooms.Sit:output_type -> teahouse.v1.RoomReply
-	3,  // 31: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
-	14, // 32: teahouse.v1.Rooms.Decline:output_type -> teahouse.v1.RoomDeclineReply
-	22, // 33: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
-	19, // 34: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
-	3,  // 35: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
-	22, // [22:36] is the sub-list for method output_type
-	8,  // [8:22] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	2,  // 0: teahouse.v1.Room.members:type_name -> teahouse.v1.RoomMember
+	3,  // 1: teahouse.v1.Room.play:type_name -> teahouse.v1.RoomPlay
+	27, // 2: teahouse.v1.Room.left:type_name -> teahouse.v1.Code
+	28, // 3: teahouse.v1.Room.absent_host:type_name -> teahouse.v1.Person
+	27, // 4: teahouse.v1.RoomLeft.reason:type_name -> teahouse.v1.Code
+	0,  // 5: teahouse.v1.RoomReply.room:type_name -> teahouse.v1.Room
+	3,  // 6: teahouse.v1.RoomCreateRequest.play:type_name -> teahouse.v1.RoomPlay
+	10, // 7: teahouse.v1.RoomListReply.rooms:type_name -> teahouse.v1.ListedRoom
+	28, // 8: teahouse.v1.ListedRoom.host:type_name -> teahouse.v1.Person
+	3,  // 9: teahouse.v1.ListedRoom.play:type_name -> teahouse.v1.RoomPlay
+	3,  // 10: teahouse.v1.RoomChangeRequest.play:type_name -> teahouse.v1.RoomPlay
+	24, // 11: teahouse.v1.ScreenRequest.screen:type_name -> teahouse.v1.Screen
+	24, // 12: teahouse.v1.ScreenReply.screen:type_name -> teahouse.v1.Screen
+	5,  // 13: teahouse.v1.Rooms.Create:input_type -> teahouse.v1.RoomCreateRequest
+	6,  // 14: teahouse.v1.Rooms.Enter:input_type -> teahouse.v1.RoomEnterRequest
+	13, // 15: teahouse.v1.Rooms.Leave:input_type -> teahouse.v1.RoomLeaveRequest
+	14, // 16: teahouse.v1.Rooms.Ready:input_type -> teahouse.v1.RoomReadyRequest
+	15, // 17: teahouse.v1.Rooms.Change:input_type -> teahouse.v1.RoomChangeRequest
+	7,  // 18: teahouse.v1.Rooms.Publish:input_type -> teahouse.v1.RoomPublishRequest
+	8,  // 19: teahouse.v1.Rooms.List:input_type -> teahouse.v1.RoomListRequest
+	11, // 20: teahouse.v1.Rooms.Invitation:input_type -> teahouse.v1.RoomInvitationRequest
+	16, // 21: teahouse.v1.Rooms.Seat:input_type -> teahouse.v1.RoomSeatRequest
+	17, // 22: teahouse.v1.Rooms.Kick:input_type -> teahouse.v1.RoomKickRequest
+	18, // 23: teahouse.v1.Rooms.Start:input_type -> teahouse.v1.RoomStartRequest
+	22, // 24: teahouse.v1.Rooms.Sit:input_type -> teahouse.v1.RoomSitRequest
+	19, // 25: teahouse.v1.Rooms.Rematch:input_type -> teahouse.v1.RoomRematchRequest
+	20, // 26: teahouse.v1.Rooms.Decline:input_type -> teahouse.v1.RoomDeclineRequest
+	29, // 27: teahouse.v1.Rooms.Talk:input_type -> teahouse.v1.TalkRequest
+	25, // 28: teahouse.v1.Rooms.Screen:input_type -> teahouse.v1.ScreenRequest
+	23, // 29: teahouse.v1.Rooms.Show:input_type -> teahouse.v1.RoomShowRequest
+	4,  // 30: teahouse.v1.Rooms.Create:output_type -> teahouse.v1.RoomReply
+	4,  // 31: teahouse.v1.Rooms.Enter:output_type -> teahouse.v1.RoomReply
+	4,  // 32: teahouse.v1.Rooms.Leave:output_type -> teahouse.v1.RoomReply
+	4,  // 33: teahouse.v1.Rooms.Ready:output_type -> teahouse.v1.RoomReply
+	4,  // 34: teahouse.v1.Rooms.Change:output_type -> teahouse.v1.RoomReply
+	4,  // 35: teahouse.v1.Rooms.Publish:output_type -> teahouse.v1.RoomReply
+	9,  // 36: teahouse.v1.Rooms.List:output_type -> teahouse.v1.RoomListReply
+	12, // 37: teahouse.v1.Rooms.Invitation:output_type -> teahouse.v1.RoomInvitationReply
+	4,  // 38: teahouse.v1.Rooms.Seat:output_type -> teahouse.v1.RoomReply
+	4,  // 39: teahouse.v1.Rooms.Kick:output_type -> teahouse.v1.RoomReply
+	4,  // 40: teahouse.v1.Rooms.Start:output_type -> teahouse.v1.RoomReply
+	4,  // 41: teahouse.v1.Rooms.Sit:output_type -> teahouse.v1.RoomReply
+	4,  // 42: teahouse.v1.Rooms.Rematch:output_type -> teahouse.v1.RoomReply
+	21, // 43: teahouse.v1.Rooms.Decline:output_type -> teahouse.v1.RoomDeclineReply
+	30, // 44: teahouse.v1.Rooms.Talk:output_type -> teahouse.v1.TalkReply
+	26, // 45: teahouse.v1.Rooms.Screen:output_type -> teahouse.v1.ScreenReply
+	4,  // 46: teahouse.v1.Rooms.Show:output_type -> teahouse.v1.RoomReply
+	30, // [30:47] is the sub-list for method output_type
+	13, // [13:30] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_room_proto_init() }
@@ -1517,16 +2027,17 @@ func file_pkg_wire_wirepb_room_proto_init() {
 	}
 	file_pkg_wire_wirepb_chat_proto_init()
 	file_pkg_wire_wirepb_envelope_proto_init()
-	file_pkg_wire_wirepb_room_proto_msgTypes[1].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_people_proto_init()
 	file_pkg_wire_wirepb_room_proto_msgTypes[2].OneofWrappers = []any{}
-	file_pkg_wire_wirepb_room_proto_msgTypes[9].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_room_proto_msgTypes[3].OneofWrappers = []any{}
+	file_pkg_wire_wirepb_room_proto_msgTypes[16].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_room_proto_rawDesc), len(file_pkg_wire_wirepb_room_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   20,
+			NumMessages:   27,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -102,6 +102,10 @@ namespace Teahouse
         Kicked = 88,
         /// <summary>PARTY_ENDED: the ticket was canceled because another room member canceled it, left or disconnected.</summary>
         PartyEnded = 89,
+        /// <summary>ROOM_GONE: the room has left the list: it has started, closed or become private, or its host is away.</summary>
+        RoomGone = 140,
+        /// <summary>ROOM_LIST_FULL: this client address or its network has reached its limit of listed rooms.</summary>
+        RoomListFull = 141,
         /// <summary>MAINTENANCE: no new tables start during maintenance: see the Maintenance notice.</summary>
         Maintenance = 110,
         /// <summary>BARRED: the player abandoned too many rounds; the payload gives the remaining wait.</summary>

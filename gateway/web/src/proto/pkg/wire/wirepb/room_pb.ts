@@ -8,13 +8,15 @@ import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
 import type { Code } from "./envelope_pb";
 import { file_pkg_wire_wirepb_envelope } from "./envelope_pb";
+import type { Person } from "./people_pb";
+import { file_pkg_wire_wirepb_people } from "./people_pb";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file pkg/wire/wirepb/room.proto.
  */
 export const file_pkg_wire_wirepb_room: GenFile = /*@__PURE__*/
-  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEizAEKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUidAoKUm9vbU1lbWJlchIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRINCgVyZWFkeRgDIAEoCBIMCgRhd2F5GAQgASgIEg8KB3BsYXlpbmcYBSABKAgSEQoEc2VhdBgGIAEoDUgAiAEBQgcKBV9zZWF0ItoDCghSb29tUGxheRIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEg0KBWhhbmRzGAMgASgNEgwKBGJvdHMYBCABKAgSDQoFc2VhdHMYBSABKA0SDQoFcXVldWUYBiABKAkSDAoEbW9kZRgHIAEoCRINCgVzdGFrZRgIIAEoDRIPCgd3YXRjaF9zGAkgASgNEhEKCXVud2F0Y2hlZBgKIAEoCBIRCgltaW5fc2VhdHMYCyABKA0SFAoHdW50aW1lZBgMIAEoCEgAiAEBEhQKB3R1cm5fbXMYDSABKA1IAYgBARIXCgpyZXNlcnZlX21zGA4gASgNSAKIAQESGQoMaW5jcmVtZW50X21zGA8gASgNSAOIAQESDAoEZGF0YRgQIAEoDBINCgV0ZWFtcxgRIAMoDRINCgV0aXRsZRgSIAEoCRIMCgRoZWxwGBMgASgJEhAKCGhhc19kYXRhGBQgASgIEhYKDmNvcnJlc3BvbmRlbmNlGBUgASgIEhcKCm9wZW5fc2VhdHMYFiABKAhIBIgBAUIKCghfdW50aW1lZEIKCghfdHVybl9tc0INCgtfcmVzZXJ2ZV9tc0IPCg1faW5jcmVtZW50X21zQg0KC19vcGVuX3NlYXRzIiwKCVJvb21SZXBseRIfCgRyb29tGAEgASgLMhEudGVhaG91c2UudjEuUm9vbSJIChFSb29tQ3JlYXRlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5IjAKEFJvb21FbnRlclJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEgwKBGNvZGUYAiABKA0iIgoQUm9vbUxlYXZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQiXgoQUm9vbVJlYWR5UmVxdWVzdBIOCgZudW1iZXIYASABKAQSFQoNcGxheV9yZXZpc2lvbhgCIAEoBBILCgNub3QYAyABKAgSFgoOY29ycmVzcG9uZGVuY2UYBCABKAgiSAoRUm9vbUNoYW5nZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSI9Cg9Sb29tU2VhdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhEKBHNlYXQYAiABKA1IAIgBAUIHCgVfc2VhdCIxCg9Sb29tS2lja1JlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBnBsYXllchgCIAEoBCJPChBSb29tU3RhcnRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIWCg5jb3JyZXNwb25kZW5jZRgCIAEoCBITCgttaW5fbWVtYmVycxgDIAEoDSIzChJSb29tUmVtYXRjaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXRhYmxlGAIgASgEIiMKElJvb21EZWNsaW5lUmVxdWVzdBINCgV0YWJsZRgBIAEoBCISChBSb29tRGVjbGluZVJlcGx5IiAKDlJvb21TaXRSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [file_pkg_wire_wirepb_envelope]);
+  fileDesc("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEImMKBlNjcmVlbhIMCgRsaW5rGAEgASgJEgwKBHN0ZXAYAiABKA0SDQoFc3BlZWQYAyABKA0SDgoGcGxheWVyGAQgASgEEhAKCHNpbmNlX21zGAUgASgNEgwKBGNsaXAYBiABKAkiNAoNU2NyZWVuUmVxdWVzdBIjCgZzY3JlZW4YASABKAsyEy50ZWFob3VzZS52MS5TY3JlZW4iMgoLU2NyZWVuUmVwbHkSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [file_pkg_wire_wirepb_envelope, file_pkg_wire_wirepb_people]);
 
 /**
  * Room is the complete state of a room. A higher revision is newer.
@@ -73,6 +75,20 @@ export type Room = Message<"teahouse.v1.Room"> & {
    * @generated from field: teahouse.v1.Code left = 7;
    */
   left: Code;
+
+  /**
+   * the host has published the room
+   *
+   * @generated from field: bool listed = 9;
+   */
+  listed: boolean;
+
+  /**
+   * The host that the room is kept for, with a seat. The first member stands in until that player enters again.
+   *
+   * @generated from field: teahouse.v1.Person absent_host = 10;
+   */
+  absentHost?: Person | undefined;
 };
 
 /**
@@ -81,6 +97,48 @@ export type Room = Message<"teahouse.v1.Room"> & {
  */
 export const RoomSchema: GenMessage<Room> = /*@__PURE__*/
   messageDesc(file_pkg_wire_wirepb_room, 0);
+
+/**
+ * RoomLeft says that a player was removed from a room while disconnected.
+ *
+ * @generated from message teahouse.v1.RoomLeft
+ */
+export type RoomLeft = Message<"teahouse.v1.RoomLeft"> & {
+  /**
+   * WAS_AWAY or KICKED
+   *
+   * @generated from field: teahouse.v1.Code reason = 1;
+   */
+  reason: Code;
+
+  /**
+   * for room.enter; 0 = the player was kicked, or the room has closed or has a new code
+   *
+   * @generated from field: uint32 code = 2;
+   */
+  code: number;
+
+  /**
+   * the room is kept for the player, who becomes its host again by entering
+   *
+   * @generated from field: bool host = 3;
+   */
+  host: boolean;
+
+  /**
+   * of the removal, so that a client can show it once
+   *
+   * @generated from field: uint64 revision = 4;
+   */
+  revision: bigint;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomLeft.
+ * Use `create(RoomLeftSchema)` to create a new message.
+ */
+export const RoomLeftSchema: GenMessage<RoomLeft> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 1);
 
 /**
  * @generated from message teahouse.v1.RoomMember
@@ -128,7 +186,7 @@ export type RoomMember = Message<"teahouse.v1.RoomMember"> & {
  * Use `create(RoomMemberSchema)` to create a new message.
  */
 export const RoomMemberSchema: GenMessage<RoomMember> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 1);
+  messageDesc(file_pkg_wire_wirepb_room, 2);
 
 /**
  * RoomPlay is a room's settings. Without a queue, the room plays at a private, unrated table. With a queue,
@@ -290,7 +348,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
  * Use `create(RoomPlaySchema)` to create a new message.
  */
 export const RoomPlaySchema: GenMessage<RoomPlay> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 2);
+  messageDesc(file_pkg_wire_wirepb_room, 3);
 
 /**
  * @generated from message teahouse.v1.RoomReply
@@ -307,7 +365,7 @@ export type RoomReply = Message<"teahouse.v1.RoomReply"> & {
  * Use `create(RoomReplySchema)` to create a new message.
  */
 export const RoomReplySchema: GenMessage<RoomReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 3);
+  messageDesc(file_pkg_wire_wirepb_room, 4);
 
 /**
  * @generated from message teahouse.v1.RoomCreateRequest
@@ -331,7 +389,7 @@ export type RoomCreateRequest = Message<"teahouse.v1.RoomCreateRequest"> & {
  * Use `create(RoomCreateRequestSchema)` to create a new message.
  */
 export const RoomCreateRequestSchema: GenMessage<RoomCreateRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 4);
+  messageDesc(file_pkg_wire_wirepb_room, 5);
 
 /**
  * @generated from message teahouse.v1.RoomEnterRequest
@@ -346,6 +404,13 @@ export type RoomEnterRequest = Message<"teahouse.v1.RoomEnterRequest"> & {
    * @generated from field: uint32 code = 2;
    */
   code: number;
+
+  /**
+   * the code is from room.list: ROOM_GONE or ROOM_FULL unless the list would still show the room
+   *
+   * @generated from field: bool listed = 3;
+   */
+  listed: boolean;
 };
 
 /**
@@ -353,7 +418,188 @@ export type RoomEnterRequest = Message<"teahouse.v1.RoomEnterRequest"> & {
  * Use `create(RoomEnterRequestSchema)` to create a new message.
  */
 export const RoomEnterRequestSchema: GenMessage<RoomEnterRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 5);
+  messageDesc(file_pkg_wire_wirepb_room, 6);
+
+/**
+ * @generated from message teahouse.v1.RoomPublishRequest
+ */
+export type RoomPublishRequest = Message<"teahouse.v1.RoomPublishRequest"> & {
+  /**
+   * @generated from field: uint64 number = 1;
+   */
+  number: bigint;
+
+  /**
+   * @generated from field: bool listed = 2;
+   */
+  listed: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomPublishRequest.
+ * Use `create(RoomPublishRequestSchema)` to create a new message.
+ */
+export const RoomPublishRequestSchema: GenMessage<RoomPublishRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 7);
+
+/**
+ * @generated from message teahouse.v1.RoomListRequest
+ */
+export type RoomListRequest = Message<"teahouse.v1.RoomListRequest"> & {
+  /**
+   * empty = all games
+   *
+   * @generated from field: string game = 1;
+   */
+  game: string;
+
+  /**
+   * rooms to skip; the list may change between two pages
+   *
+   * @generated from field: uint32 offset = 2;
+   */
+  offset: number;
+
+  /**
+   * 1..50; 0 = 20
+   *
+   * @generated from field: uint32 limit = 3;
+   */
+  limit: number;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomListRequest.
+ * Use `create(RoomListRequestSchema)` to create a new message.
+ */
+export const RoomListRequestSchema: GenMessage<RoomListRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 8);
+
+/**
+ * @generated from message teahouse.v1.RoomListReply
+ */
+export type RoomListReply = Message<"teahouse.v1.RoomListReply"> & {
+  /**
+   * each network's oldest listing first, then each one's second, and so on
+   *
+   * @generated from field: repeated teahouse.v1.ListedRoom rooms = 1;
+   */
+  rooms: ListedRoom[];
+
+  /**
+   * on all pages
+   *
+   * @generated from field: uint32 total = 2;
+   */
+  total: number;
+
+  /**
+   * offset of the next page; 0 = this is the last
+   *
+   * @generated from field: uint32 next = 3;
+   */
+  next: number;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomListReply.
+ * Use `create(RoomListReplySchema)` to create a new message.
+ */
+export const RoomListReplySchema: GenMessage<RoomListReply> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 9);
+
+/**
+ * ListedRoom is a room as room.list shows it. It has no text from a player except the host's name.
+ *
+ * @generated from message teahouse.v1.ListedRoom
+ */
+export type ListedRoom = Message<"teahouse.v1.ListedRoom"> & {
+  /**
+   * @generated from field: uint32 code = 1;
+   */
+  code: number;
+
+  /**
+   * @generated from field: teahouse.v1.Person host = 2;
+   */
+  host?: Person | undefined;
+
+  /**
+   * of play.seats
+   *
+   * @generated from field: uint32 taken = 3;
+   */
+  taken: number;
+
+  /**
+   * Without help. Its rules have only the booleans, numbers and lists of them that differ from the game's defaults.
+   *
+   * @generated from field: teahouse.v1.RoomPlay play = 4;
+   */
+  play?: RoomPlay | undefined;
+
+  /**
+   * other options differ too, or the host has passed data
+   *
+   * @generated from field: bool more_options = 5;
+   */
+  moreOptions: boolean;
+};
+
+/**
+ * Describes the message teahouse.v1.ListedRoom.
+ * Use `create(ListedRoomSchema)` to create a new message.
+ */
+export const ListedRoomSchema: GenMessage<ListedRoom> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 10);
+
+/**
+ * @generated from message teahouse.v1.RoomInvitationRequest
+ */
+export type RoomInvitationRequest = Message<"teahouse.v1.RoomInvitationRequest"> & {
+  /**
+   * @generated from field: uint32 code = 1;
+   */
+  code: number;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomInvitationRequest.
+ * Use `create(RoomInvitationRequestSchema)` to create a new message.
+ */
+export const RoomInvitationRequestSchema: GenMessage<RoomInvitationRequest> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 11);
+
+/**
+ * @generated from message teahouse.v1.RoomInvitationReply
+ */
+export type RoomInvitationReply = Message<"teahouse.v1.RoomInvitationReply"> & {
+  /**
+   * the host's name
+   *
+   * @generated from field: string host = 1;
+   */
+  host: string;
+
+  /**
+   * @generated from field: string game = 2;
+   */
+  game: string;
+
+  /**
+   * as in ModeInfo
+   *
+   * @generated from field: string title = 3;
+   */
+  title: string;
+};
+
+/**
+ * Describes the message teahouse.v1.RoomInvitationReply.
+ * Use `create(RoomInvitationReplySchema)` to create a new message.
+ */
+export const RoomInvitationReplySchema: GenMessage<RoomInvitationReply> = /*@__PURE__*/
+  messageDesc(file_pkg_wire_wirepb_room, 12);
 
 /**
  * @generated from message teahouse.v1.RoomLeaveRequest
@@ -370,7 +616,7 @@ export type RoomLeaveRequest = Message<"teahouse.v1.RoomLeaveRequest"> & {
  * Use `create(RoomLeaveRequestSchema)` to create a new message.
  */
 export const RoomLeaveRequestSchema: GenMessage<RoomLeaveRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 6);
+  messageDesc(file_pkg_wire_wirepb_room, 13);
 
 /**
  * @generated from message teahouse.v1.RoomReadyRequest
@@ -408,7 +654,7 @@ export type RoomReadyRequest = Message<"teahouse.v1.RoomReadyRequest"> & {
  * Use `create(RoomReadyRequestSchema)` to create a new message.
  */
 export const RoomReadyRequestSchema: GenMessage<RoomReadyRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 7);
+  messageDesc(file_pkg_wire_wirepb_room, 14);
 
 /**
  * @generated from message teahouse.v1.RoomChangeRequest
@@ -430,7 +676,7 @@ export type RoomChangeRequest = Message<"teahouse.v1.RoomChangeRequest"> & {
  * Use `create(RoomChangeRequestSchema)` to create a new message.
  */
 export const RoomChangeRequestSchema: GenMessage<RoomChangeRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 8);
+  messageDesc(file_pkg_wire_wirepb_room, 15);
 
 /**
  * @generated from message teahouse.v1.RoomSeatRequest
@@ -454,7 +700,7 @@ export type RoomSeatRequest = Message<"teahouse.v1.RoomSeatRequest"> & {
  * Use `create(RoomSeatRequestSchema)` to create a new message.
  */
 export const RoomSeatRequestSchema: GenMessage<RoomSeatRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 9);
+  messageDesc(file_pkg_wire_wirepb_room, 16);
 
 /**
  * @generated from message teahouse.v1.RoomKickRequest
@@ -476,7 +722,7 @@ export type RoomKickRequest = Message<"teahouse.v1.RoomKickRequest"> & {
  * Use `create(RoomKickRequestSchema)` to create a new message.
  */
 export const RoomKickRequestSchema: GenMessage<RoomKickRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 10);
+  messageDesc(file_pkg_wire_wirepb_room, 17);
 
 /**
  * @generated from message teahouse.v1.RoomStartRequest
@@ -507,7 +753,7 @@ export type RoomStartRequest = Message<"teahouse.v1.RoomStartRequest"> & {
  * Use `create(RoomStartRequestSchema)` to create a new message.
  */
 export const RoomStartRequestSchema: GenMessage<RoomStartRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 11);
+  messageDesc(file_pkg_wire_wirepb_room, 18);
 
 /**
  * @generated from message teahouse.v1.RoomRematchRequest
@@ -531,7 +777,7 @@ export type RoomRematchRequest = Message<"teahouse.v1.RoomRematchRequest"> & {
  * Use `create(RoomRematchRequestSchema)` to create a new message.
  */
 export const RoomRematchRequestSchema: GenMessage<RoomRematchRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 12);
+  messageDesc(file_pkg_wire_wirepb_room, 19);
 
 /**
  * @generated from message teahouse.v1.RoomDeclineRequest
@@ -548,7 +794,7 @@ export type RoomDeclineRequest = Message<"teahouse.v1.RoomDeclineRequest"> & {
  * Use `create(RoomDeclineRequestSchema)` to create a new message.
  */
 export const RoomDeclineRequestSchema: GenMessage<RoomDeclineRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 13);
+  messageDesc(file_pkg_wire_wirepb_room, 20);
 
 /**
  * @generated from message teahouse.v1.RoomDeclineReply
@@ -561,7 +807,7 @@ export type RoomDeclineReply = Message<"teahouse.v1.RoomDeclineReply"> & {
  * Use `create(RoomDeclineReplySchema)` to create a new message.
  */
 export const RoomDeclineReplySchema: GenMessage<RoomDeclineReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 14);
+  messageDesc(file_pkg_wire_wirepb_room, 21);
 
 /**
  * @generated from message teahouse.v1.RoomSitRequest
@@ -578,7 +824,7 @@ export type RoomSitRequest = Message<"teahouse.v1.RoomSitRequest"> & {
  * Use `create(RoomSitRequestSchema)` to create a new message.
  */
 export const RoomSitRequestSchema: GenMessage<RoomSitRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 15);
+  messageDesc(file_pkg_wire_wirepb_room, 22);
 
 /**
  * Screen is the playback state that a room shares.
@@ -634,7 +880,7 @@ export type Screen = Message<"teahouse.v1.Screen"> & {
  * Use `create(ScreenSchema)` to create a new message.
  */
 export const ScreenSchema: GenMessage<Screen> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 16);
+  messageDesc(file_pkg_wire_wirepb_room, 23);
 
 /**
  * @generated from message teahouse.v1.ScreenRequest
@@ -653,7 +899,7 @@ export type ScreenRequest = Message<"teahouse.v1.ScreenRequest"> & {
  * Use `create(ScreenRequestSchema)` to create a new message.
  */
 export const ScreenRequestSchema: GenMessage<ScreenRequest> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 17);
+  messageDesc(file_pkg_wire_wirepb_room, 24);
 
 /**
  * @generated from message teahouse.v1.ScreenReply
@@ -672,5 +918,5 @@ export type ScreenReply = Message<"teahouse.v1.ScreenReply"> & {
  * Use `create(ScreenReplySchema)` to create a new message.
  */
 export const ScreenReplySchema: GenMessage<ScreenReply> = /*@__PURE__*/
-  messageDesc(file_pkg_wire_wirepb_room, 18);
+  messageDesc(file_pkg_wire_wirepb_room, 25);
 
