@@ -3,6 +3,7 @@ package table
 import (
 	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -95,17 +96,41 @@ func (t *Table) RoundResults() map[game.PlayerID]*wirepb.RoundResult {
 		if !s.Departed || s.stay != nil {
 			continue
 		}
-		r := &wirepb.RoundResult{
-			Table: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Seats: t.opened.GetSeats(),
-			Seat: uint32(i), Totals: t.totals(), Voided: t.voided,
-		}
-		if !t.voided {
-			r.Places = t.allPlaces()
-		}
+		r := t.roundResult()
+		r.Seat = uint32(i)
 		if all == nil {
 			all = make(map[game.PlayerID]*wirepb.RoundResult)
 		}
 		all[s.player] = r
 	}
 	return all
+}
+
+// roundResult returns the result of the round for no particular seat.
+func (t *Table) roundResult() *wirepb.RoundResult {
+	r := &wirepb.RoundResult{
+		Table: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Seats: t.opened.GetSeats(),
+		Totals: t.totals(), Voided: t.voided,
+	}
+	if !t.voided {
+		r.Places = t.allPlaces()
+	}
+	return r
+}
+
+// addAbsent adds the result of a live round for the players that may not have seen it end. Auto-play counts, because a dead
+// connection stays attached until its heartbeat times out.
+func (t *Table) addAbsent(e *linkpb.TableEnded) {
+	if t.roster != nil || t.Correspondence() {
+		return
+	}
+	for _, s := range t.seats {
+		unseen := !s.Attached || s.Auto
+		if unseen && !s.Bot && !s.left {
+			e.Absent = append(e.Absent, uint64(s.player))
+		}
+	}
+	if e.Absent != nil {
+		e.Result = t.roundResult()
+	}
 }

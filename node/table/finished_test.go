@@ -60,6 +60,9 @@ func TestFinishedSeatLeavesWithItsPlace(t *testing.T) {
 			if !slices.Equal(p.results[0].Places, []int{4, 3, 2, 1}) || p.table.Ended().Abandoned != nil || len(results) != 1 || results[2].Places[results[2].Seat] != 3 {
 				t.Errorf("%s: places %v, %v, notices %v", name, p.results[0].Places, p.table.Ended(), results)
 			}
+			if e := p.table.Ended(); match && e.Result != nil || !match && (!slices.Equal(e.Absent, []uint64{1}) || e.Result.Places[0] != 4) {
+				t.Errorf("%s: the coordinator gets %v about the disconnected player", name, e)
+			}
 		}
 	}
 }

@@ -34,6 +34,7 @@ func (t *Table) Ended() *linkpb.TableEnded {
 			e.Abandoned = append(e.Abandoned, uint64(s.player))
 		}
 	}
+	t.addAbsent(e)
 	return e
 }
 
