@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sync"
 
+	"google.golang.org/protobuf/proto"
+
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
@@ -12,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The database has the blocks. The leader looks them up for each challenge and rematch, and learns of a new one by cluster.block.
+// The database has the blocks. The leader looks them up for each challenge, rematch and listed room, and learns of a new one by cluster.block.
 
 // maxRecentBlocks is far more than can arrive during one lookup.
 const maxRecentBlocks = 1024
@@ -71,8 +73,7 @@ func (c call) readBlock(m *linkpb.Block) (*coordpb.Command, error) {
 	return &coordpb.Command{Body: &coordpb.Command_Block{Block: block}}, nil
 }
 
-// putRematch queues room.rematch with the players that a block keeps apart from the caller. Live play continues during a database
-// outage, so a lookup that fails finds no block.
+// putRematch queues room.rematch with the players that a block keeps apart from the caller.
 func (c call) putRematch(r request) {
 	act := r.command.GetRoom()
 	c.mu.Lock()
@@ -81,6 +82,41 @@ func (c call) putRematch(r request) {
 	if planted.Is(planted.RematchIgnoresBlock) {
 		others = nil
 	}
+	c.putWithAvoids(r, others)
+}
+
+// enterLookups is how often room.enter looks up blocks before the client has to retry.
+const enterLookups = 4
+
+// putEnter queues room.enter. For a listed room it adds the members that a block keeps apart from the caller. If another player
+// enters during the lookup, the state answers BUSY and the lookup is repeated.
+func (c call) putEnter(r request, lookups int) {
+	strangers := func() []game.PlayerID {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		return c.state.Strangers(game.PlayerID(c.req.GetPlayer()), r.command.GetRoom().GetEnter())
+	}
+	others, attempt := strangers(), r
+	attempt.command = proto.CloneOf(r.command)
+	act := attempt.command.GetRoom()
+	for _, id := range others {
+		act.Checked = append(act.Checked, uint64(id))
+	}
+	attempt.reply = func(answer *linkpb.Response) {
+		if answer.Code == wirepb.Code_BUSY && lookups > 1 && !slices.Equal(strangers(), others) {
+			r.span = nil // it has ended
+			c.putEnter(r, lookups-1)
+			return
+		}
+		r.reply(answer)
+	}
+	c.putWithAvoids(attempt, others)
+}
+
+// putWithAvoids queues a room's command with those of the other players that a block keeps apart from the caller. Live play continues
+// during a database outage, so a lookup that fails finds no block.
+func (c call) putWithAvoids(r request, others []game.PlayerID) {
+	act := r.command.GetRoom()
 	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
 		c.put(r)
 		return
@@ -88,7 +124,7 @@ func (c call) putRematch(r request) {
 	mark := c.blocks.mark()
 	c.cfg.Challenges.Parties(game.PlayerID(act.Player), others, nil, func(parties []*coordpb.ChallengeParty, err error) {
 		if err != nil {
-			c.cfg.Logger.Debug("cannot look up the blocks for a rematch", "error", err)
+			c.cfg.Logger.Debug("cannot look up the blocks for a room", "error", err)
 		}
 		c.putAfterLookup(mark, parties, func() request {
 			for _, party := range parties {
@@ -112,7 +148,7 @@ func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
 		c.reply(&linkpb.Response{Code: code})
 		return nil
 	}
-	notify := func(parties []*coordpb.ChallengeParty, _ error) { // as in putRematch, a lookup that fails finds no block
+	notify := func(parties []*coordpb.ChallengeParty, _ error) { // as in putWithAvoids, a lookup that fails finds no block
 		for _, party := range parties {
 			if party.Blocks {
 				others = slices.DeleteFunc(others, func(other game.PlayerID) bool { return uint64(other) == party.Player })

@@ -151,5 +151,17 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	} else if m.Reasons != nil || m.Attendance != nil {
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Returns)
 	}
+	if m.Result != nil && c.allows(versions.OpenRooms) {
+		ended.Absent, ended.Result = m.Absent[:min(len(m.Absent), len(m.Players))], knownResult(m.Result)
+	}
 	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
+}
+
+// knownResult copies the fields that level 14 has, because any other would halt a replica that does not know it.
+func knownResult(m *wirepb.RoundResult) *wirepb.RoundResult {
+	r := &wirepb.RoundResult{Table: m.Table, Game: m.Game, Title: m.Title, Totals: m.Totals, Places: m.Places, Voided: m.Voided}
+	for _, s := range m.Seats {
+		r.Seats = append(r.Seats, &wirepb.SeatInfo{Player: s.Player, Name: s.Name, Strength: s.Strength, Rating: s.Rating, Team: s.Team})
+	}
+	return r
 }

@@ -103,6 +103,8 @@ type Config struct {
 	// Play reads the rules of a game that a player has written: what differs from its defaults, JSON. It returns all of them and the
 	// number of seats, or an error for him. Default: no room plays anything.
 	Play func(game string, rules []byte) (whole []byte, seats int, err error)
+	// NoRoomList refuses room.list, and the listing of a room.
+	NoRoomList bool
 	// Traits returns the game.TraitsOf a game that Play has accepted. Default: every table has the seats that Play returns.
 	Traits func(game string) game.Traits
 	// Games names the node's games, whose declarations the leader replicates. It needs Traits.

@@ -39,6 +39,8 @@ type Coordinator struct {
 
 	transferred atomic.Uint64 // matches, while this replica has led
 
+	openRooms roomList
+
 	tries  tries
 	blocks recentBlocks
 
@@ -67,6 +69,7 @@ func New(cfg Config) (*Coordinator, error) {
 		return nil, err
 	}
 	c := &Coordinator{cfg: cfg, state: state.New(), orders: make(map[*coordpb.Order]error)}
+	c.attendance.RoomAbsence = roomAbsence()
 	c.runtime = leader.New(leader.Config[request]{
 		Mailbox: cfg.MaxWaiting, Pause: cfg.RetryEvery, Begin: c.begin, Announce: cfg.Announce, Now: cfg.Now,
 		Refuse: func(r request) { r.refuse(wirepb.Code_NOT_LEADER) }, Logger: cfg.Logger.With("group", game.Coordinator),
@@ -114,13 +117,14 @@ type Counts struct {
 	Overviews uint64 // times that the queues were looked through for players
 	Progress  uint64 // notices of a ticket's progress
 	Unqueued  uint64 // tickets that have ended although their players did not ask for it
+	RoomLists uint64 // room.list answered
 }
 
 // Counts returns the current figures.
 func (c *Coordinator) Counts() Counts {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return Counts{c.state.Counts(), c.runtime.Status().Busy, c.lists.Load(), c.seen.made.Load(), c.told.Load(), c.ended.Load()}
+	return Counts{c.state.Counts(), c.runtime.Status().Busy, c.lists.Load(), c.seen.made.Load(), c.told.Load(), c.ended.Load(), c.openRooms.answered.Load()}
 }
 
 // Apply implements raftgroup.Machine.

@@ -42,7 +42,10 @@
 //	tables            players   1 a player                    Tables, then they wait  when the shard says so
 //	unconfirmed ones  shard     Pending, then it gets none    by shards               by the shard's answer
 //	arrivals          shard     Pending, then it gets none    by shards               by the shard's answer
-//	rooms             players   1 a player                    Rooms, QUEUE_FULL       with its last member
+//	rooms             players   1 a player                    Rooms, QUEUE_FULL       with its last member, unless it is claimed
+//	empty rooms       origin    4, and 1 a host; then the     those that Rooms leaves after 30 minutes, or for a new room
+//	                            oldest closes
+//	listed rooms      origin    4, then ROOM_LIST_FULL        by rooms; 1000 shown    with the room, or by command
 //	room codes tried  player    10, and then one in 10 s      20,000 are counted      (soft) once the burst is restored
 //	testers           operator  1000 of the maintenance       the same                with it
 //	last answers      player    1                             by players              with the player
@@ -79,6 +82,9 @@
 // one ticket and one table, and cannot join a queue alone. The members cannot change while the table is being created. Hands at a private
 // table change no standings. Each change to a room has a revision, by which gateways notice a lost push. A member who is disconnected
 // for two minutes of log time within one leadership term leaves the room.
+//
+// From level 14 on those minutes do not count during the room's round, and a room without a connected member is kept for its host
+// (state/absence.go). A host can also list a room (state/roomlist.go). The leader builds the list at most once a second, outside the log.
 //
 // # Open tables
 //

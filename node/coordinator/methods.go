@@ -62,6 +62,10 @@ var methods = map[string]method{
 	wirepb.MethodRoomTalk:    {handle: atLeader(call.talk), present: true},
 	wirepb.MethodRoomScreen:  {handle: query(call.screen), present: true},
 
+	wirepb.MethodRoomPublish:    roomAct(call.publishRoom),
+	wirepb.MethodRoomList:       {handle: query(call.listRooms)},
+	wirepb.MethodRoomInvitation: {handle: query(call.invitation)},
+
 	wirepb.MethodChallengeSend:     {handle: challenge((*challengeCall).send)},
 	wirepb.MethodChallengeShow:     {handle: challenge((*challengeCall).show)},
 	wirepb.MethodChallengeAccept:   {handle: challenge((*challengeCall).accept)},
@@ -139,6 +143,8 @@ func (c call) submit(m method) error {
 	switch room := command.GetRoom(); {
 	case room.GetRematch() != 0:
 		c.putRematch(r)
+	case room.GetEnter() != 0:
+		c.putEnter(r, enterLookups)
 	case room != nil:
 		c.putValidated(r)
 	default:

@@ -48,10 +48,16 @@ func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 	if err != nil {
 		return c.unencodable(err)
 	}
-	return c.result(r.Code, &wirepb.LoginReply{
+	m := &wirepb.LoginReply{
 		Player: uint64(r.Player), Name: r.Name, Token: text, Epoch: r.Epoch,
 		Ticket: r.Ticket, Table: uint64(r.Table), Unqueued: r.Lost.Message(), EndsUnix: family.EndsUnix, Room: r.Room, Unseated: r.Lost.Unseated(),
-	})
+	}
+	if r.Missed {
+		c.mu.Lock()
+		m.LeftRoom, m.MissedResult = c.state.Missed(r.Player)
+		c.mu.Unlock()
+	}
+	return c.result(r.Code, m)
 }
 
 func (c *Coordinator) joinReply(_ request, r state.Result) *linkpb.Response {

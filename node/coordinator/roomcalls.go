@@ -9,6 +9,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state"
 	"teahouse/pkg/game"
+	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -52,11 +53,42 @@ func (c call) createRoom(m *wirepb.RoomCreateRequest, a *coordpb.RoomAct) error 
 }
 
 func (c call) enterRoom(m *wirepb.RoomEnterRequest, a *coordpb.RoomAct) error {
-	if !c.mayTry(a.Player) {
-		return game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
+	if m.GetListed() {
+		if err := c.refuseRoomList(); err != nil {
+			return err
+		}
 	}
-	a.What = &coordpb.RoomAct_Enter{Enter: m.GetCode()}
+	if !c.mayTry(a.Player) {
+		return errRoomTries
+	}
+	a.What, a.Listed = &coordpb.RoomAct_Enter{Enter: m.GetCode()}, m.GetListed()
 	return nil
+}
+
+func (c call) publishRoom(m *wirepb.RoomPublishRequest, a *coordpb.RoomAct) (err error) {
+	a.What = &coordpb.RoomAct_Publish{Publish: m.GetListed()}
+	if m.GetListed() || !c.allows(versions.OpenRooms) { // a host can still unlist a room once the list is disabled
+		return c.refuseRoomList()
+	}
+	a.Random, err = c.random()
+	return err
+}
+
+// invitation answers room.invitation. A caller without a login can try codes with it, so wrong ones count against the address.
+func (c call) invitation(m *wirepb.RoomInvitationRequest) *linkpb.Response {
+	if !c.serves() {
+		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
+	}
+	c.mu.Lock()
+	found := c.state.Invitation(m.GetCode())
+	c.mu.Unlock()
+	switch {
+	case !c.mayAsk(c.req.GetOrigin(), found != nil):
+		return refusal(errRoomTries)
+	case found == nil:
+		return &linkpb.Response{Code: wirepb.Code_ROOM_UNKNOWN, Detail: "no room has this code"}
+	}
+	return encoded(found)
 }
 
 func (c call) leaveRoom(_ *wirepb.RoomLeaveRequest, a *coordpb.RoomAct) error {
@@ -162,9 +194,13 @@ func (c *Coordinator) levelLow(what string, f versions.Feature) error {
 	return game.Errorf(wirepb.Code_LEVEL_LOW, "%s needs level %d of the cluster", what, f)
 }
 
-// roomDetail explains the refusals that concern chosen seats, correspondence matches and open tables.
+// roomDetail explains the refusals that concern the list, chosen seats, correspondence matches and open tables.
 func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 	switch {
+	case code == wirepb.Code_ROOM_GONE:
+		return "the room is no longer open: read the list again"
+	case code == wirepb.Code_RULES_INVALID: // the leader has checked the rules, so the state has no other reason
+		return "a listed room plays at a private table, not in a queue"
 	case a.GetSeat() != nil && code == wirepb.Code_ROOM_FULL:
 		return "another member has chosen this seat"
 	case a.GetSeat() != nil && code == wirepb.Code_BAD_REQUEST:

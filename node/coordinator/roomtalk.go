@@ -45,6 +45,6 @@ func (c call) say(m *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
 	if err != nil || !fresh {
 		return answer, err
 	}
-	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Said{Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Room{Room: circle.Code}}}}))
+	c.push(circle.Tell(&wirepb.Notice{Body: &wirepb.Notice_Said{Said: &wirepb.Said{Line: line, Place: &wirepb.Said_Room{Room: c.state.Room(id).Code}}}}))
 	return answer, nil
 }

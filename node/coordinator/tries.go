@@ -9,6 +9,7 @@ import (
 
 	"teahouse/pkg/game"
 	origins "teahouse/pkg/origin"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // Codes of rooms have six digits, so whoever may try many finds a room. A leader counts anew.
@@ -19,6 +20,8 @@ const (
 	originEvery  = 5 * time.Second
 	maxTried     = 20_000 // players and addresses; beyond it those who may try again freely are forgotten, and then any
 )
+
+var errRoomTries = game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
 
 // tries counts the codes that are tried, right or wrong.
 type tries struct {
@@ -37,15 +40,28 @@ func (c *Coordinator) mayTry(player uint64) bool {
 	now := c.cfg.Now()
 	payers := []tried{{id: player}}
 	if from != 0 {
-		payers = append(payers, tried{1, from})
+		payers = append(payers, addressPayers(from)...)
 	}
+	return !slices.ContainsFunc(payers, func(w tried) bool { return !c.tries.take(w, now, true) })
+}
+
+// mayAsk is mayTry for a caller without a player. A right code needs a try but does not use it, so an invitation followed by room.enter
+// costs one. All trusted addresses share one limit.
+func (c *Coordinator) mayAsk(from uint64, right bool) bool {
+	now := c.cfg.Now()
+	return !slices.ContainsFunc(addressPayers(from), func(w tried) bool { return !c.tries.take(w, now, !right) })
+}
+
+func addressPayers(from uint64) []tried {
+	payers := []tried{{1, from}}
 	for _, n := range origins.Networks(from) {
 		payers = append(payers, tried{n.Addresses, n.Key})
 	}
-	return !slices.ContainsFunc(payers, func(w tried) bool { return !c.tries.take(w, now) })
+	return payers
 }
 
-func (t *tries) take(w tried, now time.Time) bool {
+// take reports whether a try is left, and uses it if asked to.
+func (t *tries) take(w tried, now time.Time, use bool) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	l := t.who[w]
@@ -56,6 +72,9 @@ func (t *tries) take(w tried, now time.Time) bool {
 			l = rate.NewLimiter(rate.Every(originEvery)*rate.Limit(w.addresses), originAtOnce*w.addresses)
 		}
 		t.who[w] = l
+	}
+	if !use {
+		return l.TokensAt(now) >= 1
 	}
 	return l.AllowN(now, 1)
 }

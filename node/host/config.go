@@ -132,7 +132,8 @@ type Config struct {
 	// GiveUpAfter is how long a node must be unreachable before it is evicted; default 10 min. Its replicas are rebuilt elsewhere first.
 	GiveUpAfter time.Duration
 
-	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets, mahjong, gomoku. Their stored data stays.
+	// Disable names the features that are switched off: chat, friends, clips, daily, ladder, buckets, room-list, mahjong, gomoku.
+	// Their stored data stays.
 	Disable []string
 
 	// Echo adds the method bench.echo, for measurements.

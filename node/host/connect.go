@@ -154,6 +154,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Renewed:     n.birth.Log > 0,
 		IsGuest:     players.IsGuest,
 		Unrestored:  func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
+		NoRoomList:  n.off("room-list"),
 		Line:        n.line,
 		ReportLine:  n.chat.ReportNearby,
 		LookupIn:    accounts.LookupIn,

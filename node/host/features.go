@@ -11,7 +11,7 @@ import (
 )
 
 // features are what Config.Disable can name.
-var features = []string{"chat", "friends", "clips", "daily", "ladder", "buckets", "mahjong", "gomoku"}
+var features = []string{"chat", "friends", "clips", "daily", "ladder", "buckets", "room-list", "mahjong", "gomoku"}
 
 func checkFeatures(names []string) error {
 	for _, name := range names {

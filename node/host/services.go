@@ -47,7 +47,10 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			GroupScope: wirepb.Scope_CLUSTER, Group: service.All(n.coord.Handle, coordinator.Methods()...),
 			Status: func(s *Status) {
 				c := n.coord.Counts()
-				s.Queues = Queues{c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited(), c.Matches, c.MaxMatches, c.MatchTickets}
+				s.Queues = Queues{
+					c.Waiting, c.Tables, c.MaxTables, c.Lists, c.Progress, c.Overviews, n.coord.Waited(), c.Matches, c.MaxMatches, c.MatchTickets,
+					c.Rooms, c.EmptyRooms, c.ListedRooms, c.RoomLists,
+				}
 			},
 		},
 		{Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: service.All(n.member.ToShard, shard.Methods()...), Run: n.space.Run},

@@ -115,6 +115,11 @@ type Queues struct {
 	Matches      int `json:"matches" help:"Open correspondence matches in the whole cluster."`
 	MaxMatches   int `json:"max_matches" help:"The limit on open correspondence matches (--max-matches), or 0 if this node does not know it."`
 	MatchTickets int `json:"match_tickets" help:"Tickets that wait in correspondence queues."`
+
+	Rooms       int    `json:"rooms" help:"Rooms in the whole cluster."`
+	EmptyRooms  int    `json:"empty_rooms" help:"Rooms without members that are kept for an absent host."`
+	ListedRooms int    `json:"listed_rooms" help:"Rooms that their hosts have listed, whether or not they have a free seat."`
+	RoomLists   uint64 `json:"room_lists" help:"Lists of open rooms sent to gateways, each of which asks at most once a second."`
 }
 
 // MemberStatus is a member of the cluster with the levels that it knows; 0 = not reported yet.

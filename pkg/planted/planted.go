@@ -88,4 +88,8 @@ const (
 	CancelMissesJoin    // a cancel does not reach a join that has no answer yet
 	OfferOutlasts       // a draw offer survives a timeout
 	NetworkUnlimited    // limits on challenges count only single addresses
+	RoomDiesWithHost    // a room closes when its disconnected host is removed
+	RemovedInRound      // a room removes absent members during its round
+	NoMissedResult      // a login does not bring the result of a missed round
+	ListOmitsRooms      // the list of open rooms stays empty
 )

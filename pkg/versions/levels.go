@@ -82,6 +82,8 @@ const (
 	// FairResults rate the players that stay apart from those that resign, fine a resignation once, and name losses on time. They
 	// come with unrated queues and the declared strength of bots.
 	FairResults Feature = Resilience
+	// OpenRooms can be listed, and are kept for an absent host. A player that returns learns of a removal and of a missed result.
+	OpenRooms Feature = Resilience
 )
 
 const (

@@ -133,7 +133,7 @@ func (s *State) arrivalAnswered(item *outbox.Item, c *coordpb.Created, e *Effect
 
 // openTableOfRoom returns the private open table of a room while it runs, or else nil.
 func (s *State) openTableOfRoom(r *rooms.Room) *tables.Table {
-	if t := s.tables.GetOpen(r.Table()); t != nil && t.Room() == r.Code() {
+	if t := s.tables.GetOpen(r.Table()); t != nil && t.Room() == r.ID() {
 		return t
 	}
 	return nil

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"time"
 
 	"teahouse/node/coordinator/coordpb"
@@ -26,6 +27,8 @@ const (
 // Attendance is what this leader knows about the connections of players that wait or are in a room. It counts the log time of its
 // own term, so every absence starts again with a new leader. Its conclusions go into the log as coordpb.Presence.
 type Attendance struct {
+	RoomAbsence time.Duration // replaces the two minutes for which a member of a room may be disconnected, unless it is 0
+
 	now    time.Duration    // log time of this term
 	visits map[uint64]visit // by epoch; each check drops the sessions that have neither ticket nor room
 	looked time.Duration
@@ -39,7 +42,9 @@ type visit struct {
 }
 
 // Begin begins a leadership term.
-func (a *Attendance) Begin() { *a = Attendance{visits: make(map[uint64]visit)} }
+func (a *Attendance) Begin() {
+	*a = Attendance{RoomAbsence: a.RoomAbsence, visits: make(map[uint64]visit)}
+}
 
 // Tick lets log time pass.
 func (a *Attendance) Tick(d time.Duration) { a.now += d }
@@ -93,10 +98,14 @@ func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, [
 			remind = append(remind, r)
 		}
 		for _, member := range r.Members() {
-			epoch := s.players.Get(member.Player).Epoch()
+			p := s.players.Get(member.Player)
+			epoch := p.Epoch()
 			away, gone := c.session(epoch, member.Away)
+			if away && s.inRound(p) { // the absence counts from the end of the round
+				c.visits[epoch], gone = visit{until: c.now, gone: true}, 0
+			}
 			switch {
-			case away && gone >= stayAway && !seating:
+			case away && gone >= cmp.Or(a.RoomAbsence, stayAway) && !seating:
 				c.report(&c.m.Left, member.Player, 0, epoch)
 			case away && gone >= absence && t.Waits():
 				c.report(&c.m.Ended, 0, t.ID, epoch)

@@ -7,7 +7,6 @@ import (
 
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/state/internal/outbox"
-	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/node/coordinator/state/internal/receipts"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
@@ -199,7 +198,8 @@ func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
 		if p == nil {
 			p = s.players.Recall(game.PlayerID(id), orderedName(order, seat))
 		}
-		t.Players, p.Ticket, p.Lost, p.Unseated = append(t.Players, p.ID), t.ID, players.Lost{}, players.Unseated{}
+		t.Players = append(t.Players, p.ID)
+		p.TakeTicket(t.ID)
 		s.players.Touch(p)
 	}
 	s.showRatings(t.Players, m.GetPurses())

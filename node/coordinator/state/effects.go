@@ -25,7 +25,8 @@ type Result struct {
 	Floor  uint64 // with POINTS_LOW: the points that the stake needs; see also WaitMs
 	Points int64  // with POINTS_LOW: the player's points
 
-	Room uint32 // code; with a login or a placement
+	Room   uint32 // code; with a login or a placement
+	Missed bool   // with a login: State.Missed has news
 
 	Detail string // why a call about a challenge is refused
 }

@@ -31,6 +31,7 @@ func (s *State) login(p *players.Player, at *coordpb.Place, family uint64) Resul
 		t.Away = false
 	}
 	r := Result{Player: p.ID, Name: p.Name, Epoch: p.Epoch(), Ticket: p.Ticket, Table: s.shownTable(p), Lost: lostBy(p), Room: p.Room.Code()}
+	r.Missed = p.Removal != nil || p.MissedResult != nil
 	s.players.Evict()
 	return r
 }
@@ -67,6 +68,7 @@ func (s *State) rename(m *coordpb.Rename, e *Effects) {
 		s.dismiss(p)
 		s.lockOut(id, m.GetKeepsMatches(), e)
 		s.leaveChallenges(id, e)
+		s.endClaim(s.rooms.ClaimedBy(id), e)
 	}
 }
 
@@ -77,6 +79,7 @@ func (s *State) revoke(m *coordpb.Revoke, e *Effects) game.Code {
 	if loses.Expelled {
 		s.dismiss(s.players.Get(id))
 		s.leaveChallenges(id, e)
+		s.endClaim(s.rooms.ClaimedBy(id), e)
 	}
 	if loses.LockedOut {
 		s.lockOut(id, m.GetKeepsMatches(), e)

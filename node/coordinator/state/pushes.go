@@ -43,7 +43,7 @@ func (s *State) Pushes(e *Effects) (all []Push) {
 		}
 	}
 	for _, r := range e.rooms {
-		if s.rooms.Get(r.Code()) != r {
+		if s.rooms.Get(r.ID()) != r {
 			continue
 		}
 		var to []notice

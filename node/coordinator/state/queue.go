@@ -75,8 +75,7 @@ func (s *State) queuesFull(t *tickets.Ticket) bool {
 func (s *State) issue(t *tickets.Ticket) {
 	t.ID, t.JoinedMs = s.nextID(), s.now
 	for _, id := range t.Players {
-		p := s.players.Get(id)
-		p.Ticket, p.Lost, p.Unseated = t.ID, players.Lost{}, players.Unseated{}
+		s.players.Get(id).TakeTicket(t.ID)
 	}
 }
 
@@ -183,8 +182,8 @@ func (s *State) presence(m *coordpb.Presence, e *Effects) {
 		}
 	}
 	for _, h := range m.GetLeft() {
-		if p := roomMember(h); p != nil && !s.seating(p.Room) {
-			s.leaveRoom(p, wirepb.Code_WAS_AWAY, e)
+		if p := roomMember(h); p != nil && !s.seating(p.Room) && !s.inRound(p) {
+			s.removeAbsent(p, e)
 		}
 	}
 	s.players.Evict()

@@ -30,6 +30,8 @@ type Holds struct {
 	Rooms   int
 	Revoked int // logins
 
+	EmptyRooms, ListedRooms int // among Rooms
+
 	MaxTables int // limit on Pending + Tables that the leader has replicated; 0 = none
 
 	// Correspondence matches and their tickets count in none of the above.
@@ -43,6 +45,7 @@ func (s *State) Counts() Holds {
 	return Holds{
 		NowMs: s.now, Players: s.players.Len(), Idle: s.players.Idle(), Waiting: s.live.Waiting(), Queues: s.live.Queues(),
 		Pending: s.outboxes.Live(), Tables: s.tables.Len(), Rooms: s.rooms.Len(), Revoked: s.players.Revocations().Len(),
+		EmptyRooms: s.rooms.Len() - s.rooms.Occupied(), ListedRooms: s.rooms.Listed(),
 		MaxTables: int(limits.GetMaxTables()), Matches: s.matches.Len(), MatchTickets: s.matchTickets.Len(), MaxMatches: int(limits.GetMaxMatches()),
 	}
 }
@@ -175,7 +178,7 @@ func (s *State) News(m *linkpb.Present) *linkpb.PresentReply {
 		if t, _ := s.ticketOfSession(h.GetTicket(), h.GetEpoch()); t == nil && h.GetTicket() != 0 {
 			reply.Changed = append(reply.Changed, h.GetTicket())
 		}
-		r := s.rooms.Get(h.GetRoom())
+		r := s.rooms.Find(h.GetRoom())
 		current := r != nil && r.Revision() == h.GetRevision() &&
 			r.Has(func(m rooms.Member) bool { return s.players.Get(m.Player).Epoch() == h.GetEpoch() })
 		if h.GetRoom() != 0 && !current {

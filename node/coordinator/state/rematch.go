@@ -27,7 +27,7 @@ func (s *State) lineupOf(item *outbox.Item) *coordpb.Lineup {
 	if first.Order() != nil || s.config.Queue(first.Key.Queue).GetAlone() {
 		return nil
 	}
-	l := &coordpb.Lineup{Table: create.Table, Dealer: create.Dealer, Room: first.PrivateRoom().Code(), Players: make([]uint64, len(create.Seats))}
+	l := &coordpb.Lineup{Table: create.Table, Dealer: create.Dealer, Room: first.PrivateRoom().ID(), Players: make([]uint64, len(create.Seats))}
 	for i, seat := range create.Seats {
 		l.Players[i] = seat.Player
 	}
@@ -89,9 +89,9 @@ func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []g
 	return others
 }
 
-// hasAvoided reports whether a block stands between the player that asks for a rematch and a member of a room, which may be nil.
+// hasAvoided reports whether a block stands between the player that asks to enter and a player of a room, which may be nil.
 func hasAvoided(r *rooms.Room, a *coordpb.RoomAct) bool {
-	return r != nil && r.Has(func(m rooms.Member) bool { return slices.Contains(a.GetAvoids(), uint64(m.Player)) })
+	return r != nil && slices.ContainsFunc(seatHolders(r), func(id game.PlayerID) bool { return slices.Contains(a.GetAvoids(), uint64(id)) })
 }
 
 // offerRematch notifies the other players of a player's last table, once, unless a block stands between them. Those that have come to

@@ -56,6 +56,9 @@ func fingerprint(a *coordpb.RoomAct) [32]byte {
 	if a.GetSit() || play.GetOpen() { // from level 12 on
 		seats = append(seats, "open "...)
 	}
+	if _, publishes := a.GetWhat().(*coordpb.RoomAct_Publish); publishes || a.GetListed() { // from level 14 on
+		seats = fmt.Appendf(seats, "listed %v %v ", a.GetPublish(), a.GetListed())
+	}
 	return sha256.Sum256(fmt.Appendf(seats, "room %v %d %v %d %v %d %v %d %q %q %d %v %q %q %d",
 		a.GetCreate() != nil, a.GetEnter(), a.GetLeave(), a.GetReady(), a.GetChange() != nil, a.GetKick(), a.GetStart(), a.GetRematch(),
 		play.GetGame(), play.GetRules(), play.GetHands(), play.GetBots(), play.GetQueue(), play.GetMode(), play.GetStake()))
@@ -92,9 +95,9 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 	}
 	switch a.GetWhat().(type) {
 	case *coordpb.RoomAct_Enter:
-		r = s.rooms.Get(a.GetEnter())
-		if r == nil || r.Kicked(p.ID) { // a kicked player learns no more than any other
-			return wirepb.Code_ROOM_UNKNOWN
+		r = s.rooms.Find(a.GetEnter())
+		if code := s.refuseEntry(p, r, a); code != wirepb.Code_OK {
+			return code
 		}
 	case *coordpb.RoomAct_Rematch:
 		if r != nil {
@@ -115,7 +118,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 	switch {
 	case play.GetOpen() && !p.OpenTables:
 		return wirepb.Code_VERSION_UNSUPPORTED
-	case r == nil && s.rooms.Full(), r == nil && s.players.Crowds(p, s.rooms.Len(), s.config.Settings().GetMaxRooms()):
+	case r == nil && s.rooms.Full(), r == nil && s.players.Crowds(p, s.rooms.Occupied(), s.config.Settings().GetMaxRooms()):
 		return wirepb.Code_QUEUE_FULL
 	case r == nil:
 		r = s.rooms.Draft(play, a.GetRandom())
@@ -126,11 +129,11 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 		}
 	case r.Ticket() != 0 && play.GetOpen() && play.GetQueue() == "": // its table is about to run
 		return wirepb.Code_BUSY
-	case len(r.Members()) >= int(play.GetSeats()) || r.Ticket() != 0:
+	case !r.HasSeatFor(p.ID) || r.Ticket() != 0:
 		return wirepb.Code_ROOM_FULL
 	}
-	r.Enter(rooms.Member{Player: p.ID})
-	p.Room = r
+	s.rooms.Enter(r, p.ID)
+	p.Room, p.Removal = r, nil
 	if a.GetRematch() != 0 {
 		r.KeepTeam(p.ID, p.Played.Seat)
 	}
@@ -175,6 +178,8 @@ func (s *State) inRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) (code 
 		code = s.sit(p, e)
 	case *coordpb.RoomAct_Change:
 		code = s.changeRoom(p, what.Change)
+	case *coordpb.RoomAct_Publish:
+		code = s.publish(p, what.Publish, a.GetRandom())
 	case *coordpb.RoomAct_Seat:
 		code = r.ChooseSeat(p.ID, what.Seat.GetSeat())
 	case *coordpb.RoomAct_Ready:
@@ -195,7 +200,7 @@ func (s *State) inRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) (code 
 
 func needsHost(a *coordpb.RoomAct) bool {
 	switch a.GetWhat().(type) {
-	case *coordpb.RoomAct_Change, *coordpb.RoomAct_Kick, *coordpb.RoomAct_Start:
+	case *coordpb.RoomAct_Change, *coordpb.RoomAct_Kick, *coordpb.RoomAct_Start, *coordpb.RoomAct_Publish:
 		return true
 	}
 	return false
@@ -210,6 +215,8 @@ func (s *State) changeRoom(host *players.Player, wanted *coordpb.RoomPlay) game.
 		return wirepb.Code_ALREADY_QUEUED
 	case code != wirepb.Code_OK:
 		return code
+	case play.GetQueue() != "" && r.Listed():
+		return wirepb.Code_RULES_INVALID
 	case play.GetOpen() && !host.OpenTables:
 		return wirepb.Code_VERSION_UNSUPPORTED
 	case len(r.Members()) > int(play.GetSeats()):
@@ -315,8 +322,12 @@ func (s *State) leaveRoom(p *players.Player, code game.Code, e *Effects) {
 	if t := s.live.Get(r.Ticket()); t != nil {
 		s.endTicket(t, p.ID, code, e)
 	}
+	unnoticed := code == wirepb.Code_WAS_AWAY || code == wirepb.Code_KICKED && r.Away(p.ID)
 	n := noticeTo(p)
 	n.code, n.revision = code, s.rooms.Leave(r, p.ID)
+	if unnoticed && s.env.Allows(versions.OpenRooms) {
+		p.Removal = &coordpb.RoomRemoval{Room: r.ID(), Kicked: code == wirepb.Code_KICKED, Revision: n.revision}
+	}
 	e.out = append(e.out, n)
 	if len(r.Members()) > 0 {
 		s.roomChanged(r, e)

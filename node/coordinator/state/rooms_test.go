@@ -13,6 +13,7 @@ import (
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/node/coordinator/state/internal/tickets"
 	"teahouse/pkg/game"
+	"teahouse/pkg/versions"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -335,6 +336,9 @@ func (m *model) room(t *rapid.T) {
 	what := rapid.SampledFrom([]func(*coordpb.RoomAct){
 		create(play), create(party("standard", "")), change(party("bench", "gomoku")), enter(code), enter(code), enter(code), ready(seen), ready(seen), ready(0), change(play), kick(m.session().Player), leave, start, start, start, rematch(table),
 	}).Draw(t, "what")
+	if m.state.env.Allows(versions.OpenRooms) && rapid.IntRange(0, 7).Draw(t, "list") == 0 {
+		what = publish(rapid.Bool().Draw(t, "listed"))
+	}
 	m.end(m.do(1, roomAct(p, m.numbers[p.Epoch], what)).lost)
 }
 
@@ -356,7 +360,7 @@ func checkRooms(t *rapid.T, s *State, image *coordpb.Snapshot) {
 	}
 	in := 0
 	for _, r := range s.rooms.Sorted() {
-		if s.rooms.Get(r.Code()) != r || len(r.Members()) == 0 || len(r.Members()) > int(r.Play().GetSeats()) || r.Revision() > s.rooms.LastRevision() {
+		if s.rooms.Find(r.Code()) != r || len(seatHolders(r)) == 0 || len(r.Members()) > int(r.Play().GetSeats()) || r.Revision() > s.rooms.LastRevision() {
 			t.Fatalf("room %+v", r)
 		}
 		var ids []game.PlayerID

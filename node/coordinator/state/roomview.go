@@ -17,13 +17,17 @@ func (s *State) Room(id game.PlayerID) *wirepb.Room {
 	return &wirepb.Room{Revision: s.rooms.LastRevision()}
 }
 
-// HasRoom reports whether a room has this code.
+// HasRoom reports whether a room has this Circle.Code.
 func (s *State) HasRoom(code uint32) bool { return s.rooms.Get(code) != nil }
 
 // roomMessage returns what all members of a room know of it.
 func (s *State) roomMessage(r *rooms.Room) *wirepb.Room {
 	m := &wirepb.Room{
 		Code: r.Code(), Revision: r.Revision(), PlayRevision: r.PlayRevision(), Ticket: r.Ticket(), Table: uint64(r.Table()), Play: s.config.Show(r.Play()),
+		Listed: r.Listed(),
+	}
+	if host := r.AbsentHost(); host != 0 {
+		m.AbsentHost = s.person(host)
 	}
 	for _, one := range r.Members() {
 		p := s.players.Get(one.Player)
@@ -57,8 +61,8 @@ func (s *State) roomFor(m *wirepb.Room, p *players.Player) *wirepb.Room {
 
 // Circle is the audience of a room's chat.
 type Circle struct {
-	Code    uint32
-	Room    any // equal for the same room only: another one may get its code later
+	Code    uint32 // the room's first one, so that its chat outlasts a renewal
+	Room    any    // equal for the same room only: another one may get its code later
 	Players []game.PlayerID
 
 	others []notice
@@ -73,7 +77,7 @@ func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
 	case epoch < p.Epoch():
 		return Circle{}, game.Errorf(wirepb.Code_SUPERSEDED, "epoch %d, the player is at %d", epoch, p.Epoch())
 	}
-	c := Circle{Code: p.Room.Code(), Room: p.Room, Players: p.Room.Players()}
+	c := Circle{Code: p.Room.ID(), Room: p.Room, Players: p.Room.Players()}
 	for _, other := range c.Players {
 		if other != id {
 			c.others = append(c.others, noticeTo(s.players.Get(other)))
@@ -84,3 +88,18 @@ func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
 
 // Tell addresses a message to the other members of the room.
 func (c Circle) Tell(m *wirepb.Notice) []Push { return pushes(m, c.others...) }
+
+// person names a player. The name is empty if the player is forgotten.
+func (s *State) person(id game.PlayerID) *wirepb.Person {
+	return &wirepb.Person{Player: uint64(id), Name: s.Who(id).Name}
+}
+
+// Invitation says whose room has a code. It returns nil if none has.
+func (s *State) Invitation(code uint32) *wirepb.RoomInvitationReply {
+	r := s.rooms.Find(code)
+	if r == nil {
+		return nil
+	}
+	play := s.config.Show(r.Play())
+	return &wirepb.RoomInvitationReply{Host: s.Who(seatHolders(r)[0]).Name, Game: play.Game, Title: play.Title}
+}

@@ -92,6 +92,7 @@ func (s *State) Apply(b *coordpb.Batch) *Effects {
 		s.players.ExpireRevocations()
 	}
 	e := &Effects{Results: make([]Result, len(b.GetCommands()))}
+	s.expireClaims(e)
 	for i, c := range b.GetCommands() {
 		s.command(c, &e.Results[i], e)
 	}

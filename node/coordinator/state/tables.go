@@ -116,6 +116,9 @@ func (s *State) ended(c *coordpb.Ended, e *Effects) {
 		for _, n := range c.GetPlayers() {
 			if p := s.players.Get(game.PlayerID(n)); p != nil && p.Table == id {
 				s.players.Judge(p, s.config.Queue(t.Mode.Queue), c)
+				if slices.Contains(c.GetAbsent(), n) && !planted.Is(planted.NoMissedResult) {
+					p.MissedResult = c.GetResult()
+				}
 			}
 			s.release(t, game.PlayerID(n), e)
 		}

@@ -9,6 +9,7 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 	"teahouse/node/coordinator/state/internal/rooms"
 	"teahouse/pkg/game"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // Player is a remembered player. A pointer to one is valid until the next snapshot. The lists are replaced and never modified,
@@ -26,6 +27,8 @@ type Player struct {
 	Room         *rooms.Room             // The player is a member of this room, unless it is nil.
 	Lost         Lost                    // It is kept until the player's next ticket.
 	Unseated     Unseated                // It is kept until the player asks for the next ticket.
+	Removal      *coordpb.RoomRemoval    // It is kept until the player's next room or ticket.
+	MissedResult *wirepb.RoundResult     // It is kept until the player's next ticket. The players of a table share it.
 	Aborted      []*coordpb.AbortedRound // The player gets these positions again, oldest first.
 	Played       Played                  // It allows a rematch.
 	Matches      []game.TableID          // These are the sorted ids of the player's correspondence matches.
@@ -84,6 +87,11 @@ func (p *Player) Origin() uint64      { return p.origin }
 func (p *Player) Family() uint64      { return p.family }
 func (p *Player) Revoked() bool       { return p.revoked }
 func (p *Player) BarredUntil() uint64 { return p.barredUntil }
+
+// TakeTicket gives the player a live ticket, which outdates the news of earlier tickets, tables and rooms.
+func (p *Player) TakeTicket(id uint64) {
+	p.Ticket, p.Lost, p.Unseated, p.Removal, p.MissedResult = id, Lost{}, Unseated{}, nil, nil
+}
 
 // Busy reports whether the player has a live ticket, a live table or a room.
 func (p *Player) Busy() bool { return p.Ticket != 0 || p.Table != 0 || p.Room != nil }

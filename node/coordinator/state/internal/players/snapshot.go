@@ -75,6 +75,7 @@ func (b *buffer) encode(p *Player) *coordpb.Player {
 		Ticket: p.Ticket, Table: uint64(p.Table), LostTicket: p.Lost.Ticket, LostCode: uint32(p.Lost.Code), MatchKeys: p.keys,
 		SeenMs: p.seen, Newcomer: p.newcomer, Abandoned: p.abandoned, BarredUntilMs: p.barredUntil,
 		UnseatedTable: uint64(p.Unseated.Table), UnseatedReason: p.Unseated.Reason, Aborted: p.Aborted,
+		Removal: p.Removal, MissedResult: p.MissedResult,
 	}
 	if at := p.Played; at != (Played{}) {
 		b.played = coordpb.Played{Table: uint64(at.Table), Queue: at.Mode.Queue, Mode: at.Mode.Mode, Hands: at.Hands, Seat: at.Seat, Lineup: at.Lineup, Offered: at.Offered}
@@ -100,6 +101,7 @@ func decode(m *coordpb.Player) (*Player, error) {
 		Ticket: m.Ticket, Table: game.TableID(m.Table), Lost: Lost{m.LostTicket, game.Code(m.LostCode)}, keys: m.MatchKeys,
 		seen: m.SeenMs, newcomer: m.Newcomer, abandoned: m.Abandoned, barredUntil: m.BarredUntilMs,
 		Unseated: Unseated{game.TableID(m.UnseatedTable), m.UnseatedReason}, Aborted: m.Aborted,
+		Removal: m.Removal, MissedResult: m.MissedResult,
 	}
 	if at := m.Played; at != nil {
 		p.Played = Played{game.TableID(at.Table), queueconfig.ModeKey{Queue: at.Queue, Mode: at.Mode}, at.Hands, at.Seat, at.Lineup, at.Offered}

@@ -21,42 +21,72 @@ const (
 // List holds all rooms.
 type List struct {
 	env          *env.Env
-	byCode       map[uint32]*Room
-	rematches    map[game.TableID]*Room // Each of these rooms is listed, and awaits the players of that table.
+	byID         map[uint32]*Room
+	byRenewed    map[uint32]*Room       // No code here is also the id of a room.
+	rematches    map[game.TableID]*Room // Each of these rooms is in byID, and awaits the players of that table.
 	lastRevision uint64                 // No room has a higher one.
+
+	listings
+	claims
 }
 
 // NewList returns a list without rooms.
 func NewList(e *env.Env) *List {
-	return &List{env: e, byCode: make(map[uint32]*Room), rematches: make(map[game.TableID]*Room)}
+	return &List{
+		env: e, byID: make(map[uint32]*Room), byRenewed: make(map[uint32]*Room), rematches: make(map[game.TableID]*Room),
+		listings: newListings(), claims: newClaims(),
+	}
 }
 
-// Get returns the room with a code, or nil.
-func (l *List) Get(code uint32) *Room { return l.byCode[code] }
-func (l *List) Len() int              { return len(l.byCode) }
-func (l *List) Full() bool            { return l.Len() >= int(l.env.Settings().GetMaxRooms()) }
-func (l *List) LastRevision() uint64  { return l.lastRevision }
+// Get returns the room with an id, or nil.
+func (l *List) Get(id uint32) *Room { return l.byID[id] }
 
-// Sorted lists the rooms by code.
+// Find returns the room that players enter with a code, or nil.
+func (l *List) Find(code uint32) *Room {
+	if r := cmp.Or(l.byRenewed[code], l.byID[code]); r.Code() == code {
+		return r
+	}
+	return nil
+}
+
+func (l *List) Len() int             { return len(l.byID) }
+func (l *List) LastRevision() uint64 { return l.lastRevision }
+
+// Occupied counts the rooms that have a member.
+func (l *List) Occupied() int { return l.Len() - l.emptyRooms }
+
+// Full reports whether no room can be added. Empty rooms make way for new ones.
+func (l *List) Full() bool { return l.Occupied() >= l.limit() }
+
+func (l *List) limit() int { return int(l.env.Settings().GetMaxRooms()) }
+
+// Sorted lists the rooms by id.
 func (l *List) Sorted() []*Room {
-	return slices.SortedFunc(maps.Values(l.byCode), func(a, b *Room) int { return cmp.Compare(a.code, b.code) })
+	return slices.SortedFunc(maps.Values(l.byID), func(a, b *Room) int { return cmp.Compare(a.id, b.id) })
 }
 
-// Draft returns an empty room with a free code, which Add can list.
+// Draft returns a room without members and with a free code, for Add.
 func (l *List) Draft(play *coordpb.RoomPlay, random uint64) *Room {
+	return &Room{id: l.freeCode(random), play: play}
+}
+
+func (l *List) freeCode(random uint64) uint32 {
 	for {
 		code := uint32(random%Codes) + 1
-		if l.byCode[code] == nil {
-			return &Room{code: code, play: play}
+		if l.byID[code] == nil && l.byRenewed[code] == nil {
+			return code
 		}
 		random = random*6364136223846793005 + 1442695040888963407 // the next of a sequence that visits all numbers
 		random ^= random >> 33
 	}
 }
 
-// Add lists a drafted room. It awaits the players of the table rematch, unless that is 0.
+// Add adds a drafted room, and closes empty rooms that exceed the limit. The room awaits the players of the table rematch, unless that is 0.
 func (l *List) Add(r *Room, rematch game.TableID) {
-	l.byCode[r.code] = r
+	for l.Len() >= l.limit() && l.emptyRooms > 0 {
+		l.Unclaim(l.evictable())
+	}
+	l.byID[r.id] = r
 	if rematch != 0 {
 		r.rematch, r.rematchUntil = rematch, l.env.Now()+rematchWithinMs
 		l.rematches[rematch] = r
@@ -76,29 +106,59 @@ func (l *List) Rematch(table game.TableID) *Room {
 
 // Revise gives a room that has changed its next revision.
 func (l *List) Revise(r *Room) {
-	l.lastRevision = l.env.NextID(l.lastRevision)
-	r.revision = l.lastRevision
+	r.revision = l.nextRevision()
 	r.playRevision = cmp.Or(r.playRevision, r.revision)
 }
 
-// Leave removes a member, and the room with its last one. It returns the revision since which the player is in no room.
-func (l *List) Leave(r *Room, id game.PlayerID) (revision uint64) {
-	i := r.find(id)
-	r.members = slices.Concat(r.members[:i], r.members[i+1:])
-	if len(r.members) == 0 {
-		delete(l.byCode, r.code)
-		if l.rematches[r.rematch] == r {
-			delete(l.rematches, r.rematch)
-		}
-	}
+func (l *List) nextRevision() uint64 {
 	l.lastRevision = l.env.NextID(l.lastRevision)
 	return l.lastRevision
 }
 
-// Freeze copies the rooms. The function that it returns encodes them by code, on any goroutine.
+// Enter adds a member. An absent host becomes the first one again.
+func (l *List) Enter(r *Room, id game.PlayerID) {
+	if r.claim != nil && len(r.members) == 0 {
+		l.removeEmpty(r)
+	}
+	r.absent = slices.DeleteFunc(slices.Clone(r.absent), func(other game.PlayerID) bool { return other == id })
+	if id != r.AbsentHost() {
+		r.Enter(Member{Player: id})
+		return
+	}
+	r.members = slices.Concat([]Member{{Player: id}}, r.members)
+	l.Unclaim(r)
+}
+
+// Leave removes a member. The room closes with its last one, unless it is claimed. Leave returns the revision since which the player
+// is in no room.
+func (l *List) Leave(r *Room, id game.PlayerID) (revision uint64) {
+	i := r.find(id)
+	r.members = slices.Concat(r.members[:i], r.members[i+1:])
+	switch {
+	case len(r.members) > 0:
+	case r.claim == nil:
+		l.close(r)
+	default:
+		l.addEmpty(r)
+		l.trimEmpty(r.claim.Origin)
+	}
+	return l.nextRevision()
+}
+
+// close removes a room that has neither members nor a claim.
+func (l *List) close(r *Room) {
+	delete(l.byID, r.id)
+	delete(l.byRenewed, r.renewed)
+	if l.rematches[r.rematch] == r {
+		delete(l.rematches, r.rematch)
+	}
+	l.removeListing(r)
+}
+
+// Freeze copies the rooms. The function that it returns encodes them by id, on any goroutine.
 func (l *List) Freeze() func() []*coordpb.Room {
-	copies := make([]Room, 0, len(l.byCode))
-	for _, r := range l.byCode {
+	copies := make([]Room, 0, len(l.byID))
+	for _, r := range l.byID {
 		copies = append(copies, *r)
 	}
 	return func() (all []*coordpb.Room) {
@@ -112,14 +172,18 @@ func (l *List) Freeze() func() []*coordpb.Room {
 
 func (r *Room) message() *coordpb.Room {
 	m := &coordpb.Room{
-		Code: r.code, Revision: r.revision, Play: r.play, PlayRevision: r.playRevision, Ticket: r.ticket, Table: uint64(r.table),
+		Code: r.id, Revision: r.revision, Play: r.play, PlayRevision: r.playRevision, Ticket: r.ticket, Table: uint64(r.table),
 		Rematch: uint64(r.rematch), RematchUntilMs: r.rematchUntil, Next: r.next, Rotates: r.rotates,
+		RenewedCode: r.renewed, Listing: r.listing, Claim: r.claim,
 	}
 	for _, one := range r.members {
 		m.Members = append(m.Members, &coordpb.RoomMember{Player: uint64(one.Player), Ready: one.Ready, Away: one.Away, Seat: one.Seat})
 	}
 	for _, id := range r.kicked {
 		m.Kicked = append(m.Kicked, uint64(id))
+	}
+	for _, id := range r.absent {
+		m.Absent = append(m.Absent, uint64(id))
 	}
 	return m
 }
@@ -129,11 +193,14 @@ func (l *List) Load(in *coordpb.Snapshot) error {
 	l.lastRevision = in.LastRevision
 	for _, m := range in.Rooms {
 		r := &Room{
-			code: m.Code, revision: m.Revision, play: m.Play, playRevision: m.PlayRevision, ticket: m.Ticket, table: game.TableID(m.Table),
+			id: m.Code, revision: m.Revision, play: m.Play, playRevision: m.PlayRevision, ticket: m.Ticket, table: game.TableID(m.Table),
 			rematch: game.TableID(m.Rematch), rematchUntil: m.RematchUntilMs, next: m.Next, rotates: m.Rotates,
+			renewed: m.RenewedCode, listing: m.Listing, claim: m.Claim,
 		}
-		if r.play == nil || len(m.Members) == 0 || r.code == 0 || l.byCode[r.code] != nil {
-			return fmt.Errorf("room %d is empty, or is listed twice", r.code)
+		abandoned := len(m.Members) == 0 && r.claim == nil
+		taken := cmp.Or(l.byID[r.id], l.byRenewed[r.id], l.byID[r.renewed], l.byRenewed[r.renewed]) != nil
+		if r.play == nil || r.id == 0 || abandoned || taken {
+			return fmt.Errorf("room %d is empty, or is listed twice", r.id)
 		}
 		for _, one := range m.Members {
 			r.members = append(r.members, Member{game.PlayerID(one.Player), one.Ready, one.Away, one.Seat})
@@ -141,11 +208,20 @@ func (l *List) Load(in *coordpb.Snapshot) error {
 		for _, id := range m.Kicked {
 			r.kicked = append(r.kicked, game.PlayerID(id))
 		}
-		l.byCode[r.code] = r
+		for _, id := range m.Absent {
+			r.absent = append(r.absent, game.PlayerID(id))
+		}
+		l.byID[r.id] = r
+		if r.renewed != 0 {
+			l.byRenewed[r.renewed] = r
+		}
+		if r.Listed() {
+			l.addListing(r)
+		}
 		other := l.rematches[r.rematch]
 		if newest := other == nil || other.rematchUntil < r.rematchUntil; r.rematch != 0 && newest {
 			l.rematches[r.rematch] = r
 		}
 	}
-	return nil
+	return l.loadClaims()
 }

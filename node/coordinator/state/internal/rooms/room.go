@@ -1,5 +1,5 @@
-// Package rooms owns the rooms in which players meet: their members, settings and revisions, and the seating of their next round.
-// It knows players, tickets and tables only by id.
+// Package rooms owns the rooms in which players meet: their members, settings and revisions, the seating of their next round,
+// their listings, and the claims of absent hosts. It knows players, tickets and tables only by id.
 package rooms
 
 import (
@@ -16,15 +16,20 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxKicked is how many kicked players a room remembers.
-const maxKicked = 16
+// maxRemembered is how many kicked players a room remembers, and how many absent ones.
+const maxRemembered = 16
 
 // Room is one room. Its lists and messages are replaced and never modified, because snapshots share them.
 type Room struct {
-	code     uint32
+	id       uint32   // It is the room's first code, by which tickets, tables and lineups name the room.
+	renewed  uint32   // This code has replaced the first one. It is 0 if none has.
 	revision uint64   // Revisions are numbered across all rooms, so they never go back for a player that changes rooms.
-	members  []Member // They are in order of arrival, and the first is the host. A listed room has at least one.
+	members  []Member // They are in order of arrival, and the first is the host. Only a claimed room can have none.
 	kicked   []game.PlayerID
+	absent   []game.PlayerID // These players were removed for absence, and are told the code when they return.
+
+	listing *coordpb.RoomListing // It is nil if the room is private.
+	claim   *coordpb.RoomClaim   // It is nil unless the room is kept for an absent host.
 
 	play         *coordpb.RoomPlay
 	playRevision uint64 // The settings have been the same since this revision. A member names it to get ready.
@@ -45,12 +50,20 @@ type Member struct {
 	Seat        uint32 // chosen, from 1; 0 = any
 }
 
-// Code returns the room's code, or 0 for nil.
+// ID returns the number that names the room inside the state, or 0 for nil. It never changes.
+func (r *Room) ID() uint32 {
+	if r == nil {
+		return 0
+	}
+	return r.id
+}
+
+// Code returns the code with which players enter, or 0 for nil.
 func (r *Room) Code() uint32 {
 	if r == nil {
 		return 0
 	}
-	return r.code
+	return cmp.Or(r.renewed, r.id)
 }
 
 func (r *Room) Revision() uint64             { return r.revision }
@@ -64,6 +77,27 @@ func (r *Room) Ticket() uint64               { return r.ticket }
 func (r *Room) Table() game.TableID          { return r.table }
 func (r *Room) RematchOf() game.TableID      { return r.rematch }
 func (r *Room) Next() *coordpb.Lineup        { return r.next }
+func (r *Room) Listed() bool                 { return r.listing != nil }
+
+// AbsentHost returns the player that the room is kept for, or 0.
+func (r *Room) AbsentHost() game.PlayerID { return game.PlayerID(r.claim.GetPlayer()) }
+
+// Awaits reports whether a player was removed for absence, and may learn the room's code.
+func (r *Room) Awaits(id game.PlayerID) bool {
+	return id == r.AbsentHost() || slices.Contains(r.absent, id)
+}
+
+// HasSeatFor reports whether a seat is free for a player. One is reserved for an absent host.
+func (r *Room) HasSeatFor(id game.PlayerID) bool {
+	taken := len(r.members)
+	if r.claim != nil && id != r.AbsentHost() {
+		taken++
+	}
+	return taken < int(r.play.GetSeats())
+}
+
+// Away reports whether a member is disconnected.
+func (r *Room) Away(id game.PlayerID) bool { return r.members[r.find(id)].Away }
 
 // Has reports whether any member meets a condition.
 func (r *Room) Has(meets func(Member) bool) bool { return slices.ContainsFunc(r.members, meets) }
@@ -86,12 +120,15 @@ func (r *Room) edit(id game.PlayerID) *Member {
 	return &r.members[r.find(id)]
 }
 
-// Enter adds a member.
+// Enter adds a member to a draft; see List.Enter.
 func (r *Room) Enter(m Member) { r.members = append(slices.Clip(r.members), m) }
 
 // Kick keeps a player from entering again.
-func (r *Room) Kick(id game.PlayerID) {
-	r.kicked = append(slices.Clip(r.kicked[max(0, len(r.kicked)+1-maxKicked):]), id)
+func (r *Room) Kick(id game.PlayerID) { r.kicked = remember(r.kicked, id) }
+
+// remember returns a new list with one more player, and without the oldest at the limit.
+func remember(ids []game.PlayerID, id game.PlayerID) []game.PlayerID {
+	return append(slices.Clip(ids[max(0, len(ids)+1-maxRemembered):]), id)
 }
 
 // SetReady records whether a member agrees to start.
@@ -99,7 +136,7 @@ func (r *Room) SetReady(id game.PlayerID, ready bool) { r.edit(id).Ready = ready
 
 // SetAway records whether a member is disconnected, and reports whether that is news.
 func (r *Room) SetAway(id game.PlayerID, away bool) (changed bool) {
-	if r.members[r.find(id)].Away == away {
+	if r.Away(id) == away {
 		return false
 	}
 	r.edit(id).Away = away

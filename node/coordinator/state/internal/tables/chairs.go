@@ -44,7 +44,7 @@ func (t *Table) Open(from *linkpb.CreateTable, paired []*tickets.Ticket) {
 		if ticket.Order() != nil { // the game validates the seat data of later arrivals with it
 			t.chairs.spec.Data = from.Data
 		}
-		t.chairs.room = cmp.Or(ticket.PrivateRoom().Code(), t.chairs.room)
+		t.chairs.room = cmp.Or(ticket.PrivateRoom().ID(), t.chairs.room)
 		t.chairs.reserve(ticket, from.Seats)
 	}
 }

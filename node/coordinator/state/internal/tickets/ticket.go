@@ -90,7 +90,7 @@ func PartyRating(players []game.PlayerID, purses []*coordpb.Purse, unknown int64
 // Message returns the ticket for a snapshot.
 func (t *Ticket) Message() *coordpb.Ticket {
 	m := &coordpb.Ticket{
-		Id: t.ID, Rating: t.Rating, JoinedMs: t.JoinedMs, Room: t.Room.Code(),
+		Id: t.ID, Rating: t.Rating, JoinedMs: t.JoinedMs, Room: t.Room.ID(),
 		Queue: t.Key.Queue, Mode: t.Key.Mode, Stake: t.Key.Stake, Hands: t.Key.Hands, Away: t.Away, Play: t.Play, Seats: t.Seats,
 		MovedFrom: uint64(t.MovedFrom),
 	}

@@ -1,0 +1,77 @@
+package state
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"teahouse/node/coordinator/state/internal/players"
+	"teahouse/node/coordinator/state/internal/rooms"
+	"teahouse/pkg/game"
+	"teahouse/pkg/planted"
+	"teahouse/pkg/versions"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// A closed connection is not a departure: a room waits for its absent host, and a player that returns learns what has happened.
+
+// inRound reports whether the round of a member's room runs. An open table may run for days, so it counts only while the member has a chair.
+func (s *State) inRound(p *players.Player) bool {
+	t := s.tables.Get(p.Room.Table())
+	if t == nil || !s.env.Allows(versions.OpenRooms) || planted.Is(planted.RemovedInRound) {
+		return false
+	}
+	return !t.IsOpen() || p.Table == t.ID
+}
+
+// removeAbsent takes a member that has been disconnected for too long out of the room. If that is the host and no connected member can
+// take over, the room is kept for the host. The caller calls Evict.
+func (s *State) removeAbsent(p *players.Player, e *Effects) {
+	if r := p.Room; s.env.Allows(versions.OpenRooms) && !planted.Is(planted.RoomDiesWithHost) {
+		s.rooms.Await(r, p.ID)
+		hosts := r.Host() == p.ID && r.AbsentHost() == 0 && !p.Revoked()
+		if hosts && !r.Has(func(m rooms.Member) bool { return !m.Away && m.Player != p.ID }) {
+			s.endClaim(s.rooms.ClaimedBy(p.ID), e)
+			s.rooms.Claim(r, p.ID, p.Origin())
+		}
+	}
+	s.leaveRoom(p, wirepb.Code_WAS_AWAY, e)
+}
+
+// endClaim stops keeping a room, which may be nil, for its absent host.
+func (s *State) endClaim(r *rooms.Room, e *Effects) {
+	if r == nil {
+		return
+	}
+	s.rooms.Unclaim(r)
+	if len(r.Members()) > 0 {
+		s.roomChanged(r, e)
+	}
+}
+
+func (s *State) expireClaims(e *Effects) {
+	for r := s.rooms.Expired(); r != nil; r = s.rooms.Expired() {
+		s.endClaim(r, e)
+	}
+}
+
+// Missed returns what has happened to a player's room and last round during an absence. Either may be nil.
+func (s *State) Missed(id game.PlayerID) (left *wirepb.RoomLeft, result *wirepb.RoundResult) {
+	p := s.players.Get(id)
+	if p == nil {
+		return nil, nil
+	}
+	if removal := p.Removal; removal.GetKicked() {
+		left = &wirepb.RoomLeft{Reason: wirepb.Code_KICKED, Revision: removal.Revision}
+	} else if removal != nil {
+		left = &wirepb.RoomLeft{Reason: wirepb.Code_WAS_AWAY, Revision: removal.Revision}
+		if r := s.rooms.Get(removal.Room); r != nil && r.Awaits(id) {
+			left.Code, left.Host = r.Code(), r.AbsentHost() == id
+		}
+	}
+	if seat := slices.IndexFunc(p.MissedResult.GetSeats(), func(s *wirepb.SeatInfo) bool { return s.Player == uint64(id) }); seat >= 0 {
+		result = proto.CloneOf(p.MissedResult)
+		result.Seat = uint32(seat)
+	}
+	return left, result
+}
