@@ -8,6 +8,8 @@ import (
 	"mime"
 	"net/http"
 	"net/url"
+	"slices"
+	"strconv"
 	"time"
 
 	"google.golang.org/protobuf/encoding/protojson"
@@ -87,6 +89,9 @@ func (s *Server) method(m wire.Method) func(*ask) {
 		}
 		if !m.HTTP.Anybody && !large && !s.known(a, m, req) {
 			return
+		}
+		if slices.Contains(m.Handling.GetAttach(), wirepb.Handling_ORIGIN) && !a.from.from.Trusted() {
+			req.Origin = session.Origin(a.addr)
 		}
 		req.Payload = payload
 		out := reply.New().Interface()
@@ -227,6 +232,9 @@ func fromQuery(query string, to proto.Message) error {
 		literal := all[0] == "true" || all[0] == "false"
 		if literal && f != nil && f.Kind() == protoreflect.BoolKind {
 			fields[name] = all[0] == "true"
+		}
+		if n, err := strconv.ParseUint(all[0], 10, 32); err == nil && f != nil && f.Kind() == protoreflect.Uint32Kind {
+			fields[name] = n // a room's code is displayed with leading zeros, which JSON forbids
 		}
 	}
 	body, err := json.Marshal(fields)

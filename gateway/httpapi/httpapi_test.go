@@ -84,6 +84,10 @@ func (n *nodes) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.
 		m = &wirepb.PersonReply{Player: 8, Name: "Bob", Rating: 1000}
 	case "news.list":
 		m = &wirepb.NewsReply{News: []*wirepb.News{{Id: 1, En: "tea"}}}
+	case "room.list":
+		m = &wirepb.RoomListReply{Total: 1, Rooms: []*wirepb.ListedRoom{{Code: 1, Host: &wirepb.Person{Player: 8, Name: "Bob"}, Play: &wirepb.RoomPlay{Game: "gomoku"}}}}
+	case "room.invitation":
+		m = &wirepb.RoomInvitationReply{Host: "Bob", Game: "gomoku"}
 	case "queue.list":
 		m = &wirepb.ListReply{Queues: []*wirepb.QueueInfo{{Name: "standard", Modes: []*wirepb.ModeInfo{{Name: "xuezhan", Seats: 4, Rules: []byte("{}"), Forming: []*wirepb.Forming{{Stake: 1}}}}, Stakes: []uint32{1}, Hands: []uint32{8}}}}
 	default:
@@ -459,5 +463,22 @@ func TestEveryRouteIsOfAMethodThatMayBeCalledSo(t *testing.T) {
 				t.Errorf("%s needs a session", m.Name)
 			}
 		}
+	}
+}
+
+func TestInvitationNeedsNoLogin(t *testing.T) {
+	w := newWorld(t, nil)
+	r, asked := w.ask("GET", "/api/v1/rooms/invitation?code=004213", ""), &wirepb.RoomInvitationRequest{}
+	if err := proto.Unmarshal(w.nodes.last().GetPayload(), asked); err != nil || r.status != 200 || asked.Code != 4213 || w.nodes.last().Origin == 0 {
+		t.Errorf("%d %s, and the node is asked %v", r.status, r.body, w.nodes.last())
+	}
+	for code, status := range map[wirepb.Code]int{wirepb.Code_ROOM_UNKNOWN: 404, wirepb.Code_ROOM_TRIES: 429} {
+		w.nodes.answer(&linkpb.Response{Code: code})
+		if r := w.ask("GET", "/api/v1/rooms/invitation?code=1", ""); r.status != status {
+			t.Errorf("%v has the status %d", code, r.status)
+		}
+	}
+	if r := w.ask("GET", "/api/v1/rooms", ""); r.status != 401 {
+		t.Errorf("without a login, the list gives %d", r.status)
 	}
 }

@@ -28,6 +28,7 @@ type Dispatcher struct {
 	backlogs map[string][]*call // by node
 	absences *absences
 	lists    lists
+	rooms    roomPages
 	replays  replays
 	ended    bool
 	stats    Stats
@@ -66,7 +67,7 @@ func NewDispatcher(links Links, maxParked int, timeout time.Duration) *Dispatche
 // Call brings req to the node that executes it; see Upstream.Call.
 func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	c := &call{req: req, scope: scope, done: done, deadline: now.Add(d.timeout), relayed: req.Method == link.MethodPresent}
-	if req.Method == wirepb.MethodQueueList && d.shareList(now, c) || (req.Method == wirepb.MethodArchiveEvents || req.Method == wirepb.MethodArchiveShared) && d.shareReplay(now, c) {
+	if d.share(now, c) {
 		return
 	}
 	if scope == wirepb.Scope_TABLE {
@@ -365,6 +366,7 @@ func (d *Dispatcher) finish(c *call, r *linkpb.Response) {
 	if d.open.remove(c) {
 		d.finished = append(d.finished, finished{c.done, r, c.deadline.Add(-d.timeout)})
 		d.finished = append(d.finished, d.lists.answered(c, r)...)
+		d.finished = append(d.finished, d.rooms.whole.answered(c, r)...)
 		d.finished = append(d.finished, d.replays.answered(c, r)...)
 	}
 }

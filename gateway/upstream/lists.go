@@ -9,13 +9,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const (
-	// listEvery is how old a list of queues may be. The coordinator makes one a second.
-	listEvery = time.Second
-)
+// listEvery is how long a gateway reuses a list of queues or rooms. The coordinator makes each once a second.
+const listEvery = time.Second
 
-// lists lets all clients share the answers to queue.list, so that however many ask how often, the coordinator is asked
-// once a second.
+// lists lets all clients share the answers to one method, so that the coordinator is asked once a second, however many clients ask.
 type lists struct {
 	latest *linkpb.Response         // nil = none
 	asked  time.Time                // when latest was asked for, or open
@@ -23,22 +20,34 @@ type lists struct {
 	others []func(*linkpb.Response) // wait for the same answer
 }
 
-// shareList answers a call from what others have asked for, or lets it wait for that. It reports false if the call must
-// go on.
-func (d *Dispatcher) shareList(now time.Time, c *call) bool {
-	l := &d.lists
-	answer := func(r *linkpb.Response) bool {
-		d.stats.Shared++
-		d.finished = append(d.finished, finished{done: c.done, resp: r})
-		return true
+// share answers a call from the answer to another one, or lets it wait for that. It reports false if the call must go on.
+func (d *Dispatcher) share(now time.Time, c *call) bool {
+	switch c.req.Method {
+	case wirepb.MethodQueueList:
+		if proto.Unmarshal(c.req.Payload, &wirepb.ListRequest{}) != nil {
+			return d.answerShared(c, &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "not a ListRequest"})
+		}
+		return d.shareList(&d.lists, now, c)
+	case wirepb.MethodRoomList:
+		return d.shareRooms(now, c)
+	case wirepb.MethodArchiveEvents, wirepb.MethodArchiveShared:
+		return d.shareReplay(now, c)
 	}
+	return false
+}
+
+func (d *Dispatcher) answerShared(c *call, r *linkpb.Response) bool {
+	d.stats.Shared++
+	d.finished = append(d.finished, finished{done: c.done, resp: r})
+	return true
+}
+
+func (d *Dispatcher) shareList(l *lists, now time.Time, c *call) bool {
 	switch {
-	case proto.Unmarshal(c.req.Payload, &wirepb.ListRequest{}) != nil:
-		return answer(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "not a ListRequest"})
 	case l.latest != nil && now.Sub(l.asked) < listEvery:
-		return answer(l.latest)
+		return d.answerShared(c, l.latest)
 	case l.open != nil && len(l.others) >= d.open.maxParked:
-		return answer(&linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many requests are waiting for the queue list"})
+		return d.answerShared(c, &linkpb.Response{Code: wirepb.Code_NOT_SENT, Detail: "too many requests are waiting for the list"})
 	case l.open != nil:
 		d.stats.Shared++
 		l.others = append(l.others, c.done)
@@ -49,7 +58,7 @@ func (d *Dispatcher) shareList(now time.Time, c *call) bool {
 	return false
 }
 
-// answered returns whom else to answer when a call has ended.
+// answered returns the other calls that the answer to a call ends.
 func (l *lists) answered(c *call, r *linkpb.Response) (all []finished) {
 	if l.open != c {
 		return nil
@@ -57,7 +66,9 @@ func (l *lists) answered(c *call, r *linkpb.Response) (all []finished) {
 	for _, done := range l.others {
 		all = append(all, finished{done: done, resp: r})
 	}
-	if l.open, l.others = nil, nil; r.Code == wirepb.Code_OK {
+	l.open, l.others = nil, nil
+	switch r.Code {
+	case wirepb.Code_OK, wirepb.Code_UNKNOWN_METHOD, wirepb.Code_LEVEL_LOW: // only an operator can change the last two
 		l.latest = r
 	}
 	return all
