@@ -2,6 +2,10 @@ package systest
 
 import (
 	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -61,6 +65,28 @@ func playAll(t *testing.T, ctx context.Context, players []player) (id game.Table
 	return ids[0]
 }
 
+// meetByList has a guest find the host's room in the list and join it. The host then unlists the room. It returns the room as it was listed.
+func meetByList(t *testing.T, ctx context.Context, address string, host, guest player) *wirepb.Room {
+	t.Helper()
+	room := host.ask(t, ctx, &wirepb.RoomPublishRequest{Listed: true}, wirepb.Code_OK)
+	page, err := guest.Rooms(ctx, &wirepb.RoomListRequest{Game: "mahjong"})
+	if err != nil || len(page.Rooms) != 1 || string(page.Rooms[0].Play.Rules) != `{"cap":6}` || page.Rooms[0].Play.Help != "" {
+		t.Fatalf("the list is %v, %v", page, err)
+	}
+	guest.ask(t, ctx, &wirepb.RoomEnterRequest{Code: page.Rooms[0].Code, Listed: true}, wirepb.Code_OK)
+	renewed := host.ask(t, ctx, &wirepb.RoomPublishRequest{}, wirepb.Code_OK)
+	for code, want := range map[uint32]string{room.Code: "ROOM_UNKNOWN", renewed.Code: room.Members[0].Name} {
+		answer, err := http.Get(fmt.Sprintf("http://%s/api/v1/rooms/invitation?code=%06d", address, code))
+		must(t, err)
+		body, err := io.ReadAll(answer.Body)
+		answer.Body.Close()
+		if err != nil || !strings.Contains(string(body), want) || answer.StatusCode >= 500 {
+			t.Errorf("without a login, the invitation gives %d %s, %v; want %s", answer.StatusCode, body, err, want)
+		}
+	}
+	return room
+}
+
 // TestFriends: people meet in a room, agree on their own rules and play; nobody's standing changes, and the room is still there for the
 // next round. Who has met as a stranger finds the others by a rematch.
 func TestFriends(t *testing.T) {
@@ -74,7 +100,7 @@ func TestFriends(t *testing.T) {
 
 	host.ask(t, ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(`{"cap":99}`)}}, wirepb.Code_RULES_INVALID)
 	room := host.ask(t, ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(`{"cap":6}`), Hands: 1}}, wirepb.Code_OK)
-	guest.ask(t, ctx, &wirepb.RoomEnterRequest{Code: room.Code}, wirepb.Code_OK)
+	room = meetByList(t, ctx, state.Address, host, guest)
 	seen, err := host.WaitRoom(ctx, room)
 	if err != nil || len(seen.Members) != 2 || seen.Play.Seats != 4 {
 		t.Fatalf("the host sees %v, %v", seen, err)

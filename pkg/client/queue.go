@@ -91,6 +91,24 @@ func (c *Client) AskRoom(ctx context.Context, request proto.Message) (*wirepb.Ro
 	return c.Room(), err
 }
 
+// Rooms returns a page of the listed rooms. To join one, pass AskRoom a RoomEnterRequest with its code and Listed. A host lists a room
+// with a RoomPublishRequest.
+func (c *Client) Rooms(ctx context.Context, req *wirepb.RoomListRequest) (*wirepb.RoomListReply, error) {
+	page := &wirepb.RoomListReply{}
+	if err := c.Repeat(ctx, wirepb.MethodRoomList, 0, req, page); err != nil {
+		return nil, err
+	}
+	return page, nil
+}
+
+// Missed returns what had happened in the player's absence by the last login: a removal from a room, with the code to enter it again,
+// and the result of a round. Either may be nil, and neither must be modified.
+func (c *Client) Missed() (*wirepb.RoomLeft, *wirepb.RoundResult) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.engine.Missed()
+}
+
 // WaitRoom blocks until the room is another one than seen, or has changed since; nil stands for none.
 func (c *Client) WaitRoom(ctx context.Context, seen *wirepb.Room) (room *wirepb.Room, err error) {
 	err = c.await(ctx, func() bool {

@@ -18,6 +18,11 @@ func (e *Engine) Room() *wirepb.Room {
 	return e.room
 }
 
+// Missed returns LoginReply.left_room and LoginReply.missed_result of the last login.
+func (e *Engine) Missed() (*wirepb.RoomLeft, *wirepb.RoundResult) {
+	return e.login.GetLeftRoom(), e.login.GetMissedResult()
+}
+
 // RoomAsk does what a request of the service Rooms says, with a number of its own. done gets nil if it is done, and the
 // cluster's answer of what the room is then; see Room.
 func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
@@ -80,6 +85,8 @@ func roomMethod(request proto.Message) (method string, repeated func(wirepb.Code
 		return "room.seat", by()
 	case *wirepb.RoomChangeRequest:
 		return "room.change", by()
+	case *wirepb.RoomPublishRequest:
+		return "room.publish", by()
 	case *wirepb.RoomKickRequest:
 		return "room.kick", by(wirepb.Code_NOT_FOUND)
 	case *wirepb.RoomStartRequest:

@@ -32,6 +32,12 @@ namespace Teahouse
         /// <summary>Why the player had lost the chair at an open table by the last login, or null; see <see cref="Teahouse.Table.UnseatedReason"/>.</summary>
         public (ulong Table, string Reason)? Unseated { get; private set; }
 
+        /// <summary>The room from which the player had been removed by the last login, or null.</summary>
+        public RoomLeft? LeftRoom { get; private set; }
+
+        /// <summary>The round that had ended without the player by the last login, or null. Logins report it until the player's next ticket.</summary>
+        public RoundResult? MissedResult { get; private set; }
+
         /// <summary>The player's room or party, or null.</summary>
         public Room? Room { get; private set; }
 
@@ -62,6 +68,20 @@ namespace Teahouse
             int.TryParse(Required(code, nameof(code)).Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number <= 999_999
                 ? RoomCommand("room.enter", JsonValue.Map(("code", number)), cancellationToken, needsRoom: true)
                 : Task.FromException<Room>(new RefusedException(Code.RoomUnknown, "a room code has six digits"));
+
+        /// <summary>Returns a page of the listed rooms of a game, or of all games.</summary>
+        /// <exception cref="RefusedException"><see cref="Code.UnknownMethod"/> if the operator has disabled the list.</exception>
+        public Task<RoomList> ListRoomsAsync(string game = "", int offset = 0, CancellationToken cancellationToken = default) =>
+            Call("room.list", JsonValue.Map(("game", Required(game, nameof(game))), ("offset", offset)), reply => new RoomList(reply), cancellationToken);
+
+        /// <summary>Joins a room from <see cref="ListRoomsAsync"/>.</summary>
+        /// <exception cref="RefusedException"><see cref="Code.RoomFull"/> or <see cref="Code.RoomGone"/> if the player comes too late.</exception>
+        public Task<Room> JoinListedRoomAsync(ListedRoom room, CancellationToken cancellationToken = default) =>
+            RoomCommand("room.enter", JsonValue.Map(("code", Required(room, nameof(room)).Number), ("listed", true)), cancellationToken, needsRoom: true);
+
+        /// <summary>Lists the room for other players to find, or makes it private again, which renews its code. Host only.</summary>
+        public Task<Room> PublishRoomAsync(bool listed = true, CancellationToken cancellationToken = default) =>
+            RoomCommand("room.publish", JsonValue.Map(("listed", listed)), cancellationToken, needsRoom: true);
 
         /// <summary>Joins the room in which the players of a finished table meet again. The first caller becomes its host.</summary>
         public Task<Room> RematchAsync(ulong table, CancellationToken cancellationToken = default) =>
@@ -102,7 +122,7 @@ namespace Teahouse
             if (room != Room) Raise(() => RoomChanged?.Invoke(this, room));
             if (ended != null && ended != unqueued) Raise(() => Unqueued?.Invoke(this, ended.Code));
             (Ticket, LiveTable, Room, unqueued) = (lobby?.Ticket ?? 0, lobby?.Table ?? 0, room, ended);
-            Unseated = lobby?.Unseated;
+            (Unseated, LeftRoom, MissedResult) = (lobby?.Unseated, lobby?.Missed.Room, lobby?.Missed.Result);
         }
     }
 }

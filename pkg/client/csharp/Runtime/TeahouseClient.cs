@@ -97,7 +97,7 @@ namespace Teahouse
         public Task<JsonValue> CallAsync(string method, JsonValue? request = null, bool idempotent = false, ulong table = 0, CancellationToken cancellationToken = default)
         {
             if (Required(method, nameof(method)) is "table.attach" or "table.detach" or "table.move" or "queue.join" or "queue.cancel" or "room.create" or "room.enter"
-                or "room.leave" or "room.ready" or "room.change" or "room.seat" or "room.kick" or "room.start" or "room.rematch" or "room.sit")
+                or "room.leave" or "room.ready" or "room.change" or "room.seat" or "room.kick" or "room.start" or "room.rematch" or "room.sit" or "room.publish")
             {
                 throw new ArgumentException($"the client numbers or tracks {method}: use its own method for it", nameof(method));
             }

@@ -72,7 +72,11 @@ namespace Teahouse.Tests
             {
                 Game = "quiz", Rules = JsonValue.Map(("questions", 2)), TurnLimit = TimeSpan.FromMinutes(5), Reserve = TimeSpan.FromMinutes(1),
             });
-            Equal(2, (await bo.JoinRoomAsync(room.Code)).Members.Count);
+            That((await ann.PublishRoomAsync()).IsListed, "it is listed");
+            var listed = (await bo.ListRoomsAsync("quiz")).Rooms.Single();
+            Equal((ann.Player, 1, 2), (listed.Host, listed.Taken, listed.Settings["rules"]["questions"].AsInt32()));
+            Equal(2, (await bo.JoinListedRoomAsync(listed)).Members.Count);
+            That((await ann.PublishRoomAsync(false)).Code != room.Code, "unlisting renews the code");
             await Fails<RefusedException>(Code.NotHost, bo.StartRoomAsync());
             await bo.ChooseSeatAsync(0);
             await bo.ReadyAsync();

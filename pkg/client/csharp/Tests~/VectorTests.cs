@@ -56,6 +56,8 @@ namespace Teahouse.Tests
                 ["MatchChanged"] = json => new MatchChange(json),
                 ["MatchNews"] = json => new MatchNews(json),
                 ["ChallengeChanged"] = json => new ChallengeChange(json),
+                ["RoomListReply"] = json => new RoomList(json),
+                ["RoomLeft"] = json => new RoomLeft(json),
                 ["RoundResult"] = json => new RoundResult(json),
                 ["RematchOffered"] = json => new RematchOffer(json),
                 // The samples' statuses name seats that their table lacks.
@@ -95,7 +97,7 @@ namespace Teahouse.Tests
                 client.MoveAsync(client.Table.Prompt, 1), client.ResignAsync(), client.SetAutoPlayAsync(true), client.SkipPauseAsync(), client.JoinQueueAsync("q"), client.LeaveQueueAsync(),
                 client.CreateRoomAsync(settings), client.ChangeRoomAsync(new RoomSettings { Queue = "q" }), client.JoinRoomAsync("1"), client.RematchAsync(1), client.ChooseSeatAsync(0), client.KickAsync(1),
                 client.LeaveRoomAsync(), client.JoinMatchAsync("q"), client.CancelMatchTicketAsync(1), client.GetMatchResultAsync(1), client.MarkMatchSeenAsync(1), client.AppAsync("*", 1),
-                client.ReadyAsync(), client.StartRoomAsync(),
+                client.PublishRoomAsync(), client.ListRoomsAsync("g", 1), client.ReadyAsync(), client.StartRoomAsync(),
             };
             for (int i = 2; i < rig.Calls.Count(); i++) rig.Say($"{{'reply':{{'id':{rig.Calls.ElementAt(i)["id"]},'code':'NOT_FOUND'}}}}");
             That(tasks.All(task => task.IsFaulted), "every call was sent");

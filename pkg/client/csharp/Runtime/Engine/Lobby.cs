@@ -29,9 +29,12 @@ namespace Teahouse.Engine
         /// <summary>From the last login.</summary>
         public (ulong Table, string Reason)? Unseated { get; private set; }
 
+        /// <summary>From the last login.</summary>
+        public (RoomLeft? Room, RoundResult? Result) Missed { get; private set; }
+
         public void LoggedIn(LoginReply login)
         {
-            Unseated = login.Unseated;
+            (Unseated, Missed) = (login.Unseated, (login.LeftRoom, login.MissedResult));
             next = 1;
             if (Ticket != 0 && login.Ticket != Ticket && login.Table == 0) Unqueue(login.Unqueued.Ticket == Ticket ? login.Unqueued.Code : Code.Ok);
             (Table, Ticket) = (login.Table, login.Ticket);

@@ -39,6 +39,7 @@ namespace Teahouse.Engine
             (Ticket, Table, Room) = (reply["ticket"].AsUInt64(), reply["table"].AsUInt64(), reply["room"].AsInt32());
             Unqueued = (reply["unqueued"]["ticket"].AsUInt64(), reply["unqueued"]["code"].Code());
             if (reply["unseated"] is { IsNull: false } chair) Unseated = (chair["table"].AsUInt64(), chair["reason"].AsString());
+            (LeftRoom, MissedResult) = (reply["leftRoom"].IfSet(left => new RoomLeft(left)), reply["missedResult"].IfSet(result => new RoundResult(result)));
             if (Player == 0) throw new FormatException("a login has no player");
         }
 
@@ -51,5 +52,7 @@ namespace Teahouse.Engine
         public int Room { get; }
         public (ulong Ticket, Code Code) Unqueued { get; }
         public (ulong Table, string Reason)? Unseated { get; }
+        public RoomLeft? LeftRoom { get; }
+        public RoundResult? MissedResult { get; }
     }
 }

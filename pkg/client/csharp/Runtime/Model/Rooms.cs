@@ -78,10 +78,18 @@ namespace Teahouse
             (Number, Revision, PlayRevision) = (room["code"].AsInt32(), room["revision"].AsUInt64(), room["playRevision"].AsUInt64());
             (Ticket, Table, Settings) = (room["ticket"].AsUInt64(), room["table"].AsUInt64(), room["play"]);
             (Members, IsCorrespondence) = (room["members"].Each(member => new RoomMember(member)), Settings["correspondence"].AsBool());
+            IsListed = room["listed"].AsBool();
+            if (room["absentHost"] is { IsNull: false } host) AbsentHost = (host["player"].AsUInt64(), host["name"].AsString());
         }
 
         /// <summary>The six digits with which others join.</summary>
-        public string Code => Number.ToString("D6", CultureInfo.InvariantCulture);
+        public string Code => Digits(Number);
+
+        /// <summary>The host has listed the room for other players to find.</summary>
+        public bool IsListed { get; }
+
+        /// <summary>The host that the room is kept for, or null. The first member stands in until that player joins again.</summary>
+        public (ulong Player, string Name)? AbsentHost { get; }
 
         /// <summary>The members in order of joining. The first is the host.</summary>
         public IReadOnlyList<RoomMember> Members { get; }
@@ -97,6 +105,83 @@ namespace Teahouse
         internal ulong PlayRevision { get; }
         internal ulong Ticket { get; }
         internal ulong Table { get; }
+
+        internal static string Digits(int code) => code.ToString("D6", CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>A page of the listed rooms that have a free seat. It is up to two seconds old.</summary>
+    public sealed class RoomList
+    {
+        internal RoomList(JsonValue page)
+        {
+            (Rooms, Total) = (page["rooms"].Each(room => new ListedRoom(room)), page["total"].AsInt32());
+            if (page["next"].AsInt32() is int next and not 0) Next = next;
+        }
+
+        /// <summary>The rooms of this page.</summary>
+        public IReadOnlyList<ListedRoom> Rooms { get; }
+
+        /// <summary>The number of rooms on all pages.</summary>
+        public int Total { get; }
+
+        /// <summary>The offset of the next page, or null on the last one.</summary>
+        public int? Next { get; }
+    }
+
+    /// <summary>A room that any player can join, with <see cref="TeahouseClient.JoinListedRoomAsync"/>.</summary>
+    public sealed class ListedRoom
+    {
+        internal ListedRoom(JsonValue room)
+        {
+            (Number, Host, HostName) = (room["code"].AsInt32(), room["host"]["player"].AsUInt64(), room["host"]["name"].AsString());
+            (Taken, Settings, HasMoreOptions) = (room["taken"].AsInt32(), room["play"], room["moreOptions"].AsBool());
+            (Game, Seats) = (Settings["game"].AsString(), Settings["seats"].AsInt32());
+        }
+
+        /// <summary>The host's id.</summary>
+        public ulong Host { get; }
+
+        /// <summary>The host's name, as plain text.</summary>
+        public string HostName { get; }
+
+        /// <summary>The game's name.</summary>
+        public string Game { get; }
+
+        /// <summary>The number of members.</summary>
+        public int Taken { get; }
+
+        /// <summary>The most players.</summary>
+        public int Seats { get; }
+
+        /// <summary>The protocol's RoomPlay. Its rules have only the booleans and numbers that differ from the game's defaults.</summary>
+        public JsonValue Settings { get; }
+
+        /// <summary>Other options differ too, or the host has passed data.</summary>
+        public bool HasMoreOptions { get; }
+
+        internal int Number { get; }
+    }
+
+    /// <summary>The player's removal from a room while disconnected.</summary>
+    public sealed class RoomLeft
+    {
+        internal RoomLeft(JsonValue left)
+        {
+            (Reason, IsHost, Revision) = (left["reason"].Code(), left["host"].AsBool(), left["revision"].AsUInt64());
+            if (left["code"].AsInt32() is int code and not 0) RoomCode = Room.Digits(code);
+        }
+
+        /// <summary><see cref="Code.WasAway"/> or <see cref="Code.Kicked"/>.</summary>
+        public Code Reason { get; }
+
+        /// <summary>The code with which the player can join again, or null.</summary>
+        public string? RoomCode { get; }
+
+        /// <summary>The room is kept for the player, who becomes its host again by joining.</summary>
+        public bool IsHost { get; }
+
+        /// <summary>Identifies the removal, which later logins may report again.</summary>
+        public ulong Revision { get; }
     }
 
     /// <summary>A player in a room.</summary>
