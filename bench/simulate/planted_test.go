@@ -114,6 +114,10 @@ func TestPlantedBugsAmongPeople(t *testing.T) {
 		{"CancelMissesJoin", planted.CancelMissesJoin, cancels},
 		{"OfferOutlasts", planted.OfferOutlasts, offerLapses},
 		{"NetworkUnlimited", planted.NetworkUnlimited, networkIsLimited},
+		{"RoomDiesWithHost", planted.RoomDiesWithHost, invitationLasts},
+		{"RemovedInRound", planted.RemovedInRound, staysInRound},
+		{"NoMissedResult", planted.NoMissedResult, seesRoomNews},
+		{"ListOmitsRooms", planted.ListOmitsRooms, findsRoom},
 	} {
 		t.Run(b.name, func(t *testing.T) {
 			planted.Choose(b.bug)

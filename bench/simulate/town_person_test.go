@@ -281,8 +281,16 @@ func (p *person) askForRematch() {
 	})
 }
 
-// findRoom joins a person who is alone in a room, or opens a party or a private room.
+// findRoom returns to the person's last room, reads the list, joins a person who is alone in a room, or opens a party or a private room.
 func (p *person) findRoom() {
+	if left, _ := p.device.engine.Missed(); left.GetCode() != 0 && p.t.chance(3) {
+		p.askRoom(&wirepb.RoomEnterRequest{Code: left.Code}, nil)
+		return
+	}
+	if p.t.hasOpenRooms() && p.t.chance(2) {
+		p.browse()
+		return
+	}
 	for _, host := range p.t.people {
 		if host.online() && len(host.device.engine.Room().GetMembers()) == 1 && host != p {
 			p.askRoom(&wirepb.RoomEnterRequest{Code: host.device.engine.Room().Code}, nil)
@@ -309,6 +317,9 @@ func (p *person) meet(room *wirepb.Room) {
 	case room.Play.GetOpenSeats() && room.Table != 0:
 		p.askRoom(&wirepb.RoomSitRequest{}, nil)
 	case len(room.Members) < 2:
+		if toggles := !room.Listed || t.chance(5); toggles && room.Play.Queue == "" && t.hasOpenRooms() {
+			p.askRoom(&wirepb.RoomPublishRequest{Listed: !room.Listed}, nil)
+		}
 	case host && room.Members[1].Ready:
 		p.askRoom(&wirepb.RoomStartRequest{}, nil)
 	case !host && !room.Members[1].Ready:

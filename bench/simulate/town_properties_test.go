@@ -19,6 +19,10 @@ const (
 	seesOutcome      property = "a challenge's outcome is there on return"
 	seesOffer        property = "a draw offer is there on return"
 	seesRemoval      property = "a removed player gets a reason"
+	invitationLasts  property = "a room waits for its host"
+	staysInRound     property = "a room removes nobody during its round"
+	seesRoomNews     property = "a returning player gets the result and a way back"
+	findsRoom        property = "a stranger finds a listed room"
 	blockHolds       property = "a block holds"
 	blockIsSecret    property = "the blocked player cannot tell"
 	abortInRoom      property = "an abort gains nothing in a room"
@@ -54,6 +58,10 @@ var (
 	returnedToAuto    = newSituation("a player returns to auto-play that absence began")
 	returnedToChosen  = newSituation("a player returns to chosen auto-play")
 	returnedRemoved   = newSituation("a player returns after a removal")
+	returnedToResult  = newSituation("a player returns after the round has ended")
+	returnedOutside   = newSituation("a player returns after a removal from a room")
+	joinedListed      = newSituation("a player joins from the list")
+	joinedTooLate     = newSituation("a join from the list is refused")
 	outcomeListed     = newSituation("a challenge has ended in its sender's absence")
 	challengeExpired  = newSituation("a challenge expires")
 	offerListed       = newSituation("a player returns to a draw offer")

@@ -76,7 +76,7 @@ type pastime int
 const (
 	openTables    pastime = iota // a queue of open tables
 	ratedRounds                  // a queue of rated rounds, and rematches
-	rooms                        // private rooms and parties
+	rooms                        // private and listed rooms, and parties
 	backendTables                // tables that a backend creates
 	letters                      // challenges and correspondence matches, over weeks
 	pastimes
@@ -130,6 +130,9 @@ func runTown(seed uint64, level uint32, trace io.Writer) *town {
 			t.evening()
 		}
 		t.unblockAll()
+	}
+	if t.hasOpenRooms() {
+		t.phones()
 	}
 	if seed%fidgetEvery == 0 {
 		t.fidget()
