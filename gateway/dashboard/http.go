@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"teahouse/gateway/upstream"
 	"teahouse/pkg/admin"
 )
 
@@ -43,7 +44,7 @@ func (b *Board) Routes(mux *http.ServeMux) {
 			return name, err
 		})
 		b.toy(toys, "start", started, func(ctx context.Context, name string) (string, error) { return name, demo.Start(ctx, name) })
-		b.toy(toys, "drain", drained, func(ctx context.Context, name string) (string, error) { return name, demo.Drain(ctx, name) })
+		b.toy(toys, "drain", upstream.Draining, func(ctx context.Context, name string) (string, error) { return name, demo.Drain(ctx, name) })
 		b.toy(toys, "add", added, func(ctx context.Context, _ string) (string, error) { return demo.Add(ctx) })
 	}
 }
@@ -58,12 +59,12 @@ func (b *Board) toy(mux *http.ServeMux, path, kind string, do func(context.Conte
 	admin.Post(mux, "demo/"+path, func(ctx context.Context, p process) (any, error) {
 		began := time.Now()
 		name, err := do(ctx, p.Name)
-		if err == nil && kind != killed { // which has noted itself before
+		if err == nil && kind != killed && kind != upstream.Draining { // a kill has noted itself, and a drain is in the member list
 			b.note(func(s *story) {
 				s.add(time.Now(), Happening{Kind: kind, Node: name, TookUS: time.Since(began).Microseconds()})
 			})
 		}
-		if err == nil && kind != drained {
+		if err == nil && kind != upstream.Draining {
 			b.cfg.Note(ctx, "demo: "+path+" "+name)
 		}
 		return process{name}, err

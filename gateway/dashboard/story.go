@@ -12,12 +12,16 @@ import (
 
 // Kinds of a Happening, beside those of upstream.Turn.
 const (
-	killed  = "killed" // by an operator, as the next three
-	started = "started"
-	added   = "added"
-	drained = "drained"
-	settled = "settled" // every group has a leader again
+	killed    = "killed" // by an operator, as the next two
+	started   = "started"
+	added     = "added"
+	stopped   = "stopped"   // the link has ended with a graceful shutdown
+	restarted = "restarted" // the link is back, to a new process
+	settled   = "settled"   // every group has a leader again
 )
+
+// removalLag is how much later than the end of its link the gateway may learn that a drained node has left.
+const removalLag = 2 * time.Second
 
 // Happening is a line of what happened.
 type Happening struct {
@@ -42,8 +46,9 @@ const kept, shown = 200, 50
 type story struct {
 	read   uint64 // number of the last turn
 	number uint64
-	lines  []Happening      // oldest first
-	kills  map[string]onset // by node, until its link is found lost
+	lines  []Happening       // oldest first
+	kills  map[string]onset  // by node, until its link is found lost
+	exits  map[string]string // by node: stopped or upstream.Left, until the node returns
 
 	// The fault that is not over yet.
 	began   onset
@@ -106,7 +111,24 @@ func (s *story) follow(turns []upstream.Turn) {
 		h := Happening{Kind: t.Kind, Node: t.Node, Group: t.Group, Term: t.Term, Groups: len(t.Without), TookUS: t.Gap.Microseconds()}
 		var ends bool // the fault, if no group is left without a leader
 		switch t.Kind {
+		case upstream.Joined:
+			delete(s.exits, t.Node)
+		case upstream.Left:
+			s.left(t)
+		case upstream.LinkBack:
+			delete(s.exits, t.Node)
+			if t.Restarted {
+				h.Kind = restarted
+			}
 		case upstream.LinkLost:
+			hasLeft := s.exits[t.Node] == upstream.Left
+			if hasLeft && len(t.Without) == 0 {
+				continue
+			}
+			if t.Planned {
+				h.Kind = stopped
+				s.exit(t.Node, stopped)
+			}
 			began := onset{resent: t.Resent, unknown: t.Expired}
 			if kill, ok := s.kills[t.Node]; ok {
 				// A kill is told to its end even if no group is missed: a busy gateway reads of the successors first.
@@ -129,6 +151,23 @@ func (s *story) follow(turns []upstream.Turn) {
 			s.settle(t)
 		}
 	}
+}
+
+// exit records why a node is expected to have no link.
+func (s *story) exit(node, kind string) {
+	if s.exits == nil || len(s.exits) >= kept {
+		s.exits = make(map[string]string)
+	}
+	s.exits[node] = kind
+}
+
+// left records that a node is no longer a member. A drained node stops by itself, which is no lost link in either order of the two turns.
+func (s *story) left(t upstream.Turn) {
+	s.exit(t.Node, upstream.Left)
+	s.lines = slices.DeleteFunc(s.lines, func(h Happening) bool {
+		harmless := h.Groups == 0 && h.TookUS == 0 // a kill has a time
+		return h.Kind == upstream.LinkLost && h.Node == t.Node && harmless && t.At.UnixMilli()-h.AtMS <= removalLag.Milliseconds()
+	})
 }
 
 // settle tells what the fault has cost that ends with t.

@@ -78,6 +78,8 @@ type Node struct {
 	Errors   uint64 `json:"errors"`
 	InFlight uint32 `json:"in_flight"`
 	Outlier  bool   `json:"outlier"`
+	// Stopped means that the node has no link because it was shut down gracefully.
+	Stopped bool `json:"stopped"`
 }
 
 // Group is a node's part of a Raft group; group 0 is the coordinator.
@@ -127,6 +129,8 @@ func (b *Board) View() View {
 	own, contacts := b.cfg.Own(), b.cfg.Nodes.Contacts()
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.story.follow(b.cfg.Nodes.Turns(b.story.read)) // the contacts may be newer than the last sample
+	contacts = slices.DeleteFunc(contacts, func(c link.Contact) bool { return !c.Linked && b.story.exits[c.Name] == upstream.Left })
 	return View{
 		Gateway: b.cfg.Gateway, Most: own.Most, Play: b.cfg.Play, Demo: b.cfg.Demo != nil, Hold: b.placed.GetHold(), Next: b.placed.GetNext(),
 		Gateways: b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
@@ -221,6 +225,7 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 	for _, c := range contacts {
 		h := b.nodes[c.Name]
 		n := Node{Name: c.Name, Linked: c.Linked, SilentMS: c.SinceMS, OldMS: -1, Groups: []Group{}}
+		n.Stopped = !c.Linked && b.story.exits[c.Name] == stopped
 		for _, m := range b.placed.GetMembers().GetMembers() {
 			if m.Name == c.Name {
 				n.Zone, n.Draining = m.Zone, m.Draining

@@ -8,6 +8,8 @@ import (
 	"teahouse/gateway/route"
 	"teahouse/pkg/game"
 	"teahouse/pkg/link"
+	"teahouse/pkg/link/linkpb"
+	"teahouse/pkg/peer"
 )
 
 // Kinds of a Turn.
@@ -15,6 +17,13 @@ const (
 	LinkLost = "link lost" // to a node
 	LinkBack = "link back"
 	NewLead  = "new leader" // of a group
+
+	// Changes of the member list.
+	Joined    = "joined"
+	Draining  = "drained"   // an operator has begun a drain
+	Undrained = "undrained" // a drain or an eviction was canceled
+	Evicted   = "evicted"   // the node is being drained because it is unreachable
+	Left      = "left"
 )
 
 // Turn is something that has changed what a gateway can reach.
@@ -30,6 +39,10 @@ type Turn struct {
 	Gap time.Duration
 	// Without are the groups whose leader was lost with a link.
 	Without []game.GroupID
+	// Planned means, with LinkLost, that the node had announced its shutdown.
+	Planned bool
+	// Restarted means, with LinkBack, that another process of the node had the last link.
+	Restarted bool
 	// Resent and Expired are those of Stats at that moment.
 	Resent, Expired uint64
 }
@@ -43,6 +56,9 @@ type journal struct {
 	number uint64
 	turns  []Turn
 	since  map[game.GroupID]time.Time // when the leader was lost, of groups that have had none since
+
+	members []*linkpb.Member  // of the last list
+	runs    map[string]uint64 // by node: the process that had the last link
 }
 
 func (j *journal) noteLocked(t Turn, s Stats) {
@@ -54,21 +70,76 @@ func (j *journal) noteLocked(t Turn, s Stats) {
 	j.turns = append(j.turns, t)
 }
 
-// link notes that a link has come or gone. routes are those from before.
-func (j *journal) link(now time.Time, node string, up bool, routes *route.Snapshot, s Stats) {
+// linkUp notes a new link.
+func (j *journal) linkUp(now time.Time, node peer.Peer, s Stats) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	t := Turn{At: now, Kind: LinkBack, Node: node}
-	if !up {
-		t.Kind = LinkLost
-		for group := game.Coordinator; group <= routes.Shards(); group++ {
-			if routes.Leader(group).Node == node {
-				t.Without = append(t.Without, group)
-				j.goneLocked(now, group)
-			}
+	if j.runs == nil {
+		j.runs = make(map[string]uint64)
+	}
+	before, known := j.runs[node.Name]
+	j.runs[node.Name] = node.Run
+	j.noteLocked(Turn{At: now, Kind: LinkBack, Node: node.Name, Restarted: known && before != node.Run}, s)
+}
+
+// linkDown notes the end of a link. routes are those from before.
+func (j *journal) linkDown(now time.Time, node string, planned bool, routes *route.Snapshot, s Stats) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	t := Turn{At: now, Kind: LinkLost, Node: node, Planned: planned}
+	for group := game.Coordinator; group <= routes.Shards(); group++ {
+		if routes.Leader(group).Node == node {
+			t.Without = append(t.Without, group)
+			j.goneLocked(now, group)
 		}
 	}
 	j.noteLocked(t, s)
+}
+
+// listed notes how a member list differs from the last one. The first list is no change.
+func (j *journal) listed(now time.Time, members []*linkpb.Member, s Stats) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	before := j.members
+	j.members = members
+	if before == nil {
+		return
+	}
+	for _, m := range members {
+		if kind := memberChange(findMember(before, m.Name), m); kind != "" {
+			j.noteLocked(Turn{At: now, Kind: kind, Node: m.Name}, s)
+		}
+	}
+	for _, m := range before {
+		if findMember(members, m.Name) == nil {
+			delete(j.runs, m.Name)
+			j.noteLocked(Turn{At: now, Kind: Left, Node: m.Name}, s)
+		}
+	}
+}
+
+func findMember(members []*linkpb.Member, name string) *linkpb.Member {
+	for _, m := range members {
+		if m.Name == name {
+			return m
+		}
+	}
+	return nil
+}
+
+// memberChange returns the kind of Turn between two entries of a member, or "". before is nil for a new member.
+func memberChange(before, now *linkpb.Member) string {
+	switch {
+	case before == nil:
+		return Joined
+	case before.Draining == now.Draining && before.Evicted == now.Evicted:
+		return ""
+	case now.Evicted:
+		return Evicted
+	case now.Draining:
+		return Draining
+	}
+	return Undrained
 }
 
 // gone notes that a group's leader has stepped down.

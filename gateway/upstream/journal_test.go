@@ -1,6 +1,7 @@
 package upstream
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -72,5 +73,58 @@ func TestTurnsAreBounded(t *testing.T) {
 	}
 	if all := u.Turns(3*mostTurns - 1); len(all) != 1 {
 		t.Errorf("%d turns after the last but one", len(all))
+	}
+}
+
+func TestTurnsNameMemberChangesShutdownsAndRestarts(t *testing.T) {
+	r := newRig(t, nil)
+	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
+	r.reg.show(a, b)
+	toA, toB := a.link(), b.link()
+	for i, others := range [][]*linkpb.Member{
+		{{Name: "c"}},
+		{{Name: "c"}, {Name: "d"}},
+		{{Name: "c", Draining: true}, {Name: "d"}},
+		{{Name: "c", Draining: true}, {Name: "d", Draining: true, Evicted: true}},
+		{{Name: "d"}},
+	} {
+		members := append(others, &linkpb.Member{Name: "a"}, &linkpb.Member{Name: "b"})
+		for _, m := range members {
+			m.Weight = 1
+		}
+		if err := toA.SendMembers(&linkpb.Members{Number: uint64(i + 1), Shards: 1, Members: members}); err != nil {
+			t.Fatal(err)
+		}
+		receive(t, r.sink.members)
+	}
+	if err := toB.SendStopping(); err != nil {
+		t.Fatal(err)
+	}
+	announce(t, toB, 1, 1) // it arrives after the ping
+	receive(t, r.sink.led)
+	toA.Close()
+	b.kill()
+	startNode(t, "b", b.addr)
+
+	want := map[string][]string{
+		"a": {LinkBack, LinkLost, LinkBack},
+		"b": {LinkBack, NewLead, "planned", "restarted"},
+		"c": {Draining, Left},
+		"d": {Joined, Evicted, Undrained},
+	}
+	var got map[string][]string
+	for deadline := time.Now().Add(patience); !reflect.DeepEqual(got, want); time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("the turns are %v, want %v", got, want)
+		}
+		got = make(map[string][]string)
+		for _, turn := range r.up.Turns(0) {
+			if turn.Planned {
+				turn.Kind = "planned"
+			} else if turn.Restarted {
+				turn.Kind = "restarted"
+			}
+			got[turn.Node] = append(got[turn.Node], turn.Kind)
+		}
 	}
 }

@@ -326,7 +326,7 @@ func (u *Upstream) linkUp(conn *link.Conn) {
 	u.lock()
 	defer u.unlock()
 	u.changes++
-	u.journal.link(time.Now(), conn.Peer().Name, true, u.dispatcher.snapshot, u.dispatcher.Stats())
+	u.journal.linkUp(time.Now(), conn.Peer(), u.dispatcher.Stats())
 	u.dispatcher.LinkUp()
 }
 
@@ -337,7 +337,7 @@ func (u *Upstream) linkDown(conn *link.Conn, _ error) {
 	defer u.unlock()
 	u.changes++
 	u.lost++
-	u.journal.link(time.Now(), conn.Peer().Name, false, u.dispatcher.snapshot, u.dispatcher.Stats())
+	u.journal.linkDown(time.Now(), conn.Peer().Name, conn.Stopping(), u.dispatcher.snapshot, u.dispatcher.Stats())
 	u.dispatcher.LinkDown(conn.Peer().Name)
 }
 
@@ -375,6 +375,7 @@ func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 	changed, ended, err := u.dispatcher.Members(list)
 	if changed {
 		u.changes++
+		u.journal.listed(time.Now(), list.Members, u.dispatcher.Stats())
 		u.linkLocked()
 		if cache, ok := u.cfg.Registry.(interface{ SetMembers(names []string) }); ok {
 			cache.SetMembers(u.dispatcher.snapshot.Names())

@@ -193,6 +193,13 @@ func (in *Ingress) tellGatewaysLocked(a *linkpb.Announce) {
 	}
 }
 
+// AnnounceShutdown tells the peers that this node will close its links on purpose.
+func (in *Ingress) AnnounceShutdown() {
+	for c := range in.links() {
+		_ = c.SendStopping() // a peer that misses it reports a lost link
+	}
+}
+
 // SetMembers sends the member list to all peers, now and on each new link. A list whose number is
 // not above the current one's is dropped. The message must not be changed afterwards.
 func (in *Ingress) SetMembers(m *linkpb.Members) {

@@ -54,6 +54,7 @@ type Conn struct {
 	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
 	overdue  atomic.Bool          // see Overdue
+	stopping atomic.Bool          // see Stopping
 	level    atomic.Uint32        // see linkpb.Ping
 	window   atomic.Int64         // Config.FlushWindow, or the dialing end's
 	cpu      func() time.Duration // CPU time of this process
@@ -118,6 +119,12 @@ func (c *Conn) start() {
 }
 
 func (c *Conn) pinged(p *linkpb.Ping) {
+	if p.Stopping {
+		c.stopping.Store(true)
+	}
+	if c.dialed { // only the dialing end chooses the rest
+		return
+	}
 	if p.Level != 0 {
 		c.level.Store(p.Level)
 	}
@@ -136,6 +143,12 @@ func (c *Conn) Heard() time.Time { return c.born.Add(time.Duration(c.heard.Load(
 
 // Overdue reports whether the peer has been silent for Config.DeadAfter. Links that wait longer than that are still open then.
 func (c *Conn) Overdue() bool { return c.overdue.Load() }
+
+// SendStopping tells the peer that this process has begun a graceful shutdown.
+func (c *Conn) SendStopping() error { return c.out.add(kindPing, &linkpb.Ping{Stopping: true}, 0) }
+
+// Stopping reports whether the peer has called SendStopping.
+func (c *Conn) Stopping() bool { return c.stopping.Load() }
 
 // Done is closed when the link has ended, its calls have failed and its Handler has been called.
 func (c *Conn) Done() <-chan struct{} { return c.done }

@@ -36,7 +36,7 @@ func (c *Conn) dispatch(body []byte) error {
 	}
 	switch kind {
 	case kindPing:
-		if len(inner) == 0 || c.dialed {
+		if len(inner) == 0 {
 			return nil
 		}
 		return handle(c, inner, new(linkpb.Ping), (*Conn).pinged)

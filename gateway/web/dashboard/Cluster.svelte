@@ -25,7 +25,7 @@
       return box ? box.offsetTop + box.offsetHeight / 2 : 0;
     };
     links = view.gateways.flatMap((g) =>
-      nodes.filter(() => g.silent_ms === 0).map((n) => {
+      nodes.filter((n) => g.silent_ms === 0 && !n.stopped).map((n) => {
         const [from, to] = [middle(g.name), middle(n.name)];
         return { key: `${g.name} ${n.name}`, d: `M0 ${from}C32 ${from} 32 ${to} 64 ${to}`, down: g.down.split(" ").includes(n.name) };
       }),
@@ -59,7 +59,7 @@
   <div class="map" bind:this={map} bind:clientHeight={height} bind:clientWidth={width}>
     <div class="gateways">
       {#each view.gateways as g (g.name)}
-        <div class="box" class:lost={g.silent_ms > 0} data-name={g.name}>
+        <div class="box" class:lost={g.silent_ms > 0 && !g.drained} data-name={g.name}>
           <b>{g.name}</b>
           <small>{g.silent_ms > 0 ? t("gatewaySilent", { s: Math.round(g.silent_ms / 1000) }) : g.clients < 0 ? t("unknownClients") : t("clientsHere", { n: g.clients })}</small>
           {#if g.drained}<small class="bad">{t("gatewayDrained")}</small>{/if}
@@ -68,17 +68,18 @@
         </div>
       {/each}
     </div>
-    <svg width="64" {height} aria-hidden="true">
+    <svg width="64" height="1" aria-hidden="true">
       {#each links as l (l.key)}<path d={l.d} class:down={l.down} />{/each}
     </svg>
     <div class="nodes">
       {#each nodes as n (n.name)}
         {@const led = n.groups.filter((g) => g.does === "leads")}
-        <div class="box node" class:lost={!n.linked} data-name={n.name}>
+        <div class="box node" class:lost={!n.linked && !n.stopped} class:stopped={n.stopped} data-name={n.name}>
           <div class="name">
             <b><i aria-hidden="true"></i>{n.name}</b>
             <small>
-              {#if !n.linked}{n.silent_ms < 0 ? t("neverHeard") : t("silent", { s: Math.round(n.silent_ms / 1000) })}
+              {#if n.stopped}{t("stopped")}
+              {:else if !n.linked}{n.silent_ms < 0 ? t("neverHeard") : t("silent", { s: Math.round(n.silent_ms / 1000) })}
               {:else if n.draining}{t("draining")}
               {:else}{t("leadsOf", { n: led.filter((g) => g.group).length })}{led.some((g) => !g.group) ? " · " + t("coordinates") : ""}{/if}
             </small>
@@ -140,7 +141,7 @@
   }
   svg {
     display: block;
-    overflow: visible;
+    overflow: visible; /* with a height of its own, it would keep the map from shrinking */
   }
   path {
     fill: none;
@@ -175,6 +176,10 @@
     margin-right: var(--s2);
     border-radius: 50%;
     background: var(--good);
+  }
+  .stopped i {
+    border-radius: 1px;
+    background: var(--text-2);
   }
   .lost i {
     border-radius: 1px;

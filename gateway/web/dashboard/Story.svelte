@@ -11,15 +11,19 @@
     const time = took(e.took_us);
     switch (e.kind) {
       case "killed":
-        return t("h_killed", { node: e.node });
       case "started":
-        return t("h_started", { node: e.node, took: time });
       case "added":
-        return t("h_added", { node: e.node, took: time });
+      case "joined":
       case "drained":
-        return t("h_drained", { node: e.node });
+      case "undrained":
+      case "evicted":
+      case "left":
+      case "restarted":
+        return t(`h_${e.kind}`, { node: e.node, took: time });
+      case "stopped":
+        return t(e.groups ? "h_stoppedLeading" : "h_stopped", { node: e.node, n: e.groups });
       case "link lost":
-        return t("h_linkLost", { node: e.node, n: e.groups }) + (e.took_us ? " · " + t("h_foundAfter", { took: time }) : "");
+        return t(e.groups ? "h_linkLost" : "h_followerLost", { node: e.node, n: e.groups }) + (e.took_us ? " · " + t("h_foundAfter", { took: time }) : "");
       case "link back":
         return t("h_linkBack", { node: e.node });
       case "new leader":
@@ -29,7 +33,9 @@
     }
     return e.kind;
   }
-  const looks: Record<string, string> = { killed: "red", "new leader": "green", settled: "green strong", started: "green", added: "green" };
+  const looks: Record<string, string> = {
+    killed: "red", evicted: "red", "new leader": "green", settled: "green strong", started: "green", added: "green", joined: "green", restarted: "green",
+  };
 </script>
 
 <section class="card" aria-labelledby="happened">

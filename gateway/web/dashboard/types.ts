@@ -33,6 +33,7 @@ export interface Node {
   name: string;
   zone: string;
   linked: boolean;
+  stopped: boolean;
   draining: boolean;
   silent_ms: number;
   old_ms: number;

@@ -48,6 +48,7 @@ const (
 // deregisters. The node stays a member.
 func (n *Node) leave() {
 	n.leaving.Store(true)
+	n.in.AnnounceShutdown()
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(context.Background(), leaveWithin)
 	defer cancel()

@@ -195,6 +195,7 @@ type Ping struct {
 	FlushWindowNs int64 `protobuf:"zigzag64,1,opt,name=flush_window_ns,json=flushWindowNs,proto3" json:"flush_window_ns,omitempty"`
 	// The highest cluster level that a gateway supports, in its first frame. Release 0.5.0 and earlier ones send none.
 	Level         uint32 `protobuf:"varint,2,opt,name=level,proto3" json:"level,omitempty"`
+	Stopping      bool   `protobuf:"varint,3,opt,name=stopping,proto3" json:"stopping,omitempty"` // the sender has begun a graceful shutdown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -241,6 +242,13 @@ func (x *Ping) GetLevel() uint32 {
 		return x.Level
 	}
 	return 0
+}
+
+func (x *Ping) GetStopping() bool {
+	if x != nil {
+		return x.Stopping
+	}
+	return false
 }
 
 // Request is a call for the node that executes it. The receiver trusts player and epoch because only
@@ -1323,10 +1331,11 @@ const file_pkg_link_linkpb_link_proto_rawDesc = "" +
 	"\amembers\x18\t \x01(\v2\x19.teahouse.link.v1.MembersH\x00R\amembers\x12H\n" +
 	"\x0esession_closed\x18\n" +
 	" \x01(\v2\x1f.teahouse.link.v1.SessionClosedH\x00R\rsessionClosedB\x06\n" +
-	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"D\n" +
+	"\x04bodyJ\x04\b\x01\x10\x02J\x04\b\x02\x10\x03J\x04\b\x04\x10\x05\"`\n" +
 	"\x04Ping\x12&\n" +
 	"\x0fflush_window_ns\x18\x01 \x01(\x12R\rflushWindowNs\x12\x14\n" +
-	"\x05level\x18\x02 \x01(\rR\x05level\"\xae\x03\n" +
+	"\x05level\x18\x02 \x01(\rR\x05level\x12\x1a\n" +
+	"\bstopping\x18\x03 \x01(\bR\bstopping\"\xae\x03\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x14\n" +

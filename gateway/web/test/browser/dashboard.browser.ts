@@ -24,6 +24,16 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   await shoot(page, `dashboard-killed-${named(look)}`);
   await node.getByRole("button", { name: "Start node-2" }).click();
   await page.getByText(/node-2 is back up \([\d.]+ m?s\)/).waitFor();
+  await page.getByText("node-2 restarted").waitFor();
+
+  // The map returns to its height after a narrower window.
+  const mapHeight = async (width: number) => {
+    await page.setViewportSize({ width, height: 900 });
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    return (await page.locator(".map").boundingBox())!.height;
+  };
+  const narrow = await mapHeight(720);
+  expect(await mapHeight(1440)).toBeLessThan(narrow);
 
   // The same by a command, which asks first; what was done to processes stands in the audit log.
   await page.keyboard.press(":");
