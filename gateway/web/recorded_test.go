@@ -54,8 +54,8 @@ type round struct {
 	hints  []string // by snapshot of a hand that is played: see hint
 }
 
-// newRound makes a table; without a game it plays mahjong.
-func newRound(t *testing.T, g game.Game, rules string, hands uint32, seed uint64, players ...uint64) *round {
+// newRound makes a table; without a game it plays mahjong. policy may change its settings, or be nil.
+func newRound(t *testing.T, g game.Game, rules string, hands uint32, seed uint64, policy func(*tablepb.Create), players ...uint64) *round {
 	t.Helper()
 	r := &round{t: t, rng: rand.New(rand.NewPCG(seed, 31)), now: 1000, new: map[string]struct{}{}}
 	var err error
@@ -76,10 +76,14 @@ func newRound(t *testing.T, g game.Game, rules string, hands uint32, seed uint64
 		r.people = append(r.people, game.PlayerID(p))
 		r.next[i] = 1
 	}
-	r.table, err = table.New(g, &tablepb.Create{Spec: spec, Timing: &tablepb.Timing{
+	create := &tablepb.Create{Spec: spec, Timing: &tablepb.Timing{
 		AttachMs: 10_000, IntermissionMs: 8000, AutoMs: 500, RetentionMs: 120_000, RecheckMs: 500, NonceMs: 1000,
 		Clock: &tablepb.Clock{ReserveMs: 20_000, Strength: uint32(game.Strong)},
-	}}, r.now)
+	}}
+	if policy != nil {
+		policy(create)
+	}
+	r.table, err = table.New(g, create, r.now)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,6 +96,9 @@ func (r *round) do(c *tablepb.Command) {
 	out := r.table.Apply(table.Entry{NowMS: r.now, Term: 1, Room: 100, Command: c})
 	if c.GetAttach() == nil && out.Reply != nil && out.Reply.Code != wirepb.Code_OK {
 		r.t.Fatalf("%v: %v %s", c, out.Reply.Code, out.Reply.Detail)
+	}
+	if len(r.table.Players()) == 0 { // an open table has no seats before its first deal
+		return
 	}
 	before := r.last
 	for _, e := range r.table.Events(0, r.last) {
@@ -423,7 +430,7 @@ func record(t *testing.T) (all []recording) {
 	} {
 		seen, rounds := map[string]struct{}{}, make([]*round, set.tries)
 		for seed := range rounds {
-			rounds[seed] = newRound(t, nil, set.rules, set.hands, uint64(seed), 11, 0, 13, 0)
+			rounds[seed] = newRound(t, nil, set.rules, set.hands, uint64(seed), nil, 11, 0, 13, 0)
 			rounds[seed].play()
 		}
 		for range set.most {
@@ -450,7 +457,7 @@ func record(t *testing.T) (all []recording) {
 		}
 		t.Logf("%s: %d things happen", set.name, len(seen))
 	}
-	r := newRound(t, gomoku.New(), "", 1, 1, 11, 0)
+	r := newRound(t, gomoku.New(), "", 1, 1, nil, 11, 0)
 	r.play()
 	return append(all, recording{"gomoku", r})
 }

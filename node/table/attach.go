@@ -190,10 +190,17 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 			v.Ready = append(v.Ready, s.ready)
 		}
 	}
-	if t.play == nil {
-		return v
+	if t.play != nil {
+		t.showHand(i, s, v)
 	}
-	if v.Game = t.play.View(i); t.Over() && t.Budgeted() && len(v.Game) > budget.View {
+	t.showFinished(s, v)
+	return v
+}
+
+// showHand adds the game's view, the open prompt and the turn.
+func (t *Table) showHand(i int, s *seat, v *wirepb.TableView) {
+	v.Game = t.play.View(i)
+	if t.Over() && t.Budgeted() && len(v.Game) > budget.View {
 		v.Game = nil // the result stands
 	}
 	t.limit("a view", len(v.Game), budget.View)
@@ -209,5 +216,4 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 	}
 	v.Turn = t.clock.Message(t.cmd.now)
 	t.showPrevious(i, v)
-	return v
 }

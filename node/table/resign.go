@@ -217,10 +217,14 @@ func (t *Table) attachReleased(i int, s *seat, a *tablepb.Attach) {
 		t.cmd.out.Reply.Code = wirepb.Code_RESUME_INVALID
 	}
 	if after > s.released || after < min(s.stream.dropped, s.released) {
-		push(wirepb.Push_SNAPSHOT, s.released, encode(&wirepb.TableView{
+		v := &wirepb.TableView{
 			Opened: t.opened, Seat: uint32(max(i, 0)), NextNumber: s.number + 1, Released: true, Release: t.whyReleased(s), Resigned: t.resignedSeats(),
 			Totals: make([]int64, len(t.seats)), AutoPlay: make([]bool, len(t.seats)), Seating: t.seating(i), Statuses: t.statuses(),
-		}))
+		}
+		if t.policy.FairResults {
+			v.Hand, v.Dealer, v.Totals = t.hand, uint32(t.dealer), t.totals()
+		}
+		push(wirepb.Push_SNAPSHOT, s.released, encode(v))
 		return
 	}
 	for n := after + 1; n <= s.released; n++ {

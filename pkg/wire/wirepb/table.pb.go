@@ -4097,6 +4097,7 @@ type TableView struct {
 	Release        *Released     `protobuf:"bytes,33,opt,name=release,proto3" json:"release,omitempty"`                                  // with released, at an open table
 	UnratedReason  string        `protobuf:"bytes,34,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"` // as in RoundEnded, like lost_on_time
 	LostOnTime     []uint32      `protobuf:"varint,35,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
+	Finished       *FinishedHand `protobuf:"bytes,36,opt,name=finished,proto3" json:"finished,omitempty"` // absent = the hand is being played or was voided, or the table is from below cluster level 14
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4376,6 +4377,66 @@ func (x *TableView) GetLostOnTime() []uint32 {
 	return nil
 }
 
+func (x *TableView) GetFinished() *FinishedHand {
+	if x != nil {
+		return x.Finished
+	}
+	return nil
+}
+
+// FinishedHand says that the hand of a TableView has been played to its end.
+type FinishedHand struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Ended         *HandEnded             `protobuf:"bytes,1,opt,name=ended,proto3" json:"ended,omitempty"`      // absent if the table no longer has the event; its game is absent if it does not fit the frame
+	Settled       bool                   `protobuf:"varint,2,opt,name=settled,proto3" json:"settled,omitempty"` // as after HandSettled
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FinishedHand) Reset() {
+	*x = FinishedHand{}
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FinishedHand) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FinishedHand) ProtoMessage() {}
+
+func (x *FinishedHand) ProtoReflect() protoreflect.Message {
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FinishedHand.ProtoReflect.Descriptor instead.
+func (*FinishedHand) Descriptor() ([]byte, []int) {
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
+}
+
+func (x *FinishedHand) GetEnded() *HandEnded {
+	if x != nil {
+		return x.Ended
+	}
+	return nil
+}
+
+func (x *FinishedHand) GetSettled() bool {
+	if x != nil {
+		return x.Settled
+	}
+	return false
+}
+
 type OpenPrompt struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // the value for MoveRequest.prompt
@@ -4386,7 +4447,7 @@ type OpenPrompt struct {
 
 func (x *OpenPrompt) Reset() {
 	*x = OpenPrompt{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4398,7 +4459,7 @@ func (x *OpenPrompt) String() string {
 func (*OpenPrompt) ProtoMessage() {}
 
 func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[46]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4411,7 +4472,7 @@ func (x *OpenPrompt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPrompt.ProtoReflect.Descriptor instead.
 func (*OpenPrompt) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{46}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *OpenPrompt) GetNumber() uint64 {
@@ -4439,7 +4500,7 @@ type PreviousHand struct {
 
 func (x *PreviousHand) Reset() {
 	*x = PreviousHand{}
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4451,7 +4512,7 @@ func (x *PreviousHand) String() string {
 func (*PreviousHand) ProtoMessage() {}
 
 func (x *PreviousHand) ProtoReflect() protoreflect.Message {
-	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[47]
+	mi := &file_pkg_wire_wirepb_table_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4464,7 +4525,7 @@ func (x *PreviousHand) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousHand.ProtoReflect.Descriptor instead.
 func (*PreviousHand) Descriptor() ([]byte, []int) {
-	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{47}
+	return file_pkg_wire_wirepb_table_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *PreviousHand) GetEnded() *HandEnded {
@@ -4786,7 +4847,7 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\x06ticket\x18\x02 \x01(\x04R\x06ticket\"8\n" +
 	"\bUnseated\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x04R\x05table\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xc3\t\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xfa\t\n" +
 	"\tTableView\x12+\n" +
 	"\x06opened\x18\x01 \x01(\v2\x13.teahouse.v1.OpenedR\x06opened\x12\x12\n" +
 	"\x04hand\x18\x02 \x01(\rR\x04hand\x12\x16\n" +
@@ -4828,7 +4889,11 @@ const file_pkg_wire_wirepb_table_proto_rawDesc = "" +
 	"\arelease\x18! \x01(\v2\x15.teahouse.v1.ReleasedR\arelease\x12%\n" +
 	"\x0eunrated_reason\x18\" \x01(\tR\runratedReason\x12 \n" +
 	"\flost_on_time\x18# \x03(\rR\n" +
-	"lostOnTime\"Q\n" +
+	"lostOnTime\x125\n" +
+	"\bfinished\x18$ \x01(\v2\x19.teahouse.v1.FinishedHandR\bfinished\"V\n" +
+	"\fFinishedHand\x12,\n" +
+	"\x05ended\x18\x01 \x01(\v2\x16.teahouse.v1.HandEndedR\x05ended\x12\x18\n" +
+	"\asettled\x18\x02 \x01(\bR\asettled\"Q\n" +
 	"\n" +
 	"OpenPrompt\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12+\n" +
@@ -4861,7 +4926,7 @@ func file_pkg_wire_wirepb_table_proto_rawDescGZIP() []byte {
 }
 
 var file_pkg_wire_wirepb_table_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
+var file_pkg_wire_wirepb_table_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
 var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(Out)(0),                    // 0: teahouse.v1.Out
 	(Ending)(0),                 // 1: teahouse.v1.Ending
@@ -4914,19 +4979,20 @@ var file_pkg_wire_wirepb_table_proto_goTypes = []any{
 	(*Released)(nil),            // 48: teahouse.v1.Released
 	(*Unseated)(nil),            // 49: teahouse.v1.Unseated
 	(*TableView)(nil),           // 50: teahouse.v1.TableView
-	(*OpenPrompt)(nil),          // 51: teahouse.v1.OpenPrompt
-	(*PreviousHand)(nil),        // 52: teahouse.v1.PreviousHand
-	(*Said)(nil),                // 53: teahouse.v1.Said
-	(*Room)(nil),                // 54: teahouse.v1.Room
-	(*Friend)(nil),              // 55: teahouse.v1.Friend
-	(*Invited)(nil),             // 56: teahouse.v1.Invited
-	(*News)(nil),                // 57: teahouse.v1.News
-	(*Screen)(nil),              // 58: teahouse.v1.Screen
-	(*Removed)(nil),             // 59: teahouse.v1.Removed
-	(*Moderated)(nil),           // 60: teahouse.v1.Moderated
-	(Code)(0),                   // 61: teahouse.v1.Code
-	(*ChatLine)(nil),            // 62: teahouse.v1.ChatLine
-	(*Person)(nil),              // 63: teahouse.v1.Person
+	(*FinishedHand)(nil),        // 51: teahouse.v1.FinishedHand
+	(*OpenPrompt)(nil),          // 52: teahouse.v1.OpenPrompt
+	(*PreviousHand)(nil),        // 53: teahouse.v1.PreviousHand
+	(*Said)(nil),                // 54: teahouse.v1.Said
+	(*Room)(nil),                // 55: teahouse.v1.Room
+	(*Friend)(nil),              // 56: teahouse.v1.Friend
+	(*Invited)(nil),             // 57: teahouse.v1.Invited
+	(*News)(nil),                // 58: teahouse.v1.News
+	(*Screen)(nil),              // 59: teahouse.v1.Screen
+	(*Removed)(nil),             // 60: teahouse.v1.Removed
+	(*Moderated)(nil),           // 61: teahouse.v1.Moderated
+	(Code)(0),                   // 62: teahouse.v1.Code
+	(*ChatLine)(nil),            // 63: teahouse.v1.ChatLine
+	(*Person)(nil),              // 64: teahouse.v1.Person
 }
 var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	20, // 0: teahouse.v1.Notice.matched:type_name -> teahouse.v1.Matched
@@ -4936,17 +5002,17 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	18, // 4: teahouse.v1.Notice.moving:type_name -> teahouse.v1.Moving
 	19, // 5: teahouse.v1.Notice.progress:type_name -> teahouse.v1.Progress
 	16, // 6: teahouse.v1.Notice.renewed:type_name -> teahouse.v1.Renewed
-	53, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
+	54, // 7: teahouse.v1.Notice.said:type_name -> teahouse.v1.Said
 	14, // 8: teahouse.v1.Notice.missed:type_name -> teahouse.v1.Missed
-	54, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
-	55, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
-	56, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
-	57, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
+	55, // 9: teahouse.v1.Notice.room:type_name -> teahouse.v1.Room
+	56, // 10: teahouse.v1.Notice.friend:type_name -> teahouse.v1.Friend
+	57, // 11: teahouse.v1.Notice.invited:type_name -> teahouse.v1.Invited
+	58, // 12: teahouse.v1.Notice.news:type_name -> teahouse.v1.News
 	15, // 13: teahouse.v1.Notice.maintenance:type_name -> teahouse.v1.Maintenance
 	12, // 14: teahouse.v1.Notice.watched:type_name -> teahouse.v1.Watched
-	58, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
-	59, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
-	60, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
+	59, // 15: teahouse.v1.Notice.screen:type_name -> teahouse.v1.Screen
+	60, // 16: teahouse.v1.Notice.removed:type_name -> teahouse.v1.Removed
+	61, // 17: teahouse.v1.Notice.moderated:type_name -> teahouse.v1.Moderated
 	6,  // 18: teahouse.v1.Notice.match_changed:type_name -> teahouse.v1.MatchChanged
 	9,  // 19: teahouse.v1.Notice.round_result:type_name -> teahouse.v1.RoundResult
 	10, // 20: teahouse.v1.Notice.rematch_offered:type_name -> teahouse.v1.RematchOffered
@@ -4954,19 +5020,19 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	7,  // 22: teahouse.v1.Notice.match_news:type_name -> teahouse.v1.MatchNews
 	11, // 23: teahouse.v1.Notice.rematch_declined:type_name -> teahouse.v1.RematchDeclined
 	2,  // 24: teahouse.v1.MatchChanged.kind:type_name -> teahouse.v1.MatchChanged.Kind
-	61, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
-	62, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
+	62, // 25: teahouse.v1.MatchChanged.code:type_name -> teahouse.v1.Code
+	63, // 26: teahouse.v1.MatchNews.said:type_name -> teahouse.v1.ChatLine
 	0,  // 27: teahouse.v1.MatchNews.out:type_name -> teahouse.v1.Out
 	3,  // 28: teahouse.v1.ChallengeChanged.kind:type_name -> teahouse.v1.ChallengeChanged.Kind
-	63, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
+	64, // 29: teahouse.v1.ChallengeChanged.by:type_name -> teahouse.v1.Person
 	26, // 30: teahouse.v1.RoundResult.seats:type_name -> teahouse.v1.SeatInfo
-	63, // 31: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
+	64, // 31: teahouse.v1.RematchOffered.by:type_name -> teahouse.v1.Person
 	13, // 32: teahouse.v1.Watched.items:type_name -> teahouse.v1.WatchedItem
-	62, // 33: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
+	63, // 33: teahouse.v1.Watched.said:type_name -> teahouse.v1.ChatLine
 	50, // 34: teahouse.v1.WatchedItem.view:type_name -> teahouse.v1.TableView
 	23, // 35: teahouse.v1.WatchedItem.event:type_name -> teahouse.v1.TableEvent
-	61, // 36: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
-	61, // 37: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
+	62, // 36: teahouse.v1.Unqueued.code:type_name -> teahouse.v1.Code
+	62, // 37: teahouse.v1.Detached.code:type_name -> teahouse.v1.Code
 	24, // 38: teahouse.v1.TableEvent.opened:type_name -> teahouse.v1.Opened
 	41, // 39: teahouse.v1.TableEvent.hand_started:type_name -> teahouse.v1.HandStarted
 	42, // 40: teahouse.v1.TableEvent.prompt:type_name -> teahouse.v1.Prompt
@@ -4993,12 +5059,12 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	29, // 61: teahouse.v1.Seating.bystanders:type_name -> teahouse.v1.Bystander
 	26, // 62: teahouse.v1.Bystander.info:type_name -> teahouse.v1.SeatInfo
 	37, // 63: teahouse.v1.Turn.clocks:type_name -> teahouse.v1.SeatClock
-	61, // 64: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
+	62, // 64: teahouse.v1.Delayed.code:type_name -> teahouse.v1.Code
 	4,  // 65: teahouse.v1.AutoPlayChanged.reason:type_name -> teahouse.v1.AutoPlayChanged.Reason
 	47, // 66: teahouse.v1.RoundEnded.revealed:type_name -> teahouse.v1.Revealed
 	1,  // 67: teahouse.v1.RoundEnded.ending:type_name -> teahouse.v1.Ending
 	24, // 68: teahouse.v1.TableView.opened:type_name -> teahouse.v1.Opened
-	51, // 69: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
+	52, // 69: teahouse.v1.TableView.prompt:type_name -> teahouse.v1.OpenPrompt
 	39, // 70: teahouse.v1.TableView.committed:type_name -> teahouse.v1.Committed
 	47, // 71: teahouse.v1.TableView.revealed:type_name -> teahouse.v1.Revealed
 	40, // 72: teahouse.v1.TableView.delayed:type_name -> teahouse.v1.Delayed
@@ -5007,15 +5073,17 @@ var file_pkg_wire_wirepb_table_proto_depIdxs = []int32{
 	28, // 75: teahouse.v1.TableView.seating:type_name -> teahouse.v1.Seating
 	30, // 76: teahouse.v1.TableView.statuses:type_name -> teahouse.v1.SeatStatus
 	31, // 77: teahouse.v1.TableView.draw_offer:type_name -> teahouse.v1.DrawOffer
-	52, // 78: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
+	53, // 78: teahouse.v1.TableView.previous:type_name -> teahouse.v1.PreviousHand
 	48, // 79: teahouse.v1.TableView.release:type_name -> teahouse.v1.Released
-	42, // 80: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
-	44, // 81: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
-	82, // [82:82] is the sub-list for method output_type
-	82, // [82:82] is the sub-list for method input_type
-	82, // [82:82] is the sub-list for extension type_name
-	82, // [82:82] is the sub-list for extension extendee
-	0,  // [0:82] is the sub-list for field type_name
+	51, // 80: teahouse.v1.TableView.finished:type_name -> teahouse.v1.FinishedHand
+	44, // 81: teahouse.v1.FinishedHand.ended:type_name -> teahouse.v1.HandEnded
+	42, // 82: teahouse.v1.OpenPrompt.prompt:type_name -> teahouse.v1.Prompt
+	44, // 83: teahouse.v1.PreviousHand.ended:type_name -> teahouse.v1.HandEnded
+	84, // [84:84] is the sub-list for method output_type
+	84, // [84:84] is the sub-list for method input_type
+	84, // [84:84] is the sub-list for extension type_name
+	84, // [84:84] is the sub-list for extension extendee
+	0,  // [0:84] is the sub-list for field type_name
 }
 
 func init() { file_pkg_wire_wirepb_table_proto_init() }
@@ -5092,7 +5160,7 @@ func file_pkg_wire_wirepb_table_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_pkg_wire_wirepb_table_proto_rawDesc), len(file_pkg_wire_wirepb_table_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   48,
+			NumMessages:   49,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
