@@ -46,11 +46,12 @@ export interface TableState {
   places?: number[]; // final, by seat, 1 = best; absent = the totals decide
   lastDiscard?: Discarded; // newest tile in any river that nobody has taken
   log: LogLine[]; // of this hand and the one before, oldest first; at most 400
+  gapAfter?: number; // a snapshot has replaced events of this hand: the id of the last log line before it, or 0
 
   question?: Question; // open to this seat
   turn?: Turn; // whom the table openly waits for; it may be this seat
   drawOffer?: number[]; // the seats that have agreed to the open offer, starting with the one that has made it
-  results: HandResult[]; // of the last 16 hands, as far as this client was there; the last one is the newest
+  results: HandResult[]; // of the last 16 hands, as far as events or snapshots have reported them; the last one is the newest
   previous?: PreviousHand; // in a correspondence match: how the last hand ended, until the seat has moved in this one
 
   committed?: Committed; // to the next hand, or the one that is being played
@@ -65,6 +66,7 @@ export interface TableState {
   ended: boolean; // the round is over
   voided: boolean; // it was broken off: the unfinished hand does not count
   aborted?: boolean; // with voided: a player has aborted it, or has never moved
+  unfinished?: boolean; // with voided: the last hand is not known to have been played to its end
   drawn?: boolean; // the hand that has just ended, or the last of the round, was drawn by agreement
   reason?: string; // why it was voided, if the server says
   ending?: Ending; // why the round ended, if the server says
@@ -151,6 +153,7 @@ export interface HandResult {
   totals: number[]; // of the round, with it
   mahjong?: Summary;
   settled: boolean; // it is in the database for good
+  stale?: boolean; // settled is from before a snapshot that has not updated it
   drawn?: boolean; // by agreement
   seats?: Seat[]; // at an open table: the players of this hand, to whom scores and totals refer
 }

@@ -15,7 +15,7 @@ function comparable(t: TableState, now: number): Partial<TableState> {
   const question = t.question && { ...t.question, askedAt: 0 };
   const turn = t.turn && { ...t.turn, since: 0, clocks: t.turn.clocks?.map((clock) => ({ ...clock, ...timeLeft(clock, now), at: now })) };
   const committed = t.committed && { ...t.committed, dealBy: 0 };
-  return { ...t, log: [], results: [], deals: [], lastDiscard: open, seats, question, turn, committed };
+  return { ...t, log: [], gapAfter: 0, results: [], deals: [], lastDiscard: open, seats, question, turn, committed };
 }
 
 test("after each step the state by events is that of a snapshot", () => {

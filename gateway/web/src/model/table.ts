@@ -152,7 +152,7 @@ function handStarted(t: TableState, hand: number, dealer: number): TableState {
   const previous = t.match && last?.hand === hand - 1 ? { ...last, view: t.view, gomoku: t.gomoku } : undefined;
   if (t.chairs) t = dealt(t, hand, () => ({ seat: t.seat }));
   return {
-    ...t, hand, dealer, between: false, delayed: undefined, question: undefined, lastDiscard: undefined, drawn: undefined, previous,
+    ...t, hand, dealer, between: false, delayed: undefined, question: undefined, lastDiscard: undefined, drawn: undefined, previous, gapAfter: undefined,
     mahjong: undefined, gomoku: undefined, seats: t.seats.map((s) => ({ ...s, ready: false, score: 0 })), log: t.log.filter((l) => l.hand >= hand - 1),
   };
 }
@@ -285,7 +285,7 @@ function roundEnded(t: TableState, r: RoundEnded, when: When): TableState {
   const totals = r.totals.map(Number);
   t = {
     ...t, ended: true, voided: r.voided, ...(r.reason && { reason: r.reason }), between: true, revealed: r.revealed, question: undefined, turn: undefined, delayed: undefined,
-    drawOffer: undefined, drawn: undefined, previous: undefined, ...outcome(t, r, r.view),
+    drawOffer: undefined, drawn: undefined, previous: undefined, ...outcome(t, r, r.view), ...(r.voided && !t.between && { unfinished: true }),
     seats: t.seats.map((s, i) => ({ ...s, total: totals[i] ?? s.total, score: 0 })),
   };
   return logged(t, when, { kind: "ended", totals, voided: r.voided });
@@ -370,7 +370,24 @@ function said(e: mj.Event): Happening {
   return { kind: "unknown", event: e };
 }
 
-/** Begins anew from a view of the table. What only who was there can know is kept. */
+/** The results after a snapshot: those that were known before, and the one that it reports. */
+function resultsShown(t: TableState, known: HandResult[], { finished, roundEnded }: TableView): HandResult[] {
+  const isOver = (r: HandResult): boolean => r.hand < t.hand || (r.hand === t.hand && t.between); // a restore can undo a result
+  const results = known.filter(isOver).map((r) => (r.settled ? r : { ...r, settled: roundEnded, stale: !roundEnded }));
+  if (!finished?.ended) return results;
+  const last = { ...resultOf(t, finished.ended), settled: finished.settled };
+  return [...results.filter((r) => r.hand !== last.hand), last].slice(-keptHands);
+}
+
+/** The log after a snapshot. Its lines name seats, so they are dropped if an open table has renumbered those. */
+function logShown(t: TableState, old: TableState): Pick<TableState, "log" | "gapAfter"> {
+  const sameSeats = old.seats.every((s, i) => s.player === t.seats[i]?.player);
+  const log = sameSeats ? old.log : [];
+  const missedNothing = t.hand === 0 || (old.hand === t.hand && old.between);
+  return { log, gapAfter: missedNothing ? old.gapAfter : (log.at(-1)?.id ?? 0) };
+}
+
+/** Replaces the state with a snapshot. It keeps what only events report, such as the log and earlier results. */
 export function shown(t: TableState, v: TableView, when: When): TableState {
   if (!v.opened) throw new mahjong.Nonsense("a view of no table");
   const old = t;
@@ -378,7 +395,7 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
   if (v.seating) t = withSeating(t, v.seating);
   t = v.statuses.reduce(withStatus, t);
   t = {
-    ...t, hand: v.hand, dealer: v.dealer, log: old.log, results: old.results, waiting: old.waiting, moving: old.moving,
+    ...t, hand: v.hand, dealer: v.dealer, waiting: old.waiting, moving: old.moving,
     ...(v.paused && { paused: true }), ...(v.restoredUnixMs > 0n && { restoredAt: Number(v.restoredUnixMs) }),
     drawOffer: agreed(v.drawOffer), previous: v.previous && previousOf(t, v.previous), ...(old.places && { places: old.places }), ...outcome(t, v, v.finalView),
     deals: old.deals.map((d) => (d.events ? { ...d, gap: true } : d)),
@@ -394,20 +411,22 @@ export function shown(t: TableState, v: TableView, when: When): TableState {
     t.committed = { hand, commitment, dealBy: when.at + waitMs };
     if (hand > v.hand) t = dealt(t, hand, (d) => (d.commitment ? {} : { commitment })); // else it was told after the deal, for all one knows
   }
+  // A hand that the table has cut short, as for a draw by agreement, does not show its end in the game's view.
+  t.between = v.hand === 0 || v.roundEnded || v.finished !== undefined || (v.committed?.hand ?? 0) > v.hand;
   if (v.game.length > 0 && t.game === "mahjong") {
     t.mahjong = fromBinary(mj.ViewSchema, v.game);
-    t.between = t.mahjong.phase === mj.View_Phase.END;
+    t.between ||= t.mahjong.phase === mj.View_Phase.END;
     t.lastDiscard = newest(t.mahjong);
     t = scored(t);
   } else if (v.game.length > 0 && t.game === "gomoku") {
     t.gomoku = fromBinary(five.ViewSchema, v.game);
-    t.between = t.gomoku.over !== undefined;
+    t.between ||= t.gomoku.over !== undefined;
   } else if (v.game.length > 0 && t.json) {
     t.view = parse(v.game);
-    t.between = v.roundEnded || (v.committed?.hand ?? 0) > v.hand;
-  } else {
-    t.between = v.hand === 0 || v.roundEnded;
   }
+  t = { ...t, ...logShown(t, old), results: resultsShown(t, old.results, v) };
+  const isComplete = v.hand === 0 || v.finished !== undefined || t.results.at(-1)?.hand === v.hand;
+  if (v.voided && !isComplete) t.unfinished = true;
   if (v.prompt?.prompt) t.question = asked(t, v.prompt.number, v.prompt.prompt, when.at);
   if (v.turn) t.turn = waitsFor(v.turn, when.at);
   return t;

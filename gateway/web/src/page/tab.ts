@@ -40,7 +40,9 @@ export function browserTab(gateway: string, needsSession: () => boolean = () => 
       try {
         const [heir, at] = sessionStorage.getItem(name)?.split(" ") ?? [];
         sessionStorage.removeItem(name);
-        return heir === player && Number(at) > performance.timeOrigin - RELOAD_MS;
+        const now = Date.now();
+        const navigated = now - performance.now(); // Firefox's performance.timeOrigin can lag after a sleep
+        return heir === player && Number(at) > navigated - RELOAD_MS && Number(at) <= now + RELOAD_MS;
       } catch {
         return false;
       }

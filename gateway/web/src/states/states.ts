@@ -359,6 +359,7 @@ const ended: Partial<TableState> = {
       totals: [15, -41, 22, 4],
       settled: true,
       mahjong: create(SummarySchema, {
+        end: {},
         items: [
           { why: Item_Why.AN_GANG, from: 0, to: 2, points: 2n, event: 20 },
           { why: Item_Why.AN_GANG, from: 1, to: 2, points: 2n, event: 20 },
@@ -496,6 +497,7 @@ export const states: Record<string, () => ClientState> = {
     return { ...state, table: { ...state.table!, seats: people } };
   },
   over: () => table(over(End_Reason.WALL_EMPTY), ended),
+  "over-missed": () => table(over(End_Reason.WALL_EMPTY), { ...ended, results: [], gapAfter: 0 }),
   round: () =>
     table(over(End_Reason.WALL_EMPTY), {
       ...ended,
@@ -510,6 +512,12 @@ export const states: Record<string, () => ClientState> = {
   cards: () => cards(),
   "cards-auto": () => onAuto(cards()),
   "gomoku-auto": () => onAuto(states.gomoku!()),
+  "gomoku-resigned": () => {
+    const state = states.gomoku!();
+    const seats = state.table!.seats.map((s) => ({ ...s, resigned: s.seat === 1, autoPlay: s.seat === 1 }));
+    const end = { hand: 2, hands: 4, ended: true, released: true, between: true, ending: "resignation", turn: undefined, question: undefined } as const;
+    return { ...state, table: { ...state.table!, ...end, seats } };
+  },
   flagged: () =>
     cards({ ended: true, released: true, between: true, turn: undefined, question: undefined, ending: "timeout", places: [2, 1, 2, 1], finalView: { tricks: [3, 2] } }),
   day,

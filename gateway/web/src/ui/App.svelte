@@ -211,7 +211,7 @@ import { offers } from "./lobby/offers";
   {:else if inMatch}
     {#key route.at.of}<Later part={() => import("./matches/Match.svelte")} props={{ client, of: route.at.of }} />{/key}
   {:else if page === "table" && bound !== 0n && !seat}
-    <Notice title={t("found")} says={t("loading")} does={t("reload")} act={() => location.reload()} />
+    <Notice loading title={t("found")} says={t("loading")} does={t("reload")} act={() => location.reload()} />
   {:else if page === "table" && seat}
     <Later part={table} props={{ client }} />
   {:else}

@@ -10,8 +10,18 @@
     does?: string;
     act?: () => void;
     lobby?: boolean; // also link to the lobby
+    loading?: boolean; // nothing has failed, so the action is offered only after a long wait
   }
-  let { title, says, does, act, lobby = true }: Props = $props();
+  let { title, says, does, act, lobby = true, loading = false }: Props = $props();
+
+  const patienceMs = 10_000;
+  let overdue = $state(false);
+  $effect(() => {
+    if (!loading) return;
+    const timer = setTimeout(() => (overdue = true), patienceMs);
+    return () => clearTimeout(timer);
+  });
+  const offered = $derived(!loading || overdue);
 </script>
 
 <main class="notice">
@@ -19,7 +29,7 @@
     <span><Icon name="tea" size={40} /></span>
     <h1>{title}</h1>
     <p class="quiet">{says}</p>
-    {#if act}<button class="button accent" onclick={act}>{does}</button>{/if}
+    {#if act && offered}<button class="button" class:accent={!loading} onclick={act}>{does}</button>{/if}
     {#if lobby}<a class="button" href={address("lobby")}>{t("toLobby")}</a>{/if}
   </div>
 </main>

@@ -133,12 +133,14 @@ test.for(["1366x768", "1920x1080", "360x640"])("the gomoku table has all its lin
     const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (c) => c.charCodeAt(0))]));
     const canvas = new OffscreenCanvas(image.width, image.height).getContext("2d")!;
     canvas.drawImage(image, 0, 0);
-    const cell = image.width / 15.6;
-    const [margin, between, length] = [0.5 * cell, 14.3 * cell, 14.6 * cell]; // no stone lies between the last two lines
+    const cell = image.width / 16;
+    const [margin, between, length] = [1.1 * cell, 14.8 * cell, 14.5 * cell]; // no stone lies between the last two lines
     const crossed = ({ data }: ImageData) => data.filter((red, i) => i % 4 === 0 && red < 150 && data[i - 4]! >= 150).length;
     return [crossed(canvas.getImageData(margin, between, length, 1)), crossed(canvas.getImageData(between, margin, 1, length))];
   }, board);
   expect(lines).toEqual([15, 15]);
+  expect((await page.locator(".board text").allTextContents()).join("")).toMatch(/^A1B2.*O15$/);
+  expect(await page.locator("[data-point='16']").getAttribute("aria-label")).toBe("B2");
 
   const change = (fields: string) => page.evaluate(`client.set((s) => ({ ...s, table: { ...s.table, ${fields} } }))`);
   await change(`chairs: 2, question: undefined, gomoku: { ...s.table.gomoku, turn: 1 }, seats: s.table.seats.map((seat) => ({ ...seat, name: "W".repeat(32) }))`);
@@ -159,6 +161,29 @@ test.for(["gomoku-auto", "cards-auto"])("%s offers to stop auto-play", async (st
   await page.getByText("Auto-play is on").waitFor();
   await page.getByRole("button", { name: "Stop auto-play" }).tap();
   expect(await page.evaluate("window.client.asked")).toContainEqual(["autoPlay", false]);
+  await page.context().close();
+});
+
+test("a table says what Resign gives up, and what it does not know; Reload waits for a slow table", async ({ expect }) => {
+  const { page } = await open(browser, { size: "1440x900", theme: "night", language: "en" });
+  await page.goto(`${base}?state=solo`);
+  await page.click("[data-call=quit]");
+  await page.getByText("Resign this game?").waitFor();
+  await page.evaluate("client.set((s) => ({ ...s, table: { ...s.table, hands: 3 } }))");
+  await page.getByText("Resign the whole round?").waitFor();
+
+  await page.goto(`${base}?state=over-missed`);
+  await page.getByText("The payments are in the replay").first().waitFor();
+  expect(await page.locator("body").innerText()).not.toMatch(/No points won|Saving result|No moves yet/);
+
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.goto(`${base}?state=lobby`);
+  await page.evaluate("client.set((s) => ({ ...s, bound: 5n }))");
+  await page.getByText("Loading…").waitFor();
+  expect(await page.getByRole("button", { name: "Reload" }).count()).toBe(0);
+  await page.clock.runFor(10_000);
+  expect(await page.getByRole("button", { name: "Reload" }).getAttribute("class")).not.toContain("accent");
   await page.context().close();
 });
 

@@ -93,7 +93,7 @@
         <Choice label={common("game")} options={ratedOffers.map((o, value) => ({ value, label: `${nameOf(o.mode.name)} · ${matches("perMove", { time: exact(o.queue.turnMs) })}` }))} bind:value={picked} />
         {@render seats(offer.mode.game, offer.mode)}
         {#if offer.queue.hands.length > 1}
-          <Choice label={common("hands")} options={offer.queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => wish.hands, (n) => (hands = n)} />
+          <Choice label={common("hands", {}, offer.mode.game)} options={offer.queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => wish.hands, (n) => (hands = n)} />
         {/if}
         <button class="button accent">{t("send")}</button>
       </form>

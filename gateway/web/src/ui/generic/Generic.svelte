@@ -141,7 +141,7 @@
           {:else if own?.resigned}
             <button class="button accent" disabled={!table.released} onclick={() => void client.leave()}>{common(table.match ? "toMatches" : "toLobby")}</button>
           {:else if resigning}
-            <p>{common("resignSure")}</p>
+            <p>{common(table.hands === 1 ? "resignSure" : "resignRoundSure")}</p>
             <button class="button small" onclick={() => (resigning = false)}>{common("keepPlaying")}</button>
             <button class="button small accent" data-call="resign" onclick={() => void client.resign().then(() => (resigning = false))}>{common("resign")}</button>
           {:else if own && !own.finished && !table.released}

@@ -34,7 +34,7 @@
             <li data-seat={sitter.seat}>
               <!-- An id and not an ordinal: the game's views and moves count seats from 0. -->
               <p>{t("seat", { n: sitter.seat })}{#if clock}<SeatTime {clock} />{/if}</p>
-              <Plate sitter={table.seats[sitter.seat]?.resigned ? { ...sitter, state: t("resigned") } : sitter} small={shape() !== "wide"} turn={table.turn?.seats.includes(sitter.seat) && !answered(sitter.seat)} />
+              <Plate {sitter} small={shape() !== "wide"} turn={table.turn?.seats.includes(sitter.seat) && !answered(sitter.seat)} />
             </li>
           {/each}
         </ol>

@@ -100,8 +100,8 @@
   {/if}
   {#if previous || others.length > 0}
     <section class="bar" aria-label={t("next")}>
-      <span role="status">{others.length > 0 ? t("moreTurns", { n: others.length }) : t("handEnded", { hand: previous?.hand ?? 0 })}</span>
-      {#if previous}<button class="button small" data-does="previous" onclick={() => (recalls = true)}>{common("hand", { n: previous.hand })}</button>{/if}
+      <span role="status">{others.length > 0 ? t("moreTurns", { n: others.length }) : t("handEnded", { hand: previous?.hand ?? 0 }, table?.game)}</span>
+      {#if previous}<button class="button small" data-does="previous" onclick={() => (recalls = true)}>{common("hand", { n: previous.hand }, table?.game)}</button>{/if}
       {#if others[0]}<a class="button small accent" data-does="nextMatch" href={address("matches", String(others[0].id))}>{t("next")}</a>{/if}
     </section>
   {/if}

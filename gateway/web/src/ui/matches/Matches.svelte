@@ -139,11 +139,11 @@
       <h2>{t("searching")}</h2>
       <p class="quiet" role="status">{t("searchingSays")}</p>
       <ul>
-        {#each tickets as { ticket, mode, hands, waitedMs } (ticket)}
+        {#each tickets as { ticket, mode, game, hands, waitedMs } (ticket)}
           <li class="ticket">
             <p>
               <b><bdi>{nameOf(mode)}</bdi></b>
-              <small class="quiet">{[t("hands", { n: hands }), waitedMs >= 60_000 && t("waited", { time: roughly(waitedMs) })].filter(Boolean).join(" · ")}</small>
+              <small class="quiet">{[t("hands", { n: hands }, game), waitedMs >= 60_000 && t("waited", { time: roughly(waitedMs) })].filter(Boolean).join(" · ")}</small>
             </p>
             <button class="button small" aria-label={t("cancelOf", { game: nameOf(mode) })} onclick={() => does(() => client.cancelMatch(ticket))}>{common("cancel")}</button>
           </li>

@@ -16,11 +16,11 @@
   const people = $derived(sitters(table));
 </script>
 
-<Dialog title={t("handEnded", { hand: previous.hand })} {close}>
+<Dialog title={t("handEnded", { hand: previous.hand }, table.game)} {close}>
   <div class="previous" data-previous>
     {#if previous.drawn}<p>{seats("drawn")}</p>{/if}
     <table>
-      <thead><tr><th>{common("person")}</th><th>{common("hand", { n: previous.hand })}</th><th>{common("score")}</th></tr></thead>
+      <thead><tr><th>{common("person")}</th><th>{common("hand", { n: previous.hand }, table.game)}</th><th>{common("score")}</th></tr></thead>
       <tbody>
         {#each people as { seat, name } (seat)}
           {@const score = previous.scores[seat] ?? 0}

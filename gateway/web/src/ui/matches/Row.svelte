@@ -28,7 +28,7 @@
     if (match.state !== Match_State.OPEN) return [t("unreachable")];
     const awaited = match.yourTurn ? "" : names(match, match.turn);
     const counted = match.hands > 1 && match.hands < openEndedHands && match.hand > 0;
-    return [awaited && t("waitsFor", { names: awaited }), counted && t("handOf", { hand: match.hand, hands: match.hands })];
+    return [awaited && t("waitsFor", { names: awaited }), counted && t("handOf", { hand: match.hand, hands: match.hands }, match.game)];
   });
   const facts = $derived([scoreOf(match), ratingsOf(match), match.game && !isFinished(match) && common(match.rated ? "rated" : "unrated")].filter(Boolean).join(" · "));
 

@@ -30,7 +30,7 @@
     <span class="quiet">{[common(queue.rated ? "rated" : "unrated"), t("perMove", { time: exact(queue.turnMs) }), mode.waiting > 0 && common("waitingPeople", { n: mode.waiting })].filter(Boolean).join(" · ")}</span>
   </p>
   {#if queue.hands.length > 1}
-    <Choice label={common("hands")} options={queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => hands, (n) => (chosen = n)} />
+    <Choice label={common("hands", {}, mode.game)} options={queue.hands.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }))} bind:value={() => hands, (n) => (chosen = n)} />
   {/if}
   <!-- It is not disabled, because it would lose the keyboard's focus. -->
   <button class="button" class:accent={!waiting} aria-disabled={waiting} aria-describedby={id} onclick={() => waiting || join({ queue: queue.name, mode: mode.name, hands })}>

@@ -46,7 +46,7 @@
       <tr>
         <td>{moment(Number(line.finishedUnixMs))}</td>
         <td>
-          {played(line)}{isOpen(line) ? ` · ${seats("openTable")}` : ""}{line.hand ? ` · ${common("hand", { n: line.hand })}` : ""}
+          {played(line)}{isOpen(line) ? ` · ${seats("openTable")}` : ""}{line.hand ? ` · ${common("hand", { n: line.hand }, line.game)}` : ""}
           {#if line.opponents?.length}
             <span data-opponents>
               {t("against")}

@@ -24,7 +24,7 @@
       min="0"
       max={last}
       value={play.at}
-      aria-label={t("hand")}
+      aria-label={t("timeline")}
       aria-valuetext="{t('move', { n: play.at + 1, of: last + 1 })}. {says}"
       oninput={(e) => play.go(e.currentTarget.valueAsNumber)}
     />

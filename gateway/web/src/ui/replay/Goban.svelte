@@ -1,6 +1,7 @@
 <!-- A board of gomoku that is only looked at. -->
 <script lang="ts">
   import type { View } from "../../proto/gomoku";
+  import Grid from "../table/Grid.svelte";
   import Plate from "../table/Plate.svelte";
   import type { Sitter } from "../table/seat";
   import { shape } from "../table/shape.svelte";
@@ -16,9 +17,9 @@
   <div class="people">
     {#each people as sitter (sitter.seat)}<Plate {sitter} small={shape() !== "wide"} turn={view.turn === sitter.seat} />{/each}
   </div>
-  <svg viewBox="-1 -1 {size + 1} {size + 1}" role="img" aria-label={t("board")}>
-    <rect x="-0.8" y="-0.8" width={size + 0.6} height={size + 0.6} rx="0.3" />
-    {#each { length: size } as _, i (i)}<path d="M0 {i}H{size - 1}M{i} 0V{size - 1}" />{/each}
+  <svg viewBox="-1.5 -1.5 {size + 1.4} {size + 1.4}" role="img" aria-label={t("board")}>
+    <rect x="-1.3" y="-1.3" width={size + 1} height={size + 1} rx="0.3" />
+    <Grid {size} />
     {#each view.stones as { x, y }, i (i)}<circle class:white={i % 2 === 1} cx={x} cy={y} r="0.44" />{/each}
     {#if last}<circle class="last" cx={last.x} cy={last.y} r="0.16" />{/if}
     {#each won as { x, y }, i (i)}<circle class="line" cx={x} cy={y} r="0.44" />{/each}
@@ -46,11 +47,6 @@
   }
   rect {
     fill: #d3a665;
-  }
-  path {
-    fill: none;
-    stroke: #5b4220;
-    stroke-width: 0.04;
   }
   circle {
     fill: #1b2126;

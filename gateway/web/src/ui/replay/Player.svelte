@@ -120,7 +120,7 @@
     <a class="icon" href={address("lobby")} aria-label={t("back")} onclick={(e) => (e.preventDefault(), leave())}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
     </a>
-    <h1>{playedAt(now.seats[0]!)} · {hand.opened!.openEnded ? handName(hand.hand, hand.opened!) : t("handOf", { hand: hand.hand, hands: hand.opened!.hands })}</h1>
+    <h1>{playedAt(now.seats[0]!)} · {hand.opened!.openEnded ? handName(hand.hand, hand.opened!) : t("handOf", { hand: hand.hand, hands: hand.opened!.hands }, hand.opened!.game)}</h1>
     <p>{uploaded(hand.table) ? t("uploaded") : t("table", { id: tableName(hand.table) })}</p>
     {#if hand.partial}<span class="together" data-partial>{t("ownSeat")}</span>{/if}
     {#if together}
@@ -181,7 +181,7 @@
         {t("file")}
         {#each keep as [kind, save] (kind)}<button class="button small" onclick={() => save().catch((err) => toast(explain(err)))}>{kind}</button>{/each}
       </p>
-      <p class="keys">{t(mahjong ? "keys" : "basicKeys")}</p>
+      <p class="keys">{t(mahjong ? "keys" : "basicKeys", {}, hand.opened!.game)}</p>
     </aside>
   {/if}
 </div>

@@ -2,7 +2,7 @@ import type { Moment } from "../../model/replay";
 import { gomokuResult } from "../table/result";
 import { sitters, type Sitter } from "../table/seat";
 import { told as logged } from "../table/told";
-import { tileName } from "../table/words";
+import { pointName, tileName } from "../table/words";
 import { t } from "./words";
 
 /** told says what has just happened, whoever could know it then. */
@@ -24,7 +24,7 @@ export function told({ line, by }: Moment, people: readonly Sitter[], stake: num
       return { text: t("over") };
     case "gomoku": {
       const { body } = what.event;
-      if (body.case === "placed" && body.value.point) return { text: t("stone", { name, x: body.value.point.x + 1, y: body.value.point.y + 1 }) };
+      if (body.case === "placed" && body.value.point) return { text: t("stone", { name, point: pointName(body.value.point) }) };
       return { text: body.case === "over" ? gomokuResult(body.value, people) : t("begun") };
     }
   }

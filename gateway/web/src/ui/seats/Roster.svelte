@@ -31,7 +31,7 @@
   {#each all as member (member.player)}
     <li>
       <Avatar name={playerName(member.name)} id={member.player} size={32} />
-      <p><b><Name {client} player={member.player} name={member.name} /></b> <small class="quiet">{t(member.part)}</small></p>
+      <p><b><Name {client} player={member.player} name={member.name} /></b> <small class="quiet">{t(member.part, {}, table.game)}</small></p>
       <b>{count(member.total, !table.scoring)}</b>
     </li>
   {/each}

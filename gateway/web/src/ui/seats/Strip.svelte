@@ -51,9 +51,9 @@
     </div>
   </Dialog>
 {:else if dialog === "leave"}
-  <Dialog title={t("leaveSure")} close={() => (dialog = undefined)}>
+  <Dialog title={t("leaveSure", {}, table.game)} close={() => (dialog = undefined)}>
     <!-- Only a JSON game can react to a departure, and the table does not say whether it does. -->
-    <p>{t(table.json ? "leaveByRulesSays" : "leaveSays")}</p>
+    <p>{t(table.json ? "leaveByRulesSays" : "leaveSays", {}, table.game)}</p>
     <div class="choices">
       <button class="button" onclick={() => (dialog = undefined)}>{t("stay")}</button>
       <button class="button accent" data-call="leaveNow" onclick={leave}>{t("leave")}</button>

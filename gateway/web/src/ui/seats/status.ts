@@ -13,16 +13,17 @@ export function seatStatus(table: TableState, player: bigint): string {
   if (!table.chairs) return own?.finished ? t("youFinished") : "";
   if (own?.finished) return t("youBust");
   if (table.released) return t(unseated[table.unseated ?? ""] ?? "youLeft");
-  if (sitsOut(table, player)) return t(own && !table.between ? "youWillSitOut" : "youSitOut");
+  if (sitsOut(table, player)) return t(own && !table.between ? "youWillSitOut" : "youSitOut", {}, table.game);
   if (table.tooFew) return t(table.moveOffered ? "moveOffered" : "tooFew");
-  return own ? "" : t("youJoin");
+  return own ? "" : t("youJoin", {}, table.game);
 }
 
 /** The open draw offer, or its refusal if nothing has happened since; "" = neither. */
 export function drawStatus(table: TableState): string {
   const nameOf = (seat: number | undefined): string => playerName(table.seats[seat ?? -1]?.name);
   if (table.drawOffer) return table.drawOffer.includes(table.seat) ? t("youOffered") : t("drawOffered", { name: nameOf(table.drawOffer[0]) });
-  const last = table.log.at(-1)?.what;
+  const line = table.log.at(-1);
+  const last = line?.id === table.gapAfter ? undefined : line?.what;
   const declined = last?.kind === "draw-declined" && last.seat !== table.seat && !table.between;
   const offer = table.log.findLast(({ what }) => what.kind === "draw-offered")?.what;
   return declined && offer?.kind === "draw-offered" && offer.seat === table.seat ? t("drawDeclined", { name: nameOf(last.seat) }) : "";

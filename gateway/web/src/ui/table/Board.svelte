@@ -9,6 +9,7 @@
   import Ask from "./Ask.svelte";
   import { confirms } from "./confirm";
   import { exitOf } from "./exit";
+  import Grid from "./Grid.svelte";
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
@@ -19,7 +20,7 @@
   import { shape } from "./shape.svelte";
   import { Sounds } from "./sound";
   import { deadlines, ticks } from "./ticks.svelte";
-  import { t } from "./words";
+  import { pointName, t } from "./words";
 
   let { client, state: told, mute, talk }: { client: Client; state: ClientState; mute: () => void; talk: () => void } = $props();
 
@@ -62,6 +63,7 @@
     if (prompt !== undefined) opened = Date.now();
     chosen = undefined;
   });
+  const coordinates = (point: number) => ({ x: point % size, y: Math.floor(point / size) });
   function place(point: number) {
     if (!question || stones.has(point) || Date.now() - opened < 250) return;
     if ((coarse.matches || confirms(table)) && chosen !== point) {
@@ -70,7 +72,7 @@
       chosen = point;
       return;
     }
-    void client.place({ x: point % size, y: Math.floor(point / size) });
+    void client.place(coordinates(point));
   }
   function key(e: KeyboardEvent) {
     const [dx, dy] = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[e.key] ?? [0, 0];
@@ -123,7 +125,7 @@
 <div class="table {shape()}">
   <Header {table} ping={told.connection.ping} {mute} {talk} />
   <main>
-    <div class="side">
+    <div class="side" class:timed={!table.untimed}>
       {#each people as sitter (sitter.seat)}
         {@const time = table.turn?.clocks?.[sitter.seat]}
         <div class="who">
@@ -139,20 +141,22 @@
           <Ask title={table.aborted ? seats("aborted") : result || t("roundOver")} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
           </Ask>
+        {:else if table.seats[own]?.resigned}
+          <Ask title={t("hasResigned")} now={clock.now} calm />
         {:else if table.seats[own]?.autoPlay}
           <Ask title={t("autoOn")} says={result || t("autoOnSays")} now={clock.now}>
             <button class="button accent" data-call="back" onclick={() => void client.autoPlay(false)}>{t("back")}</button>
           </Ask>
         {:else if table.between && view}
-          <Ask title={result || t(awaitsDeal(table))} now={clock.now} calm>
+          <Ask title={result || t(awaitsDeal(table), {}, table.game)} now={clock.now} calm>
             <button class="button accent" data-call="next" disabled={own < 0 || table.tooFew || table.seats[own]?.ready} onclick={() => void client.ready()}>
-              {t("nextHand")}
+              {t("nextHand", {}, table.game)}
             </button>
           </Ask>
         {:else if table.paused || table.waiting || table.moving}
           <Ask title={t(table.paused ? "paused" : "noLeader")} now={clock.now} calm />
         {:else if !view}
-          <Ask title={t(awaitsDeal(table))} now={clock.now} calm />
+          <Ask title={t(awaitsDeal(table), {}, table.game)} now={clock.now} calm />
         {:else if conceded === table.hand}
           <Ask title={t("resignsNext")} says={t("resignsNextSays")} now={clock.now}>
             <button class="button" data-does="keepPlaying" onclick={() => (conceded = undefined)}>{t("keepPlaying")}</button>
@@ -163,7 +167,7 @@
             <button class="button accent" data-call="resign" onclick={giveUp}>{t("resign")}</button>
           </Ask>
         {:else if question && chosen !== undefined}
-          <Ask title={t("confirmStone")} says={t("confirmStoneSays")} {question} now={clock.now}>
+          <Ask title={t("confirmStone", { point: pointName(coordinates(chosen)) })} says={t("confirmStoneSays")} {question} now={clock.now}>
             <button class="button" onclick={() => (chosen = undefined)}>{common("cancel")}</button>
             <button class="button accent" data-call="confirm" onclick={() => place(chosen!)}>{t("confirmMove")}</button>
           </Ask>
@@ -176,9 +180,7 @@
       </div>
     </div>
     <div class="board" class:as-white={!!view && view.black !== own} bind:this={board} role="group" aria-label={t("board")} style:--size={size}>
-      <svg viewBox="-0.5 -0.5 {size} {size}" aria-hidden="true">
-        {#each { length: size } as _, i (i)}<path d="M0 {i}H{size - 1}M{i} 0V{size - 1}" />{/each}
-      </svg>
+      <svg viewBox="-1.3 -1.3 {size + 1} {size + 1}" aria-hidden="true"><Grid {size} /></svg>
       {#each { length: size * size } as _, point (point)}
         {@const stone = stones.get(point) ?? 0}
         <button
@@ -189,12 +191,7 @@
           class:won={line.includes(point)}
           data-point={point}
           tabindex={point === at ? 0 : -1}
-          aria-label={[
-            t("point", { x: (point % size) + 1, y: Math.floor(point / size) + 1 }),
-            stone ? t(stone === 1 ? "black" : "white") : "",
-          ]
-            .filter(Boolean)
-            .join(t("listed"))}
+          aria-label={[pointName(coordinates(point)), stone ? t(stone === 1 ? "black" : "white") : ""].filter(Boolean).join(t("listed"))}
           aria-disabled={!question || stone > 0}
           onfocus={() => (focus = point)}
           onkeydown={key}
@@ -231,26 +228,29 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 14px;
     width: 260px;
-  }
-  .time {
-    position: absolute;
-    top: calc(100% - 3px);
-    right: 32px;
-  }
-  .who:has(.time) {
-    margin-bottom: 14px;
+    --seat-time: 30px;
   }
   .who {
-    position: relative;
-    display: flex;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: 10px;
+    gap: 0 10px;
+  }
+  /* The row keeps its height without a clock, so that the board stays in place. */
+  .timed .who {
+    grid-template-rows: auto calc(var(--seat-time) * 1.3 + 12px);
+  }
+  .time {
+    display: flex;
+    grid-area: 2 / 1 / auto / 3;
+    align-self: end;
+    justify-self: end;
   }
   .who > :global(.plate) {
+    width: auto;
     min-width: 0;
   }
   .who > i {
-    flex: none;
     width: 22px;
     height: 22px;
     border-radius: 50%;
@@ -262,10 +262,10 @@
   .board {
     position: relative;
     --preview: rgb(29 42 51 / 0.45);
-    --cell: calc(min(100cqh - 28px, 100cqw - 310px) / (var(--size) + 0.6));
+    --cell: calc(min(100cqh - 28px, 100cqw - 310px) / (var(--size) + 1));
     display: grid;
     grid-template-columns: repeat(var(--size), var(--cell));
-    padding: calc(var(--cell) * 0.3);
+    padding: calc(var(--cell) * 0.8) calc(var(--cell) * 0.2) calc(var(--cell) * 0.2) calc(var(--cell) * 0.8);
     border-radius: 8px;
     background: linear-gradient(150deg, #dcb679, #c99a58);
     box-shadow: 0 12px 36px rgb(0 0 0 / 0.4);
@@ -275,15 +275,9 @@
   }
   svg {
     position: absolute;
-    inset: calc(var(--cell) * 0.3);
-    width: calc(var(--cell) * var(--size));
-    height: calc(var(--cell) * var(--size));
-  }
-  path {
-    fill: none;
-    stroke: #5b4220;
-    shape-rendering: crispEdges;
-    vector-effect: non-scaling-stroke;
+    inset: 0;
+    width: 100%;
+    height: 100%;
   }
   .board button {
     position: relative;
@@ -331,10 +325,9 @@
   }
   .portrait .side {
     grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 8px 14px;
     width: 100%;
-  }
-  .portrait .time {
-    right: 0; /* beside the label of a seat that is away or on auto-play */
+    --seat-time: 22px;
   }
   .portrait .question {
     grid-column: 1 / 3;
@@ -345,7 +338,7 @@
     padding-bottom: 15px;
   }
   .portrait .board {
-    --cell: calc(min(100cqh - 190px, 100cqw - 16px) / (var(--size) + 0.6));
+    --cell: calc(min(100cqh - 216px, 100cqw - 16px) / (var(--size) + 1));
   }
   .landscape main {
     padding: 44px 8px 8px;
@@ -353,7 +346,11 @@
   .landscape {
     grid-template-rows: minmax(0, 1fr);
   }
+  .landscape .side {
+    gap: 4px;
+    --seat-time: 18px;
+  }
   .landscape .board {
-    --cell: calc(min(100cqh - 52px, 100cqw - 310px) / (var(--size) + 0.6));
+    --cell: calc(min(100cqh - 52px, 100cqw - 310px) / (var(--size) + 1));
   }
 </style>

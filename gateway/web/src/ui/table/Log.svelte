@@ -22,13 +22,14 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (so that keys can scroll it) -->
 <div class="log" role="log" aria-label={t("log")} aria-live="polite" tabindex="0" {@attach follow}>
   <ol>
+    {#if table.gapAfter !== undefined}<li>{t("logGap")}</li>{/if}
     {#each lines as line (line.id)}
       <li class:strong={line.strong}>
         <span>{line.text}</span>
         {#if line.tile !== undefined}<Tile kind={line.tile} />{/if}
       </li>
     {:else}
-      <li class="empty">{t("logEmpty")}</li>
+      {#if table.gapAfter === undefined}<li class="empty">{t("logEmpty")}</li>{/if}
     {/each}
   </ol>
 </div>

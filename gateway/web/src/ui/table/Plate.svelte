@@ -15,6 +15,7 @@
 
   let { sitter, turn = false, small = false }: { sitter: Sitter; turn?: boolean; small?: boolean } = $props();
   const ask = asker();
+  const voidSuit = $derived(sitter.void === undefined ? undefined : t("voidSuit", { suit: suitName(sitter.void) }));
   // Points roll.
   const rolling = new Tween(untrack(() => sitter.score));
   $effect(() => void rolling.set(sitter.score, { duration: pace(600) }));
@@ -28,7 +29,7 @@
 </script>
 
 <section class="plate" class:turn class:small aria-label={sitter.name} data-plate={sitter.seat}>
-  <button class="about" aria-haspopup="dialog" aria-label={t("about", { name: sitter.name })} onclick={() => ask(sitter.seat)}></button>
+  <button class="about" aria-haspopup="dialog" aria-label={t("about", { name: sitter.name })} title={voidSuit} onclick={() => ask(sitter.seat)}></button>
   <span class="face">
     <Avatar name={sitter.name} id={sitter.player} size={small ? 32 : 44} />
     {#if sitter.dealer}<span class="dealer">{#if speaks() === "zh"}<Glyph name="庄" />{:else}<span class="star" aria-hidden="true"></span>{/if}<span class="hidden">{t("dealer")}</span></span>{/if}
@@ -37,7 +38,7 @@
     <b>{sitter.name}</b>
     <span class="score" class:up={sitter.score > 0} class:down={sitter.score < 0}>{score}</span>
   </span>
-  {#if sitter.void !== undefined}<VoidBadge suit={sitter.void} label={t("voidSuit", { suit: suitName(sitter.void) })} />{/if}
+  {#if sitter.void !== undefined}<VoidBadge suit={sitter.void} label={voidSuit} />{/if}
   {#if sitter.won !== 0}
     <span class="state won"><Sign zh="胡" en="Winner" /><span class="hidden">{t("hasWon")}</span>{sitter.won > 0 ? sitter.won : ""}</span>
   {:else if sitter.state}

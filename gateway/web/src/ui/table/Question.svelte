@@ -55,7 +55,7 @@
   });
 </script>
 
-{#if play.autoPlay && !table.between}
+{#if play.autoPlay && !table.between && !table.seats[table.seat]?.resigned}
   <Ask title={t("autoOn")} says={t("autoOnSays")} {now}>
     <button class="big" data-call="back" onclick={() => play.toggleAutoPlay()}>{t("back")}</button>
   </Ask>

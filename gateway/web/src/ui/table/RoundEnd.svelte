@@ -2,8 +2,9 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import { placeOf } from "../../model/standings";
-  import type { HandResult, TableState } from "../../model/state";
+  import type { TableState } from "../../model/state";
   import type { Client } from "../../net/client";
+  import type { HandLine } from "../../proto/wire";
   import { entry } from "../account/entry.svelte";
   import Avatar from "../Avatar.svelte";
   import { askRematch as challengeAgain, rematchOf } from "../challenges/rematch";
@@ -25,7 +26,7 @@
   import { rememberJoin } from "./again";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
-  import { roundResult } from "./result";
+  import { mostReplays, replayedHands, roundResult } from "./result";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
@@ -45,9 +46,11 @@
   const room = $derived($client.room?.code === $rematch.room ? undefined : $client.room); // the player leaves a rematch's room with the table
   const strangers = $derived(table.seats.some((s) => s.seat !== table.seat && isReachable(s)));
   const verdicts = $derived(table.revealed.length > 0 ? client.verify() : undefined);
-  const played = ({ seats }: HandResult) => !seats || seats.some((s) => s.player === $client.player?.id); // a watched hand has no replay
-  // A match is mostly played in the player's absence, so this page has not seen its hands end.
-  const hands = $derived(table.match ? Array.from({ length: table.hand - (table.voided ? 1 : 0) }, (_, i) => i + 1) : table.results.filter(played).map((r) => r.hand));
+  let history = $state.raw<HandLine[]>([]);
+  onMount(() => {
+    if (table.chairs) client.hands(mostReplays).then((lines) => (history = lines), () => undefined); // the profile lists them too
+  });
+  const hands = $derived(replayedHands(table, $client.player?.id, history));
   let busy = $state(false);
 
   async function leave(again: boolean) {
@@ -88,7 +91,7 @@
   }
 </script>
 
-<Sheet narrow title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver")} {close}>
+<Sheet narrow title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver", {}, table.game)} {close}>
   {#if result}<p class="reason" data-ending={table.drawn ? "draw" : table.ending}><bdi>{result}</bdi></p>{/if}
   <ol class:void={table.voided}>
     {#each ranking as sitter (sitter.seat)}
@@ -128,7 +131,7 @@
     <p class="replays">
       {t("replays")}
       {#each hands as hand (hand)}
-        <a class="button small" href={address("replay", `${table.match ?? table.id}.${hand}`)}>{t("replayOf", { n: hand })}</a>
+        <a class="button small" href={address("replay", `${table.match ?? table.id}.${hand}`)}>{t("replayOf", { n: hand }, table.game)}</a>
       {/each}
     </p>
   {/if}

@@ -24,7 +24,7 @@
     border-radius: var(--r1);
     background: #14231e;
     color: #e9f1ea;
-    font: 700 14px/1.3 var(--num);
+    font: 700 var(--seat-time, 14px) / 1.3 var(--num);
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }
@@ -38,6 +38,6 @@
   }
   small {
     margin-left: 3px;
-    font-size: 11px;
+    font-size: max(11px, 0.6em);
   }
 </style>

@@ -7,7 +7,7 @@
   import Sign from "../tiles/Sign.svelte";
   import Tile from "../tiles/Tile.svelte";
   import type { Sitter } from "./seat";
-  import { heading, settled } from "./settle";
+  import { heading, isSaved, settled } from "./settle";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
 
@@ -22,7 +22,7 @@
 
   const rows = $derived(settled(table, people, waits));
   const head = $derived(heading(table));
-  const saved = $derived(table.results.find((r) => r.hand === table.hand)?.settled);
+  const saved = $derived(isSaved(table));
   const signs = { won: "胡", ready: "听", pig: "猪", unready: "", out: "", unchecked: "" };
 </script>
 
@@ -61,12 +61,12 @@
           <p><strong>{row.title}</strong> {row.says}</p>
         </div>
         <ul class="items">
-          {#each row.items as item, i (i)}
+          {#each row.items ?? [] as item, i (i)}
             <li>
               <span>{item.text}</span><b class:good={item.points > 0} class:bad={item.points < 0}>{count(item.points, true)}</b>
             </li>
           {:else}
-            <li><span>{t("noItems")}</span></li>
+            <li><span>{t(row.items ? "noItems" : "itemsUnknown")}</span></li>
           {/each}
         </ul>
         <div class="score">
@@ -77,7 +77,7 @@
     {/each}
   </ol>
   {#snippet foot()}
-    <span class="saved" role="status" style:visibility={table.seat < 0 ? "hidden" : undefined}><i class:yes={saved}></i>{t(saved ? "saved" : "saving")}</span>
+    <span class="saved" role="status" style:visibility={table.seat < 0 || saved === undefined ? "hidden" : undefined}><i class:yes={saved}></i>{t(saved ? "saved" : "saving")}</span>
     {@render buttons()}
   {/snippet}
 </Sheet>

@@ -1,15 +1,23 @@
-<!-- A void suit. Suits differ in shape, not only in colour. -->
+<!-- A void suit: its Chinese name, or in English its symbol as the tiles show it. Suits differ in shape, not only in color. -->
 <script lang="ts">
   import { speaks } from "../settings.svelte";
   import Glyph from "../tiles/Glyph.svelte";
-  import { suitName } from "./words";
+  import { showFaces } from "../tiles/sprite";
 
   let { suit, label = "" }: { suit: number; label?: string } = $props();
+
+  void showFaces();
+  const symbols = [["#wan", "5 32 50 50"], ["#cb", "-13 -13 26 26"], ["#sg", "-13 -13 26 26"]] as const;
+  const [href, viewBox] = $derived(symbols[suit] ?? []);
 </script>
 
 <span class="badge s{suit}">
-  <span class="shape"></span>
-  {#if speaks() === "zh"}<Glyph name={"万筒条"[suit]!} />{:else}<span class="letter" aria-hidden="true">{suitName(suit)[0]}</span>{/if}
+  {#if speaks() === "zh"}
+    <span class="shape"></span>
+    <Glyph name={"万筒条"[suit]!} />
+  {:else}
+    <svg class="symbol" {viewBox} aria-hidden="true"><use {href} /></svg>
+  {/if}
   {#if label}<span class="hidden">{label}</span>{/if}
 </span>
 
@@ -43,11 +51,13 @@
   .badge > :global(svg) {
     position: relative;
   }
-  .letter {
-    position: relative;
-    font: 700 0.9em/1 var(--ui);
+  .symbol {
+    width: 100%;
+    height: 100%;
+    border-radius: 0.25em;
+    background: #fbf6ea;
   }
-  .s2 > :global(svg) {
+  .s2 > :global(svg:not(.symbol)) {
     scale: 0.86;
   }
 </style>

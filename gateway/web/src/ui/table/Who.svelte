@@ -11,7 +11,7 @@
   import { isPractice } from "./leave";
   import { isLone } from "./lone";
   import type { Sitter } from "./seat";
-  import { t } from "./words";
+  import { suitName, t } from "./words";
 
   let { client, table, who, close }: { client: Client; table: TableState; who: Sitter; close: () => void } = $props();
 
@@ -45,6 +45,7 @@
       <div><dt>{common("rating")}</dt><dd>{count(rating)}</dd></div>
       <div><dt>{t("tier")}</dt><dd>{t(`tier${rank(rating) as 1}`)}</dd></div>
     {/if}
+    {#if who.void !== undefined}<div><dt>{t("voidSuitTitle")}</dt><dd>{suitName(who.void)}</dd></div>{/if}
     <div><dt>{t("points")}</dt><dd class="score">{count(who.score, true)}</dd></div>
     <div hidden={isLone(client) || (table.seat >= 0 && !who.own)}>
       <dt>{t("tableNumber")}</dt>

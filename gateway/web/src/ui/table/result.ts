@@ -2,6 +2,7 @@
 import { placeOf } from "../../model/standings";
 import type { Ending, TableState } from "../../model/state";
 import { Over_Reason, type Over } from "../../proto/gomoku";
+import type { HandLine } from "../../proto/wire";
 import { standing } from "../seats/outcome";
 import { t as seats } from "../seats/words";
 import { sitters, type Sitter } from "./seat";
@@ -38,7 +39,18 @@ export function roundResult(table: TableState): string[] {
   const winners = sitters(table).filter(({ seat }) => places[seat] === 1);
   const watching = table.seat < 0 && !level;
   const outcome = watching ? t("othersWon", { names: winners.map(subject).join(t("listed")) }) : standing(places, table.seat, table.seats);
-  return [outcome, table.drawn ? t("lastHandDrawn") : earlyEnd(table)].filter(Boolean);
+  return [outcome, table.drawn ? t("lastHandDrawn", {}, table.game) : earlyEnd(table)].filter(Boolean);
+}
+
+export const mostReplays = 16; // at a live table, whose round may have hundreds of hands
+
+/** The hands of an ended round that the player can replay. At an open table only history, the player's newest hands, lists them all. */
+export function replayedHands(table: TableState, player: bigint | undefined, history: readonly Pick<HandLine, "table" | "hand">[]): number[] {
+  const all = Array.from({ length: table.hand - (table.unfinished ? 1 : 0) }, (_, i) => i + 1);
+  if (table.match) return all;
+  const seen = (hand: number): boolean => table.results.some((r) => r.hand === hand && r.seats?.some((s) => s.player === player));
+  const stored = (hand: number): boolean => history.some((line) => line.table === table.id && line.hand === hand);
+  return all.filter((hand) => !table.chairs || seen(hand) || stored(hand)).slice(-mostReplays);
 }
 
 /** The sentence about a round that has changed no rating. */

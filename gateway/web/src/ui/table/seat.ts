@@ -40,16 +40,20 @@ export function laid(melds: readonly Meld[]): Laid[] {
   });
 }
 
-/**
- * places tells by seat in which order seats have won this hand: 1 for the first, 0 for who has not, -1 if that
- * was before this page was there to see it.
- */
+/** The seats that have won this hand, in order. Before its result, only the wins since the last snapshot are known to be in order. */
+function knownWinners(table: TableState): number[] {
+  const summary = table.results.find((r) => r.hand === table.hand)?.mahjong;
+  if (summary?.wins.length) return summary.wins.map((win) => win.seat);
+  const lines = table.log.filter(({ id, hand }) => hand === table.hand && id > (table.gapAfter ?? 0));
+  const winners = lines.flatMap(({ what }) => (what.kind === "won" ? [what.win.seat] : []));
+  // A seat that can win repeatedly may have had its first win in the gap.
+  return winners.filter((seat) => table.mahjong?.seats[seat]?.wins.length === winners.filter((other) => other === seat).length);
+}
+
+/** The order in which the seats have won this hand: 1 for the first, 0 without a win, and -1 if this page cannot know. */
 export function places(table: TableState): number[] {
   const won = (table.mahjong?.seats ?? []).map((seat) => seat.wins.length > 0);
-  const seen = new Set<number>();
-  for (const { hand, what } of table.log) {
-    if (hand === table.hand && what.kind === "won" && won[what.win.seat]) seen.add(what.win.seat);
-  }
+  const seen = new Set(knownWinners(table));
   const before = won.filter((w, seat) => w && !seen.has(seat)).length;
   return won.map((w, seat) => {
     if (!w) return 0;
@@ -66,6 +70,7 @@ export function sitters(table: TableState): Sitter[] {
     const shown = view?.seats[seat.seat];
     let state = "";
     if (shown?.out && won[seat.seat] === 0) state = t("out");
+    else if (seat.resigned) state = t(table.lostOnTime?.includes(seat.seat) ? "outOfTime" : "hasResigned");
     else if (seat.left) state = t("hasLeft");
     else if (seat.finished) state = t("isOut");
     else if (!seat.here && !table.match) state = seat.autoPlay ? t("awayAuto") : t("away");

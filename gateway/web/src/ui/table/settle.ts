@@ -14,7 +14,7 @@ export interface Row {
   wins: Won[];
   title: string;
   says: string;
-  items: Sum[];
+  items?: Sum[]; // absent = this page has not received the payments
   score: number;
   total: number;
 }
@@ -96,7 +96,7 @@ export function settled(table: TableState, people: readonly Sitter[], waits: (se
         melds: seat.melds.map((meld) => Array<number>(meld.type === Meld_Type.PENG ? 3 : 4).fill(meld.kind ?? 0)),
         hand: held,
         wins: winTiles(seat.wins),
-        items: sums(result?.mahjong?.items ?? [], i, people, table.stake),
+        items: result?.mahjong?.end && sums(result.mahjong.items, i, people, table.stake),
         score: result?.scores[i] ?? Number(end.scores[i] ?? 0n) * table.stake,
         total: table.seats[i]?.total ?? 0,
       };
@@ -114,6 +114,13 @@ export function settled(table: TableState, people: readonly Sitter[], waits: (se
       return { ...row, badge: t(rank === "out" ? "out" : "notChecked"), title: "", says: "" };
     })
     .sort((a, b) => ranks[a.rank] - ranks[b.rank] || order[a.seat]! - order[b.seat]! || a.seat - b.seat);
+}
+
+/** Whether the result of the current hand is in the database; undefined = not known. A round ends only once all its results are. */
+export function isSaved(table: TableState): boolean | undefined {
+  const result = table.results.find((r) => r.hand === table.hand);
+  if (table.ended || result?.settled) return true;
+  return result?.stale ? undefined : result?.settled;
 }
 
 /** heading says why the hand is over. */

@@ -9,6 +9,6 @@ export function playedAt(table: TableState): string {
 }
 
 /** Names a hand. The limit of an open-ended round is not its length. */
-export function handName(hand: number, round: { hands: number; openEnded?: boolean }): string {
-  return round.openEnded ? t("handNumber", { hand }) : t("handOf", { hand, hands: round.hands });
+export function handName(hand: number, round: { game: string; hands: number; openEnded?: boolean }): string {
+  return round.openEnded ? t("handNumber", { hand }, round.game) : t("handOf", { hand, hands: round.hands }, round.game);
 }

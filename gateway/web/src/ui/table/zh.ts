@@ -1,7 +1,7 @@
-import type { Text } from "../texts/say";
+import type { Translation } from "../texts/say";
 import type { en } from "./en";
 
-export const zh: Record<keyof typeof en, Text> = {
+export const zh: Translation<typeof en> = {
   tile: "{rank}{suit}",
   rank1: "一",
   rank2: "二",
@@ -23,6 +23,8 @@ export const zh: Record<keyof typeof en, Text> = {
   handOf: "第 {hand}/{hands} 局",
   hasLeft: "已离桌",
   isOut: "已出局",
+  hasResigned: "已认输",
+  outOfTime: "已超时",
   handNumber: "第 {hand} 局",
   base: "底分 {n}",
   cap: "{n} 番封顶",
@@ -45,6 +47,7 @@ export const zh: Record<keyof typeof en, Text> = {
   whomYou: "我",
   dealer: "庄家",
   voidSuit: "定缺{suit}",
+  voidSuitTitle: "定缺",
   hasWon: "已胡，第",
   away: "离线",
   awayAuto: "离线托管",
@@ -79,6 +82,7 @@ export const zh: Record<keyof typeof en, Text> = {
   logNoAuto: "{name}取消托管",
   logDeal: "第 {n} 局发牌",
   logEmpty: "暂无记录。",
+  logGap: "离开期间的记录未列出。",
 
   lineDown: "正在重连…",
   restarts: "服务器重启中，正在重连…",
@@ -184,6 +188,7 @@ export const zh: Record<keyof typeof en, Text> = {
   itemReady: "查大叫，{name}赔",
   itemReadyPaid: "查大叫，赔{name}",
   noItems: "无得失分",
+  itemsUnknown: "得失分明细见回放",
   everybody: "各家",
   saved: "结果已保存",
 
@@ -263,7 +268,6 @@ export const zh: Record<keyof typeof en, Text> = {
   black: "黑棋",
   white: "白棋",
   board: "棋盘",
-  point: "第 {y} 行第 {x} 列",
   yourStone: "轮到你落子",
   theirStoneAway: "{name}已离线",
   theirStone: "{name}思考中…",
@@ -273,6 +277,7 @@ export const zh: Record<keyof typeof en, Text> = {
   resignsNext: "轮到你时将认输这一局",
   resignsNextSays: "离开或刷新页面会取消认输。",
   resignMatchSure: "认输整场对局吗？",
+  resignRoundSure: "认输整场（包括剩余各局）吗？",
   keepPlaying: "继续对局",
   wonRow: "五子连珠，{winner}获胜",
   wonResigned: "{loser}认输，{winner}获胜",
@@ -329,7 +334,7 @@ export const zh: Record<keyof typeof en, Text> = {
   fan17: "天胡",
   fan18: "地胡",
   confirmMove: "确认",
-  confirmStone: "在这里落子？",
+  confirmStone: "在 {point} 落子吗？",
   confirmStoneSays: "再点一次，或按“确认”。",
   confirmPlay: "确认操作：{move}？",
 };

@@ -9,13 +9,15 @@ import { Refused } from "../../engine/outcome";
 import { Code } from "../../proto/wire";
 import { speaks } from "../settings.svelte";
 import { en } from "./en";
-import { say, number, time, type Text, type Values } from "./say";
+import { say, number, time, type Text, type Translation, type Values } from "./say";
 import { zh } from "./zh";
 
-export function texts<Key extends string>(english: Record<Key, Text>, chinese: Record<Key, Text>) {
-  return (key: Key, values?: Values): string => {
+/** Returns an area's t. With the name of a game, t prefers the text "key.game" if the language has one. */
+export function texts<Key extends string>(english: Record<Key, Text>, chinese: NoInfer<Translation<Record<Key, Text>>>) {
+  return (key: Key, values?: Values, game?: string): string => {
     const language = speaks();
-    return say((language === "zh" ? chinese : english)[key], language, values);
+    const words = (language === "zh" ? chinese : english) as Record<string, Text>;
+    return say(words[`${key}.${game}`] ?? words[key]!, language, values);
   };
 }
 

@@ -1,5 +1,7 @@
 /** A text with its arguments in braces, or its plural forms, which the argument n chooses. */
 export type Text = string | (Partial<Record<Intl.LDMLPluralRule, string>> & { other: string });
+/** Another language's texts for the keys of an English dictionary. It needs no variants for a game, which have a dot in their key. */
+export type Translation<English> = Record<Exclude<keyof English, `${string}.${string}`>, Text>;
 export type Values = Record<string, string | number>;
 export type Language = "en" | "zh";
 

@@ -13,10 +13,11 @@ const forms = (text: Text) => (typeof text === "string" ? [text] : Object.values
 const names = (text: Text) => [...new Set(forms(text).flatMap((f) => f.match(/\{\w+\}/g) ?? []))].sort();
 
 test.each(areas)("$area says the same in Chinese", ({ en, zh }) => {
-  expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort());
+  expect(Object.keys(zh).sort()).toEqual(Object.keys(en).filter((key) => !key.includes(".")).sort());
   for (const [key, text] of Object.entries(en)) {
-    expect(names(zh[key]!), key).toEqual(names(text));
-    for (const form of [...forms(text), ...forms(zh[key]!)]) expect(form.trim(), key).not.toBe("");
+    const chinese = zh[key.split(".")[0]!]!; // a game's variant has the same translation
+    expect(names(chinese), key).toEqual(names(text));
+    for (const form of [...forms(text), ...forms(chinese)]) expect(form.trim(), key).not.toBe("");
   }
 });
 

@@ -1,7 +1,7 @@
 import type { en } from "./en";
-import type { Text } from "./say";
+import type { Translation } from "./say";
 
-export const zh: Record<keyof typeof en, Text> = {
+export const zh: Translation<typeof en> = {
   teahouse: "茶馆",
   subtitle: "Teahouse",
   xuezhan: "血战到底",

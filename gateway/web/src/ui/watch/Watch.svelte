@@ -69,7 +69,7 @@
       <a class="icon" href={address("lobby")} aria-label={t("lobby")}>
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 5.5 8.5 12l6.5 6.5" /></svg>
       </a>
-      <h1>{[playedAt(table), table.hand > 0 ? (table.openEnded ? handName(table.hand, table) : t("handOf", { hand: table.hand, hands: table.hands })) : ""].filter(Boolean).join(" · ")}</h1>
+      <h1>{[playedAt(table), table.hand > 0 ? (table.openEnded ? handName(table.hand, table) : t("handOf", { hand: table.hand, hands: table.hands }, table.game)) : ""].filter(Boolean).join(" · ")}</h1>
       {#if watching.delay > 0}<p>{delay}</p>{/if}
     </header>
     <Felt seats="">
@@ -79,7 +79,7 @@
         <Scene {table} {people} />
       {:else}
         <div class="soon">
-          <p>{t("soon")}</p>
+          <p>{t("soon", {}, table.game)}</p>
           <ul>
             {#each people as p (p.seat)}<li><b>{p.name}</b> {p.score}</li>{/each}
           </ul>

@@ -1,6 +1,7 @@
+import type { Translation } from "../texts/say";
 import type { en } from "./en";
 
-export const zh: Record<keyof typeof en, string> = {
+export const zh: Translation<typeof en> = {
   watchers: "观众聊天",
   quiet: "与其他观众聊天，对局玩家看不到。",
   saySomething: "输入消息",
