@@ -157,6 +157,9 @@ func (g *Gate) send(c *call) {
 		g.mu.Lock()
 		now := g.now()
 		g.pace.answered(now, c.class, now-began, r.Code == wirepb.Code_OK)
+		if c.class == engaged && r.Code == wirepb.Code_BUSY { // with many gateways, this comes before engagedTarget is reached
+			g.pace.overflow(engaged)
+		}
 		g.mu.Unlock()
 		c.done(r)
 	})

@@ -18,6 +18,9 @@ const (
 	safeLimit = 256
 	// callTarget is the latency of admitted calls beyond which they only queue in the cluster.
 	callTarget = 500 * time.Millisecond
+	// engagedTarget takes its place for engaged players. Their turns run while they wait, so the cluster must never lack their calls,
+	// however slowly it answers. It is well below the timeout of a call.
+	engagedTarget = 3 * time.Second
 	// The target for moves is tolerance times their usual latency, within bounds. The lower one allows for a node's commit interval.
 	tolerance                    = 1.5
 	minMoveTarget, maxMoveTarget = 22 * time.Millisecond, 300 * time.Millisecond
@@ -61,7 +64,9 @@ type pace struct {
 
 // limit is the concurrency limit of one class.
 type limit struct {
-	least, start float64 // immutable
+	// immutable
+	least, start float64
+	target       time.Duration // for the latency of its calls
 
 	size     float64
 	step     float64       // of the last increase
@@ -69,15 +74,18 @@ type limit struct {
 	lastFull time.Duration // when a call last found no room
 	// fastest is the lowest latency of a successful call in this period; 0 = none. A queue in the cluster delays even that call,
 	// whereas a password hash does not.
-	fastest time.Duration
+	fastest    time.Duration
+	overflowed bool // the cluster has had no room for a call in this period
 }
 
 func newPace() pace {
-	between := func(least, start float64) limit {
-		return limit{least: least, start: start, size: start, lastFull: -idle}
+	between := func(least, start float64, target time.Duration) limit {
+		return limit{least: least, start: start, target: target, size: start, lastFull: -idle}
 	}
 	return pace{
-		limits:  [classes]limit{engaged: between(safeLimit, safeLimit), login: between(16, 64), join: between(8, 32)},
+		limits: [classes]limit{
+			engaged: between(safeLimit, safeLimit, engagedTarget), login: between(16, 64, callTarget), join: between(8, 32, callTarget),
+		},
 		slowest: make(map[game.GroupID]time.Duration), lastMove: -deserted,
 	}
 }
@@ -105,6 +113,9 @@ func (p *pace) answered(now time.Duration, of class, took time.Duration, succeed
 		l.fastest = max(took, 1)
 	}
 }
+
+// overflow records that the cluster has had no room for a call.
+func (p *pace) overflow(of class) { p.limits[of].overflowed = true }
 
 // moved records the latency of a move.
 func (p *pace) moved(now time.Duration, shard game.GroupID, took time.Duration) {
@@ -162,8 +173,11 @@ func (p *pace) learn(now, latency time.Duration) {
 
 // adjust ends a period.
 func (l *limit) adjust(began, now time.Duration, moves load) {
-	answered, calls := l.fastest != 0, loadOf(l.fastest, callTarget)
-	l.fastest = 0
+	answered, calls := l.fastest != 0, loadOf(l.fastest, l.target)
+	if l.overflowed {
+		calls = heavy
+	}
+	l.fastest, l.overflowed = 0, false
 	switch {
 	case answered && moves == heavy:
 		l.size, l.step = max(l.size*backOff, l.least), 0

@@ -184,6 +184,7 @@ func TestWhereALimitSettles(t *testing.T) {
 		"joins yield to moves":       {join, ms, time.Second, true, 8, 8},
 		"logins yield to moves":      {login, ms, time.Second, true, 16, 16},
 		"engaged players do not":     {engaged, ms, time.Second, true, maxLimit, maxLimit},
+		"resumes queue for seconds":  {engaged, 4 * time.Second, ms, true, safeLimit, safeLimit + 30},
 		"calls queue in the cluster": {join, time.Second, ms, true, safeLimit, safeLimit + 30},
 		"calls fail at once":         {join, ms, ms, false, safeLimit, safeLimit + 30},
 	} {
