@@ -24,8 +24,9 @@ note() {
   touch "$home/kills.json"
   jq -c --arg name "$1" --argjson zero "$(date -d "$(jq -r .timeline.zero "$2")" +%s.%N)" --slurpfile kills "$home/kills.json" '
     def between($from; $to): [.timeline.points[] | select($from < .t and .t <= $to)];
-    def pause: [$kills[] as $kill | between($kill.from - $zero; $kill.to - $zero) | map(.outage_ms) | max // error("no sample during a kill")]
+    def pause(wait): [$kills[] as $kill | between($kill.from - $zero; $kill.to - $zero) | map(wait) | max // error("no sample during a kill")]
       | sort | .[length / 2 | floor];
+    def pauses: {pause_ms: pause(.outage_ms), cluster_pause_ms: pause(.cluster_wait_ms)};
     def latency: {p50_ms: .move_latency_ms.p50, p99_ms: .move_latency_ms.p99};
     {players} + ('"$3"') | if all(.[]; . > 0) then {($name): map_values(. * 10 | round / 10)} else error("not measured: \(.)") end
   ' "$2" | tee -a "$dir/rows.json"
@@ -61,7 +62,7 @@ trial() {
   note "$name" "$dir/$name.json" '
     (.players / 4) as $tables | first(.timeline.points[] | select(.tables >= $tables) | .t) as $seated
     | between($seated + 1; $kills[0].from - $zero) as $calm | ($calm | map(.moves_per_s) | add) as $moves
-    | {seated_s: (.phases.ramp_up.duration_s + $seated), pause_ms: pause, moves_per_s: ($moves / ($calm | length)),
+    | pauses + {seated_s: (.phases.ramp_up.duration_s + $seated), moves_per_s: ($moves / ($calm | length)),
        nodes_us_per_move: (($calm | map(.nodes_cores) | add) * 1e6 / $moves), gateway_us_per_move: (($calm | map(.gateway_cores) | add) * 1e6 / $moves)}'
 }
 
@@ -79,6 +80,6 @@ trial large "$(scaled 10000)"
 home=$dir/crowd
 mkdir "$home"
 bash "$(dirname "$0")/crowd.sh" "$bin" "$home" "$(scaled 30000)"
-note crowd "$home/swarm.json" 'latency + {pause_ms: pause, worst_ms: .longest_outage_ms, generator_lag_ms: ([.phases[] | .. | .generator_lag_ms?.max? // empty] | max)}'
+note crowd "$home/swarm.json" 'latency + pauses + {worst_ms: .longest_outage_ms, generator_lag_ms: ([.phases[] | .. | .generator_lag_ms?.max? // empty] | max)}'
 
 jq -s --arg commit "$(git rev-parse --short=8 HEAD)" --arg machine "$(jq -r .run.machine "$dir/steady.json")" '{$commit, $machine} + add' "$dir/rows.json" >"$dir/figures.json"

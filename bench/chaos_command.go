@@ -62,7 +62,7 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 					fmt.Fprintf(out, "%5.1fs  ==== %s\n", s.At.Seconds(), s.Step)
 					return
 				}
-				fmt.Fprintf(out, "%5.1fs  %4d moves  longest outage %v  %d terms  slowest replica %d entries behind\n", s.At.Seconds(), s.Moves, s.Outage.Round(time.Millisecond), s.Terms, s.Behind)
+				fmt.Fprintf(out, "%5.1fs  %4d moves  longest wait %v  %d terms  slowest replica %d entries behind\n", s.At.Seconds(), s.Moves, s.Outage.Round(time.Millisecond), s.Terms, s.Behind)
 			}
 			ctx, stop := context.WithCancel(cmd.Context())
 			defer stop()
@@ -141,7 +141,7 @@ func described() string {
 
 func printChaos(out io.Writer, r chaos.Result) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintln(w, "\nseconds\tmoves/s\tlongest outage\tlongest gap\tterms\tbehind\tafter")
+	fmt.Fprintln(w, "\nseconds\tmoves/s\tlongest wait\tlongest gap\tterms\tbehind\tafter")
 	for _, s := range r.Sections {
 		fmt.Fprintf(w, "%.1f\t%.0f\t%.0f ms\t%.0f ms\t%d\t%d\t%s\n", s.Seconds, float64(s.Moves)/s.Seconds, s.OutageMS, s.GapMS, s.Terms, s.Behind, s.After)
 	}

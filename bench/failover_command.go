@@ -100,8 +100,8 @@ func reporter(out io.Writer) func(failover.Try, bool) {
 			n++
 			name = fmt.Sprintf("try %2d", n)
 		}
-		fmt.Fprintf(out, "%s  %-9s  detected %s  new leader %s (all %s)  longest gap %7.1f ms (fault %.1f, return %.1f)  outage %7.1f ms (fault %.1f, return %.1f; %s)  %2d in flight  %d disconnects%s  audit %v\n",
-			name, t.Victim, milliseconds(t.DetectionMS), milliseconds(t.LeaderMS), milliseconds(t.AllMS), t.GapMS, t.FaultGapMS, t.BackGapMS, t.OutageMS, t.FaultOutMS, t.BackOutMS, t.OutageCause, t.InFlight, t.Disconnects, departures(t), t.Audit)
+		fmt.Fprintf(out, "%s  %-9s  detected %s  new leader %s (all %s)  longest gap %7.1f ms (fault %.1f, return %.1f)  wait %7.1f ms (fault %.1f, return %.1f; %s)  %2d in flight  %d disconnects%s  audit %v\n",
+			name, t.Victim, milliseconds(t.DetectionMS), milliseconds(t.LeaderMS), milliseconds(t.AllMS), t.GapMS, t.FaultGapMS, t.BackGapMS, t.OutageMS, t.FaultOutMS, t.BackOutMS, report.Outages{Cause: t.OutageCause}.Awaited(), t.InFlight, t.Disconnects, departures(t), t.Audit)
 		if o := t.Outage; o != nil {
 			fmt.Fprintf(out, "        database down: %d moves, then %d hands unsettled, %d shards at their outbox limit; drained in %.0f ms\n",
 				o.Moves, o.Unsettled, o.Delayed, o.DrainMS)
@@ -125,7 +125,7 @@ func milliseconds(v *float64) string {
 
 func printResult(out io.Writer, r failover.Result) {
 	fmt.Fprintf(out, "\n%d tries (%s, %s), %d more hit no move in flight\n", len(r.Tries), r.Role, r.Fault, len(r.Repeated))
-	fmt.Fprintf(out, "detected     %v\nnew leader   %v\nall leaders  %v\nlongest gap  %v\n  at fault   %v\n  at return  %v\noutage       %v\n",
+	fmt.Fprintf(out, "detected     %v\nnew leader   %v\nall leaders  %v\nlongest gap  %v\n  at fault   %v\n  at return  %v\nlongest wait %v\n",
 		r.Detection, r.Leader, r.All, r.Gap, r.FaultGap, r.BackGap, r.Longest)
 	for _, t := range r.Turns {
 		fmt.Fprintln(out, t)

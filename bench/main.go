@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/bench/hand"
+	"teahouse/bench/internal/number"
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/invocation"
@@ -60,12 +61,27 @@ a second Ctrl-C exits immediately.`,
 	for _, measurement := range root.Commands() {
 		measurement.PreRunE = aboveZero
 		count := 0
-		measurement.Flags().VisitAll(func(*pflag.Flag) { count++ })
+		measurement.Flags().VisitAll(func(f *pflag.Flag) {
+			count++
+			if f.Value.Type() == "float64" && strings.HasSuffix(f.Name, "rate") {
+				f.Value = rate{f.Value}
+			}
+		})
 		if count > 8 {
 			process.GroupFlags(measurement, flagGroups...)
 		}
 	}
 	return root
+}
+
+// rate is the value of a flag such as --rate, which is often in the thousands.
+type rate struct{ pflag.Value }
+
+func (r rate) Set(text string) error {
+	if err := number.Unambiguous(text); err != nil {
+		return err
+	}
+	return r.Value.Set(text)
 }
 
 // flagGroups are the help sections of commands with long flag lists.
@@ -82,9 +98,9 @@ var flagGroups = []process.FlagGroup{
 // their default for it, without a word.
 func aboveZero(cmd *cobra.Command, _ []string) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		number := f.Value.Type() == "int" || f.Value.Type() == "duration"
+		numeric := f.Value.Type() == "int" || f.Value.Type() == "duration"
 		value := strings.TrimRight(f.Value.String(), "hmsuµn.")
-		if number && f.DefValue != "0" && f.DefValue != "0s" && !strings.Contains(f.Usage, "0 = ") && (value == "0" || strings.HasPrefix(value, "-")) {
+		if numeric && f.DefValue != "0" && f.DefValue != "0s" && !strings.Contains(f.Usage, "0 = ") && (value == "0" || strings.HasPrefix(value, "-")) {
 			err = fmt.Errorf("--%s %s: must be greater than zero", f.Name, f.Value)
 		}
 	})

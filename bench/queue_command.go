@@ -18,7 +18,7 @@ func queueCommand(p *process.Process) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "queue", Short: "Load-test the queues and audit every ticket", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			unmeasured := "overlap recovery hand_wait_p99 generator_lag elections cpu_gateways cpu_nodes"
+			unmeasured := "overlap recovery hand_wait_p99 turns_lost generator_lag elections cpu_gateways cpu_nodes"
 			if cfg.Rate == 0 {
 				unmeasured += " due_p99"
 			}

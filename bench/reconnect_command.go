@@ -22,7 +22,7 @@ func reconnectCommand() *cobra.Command {
 			out := cmd.OutOrStdout()
 			fmt.Fprintf(out, "%d cuts, %d resumed, %d through another gateway, %d events wrong, %.1f ms each\n",
 				r.Times, r.Resumes, r.Switches, r.Wrong, r.TookMS)
-			fmt.Fprintf(out, "longest outage %.1f ms\n", r.LongestOutageMS)
+			fmt.Fprintf(out, "longest wait %.1f ms\n", r.LongestOutageMS)
 			for _, what := range r.NotAudited {
 				fmt.Fprintf(out, "not audited: %s\n", what)
 			}

@@ -90,7 +90,7 @@ func swarmResult(s report.Summary) result {
 // queueResult has the figures of a swarm that a queue has too. A command counts as a move, a table as a hand.
 func queueResult(s queue.Summary) result {
 	all := report.Summary{
-		MovesAcked: s.Commands, MovesPerS: s.CommandsPerS, HandsFinished: s.Tickets.Tables, MoveLatencyMS: s.CommandMS, MatchWaitMS: s.MatchWaitMS, Open: s.Open,
+		MovesAcked: s.Commands, MovesPerS: s.CommandsPerS, HandsFinished: s.Tickets.Tables, MoveLatencyMS: s.CommandMS, MatchWaitMS: s.MatchWaitMS, Unseated: s.Unseated, Open: s.Open,
 		LongestGapMS: s.LongestGapMS, LongestOutageMS: s.LongestOutageMS, Outages: s.Outages, Disconnects: s.Disconnects, Errors: s.Refusals, Timeline: s.Timeline,
 	}
 	p := page.Page{
@@ -100,7 +100,7 @@ func queueResult(s queue.Summary) result {
 			{Name: "Command latency p50", Value: report.Number(s.CommandMS.P50) + " ms", Note: "from send to reply"},
 			{Name: "Command latency p99", Value: report.Number(s.CommandMS.P99) + " ms", Note: "maximum " + report.Number(s.CommandMS.Max) + " ms"},
 			{Name: "Match wait p50", Value: report.Number(s.MatchWaitMS.P50) + " ms", Note: "from joining to being seated"},
-			{Name: "Longest outage", Value: report.Number(s.LongestOutageMS) + " ms", Note: s.Outages.Cause},
+			{Name: "Longest wait", Value: report.Number(s.LongestOutageMS) + " ms", Note: s.Outages.Awaited()},
 			{Name: "Tables", Value: fmt.Sprint(s.Tickets.Tables), Note: fmt.Sprintf("for %d of %d tickets", s.Tickets.Matched, s.Tickets.Tickets)},
 		},
 	}
@@ -119,7 +119,9 @@ func queueResult(s queue.Summary) result {
 		refused.Rows = append(refused.Rows, []string{what, fmt.Sprint(s.Refusals[what])})
 	}
 	p.Tables = []page.Table{tickets, refused}
-	return result{raw: s, page: p, figures: all.Measured(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
+	figures := all.Measured()
+	delete(figures, "turns_lost")
+	return result{raw: s, page: p, figures: figures, load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // chaosResult is a swarm's, with what became of each step of the plan.
@@ -144,7 +146,7 @@ func chaosResult(r chaos.Result) result {
 			p.Verdict = "Players had an outage while no fault was active"
 		}
 	}
-	steps := page.Table{Title: "Steps", Head: []string{"After", "seconds", "moves per second", "longest outage, ms", "longest gap, ms", "new terms", "entries behind"}}
+	steps := page.Table{Title: "Steps", Head: []string{"After", "seconds", "moves per second", "longest wait, ms", "longest gap, ms", "new terms", "entries behind"}}
 	for _, s := range r.Sections {
 		steps.Rows = append(steps.Rows, []string{
 			s.After, report.Number(s.Seconds), report.Number(float64(s.Moves) / max(s.Seconds, 0.001)), report.Number(s.OutageMS), report.Number(s.GapMS),
@@ -159,7 +161,7 @@ func chaosResult(r chaos.Result) result {
 func failoverResult(r failover.Result) result {
 	all := report.Summary{MoveLatencyMS: r.Latency}
 	tries := page.Table{
-		Title: "Tries", Note: "times in milliseconds from the fault", Head: []string{"Victim", "fault", "noticed", "new leader", "all leaders", "longest gap", "longest outage", "in flight", "lost connections", "audit"},
+		Title: "Tries", Note: "times in milliseconds from the fault", Head: []string{"Victim", "fault", "noticed", "new leader", "all leaders", "longest gap", "longest wait", "in flight", "lost connections", "audit"},
 	}
 	held := r.Held()
 	for _, t := range append(append([]failover.Try(nil), r.Tries...), r.Repeated...) {
@@ -177,7 +179,7 @@ func failoverResult(r failover.Result) result {
 		Title: fmt.Sprintf("%d faults: %s (%s)", len(r.Tries), r.Fault, r.Role), Held: held, Verdict: "All guarantees held", Run: r.Run, Timeline: r.Timeline,
 		Tiles: []page.Tile{
 			{Name: "New leader", Value: median(r.Leader), Note: "median of the tries, from the fault"},
-			{Name: "Longest outage", Value: median(r.Longest), Note: fmt.Sprintf("median of the tries; the worst %s ms", report.Number(r.Longest.Max))},
+			{Name: "Longest wait", Value: median(r.Longest), Note: fmt.Sprintf("median of the tries; the worst %s ms", report.Number(r.Longest.Max))},
 			{Name: "Longest gap", Value: median(r.Gap), Note: "median of the tries, of answered moves"},
 			{Name: "Move latency p99", Value: report.Number(r.Latency.P99) + " ms", Note: "faults included"},
 			{Name: "Connections lost", Value: fmt.Sprint(all.Disconnects)},
@@ -189,7 +191,7 @@ func failoverResult(r failover.Result) result {
 		p.Verdict = "A guarantee was violated"
 	}
 	figures := all.Measured()
-	for _, unknown := range []string{"match_wait_p50", "match_wait_p99", "moves_per_second", "refused"} {
+	for _, unknown := range []string{"match_wait_p50", "match_wait_p99", "players_waiting", "turns_lost", "moves_per_second", "refused"} {
 		delete(figures, unknown)
 	}
 	var load report.Load

@@ -178,7 +178,7 @@ func progress(out *os.File) func(swarm.Progress) {
 		} else if !p.Playing {
 			phase = "ramp-up"
 		}
-		fmt.Fprintf(out, "%s%10s  %d players  %d tables  %5.0f moves/s  %d hands  longest gap %.0f ms  longest outage %.0f ms  %d out  %d disconnects%s",
+		fmt.Fprintf(out, "%s%10s  %d players  %d tables  %5.0f moves/s  %d hands  longest gap %.0f ms  longest wait %.0f ms  %d out  %d disconnects%s",
 			before, phase, p.Players, p.Tables(), p.MovesPerS, p.Hands, p.GapMS, p.OutageMS, p.Out, p.Disconnects, after)
 	}
 }

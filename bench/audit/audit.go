@@ -42,6 +42,7 @@ type Result struct {
 	HandsFinished  int
 	HandsShared    int             // of those, the hands at tables whose first player is not among Table.Seats
 	Unreachable    []report.Period // of each prompt that timed out while its client could not answer
+	AutoPlayed     int             // prompts that auto-play answered although the player had neither left nor asked for it
 	Notes          []string        // what was found, at most maxNotes
 	Scripted       bool            // hands of a scripted game were replayed from their recorded positions
 	RoundsVoided   int             // each also counts as an unfinished hand
@@ -58,6 +59,7 @@ func (r *Result) Add(o Result) {
 	r.Audit.Add(o.Audit)
 	r.HandsFinished += o.HandsFinished
 	r.HandsShared += o.HandsShared
+	r.AutoPlayed += o.AutoPlayed
 	r.RoundsVoided += o.RoundsVoided
 	r.NewerTables += o.NewerTables
 	r.WithheldTables += o.WithheldTables

@@ -522,3 +522,28 @@ func BenchmarkCheck(b *testing.B) {
 	b.ReportMetric(float64(size), "B/table")
 	b.ReportMetric(float64(s.entries), "entries")
 }
+
+func TestAutoPlayedPromptsAreCounted(t *testing.T) {
+	bot := func(seat uint32) *wirepb.ArchiveEntry {
+		return &wirepb.ArchiveEntry{Kind: wirepb.ArchiveEntry_BOT, Seat: seat, Prompt: 5}
+	}
+	for name, c := range map[string]struct {
+		entry       *wirepb.ArchiveEntry
+		asked, left bool
+		want        int
+	}{
+		"absent":       {bot(1), false, false, 1},
+		"another seat": {bot(2), false, false, 0},
+		"on request":   {bot(1), true, false, 0},
+		"left":         {bot(1), false, true, 0},
+		"an attach":    {&wirepb.ArchiveEntry{Kind: wirepb.ArchiveEntry_ATTACH, Seat: 1}, false, false, 0},
+	} {
+		r := replayed{c: new(checker)}
+		r.answer(&place{seatCheck: newSeatCheck(&Seat{AutoPlay: c.asked}), seat: 1, left: c.left}, c.entry)
+		var all Result
+		all.Add(r.c.Result)
+		if all.AutoPlayed != c.want || !all.Clean() {
+			t.Errorf("%s: %+v", name, all)
+		}
+	}
+}

@@ -166,13 +166,15 @@ func (r *replayed) read(archive []byte) error {
 	return nil
 }
 
-// answer checks an entry if it is a move of the seat.
+// answer checks an entry if it is a move of the seat, and counts it if it is auto-play's.
 func (r *replayed) answer(p *place, e *wirepb.ArchiveEntry) {
 	switch {
 	case int(e.GetSeat()) != p.seat:
 	case p.AutoPlay && (e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0): // the request for auto-play
 	case e.GetKind() == wirepb.ArchiveEntry_MOVE:
 		r.move(p, e)
+	case e.GetKind() == wirepb.ArchiveEntry_BOT && !p.left:
+		r.c.AutoPlayed++
 	}
 }
 

@@ -154,3 +154,34 @@ func TestConfig(t *testing.T) {
 		}
 	}
 }
+
+// The server holds its answer until the measured time is over.
+func TestMessageInFlightAtTheEndCounts(t *testing.T) {
+	measured := make(chan struct{})
+	addr := gateway(t, func(c *wirepb.Call) *wirepb.Envelope {
+		if c.Method != "bench.echo" {
+			return reply(&wirepb.Reply{Id: c.Id})
+		}
+		<-measured
+		return reply(&wirepb.Reply{Id: c.Id, Payload: c.Payload})
+	})
+	crowd, err := echo.Open(t.Context(), echo.Config{Addr: addr, Connections: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer crowd.Close()
+	looks := 0
+	r, err := crowd.Run(t.Context(), echo.Load{Duration: 50 * time.Millisecond, Measured: func() {
+		looks++
+		if looks == 2 {
+			close(measured)
+		}
+	}})
+	if looks < 2 {
+		close(measured)
+		t.Skip("the machine stalled for the whole run")
+	}
+	if err != nil || r.RoundTrips != 0 || r.Unanswered != 0 || r.LatencyMS.Max < 50 {
+		t.Errorf("%+v, %v", r, err)
+	}
+}

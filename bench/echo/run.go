@@ -37,7 +37,7 @@ type Result struct {
 	DurationS   float64       `json:"duration_s"`
 	RoundTrips  int           `json:"round_trips"`
 	PerS        float64       `json:"per_s"`
-	LatencyMS   report.Millis `json:"latency_ms"`
+	LatencyMS   report.Millis `json:"latency_ms"` // includes the waits that had not ended with the measured time
 	// Rate is that of an open loop, whose latency counts from when a message should have been sent; 0 = a closed loop.
 	Rate       float64 `json:"rate"`
 	Missing    int     `json:"missing"`    // were due and not sent, because all connections waited
@@ -52,6 +52,8 @@ type run struct {
 	free     []*line            // of an open loop, the one that has waited longest first
 	counts   bool               // what comes back now
 	over     bool               // nothing more is sent
+	ended    time.Time          // of the measured time; zero = not yet, or there was none
+	paused   time.Duration      // by Load.Measured, after that
 	open     int                // messages under way
 	trips    int
 	latency  report.Latency
@@ -132,21 +134,26 @@ func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 			return Result{}, err
 		}
 	}
-	took := time.Since(begin)
+	end = time.Now()
+	took := end.Sub(begin)
 	used = cpu.Self() - used
 	if load.Measured != nil {
 		load.Measured()
 	}
+	if r.counts {
+		r.ended, r.paused = end, time.Since(end)
+	}
 	r.counts, r.over = false, true
 	result := Result{
 		Connections: len(c.lines), DurationS: took.Seconds(), RoundTrips: r.trips, PerS: float64(r.trips) / took.Seconds(),
-		LatencyMS: r.latency.Millis(), Rate: load.Rate,
+		Rate: load.Rate,
 	}
 	if r.trips > 0 {
 		result.CPUUS = float64(used.Nanoseconds()) / 1e3 / float64(r.trips)
 	}
 	if r.schedule != nil {
-		result.Missing = r.schedule.Missing(time.Now())
+		result.Missing = r.schedule.Missing(end)
+		r.latency.RecordBacklog(result.Missing, load.Rate)
 	}
 	for _, l := range c.lines {
 		if l.wire.rest != nil { // it was not due any more
@@ -158,8 +165,20 @@ func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 			return Result{}, err
 		}
 	}
-	result.Unanswered = r.open
+	for _, l := range c.lines {
+		if l.busy {
+			r.straggled(l, time.Now())
+		}
+	}
+	result.Unanswered, result.LatencyMS = r.open, r.latency.Millis()
 	return result, nil
+}
+
+// straggled records the wait for a message that was in flight at the end of the measured time, and ignores any other.
+func (r *run) straggled(l *line, now time.Time) {
+	if l.due.Before(r.ended) {
+		r.latency.Record(now.Sub(l.due) - r.paused)
+	}
 }
 
 // Idle sends nothing of its own for a while, and answers what keeps the connections alive.
@@ -242,6 +261,7 @@ func (l *line) answered(now time.Time) {
 	}
 	switch {
 	case r.over:
+		r.straggled(l, now)
 	case r.schedule != nil:
 		r.free = append(r.free, l)
 		if r.halves {

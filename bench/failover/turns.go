@@ -101,7 +101,7 @@ func (t Turn) String() string {
 		}
 		return fmt.Sprintf(" (%.2f%s)", ratio, of)
 	}
-	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v%s, outage %v%s%v  until healed: gap %v  all leaders %v",
+	return fmt.Sprintf("%-10s  %d tries  at the fault: gap %v%s, wait %v%s%v  until healed: gap %v  all leaders %v",
 		t.Fault, t.Tries, t.FaultGap, share(t.Ratio, " of the last fault's"), t.FaultOut, share(t.OutRatio, ""), t.Added, t.HealGap, t.All)
 }
 

@@ -30,14 +30,24 @@ func Await(ctx context.Context, addr string) error {
 	if err != nil {
 		return err
 	}
+	return await(ctx, addr, func(ctx context.Context) error { return greet(ctx, gateways) })
+}
+
+// await repeats an attempt until it succeeds or ctx, which has a deadline, ends.
+func await(ctx context.Context, addr string, attempt func(context.Context) error) error {
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
+	deadline, _ := ctx.Deadline()
+	var last error
 	for {
 		turn, end := context.WithTimeout(ctx, turn)
-		err := greet(turn, gateways)
+		err := attempt(turn)
 		end()
 		if err == nil {
 			return nil
+		}
+		if last == nil || time.Now().Before(deadline) { // an attempt that the deadline cuts short says nothing about the address
+			last = err
 		}
 		select {
 		case <-tick.C:
@@ -48,7 +58,7 @@ func Await(ctx context.Context, addr string) error {
 			return ctx.Err()
 		}
 		return fmt.Errorf("no gateway responded at %s within %v (%w): start a cluster with %s, or set --addr HOST:PORT to a running gateway",
-			addr, patience, err, invocation.Local())
+			addr, patience, last, invocation.Local())
 	}
 }
 

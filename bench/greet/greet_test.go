@@ -2,9 +2,13 @@ package greet
 
 import (
 	"context"
+	"errors"
 	"net"
+	"os"
 	"strings"
+	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"teahouse/pkg/wire"
@@ -53,5 +57,26 @@ func TestWhoHangs(t *testing.T) {
 	}()
 	if err := Await(t.Context(), hung.Addr().String()+","+alive.Addr().String()); err != nil {
 		t.Error(err)
+	}
+}
+
+// The last attempt runs into the deadline, which is the reason only if no other attempt was made.
+func TestDeadlineDoesNotHideTheReason(t *testing.T) {
+	for refusals, want := range map[int]error{3: syscall.ECONNREFUSED, 0: os.ErrDeadlineExceeded} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			err := await(ctx, "127.0.0.1:1", func(ctx context.Context) error {
+				if refusals > 0 {
+					refusals--
+					return syscall.ECONNREFUSED
+				}
+				<-ctx.Done()
+				return os.ErrDeadlineExceeded
+			})
+			if !errors.Is(err, want) {
+				t.Errorf("%v, want %v", err, want)
+			}
+		})
 	}
 }

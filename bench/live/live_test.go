@@ -120,3 +120,14 @@ func TestNoTerminal(t *testing.T) {
 }
 
 const childEnv = "TEAHOUSE_LIVE_CHILD"
+
+func TestShortWaitsAreNotRed(t *testing.T) {
+	red, _, _ := strings.Cut(coloured(ansi.Red, "x"), "x")
+	for longest, want := range map[float64]bool{999: false, 1000: true} {
+		m := played(5, 80, 24)
+		m.now.OutageMS = longest
+		if got := strings.Contains(strings.Join(m.charts(), ""), red); got != want {
+			t.Errorf("a longest wait of %v ms: red is %v", longest, got)
+		}
+	}
+}

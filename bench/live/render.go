@@ -97,6 +97,10 @@ func (m *model) render() string {
 func (m *model) charts() (rows []string) {
 	p, last := m.now, m.now.Last
 	high := min(4, max(2, 2+(m.height-24)/8))
+	waitColour := ansi.Cyan
+	if p.OutageMS >= 1000 { // every run has a longest wait, and a short one is no fault
+		waitColour = ansi.Red
+	}
 	for _, c := range []struct {
 		name, value, note string
 		colour            ansi.BasicColor
@@ -104,7 +108,7 @@ func (m *model) charts() (rows []string) {
 	}{
 		{m.called().Rate, fmt.Sprintf("%.0f", p.MovesPerS), "", ansi.Green, func(p point) float64 { return p.moves }},
 		{"p99", ms(last.P99), "p50 " + ms(last.P50), ansi.Yellow, func(p point) float64 { return p.slow }},
-		{"outage", ms(last.OutageMS), "longest " + ms(p.OutageMS), ansi.Red, func(p point) float64 { return p.outage }},
+		{"wait", ms(last.OutageMS), "longest " + ms(p.OutageMS), waitColour, func(p point) float64 { return p.outage }},
 	} {
 		var values []float64
 		for _, p := range m.points {

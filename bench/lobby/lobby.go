@@ -41,7 +41,7 @@ type Result struct {
 	Clients   int           `json:"clients"`
 	Lines     int           `json:"lines"`
 	Heard     int           `json:"heard"`      // by all clients together
-	LatencyMS report.Millis `json:"latency_ms"` // from a line's saying until a client has it
+	LatencyMS report.Millis `json:"latency_ms"` // from sending a message until a client has it, or until the end
 	GatewayUS float64       `json:"gateway_us"` // processor time of a line, without what the same clients cost in silence
 	NodeUS    float64       `json:"node_us"`
 }
@@ -66,7 +66,8 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	defer func() { err = errors.Join(err, c.Stop()) }()
 
 	r.Clients = cfg.Clients
-	var latency report.Latency
+	heard := deliveries{count: make(map[uint64]int)}
+	var keys []uint64
 	crowd, err := echo.Open(ctx, echo.Config{
 		Addr: c.Addr("tcp"), Connections: cfg.Clients, Calls: []*wirepb.Call{{Method: "chat.enter"}},
 		Hears: func(notice []byte) {
@@ -75,7 +76,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 				return
 			}
 			r.Heard++
-			latency.Record(time.Since(time.Unix(0, int64(n.GetSaid().Line.Key))))
+			heard.add(n.GetSaid().Line.Key, time.Now())
 		},
 	})
 	if err != nil {
@@ -99,18 +100,39 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	loud, err := measured(ctx, c, func() error {
 		talking, ctx := errgroup.WithContext(ctx)
 		talking.Go(func() (err error) {
-			r.Lines, err = talk(ctx, speakers, cfg)
+			keys, err = talk(ctx, speakers, cfg)
 			return err
 		})
 		talking.Go(func() error { return crowd.Idle(ctx, cfg.Duration+2*time.Second) })
 		return talking.Wait()
 	})
-	r.LatencyMS = latency.Millis()
+	r.Lines, r.LatencyMS = len(keys), heard.end(keys, cfg.Clients, time.Now())
 	if r.Lines > 0 {
 		r.GatewayUS = 1000 * (loud["gateway"] - silent["gateway"]) / float64(r.Lines)
 		r.NodeUS = 1000 * (loud["node"] - silent["node"]) / float64(r.Lines)
 	}
 	return r, err
+}
+
+// deliveries times messages, whose key is the Unix time in nanoseconds at which they were sent.
+type deliveries struct {
+	count   map[uint64]int
+	latency report.Latency
+}
+
+func (d *deliveries) add(key uint64, now time.Time) {
+	d.count[key]++
+	d.latency.Record(now.Sub(time.Unix(0, int64(key))))
+}
+
+// end returns the latencies, including the waits of the clients that have not received a message.
+func (d *deliveries) end(keys []uint64, clients int, now time.Time) report.Millis {
+	for _, key := range keys {
+		for d.count[key] < clients {
+			d.add(key, now)
+		}
+	}
+	return d.latency.Millis()
 }
 
 func speak(ctx context.Context, addr string, n int) (all []*client.Client, err error) {
@@ -124,23 +146,24 @@ func speak(ctx context.Context, addr string, n int) (all []*client.Client, err e
 	return all, nil
 }
 
-// talk has the speakers say something in turns, each with the time as its key.
-func talk(ctx context.Context, speakers []*client.Client, cfg Config) (lines int, err error) {
+// talk has the speakers send messages in turns, and returns their keys.
+func talk(ctx context.Context, speakers []*client.Client, cfg Config) (keys []uint64, err error) {
 	tick := time.NewTicker(time.Duration(float64(time.Second) / cfg.Rate))
 	defer tick.Stop()
-	for end := time.Now().Add(cfg.Duration); time.Now().Before(end); lines++ {
+	for end := time.Now().Add(cfg.Duration); time.Now().Before(end); {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return lines, ctx.Err()
+			return keys, ctx.Err()
 		}
-		now := time.Now().UnixNano()
+		now, lines := time.Now().UnixNano(), len(keys)
 		said := &wirepb.SayRequest{Text: fmt.Sprintf("line %d: who has time for a round of eight hands?", lines), Key: uint64(now)}
 		if err := speakers[lines%len(speakers)].Call(ctx, "chat.say", 0, said, new(wirepb.SayReply)); err != nil {
-			return lines, err
+			return keys, err
 		}
+		keys = append(keys, said.Key)
 	}
-	return lines, nil
+	return keys, nil
 }
 
 // measured returns the processor time in ms that each role takes while f runs.
@@ -178,7 +201,7 @@ func processors(ctx context.Context, c *fresh.Cluster) (map[string]float64, erro
 
 // Print writes the result as people read it.
 func (r Result) Print(out io.Writer) error {
-	_, err := fmt.Fprintf(out, "%d clients in the lobby: %d messages, %d of %d deliveries; latency %v ms\nCPU time per message: gateway %.1f ms, node %.1f ms\n",
+	_, err := fmt.Fprintf(out, "%d clients in the lobby: %d messages, %d of %d deliveries; latency %v\nCPU time per message: gateway %.1f ms, node %.1f ms\n",
 		r.Clients, r.Lines, r.Heard, r.Lines*r.Clients, r.LatencyMS, r.GatewayUS/1000, r.NodeUS/1000)
 	return err
 }

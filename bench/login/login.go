@@ -79,6 +79,19 @@ func (t *times) record(d time.Duration) {
 	t.all.Record(d)
 }
 
+// window is the time in which a load runs.
+type window struct {
+	open atomic.Bool               // it has begun
+	end  atomic.Pointer[time.Time] // nil = not yet
+}
+
+// overlaps reports whether a wait that ends now has a part in the window.
+func (w *window) overlaps(began time.Time) bool {
+	end := w.end.Load()
+	inTime := end == nil || began.Before(*end)
+	return w.open.Load() && inTime
+}
+
 // load does what is measured, and records how long each one took.
 type load func(context.Context, *times) error
 
@@ -149,13 +162,14 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 // beside runs a load while a swarm plays.
 func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row, err error) {
 	var took, moves times
-	var loaded atomic.Bool
+	var loaded window
 	moved := make(chan struct{})
 	first := sync.OnceFunc(func() { close(moved) })
 	s, err := swarm.New(swarm.Config{
 		State: c.File, Players: cfg.Players, Pace: cfg.Pace, Duration: cfg.Duration + 2*patience, Logger: cfg.Logger,
 		Answered: func(d time.Duration, cut bool) {
-			if first(); loaded.Load() && !cut {
+			first()
+			if !cut && loaded.overlaps(time.Now().Add(-d)) {
 				moves.record(d)
 			}
 		},
@@ -176,10 +190,10 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 			}
 		}
 		s.Lap()
-		loaded.Store(true)
+		loaded.open.Store(true)
 		began := time.Now()
 		err := l(playing, &took)
-		loaded.Store(false)
+		loaded.end.Store(new(time.Now()))
 		row.Seconds, row.OutageMS = time.Since(began).Seconds(), 1000*s.LongestOutage().Seconds()
 		return err
 	})
@@ -196,7 +210,7 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 // Print writes the result as people read it.
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
-	fmt.Fprintf(w, "load (with %d players)\tdone\tper second\tp50 ms\tp90 ms\tp99 ms\tmax ms\tmove p50 ms\tmove p90 ms\tmove p99 ms\tlongest outage ms\n", r.Players)
+	fmt.Fprintf(w, "load (with %d players)\tdone\tper second\tp50 ms\tp90 ms\tp99 ms\tmax ms\tmove p50 ms\tmove p90 ms\tmove p99 ms\tlongest wait ms\n", r.Players)
 	for _, row := range r.Rows {
 		fmt.Fprintf(w, "%s\t%d\t%.0f\t%.1f\t%.1f\t%.1f\t%.0f\t%.1f\t%.1f\t%.1f\t%.0f\n", row.Name, row.Done, float64(row.Done)/row.Seconds,
 			row.LatencyMS.P50, row.LatencyMS.P90, row.LatencyMS.P99, row.LatencyMS.Max, row.MovesMS.P50, row.MovesMS.P90, row.MovesMS.P99, row.OutageMS)

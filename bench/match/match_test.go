@@ -58,3 +58,10 @@ func TestOffences(t *testing.T) {
 		t.Errorf("found %q", r.sum.Wrong)
 	}
 }
+
+func TestSpreadCountsOpenWaits(t *testing.T) {
+	row := Spread(SpreadConfig{Arrivals: []float64{0.001}, Lasts: 5 * time.Second})[0]
+	if row.Tables != 0 || row.Waiting != 1 || row.WaitMedian != 5000 {
+		t.Errorf("one player waits alone: %+v", row)
+	}
+}

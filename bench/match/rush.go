@@ -130,6 +130,10 @@ func Rush(ctx context.Context, cfg RushConfig) (sum RushSummary, err error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.seated < cfg.Tickets { // the last pause has not ended
+		r.sum.Pause = max(r.sum.Pause, time.Since(r.last))
+		r.last = time.Now()
+	}
 	r.sum.Took = r.last.Sub(began)
 	for _, p := range r.players {
 		if p.table == 0 {

@@ -30,7 +30,7 @@ type SpreadRow struct {
 	PartyMedian            uint64  // wait of those who came together
 	SpreadMedian, Spread95 int64   // of tables with two tickets or more
 	Bots                   float64 // share of all seats
-	Waiting                int     // at the end
+	Waiting                int     // tickets at the end, whose waits so far count too
 }
 
 // Spread lets people come at different rates, and sees with whom they sit.
@@ -62,11 +62,18 @@ func (cfg SpreadConfig) run(rate float64) SpreadRow {
 	row := SpreadRow{Arrivals: rate}
 	var waiting []match.Ticket
 	var waits, parties []uint64
+	waited := func(t match.Ticket, until uint64) {
+		waits = append(waits, until-t.JoinedMs)
+		if t.People > 1 {
+			parties = append(parties, until-t.JoinedMs)
+		}
+	}
+	end := uint64(cfg.Lasts.Milliseconds())
 	var spreads []int64
 	var id uint64
 	seats := 0
 	next := 0.0 // when the next ones come
-	for now := uint64(0); now < uint64(cfg.Lasts.Milliseconds()); now += tick {
+	for now := uint64(0); now < end; now += tick {
 		for ; next <= float64(now); next += random.ExpFloat64() * 1000 / rate {
 			id++
 			t := match.Ticket{ID: id, Rating: int64(1000 + cfg.Spread*random.NormFloat64()), JoinedMs: now, People: 1}
@@ -85,10 +92,7 @@ func (cfg SpreadConfig) run(rate float64) SpreadRow {
 			for _, n := range table.Tickets {
 				t := waiting[slices.IndexFunc(waiting, func(t match.Ticket) bool { return t.ID == n })]
 				seated[n] = true
-				waits = append(waits, now-t.JoinedMs)
-				if t.People > 1 {
-					parties = append(parties, now-t.JoinedMs)
-				}
+				waited(t, now)
 				ratings = append(ratings, t.Rating)
 			}
 			if len(ratings) > 1 {
@@ -96,6 +100,9 @@ func (cfg SpreadConfig) run(rate float64) SpreadRow {
 			}
 		}
 		waiting = slices.DeleteFunc(waiting, func(t match.Ticket) bool { return seated[t.ID] })
+	}
+	for _, t := range waiting {
+		waited(t, end)
 	}
 	row.WaitMedian, row.Wait95 = at(waits, 50), at(waits, 95)
 	row.PartyMedian = at(parties, 50)
@@ -117,11 +124,11 @@ func at[T uint64 | int64](all []T, percent int) T {
 // PrintSpread writes the rows as a table.
 func PrintSpread(w io.Writer, rows []SpreadRow) error {
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(out, "players/s\ttables\twait p50\tp95\tparties p50\trating spread p50\tp95\tbots\t")
+	fmt.Fprintln(out, "players/s\ttables\twait p50\tp95\tparties p50\trating spread p50\tp95\tbots\tstill waiting\t")
 	seconds := func(ms uint64) string { return fmt.Sprintf("%.1f s", float64(ms)/1000) }
 	for _, r := range rows {
-		fmt.Fprintf(out, "%g\t%d\t%s\t%s\t%s\t%d\t%d\t%.0f %%\t\n", r.Arrivals, r.Tables, seconds(r.WaitMedian), seconds(r.Wait95), seconds(r.PartyMedian),
-			r.SpreadMedian, r.Spread95, 100*r.Bots)
+		fmt.Fprintf(out, "%g\t%d\t%s\t%s\t%s\t%d\t%d\t%.0f %%\t%d\t\n", r.Arrivals, r.Tables, seconds(r.WaitMedian), seconds(r.Wait95), seconds(r.PartyMedian),
+			r.SpreadMedian, r.Spread95, 100*r.Bots, r.Waiting)
 	}
 	return out.Flush()
 }

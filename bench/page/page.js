@@ -2,10 +2,11 @@
 "use strict";
 (() => {
   const { columns, marks, asked } = JSON.parse(document.getElementById("data").textContent);
+  const waitColour = columns.outage_ms.some((ms) => ms >= 1000) ? "--bad" : "--one"; // every run has a longest wait, and a short one is no fault
   const charts = [
     { title: asked, unit: "per second", series: [["answered", "moves_per_s", "--one"]], fill: true },
     { title: `${asked}: latency`, unit: "ms", log: true, series: [["p99", "p99_ms", "--strong"], ["p90", "p90_ms", "--mid"], ["p50", "p50_ms", "--soft"]] },
-    { title: "Longest outage of a player", unit: "ms", series: [["unable to act or receive", "outage_ms", "--bad"], ["lag of the load generator", "swarm_lag_ms", "--three"]], fill: true },
+    { title: "Longest wait of a player", unit: "ms", series: [["for a reply or an event", "outage_ms", waitColour], ["lag of the load generator", "swarm_lag_ms", "--three"]], fill: true },
     { title: "CPU cores in use", unit: "", series: [["nodes", "nodes_cores", "--one"], ["gateways", "gateway_cores", "--two"], ["load generator", "swarm_cores", "--three"]] },
     { title: "Memory", unit: "MB", series: [["nodes", "nodes_mb", "--one"], ["gateways", "gateway_mb", "--two"], ["load generator", "swarm_mb", "--three"]] },
   ];

@@ -30,7 +30,7 @@ func Swarm(s report.Summary) Page {
 		{"Moves per second", report.Number(s.MovesPerS), fmt.Sprintf("%.0f in steady play, %d in all", s.MovesPerS*s.DurationS, s.MovesAcked)},
 		{"Move latency p50", report.Number(m.P50) + " ms", "in steady play, from send to reply"},
 		{"Move latency p99", report.Number(m.P99) + " ms", "in steady play; maximum " + report.Number(m.Max) + " ms"},
-		{"Longest outage", report.Number(s.LongestOutageMS) + " ms", outageNote(s.Outages)},
+		{"Longest wait", report.Number(s.LongestOutageMS) + " ms", waitNote(s.Outages)},
 		{"Connections lost", fmt.Sprint(s.Disconnects), fmt.Sprintf("%d resumed", s.Resumes)},
 		{"Hands finished", fmt.Sprint(s.HandsFinished), fmt.Sprintf("%d unfinished", s.HandsUnfinished)},
 	}
@@ -39,7 +39,7 @@ func Swarm(s report.Summary) Page {
 		if play := ph.RampUp.Play; play != (report.Phase{}) {
 			rampUp = []string{"Ramp-up", ph.RampUp.String() + "; " + play.String(), report.Number(play.Outages.LongestMS) + " ms"}
 		}
-		p.Tables = append(p.Tables, Table{Title: "Phases", Head: []string{"Phase", "load", "longest outage"}, Rows: [][]string{
+		p.Tables = append(p.Tables, Table{Title: "Phases", Head: []string{"Phase", "load", "longest wait"}, Rows: [][]string{
 			rampUp,
 			{"Steady play", ph.Steady.String(), report.Number(ph.Steady.Outages.LongestMS) + " ms"},
 			{"Wind-down", ph.WindDown.String(), report.Number(ph.WindDown.Outages.LongestMS) + " ms"},
@@ -52,11 +52,11 @@ func Swarm(s report.Summary) Page {
 	return p
 }
 
-func outageNote(o report.Outages) string {
+func waitNote(o report.Outages) string {
 	if o.LongestMS == 0 {
-		return "no player had an outage"
+		return "no player has waited"
 	}
-	return "in any phase; " + o.Cause
+	return "in any phase; " + o.Awaited()
 }
 
 func latencies(s report.Summary) Table {
@@ -83,10 +83,21 @@ func latencies(s report.Summary) Table {
 		}
 	}
 	add("Match wait, all phases", s.MatchWaitMS)
+	if s.Unseated.Players > 0 {
+		t.Note += "; the match wait includes " + s.Unseated.String()
+	}
+	if s.MovesUnanswered > 0 {
+		t.Note += fmt.Sprintf("; the move latencies include %d unanswered moves", s.MovesUnanswered)
+	}
 	if s.HandWaitMS != (report.Millis{}) {
 		add("Hand wait, all phases", s.HandWaitMS)
 	}
-	add("Longest outage per player, all phases", s.Outages.ByPlayerMS)
+	add("Longest wait per player, all phases", s.Outages.ByPlayerMS)
+	if r := s.Returns; r != nil {
+		add("Return of a seated player: connect", r.ConnectMS)
+		add("Return of a seated player: resume", r.ResumeMS)
+		add("Return of a seated player: attach", r.AttachMS)
+	}
 	return t
 }
 
@@ -128,6 +139,12 @@ func costs(s report.Summary) Table {
 	}
 	add("Notices that a table had no leader", fmt.Sprint(s.Notices.Waiting))
 	add("Notices that a table was moving to another node", fmt.Sprint(s.Notices.Moving))
+	if s.PromptsUnreachable > 0 {
+		add("Prompts that timed out while their players could not answer", fmt.Sprint(s.PromptsUnreachable))
+	}
+	if s.PromptsAutoPlayed > 0 {
+		add("Prompts that auto-play answered in place of their players", fmt.Sprint(s.PromptsAutoPlayed))
+	}
 	if s.Diverted > 0 {
 		add("Clients redirected by an isolated gateway", fmt.Sprint(s.Diverted))
 	}

@@ -9,20 +9,26 @@ type Trial struct {
 	NodesMoveUS   float64 `json:"nodes_us_per_move"`
 	GatewayMoveUS float64 `json:"gateway_us_per_move"`
 	PauseMS       float64 `json:"pause_ms"` // median over the kills of the longest wait of any player
+	// ClusterPauseMS is PauseMS without the load generator's own lag; 0 = not measured.
+	ClusterPauseMS float64 `json:"cluster_pause_ms,omitempty"`
 }
 
-// pause estimates the failover pause in milliseconds for a shard with this many players, or returns 0. Costs without trials use the
-// built-in ones.
+// pause estimates the failover pause in milliseconds for a shard with this many players, or returns 0. It uses the cluster's part of the
+// pauses if both trials have it. Costs without trials use the built-in ones.
 func (c Costs) pause(players float64) float64 {
 	if c.Large.PauseMS <= 0 {
 		c = Known()
 	}
-	more := float64(c.Large.Players-c.Small.Players) / nodes
-	if c.Small.PauseMS <= 0 || more <= 0 {
-		return c.Large.PauseMS
+	small, large := c.Small.PauseMS, c.Large.PauseMS
+	if c.Small.ClusterPauseMS > 0 && c.Large.ClusterPauseMS > 0 {
+		small, large = c.Small.ClusterPauseMS, c.Large.ClusterPauseMS
 	}
-	slope := max(0, c.Large.PauseMS-c.Small.PauseMS) / more
-	return c.Small.PauseMS + slope*max(0, players-float64(c.Small.Players)/nodes)
+	more := float64(c.Large.Players-c.Small.Players) / nodes
+	if small <= 0 || more <= 0 {
+		return large
+	}
+	slope := max(0, large-small) / more
+	return small + slope*max(0, players-float64(c.Small.Players)/nodes)
 }
 
 func (p Plan) pauseRow() [3]string {

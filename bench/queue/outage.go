@@ -70,6 +70,7 @@ func (b *Bench) outages(s *Summary, now time.Time) {
 	if b.rate != nil {
 		b.mu.Lock()
 		defer b.mu.Unlock()
+		b.due.RecordBacklog(b.missing, b.cfg.Rate)
 		s.Open = &report.OpenLoop{Rate: b.cfg.Rate, LatencyMS: b.due.Millis(), Missing: b.missing}
 	}
 }

@@ -121,3 +121,25 @@ func TestLeads(t *testing.T) {
 		t.Errorf("%+v leads", l)
 	}
 }
+
+func TestOpenWaitsCount(t *testing.T) {
+	s := Summary{played: ms(9000)}
+	s.measure([]history.Op{
+		{Player: 1, Kind: history.Join, Got: 7, Call: ms(1000), Return: ms(1001)},
+		{Player: 1, Kind: history.Read, Got: 7, Call: ms(9100), Return: ms(9101)},
+		{Player: 2, Kind: history.Join, Code: wirepb.Code_QUEUE_FULL, Call: ms(2000), Return: ms(2001)},
+		{Player: 2, Kind: history.Join, Code: wirepb.Code_QUEUE_FULL, Call: ms(8000), Return: ms(8001)},
+		{Player: 3, Kind: history.Join, Code: wirepb.Code_QUEUE_FULL, Call: ms(0), Return: ms(1)},
+		{Player: 3, Kind: history.Join, Got: 8, Call: ms(2), Return: ms(3)},
+		{Player: 3, Kind: history.Read, Got: 8, Call: ms(4), Return: ms(5)},
+		{Player: 3, Kind: history.Cancel, Ticket: 8, Call: ms(6), Return: ms(7)},
+		{Player: 3, Kind: history.Read, Call: ms(9100), Return: ms(9101)},
+		{Player: 4, Kind: history.Join, Got: 9, Call: ms(0), Return: ms(1)},
+		{Player: 4, Kind: history.Read, Got: 9, Call: ms(9100), Return: ms(9101)},
+		{Player: 4, Kind: history.Read, Table: 5, Call: ms(9200), Return: ms(9201)},
+	})
+	var out strings.Builder
+	if err := s.Print(&out); err != nil || !strings.Contains(out.String(), "2 players still waiting") || s.MatchWaitMS.Max != 8000 || int(s.MatchWaitMS.P50/100) != 70 {
+		t.Errorf("%v: %s", err, &out)
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"teahouse/bench/history"
 	"teahouse/bench/proxy"
 	"teahouse/bench/report"
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -31,6 +32,8 @@ type Summary struct {
 	CommandMS    report.Millis `json:"command_ms"`
 	MatchWaitMS  report.Millis `json:"match_wait_ms"`  // from the join to the word of the match
 	LongestGapMS float64       `json:"longest_gap_ms"` // the longest answered command
+	// Unseated are the players who had no table yet when the play ended. MatchWaitMS includes their waits up to then.
+	Unseated report.Unseated `json:"still_waiting,omitzero"`
 
 	LongestOutageMS float64          `json:"longest_outage_ms"`
 	Outages         report.Outages   `json:"outages"`
@@ -124,6 +127,10 @@ func (s *Summary) measure(ops []history.Op) {
 			delete(joined, o.Got) // a later hint is the same news
 		}
 	}
+	for _, since := range s.openWaits(ops, joined) {
+		waits.Record(time.Duration(s.played - since))
+		s.Unseated.Add(time.Duration(s.played - since))
+	}
 	s.CommandMS, s.MatchWaitMS = took.Millis(), waits.Millis()
 	if s.DurationS > 0 {
 		s.CommandsPerS = float64(s.Commands) / s.DurationS
@@ -131,6 +138,29 @@ func (s *Summary) measure(ops []history.Op) {
 	if last > first {
 		s.JoinsPerS = float64(s.Joins) / time.Duration(last-first).Seconds()
 	}
+}
+
+// openWaits returns since when each player has waited who ends with an unmatched ticket, or with a refused join. ops are in the order
+// of their calls, and joined has the times of the tickets for which no match was reported.
+func (s *Summary) openWaits(ops []history.Op, joined map[uint64]int64) map[game.PlayerID]int64 {
+	since := make(map[game.PlayerID]int64)
+	for _, o := range ops {
+		at, unmatched := joined[o.Got]
+		_, waiting := since[o.Player]
+		switch {
+		case o.Return == history.Open:
+		case o.Table != 0:
+			delete(since, o.Player)
+		case o.Kind == history.Read && o.Call > s.played && unmatched: // the final reading
+			since[o.Player] = at
+		case o.Kind != history.Join:
+		case o.Code == wirepb.Code_OK, o.Code == wirepb.Code_AT_TABLE, o.Code == wirepb.Code_ALREADY_QUEUED:
+			delete(since, o.Player)
+		case !waiting:
+			since[o.Player] = o.Call
+		}
+	}
+	return since
 }
 
 func name(k history.Kind) string {
@@ -148,8 +178,11 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "joins\t%v\n", *s.Open)
 	}
 	fmt.Fprintf(w, "match wait\t%v (from the join)\n", s.MatchWaitMS)
+	if s.Unseated.Players > 0 {
+		fmt.Fprintf(w, "match wait\tincludes %v\n", s.Unseated)
+	}
 	fmt.Fprintf(w, "longest gap\t%.1f ms (answered commands)\n", s.LongestGapMS)
-	fmt.Fprintf(w, "longest outage\t%v\n", s.Outages)
+	fmt.Fprintf(w, "longest wait\t%v\n", s.Outages)
 	if k := s.Kill; k != nil {
 		fmt.Fprintf(w, "killed\t%s; new leader after %.1f ms, maximum latency %.1f ms\n", k.Victim, k.LeaderMS, k.GapMS)
 	}

@@ -31,13 +31,14 @@ var Figures = []Figure{
 		if s.Open == nil {
 			return 0, false
 		}
-		return s.Open.LatencyMS.P99, true
+		return s.Open.LatencyMS.P99, s.Open.LatencyMS.Max > 0
 	}},
 	{"match_wait_p50", "ms", "time from joining the queue to being seated, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
 	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
+	{"players_waiting", "", "players still waiting for a table when the play ended", false, always(func(s Summary) float64 { return float64(s.Unseated.Players) })},
 	{"hand_wait_p99", "ms", "time that a connected player waits for a hand at open tables, 99th percentile", false, known(func(s Summary) float64 { return s.HandWaitMS.P99 })},
 	{"longest_gap", "ms", "longest wait for a reply, including rejections", false, always(func(s Summary) float64 { return s.LongestGapMS })},
-	{"longest_outage", "ms", "longest time a player could not act or receive events", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
+	{"longest_outage", "ms", "longest wait of a player for a reply, an event or a new connection", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
 	{"generator_lag", "ms", "longest delay within the load generator before the wind-down", false, known(func(s Summary) float64 {
 		if s.Phases == nil {
 			return 0
@@ -47,7 +48,10 @@ var Figures = []Figure{
 	{"recovery", "ms", "time after an overload to regain 90 % of the earlier move rate (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
 	{"peak_players", "", "most players connected at one time", true, known(func(s Summary) float64 { return float64(s.peakPlayers()) })},
 	{"overlap", "%", "share of steady play in which all swarms played; bench report only", true, Summary.overlapPercent},
-	{"players_out", "", "players with an outage of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
+	{"players_out", "", "players with such a wait of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
+	{"turns_lost", "", "prompts of finished hands that timed out or went to auto-play", false, func(s Summary) (float64, bool) {
+		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed), s.HandsFinished > 0
+	}},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},
 	{"hands", "", "finished hands", true, always(func(s Summary) float64 { return float64(s.HandsFinished) })},

@@ -79,6 +79,9 @@ func (s *Summary) quantiles() map[string]*Millis {
 	if s.Open != nil {
 		all["open_loop.latency_ms"] = &s.Open.LatencyMS
 	}
+	if r := s.Returns; r != nil {
+		all["returns.connect_ms"], all["returns.resume_ms"], all["returns.attach_ms"] = &r.ConnectMS, &r.ResumeMS, &r.AttachMS
+	}
 	return all
 }
 
@@ -140,6 +143,10 @@ func (s *Summary) add(o Summary) {
 	s.Notices.Waiting += o.Notices.Waiting
 	s.Notices.Moving += o.Notices.Moving
 	s.PromptsUnreachable += o.PromptsUnreachable
+	s.PromptsAutoPlayed += o.PromptsAutoPlayed
+	s.MovesUnanswered += o.MovesUnanswered
+	s.Unseated.Players += o.Unseated.Players
+	s.Unseated.LongestMS = max(s.Unseated.LongestMS, o.Unseated.LongestMS)
 	s.LongestGapMS = max(s.LongestGapMS, o.LongestGapMS)
 	s.LongestOutageMS = max(s.LongestOutageMS, o.LongestOutageMS)
 	s.GeneratorShort = s.GeneratorShort || o.GeneratorShort
@@ -170,6 +177,10 @@ func (s *Summary) add(o Summary) {
 		s.Open.Rate += o.Open.Rate
 		s.Open.Early += o.Open.Early
 		s.Open.Missing += o.Open.Missing
+	}
+	if o.Returns != nil {
+		s.Returns = cmp.Or(s.Returns, new(Returns))
+		s.Returns.Count += o.Returns.Count
 	}
 	if o.Run != nil {
 		s.Run = cmp.Or(s.Run, &Run{Version: o.Run.Version, Began: o.Run.Began})

@@ -85,3 +85,28 @@ func TestMergeRefuses(t *testing.T) {
 		}
 	}
 }
+
+func TestMergeKeepsOpenWaitsAndReturns(t *testing.T) {
+	a, b, c := saved(t, 0, time.Millisecond), saved(t, time.Microsecond, time.Millisecond), saved(t, 2*time.Microsecond, time.Millisecond)
+	a.Unseated, b.Unseated = Unseated{3, 900}, Unseated{1, 20}
+	for _, s := range []*Summary{&a, &b} {
+		s.MovesUnanswered, s.PromptsAutoPlayed, s.PromptsUnreachable, s.Audit.PromptsTimedOut = 1, 2, 4, 8
+		s.Returns = &Returns{Count: 5, ResumeMS: Millis{Max: 1}}
+		s.Histograms["returns.resume_ms"] = map[int64]int64{1000: 5}
+	}
+	b.Timeline.Points[3].ClusterMS = 40
+	all, err := Merge(map[string]Summary{"a": a, "b": b, "c": c})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{
+		"4 players still waiting for a table at the end, for up to 900.0 ms", "unanswered 2 moves", "auto-played 4 ", "returns 10 ", "resume p50 1.0 ms",
+	} {
+		if !strings.Contains(printed(all), want) {
+			t.Errorf("no %q in %s", want, printed(all))
+		}
+	}
+	if lost, cluster := all.Measured()["turns_lost"], all.Timeline.Points[3].ClusterMS; lost != 28 || cluster != 40 {
+		t.Errorf("%v turns lost; the cluster's part is %v ms", lost, cluster)
+	}
+}

@@ -95,6 +95,6 @@ func (p *Point) add(o Point) {
 // takeWorst keeps the higher of two values. Points have no histograms, so a merged quantile is an upper bound.
 func (p *Point) takeWorst(o Point) {
 	p.P50, p.P90, p.P99, p.Max = max(p.P50, o.P50), max(p.P90, o.P90), max(p.P99, o.P99), max(p.Max, o.Max)
-	p.OutageMS, p.SwarmLagMS = max(p.OutageMS, o.OutageMS), max(p.SwarmLagMS, o.SwarmLagMS)
+	p.OutageMS, p.ClusterMS, p.SwarmLagMS = max(p.OutageMS, o.OutageMS), max(p.ClusterMS, o.ClusterMS), max(p.SwarmLagMS, o.SwarmLagMS)
 	p.GatewayMB, p.NodesMB = max(p.GatewayMB, o.GatewayMB), max(p.NodesMB, o.NodesMB)
 }

@@ -21,7 +21,7 @@ func (s Summary) Print(out io.Writer) error {
 	} else {
 		fmt.Fprintf(w, "\nramp-up\t%v\nlogin latency\t%v\n", p.RampUp, p.RampUp.LoginMS)
 		if play := p.RampUp.Play; play != (Phase{}) {
-			fmt.Fprintf(w, "play on arrival\t%v\nmove latency\t%v\nlongest outage\t%v\n", play, play.MoveLatencyMS, play.Outages)
+			fmt.Fprintf(w, "play on arrival\t%v\nmove latency\t%v\nlongest wait\t%v\n", play, play.MoveLatencyMS, play.Outages)
 			printLag(w, play)
 		}
 	}
@@ -39,7 +39,7 @@ func (s Summary) Print(out io.Writer) error {
 	if s.Open != nil {
 		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
 	}
-	fmt.Fprintf(w, "longest outage\t%v\n", p.Steady.Outages)
+	fmt.Fprintf(w, "longest wait\t%v\n", p.Steady.Outages)
 	printLag(w, p.Steady)
 	if s.Elections != nil {
 		fmt.Fprintf(w, "elections\t%d\n", *s.Elections)
@@ -47,7 +47,7 @@ func (s Summary) Print(out io.Writer) error {
 	c := s.CPUPerMove
 	fmt.Fprintf(w, "CPU per move\tgateway %s, nodes %s, swarm %s\n", Spent(c.Gateway), Spent(c.Nodes), Spent(c.Swarm))
 	if s.Phases != nil {
-		fmt.Fprintf(w, "\nwind-down\t%v\nmove latency\t%v\nlongest outage\t%v\n", p.WindDown, p.WindDown.MoveLatencyMS, p.WindDown.Outages)
+		fmt.Fprintf(w, "\nwind-down\t%v\nmove latency\t%v\nlongest wait\t%v\n", p.WindDown, p.WindDown.MoveLatencyMS, p.WindDown.Outages)
 		printLag(w, p.WindDown)
 	}
 	fmt.Fprintf(w, "\nplayers\t%d for %.1f s\n", s.Players, p.RampUp.DurationS+p.Steady.DurationS+p.WindDown.DurationS)
@@ -55,6 +55,9 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "overlap\t%s\n", together)
 	}
 	fmt.Fprintf(w, "match wait\t%v\n", s.MatchWaitMS)
+	if s.Unseated.Players > 0 {
+		fmt.Fprintf(w, "match wait\tincludes %v\n", s.Unseated)
+	}
 	if s.HandWaitMS != (Millis{}) {
 		fmt.Fprintf(w, "hand wait\t%v\nvanished\t%d times\n", s.HandWaitMS, s.Vanished)
 	}
@@ -70,7 +73,10 @@ func (s Summary) Print(out io.Writer) error {
 		ramp = fmt.Sprintf("%d in the ramp-up, ", early)
 	}
 	fmt.Fprintf(w, "moves\t%d acknowledged: %s%d in steady play, %d in the wind-down\n", s.MovesAcked, ramp, p.Steady.MovesAcked, s.MovesAcked-early-p.Steady.MovesAcked)
-	fmt.Fprintf(w, "longest gap\t%.1f ms (answered moves)\n", s.LongestGapMS)
+	if s.MovesUnanswered > 0 {
+		fmt.Fprintf(w, "unanswered\t%d moves, whose waits count in the latencies\n", s.MovesUnanswered)
+	}
+	fmt.Fprintf(w, "longest gap\t%.1f ms (the slowest move)\n", s.LongestGapMS)
 	connections := fmt.Sprintf("%d lost, %d resumed", s.Disconnects, s.Resumes)
 	if s.Diverted > 0 {
 		connections += fmt.Sprintf("; %d redirected by an isolated gateway", s.Diverted)
@@ -82,6 +88,9 @@ func (s Summary) Print(out io.Writer) error {
 	for _, cause := range slices.Sorted(maps.Keys(s.LostBy)) {
 		fmt.Fprintf(w, "lost\t%d by %s\n", s.LostBy[cause], cause)
 	}
+	if r := s.Returns; r != nil {
+		fmt.Fprintf(w, "returns\t%d of seated players\n  connect\t%v\n  resume\t%v\n  attach\t%v\n", r.Count, r.ConnectMS, r.ResumeMS, r.AttachMS)
+	}
 	if n := s.Notices; n != (Notices{}) {
 		fmt.Fprintf(w, "notices\t%d table has no leader, %d table is moving to another node\n", n.Waiting, n.Moving)
 	}
@@ -90,6 +99,9 @@ func (s Summary) Print(out io.Writer) error {
 	}
 	if s.PromptsUnreachable > 0 {
 		fmt.Fprintf(w, "unreachable\t%d prompts timed out while their players could not answer\n", s.PromptsUnreachable)
+	}
+	if s.PromptsAutoPlayed > 0 {
+		fmt.Fprintf(w, "auto-played\t%d prompts were answered by auto-play in place of their players\n", s.PromptsAutoPlayed)
 	}
 	for _, what := range s.NotAudited {
 		fmt.Fprintf(w, "not audited\t%s\n", what)

@@ -9,6 +9,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -26,7 +27,7 @@ type Summary struct {
 	MovesPerS       float64        `json:"moves_per_s"`
 	MoveLatencyMS   Millis         `json:"move_latency_ms"`
 	MatchWaitMS     Millis         `json:"match_wait_ms"`
-	LongestGapMS    float64        `json:"longest_gap_ms"` // the longest answered move
+	LongestGapMS    float64        `json:"longest_gap_ms"` // the slowest move
 	LongestOutageMS float64        `json:"longest_outage_ms"`
 	Outages         Outages        `json:"outages"`
 	Disconnects     int            `json:"disconnects"`
@@ -45,6 +46,14 @@ type Summary struct {
 	PromptsUnreachable int `json:"prompts_unreachable"`
 	// Unreachable says when that was, for each of them.
 	Unreachable []Period `json:"-"`
+	// PromptsAutoPlayed counts the prompts of finished hands that auto-play answered although their player had not asked for it.
+	PromptsAutoPlayed int `json:"prompts_auto_played,omitempty"`
+	// Unseated are the players who had no table yet when the play ended. MatchWaitMS includes their waits up to then.
+	Unseated Unseated `json:"still_waiting,omitzero"`
+	// MovesUnanswered counts the moves that never got a reply. The latencies and the gap include their waits.
+	MovesUnanswered int `json:"moves_unanswered,omitempty"`
+	// Returns is nil unless a seated player lost a connection.
+	Returns *Returns `json:"returns,omitempty"`
 	// RecoveryMS is how long after an overload the players made 90 % of their former moves again; 0 = there was none.
 	RecoveryMS float64 `json:"recovery_ms,omitempty"`
 	// NotAudited names what nobody could look at.
@@ -80,6 +89,31 @@ type Summary struct {
 	Timeline *Timeline `json:"timeline,omitempty"`
 }
 
+// Unseated counts the waits for a table that had not ended.
+type Unseated struct {
+	Players   int     `json:"players"`
+	LongestMS float64 `json:"longest_ms"`
+}
+
+// Add counts one wait.
+func (u *Unseated) Add(wait time.Duration) {
+	u.Players++
+	u.LongestMS = max(u.LongestMS, float64(wait.Microseconds())/1000)
+}
+
+// String gives the count and the longest wait.
+func (u Unseated) String() string {
+	return fmt.Sprintf("%d players still waiting for a table at the end, for up to %.1f ms", u.Players, u.LongestMS)
+}
+
+// Returns divides the time from a seated player's lost connection to the table's next reply. Unfinished returns count too.
+type Returns struct {
+	Count     int    `json:"count"`
+	ConnectMS Millis `json:"connect_ms"` // the client's backoff, dialing and the handshake
+	ResumeMS  Millis `json:"resume_ms"`  // the gateway's admission and the coordinator, rejected attempts included
+	AttachMS  Millis `json:"attach_ms"`  // the table's shard
+}
+
 // Notices are what players were told of their tables.
 type Notices struct {
 	Waiting int `json:"waiting"` // nobody runs it, for longer than a moment
@@ -91,7 +125,7 @@ type OpenLoop struct {
 	Rate      float64 `json:"rate"`       // a second
 	LatencyMS Millis  `json:"latency_ms"` // from when it should have been done, to the answer
 	Early     int     `json:"early"`      // done before their time, because a prompt would have timed out
-	Missing   int     `json:"missing"`    // were due and not done, because nobody could
+	Missing   int     `json:"missing"`    // were due and not done; LatencyMS includes their waits until the end
 }
 
 // String is the latency and what it leaves out.
@@ -116,11 +150,18 @@ type Outages struct {
 	Open       int     `json:"players_open"` // who have been out for 1 s or more at the end
 }
 
-// String is the longest and what it says of the others.
+// Awaited says what the longest wait was for. Cause has the words of the JSON, which sound like a fault even if there was none.
+func (o Outages) Awaited() string {
+	return cmp.Or(map[string]string{
+		"unanswered send": "for a reply", "lost connection": "after a lost connection", "event that others had": "for an event",
+	}[o.Cause], o.Cause)
+}
+
+// String gives the longest wait, and how many players had a long one.
 func (o Outages) String() string {
 	text := fmt.Sprintf("%.1f ms", o.LongestMS)
 	if o.LongestMS > 0 {
-		text += fmt.Sprintf(" (%s)", o.Cause)
+		text += fmt.Sprintf(" (%s)", o.Awaited())
 	}
 	text += fmt.Sprintf("; p50 of players %.1f ms", min(o.ByPlayerMS.P50, o.LongestMS))
 	if o.Felt > 0 {
@@ -187,6 +228,15 @@ type Latency struct {
 
 // Record adds one duration, at a resolution of 0.1 %.
 func (l *Latency) Record(d time.Duration) { l.record(min(d, maxLatency).Microseconds(), 1) }
+
+// RecordBacklog adds the waits so far of n tasks that have fallen due at a steady rate per second, and have not begun.
+func (l *Latency) RecordBacklog(n int, rate float64) {
+	batch := n/1000 + 1 // bounds the work
+	for ; n > 0; n -= batch {
+		seconds := min(float64(n-1)/rate, maxLatency.Seconds())
+		l.record(int64(seconds*1e6), int64(min(batch, n)))
+	}
+}
 
 func (l *Latency) record(micros, samples int64) {
 	if l.h == nil {

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"teahouse/bench/internal/number"
 )
 
 // Threshold is a condition on a figure, such as p99<50ms.
@@ -42,6 +44,11 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 		}
 		if t.bound, err = strconv.ParseFloat(parts[3], 64); err != nil {
 			return nil, fmt.Errorf("threshold %q: %q is not a number", text, parts[3])
+		}
+		if !ratios && parts[4] == "" { // 1.250 is usual for a ratio or with a unit
+			if err := number.Unambiguous(parts[3]); err != nil {
+				return nil, fmt.Errorf("threshold %q: %w", text, err)
+			}
 		}
 		unit := t.figure.Unit
 		if ratios {

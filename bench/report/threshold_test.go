@@ -13,6 +13,9 @@ func TestThresholds(t *testing.T) {
 		"p99<50ms":             "",
 		" p99 <= 0.049 s ":     "",
 		"p99<49":               "threshold p99<49 not met: measured 49 ms",
+		"p99<1.000s":           "",
+		"p99<49.1250":          "",
+		"moves<0.500":          "",
 		"disconnects=0":        "",
 		"disconnects>0":        "measured 0",
 		"moves_per_second>200": "measured 200",
@@ -32,13 +35,16 @@ func TestThresholds(t *testing.T) {
 
 func TestBadThresholds(t *testing.T) {
 	for text, want := range map[string]string{
-		"p98<50ms":        `unknown figure "p98": want one of p50, p90`,
-		"p99 50ms":        "want a figure",
-		"p99<":            "want a figure",
-		"p99<1.2.3":       "not a number",
-		"disconnects<1ms": "not measured in ms",
-		"p99<5MB":         "not measured in MB",
-		"":                "want a figure",
+		"p98<50ms":               `unknown figure "p98": want one of p50, p90`,
+		"p99 50ms":               "want a figure",
+		"p99<":                   "want a figure",
+		"p99<1.2.3":              "not a number",
+		"disconnects<1ms":        "not measured in ms",
+		"moves>1.000":            "write 1000 or 1",
+		"p99<20.000":             "write 20000 or 20",
+		"moves_per_second>2.125": "write 2125 or 2.1250",
+		"p99<5MB":                "not measured in MB",
+		"":                       "want a figure",
 	} {
 		if _, err := ParseThresholds([]string{"p50<1s", text}, false); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", text, err, want)
@@ -52,7 +58,7 @@ func TestBadThresholds(t *testing.T) {
 func TestCompare(t *testing.T) {
 	a := map[string]float64{"p50": 10, "moves_per_second": 100, "disconnects": 0, "max": 5, "hands": 3}
 	b := map[string]float64{"p50": 15, "moves_per_second": 150, "disconnects": 2, "max": 5.2}
-	thresholds, err := ParseThresholds([]string{"p50<1.4", "max<1.1", "disconnects<=1"}, true)
+	thresholds, err := ParseThresholds([]string{"p50<1.4", "max<1.100", "disconnects<=1"}, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,5 +102,22 @@ func TestCompareJudgesCountsOnlyUnderOneLoad(t *testing.T) {
 		if err != nil || !has("worse") || has("better") != same || has("warning: b") == same {
 			t.Errorf("%+v: %v\n%s", load, err, &out)
 		}
+	}
+}
+
+func TestBacklogCountsAsLatency(t *testing.T) {
+	for _, n := range []int{101, 1_000_001} {
+		var l Latency
+		l.RecordBacklog(n, float64(n-1)/10)
+		samples := int64(0)
+		for _, count := range l.Histogram() {
+			samples += count
+		}
+		if m := l.Millis(); samples != int64(n) || m.Max != 10_000 || m.P50 < 4950 || m.P50 > 5050 {
+			t.Errorf("%d tasks in 10 s: %d samples, %v", n, samples, m)
+		}
+	}
+	if v, known := (Summary{Open: &OpenLoop{Rate: 1}}).Measured()["due_p99"]; known {
+		t.Errorf("no move was made, yet due_p99 is %v", v)
 	}
 }

@@ -40,6 +40,8 @@ type Point struct {
 	NodesMB     float64 `json:"nodes_mb"`
 	SwarmMB     float64 `json:"swarm_mb"`
 	SwarmLagMS  float64 `json:"swarm_lag_ms"` // the longest; see Phase.LagMS
+	// ClusterMS is OutageMS without the load generator's own lag at the end of each wait; 0 = not measured.
+	ClusterMS float64 `json:"cluster_wait_ms"`
 }
 
 // Mark is something that happened.
@@ -66,6 +68,7 @@ type Step struct {
 	Disconnects int
 	Terms       int
 	Outage      time.Duration
+	Cluster     time.Duration // see Point.ClusterMS
 	Lag         time.Duration
 	Out         int
 	Players     int
@@ -167,7 +170,7 @@ func (s *Step) join(next Step) {
 		s.Took.Merge(next.Took)
 	}
 	s.Moves, s.Hands, s.Disconnects, s.Terms = s.Moves+next.Moves, s.Hands+next.Hands, s.Disconnects+next.Disconnects, s.Terms+next.Terms
-	s.Lag = max(s.Lag, next.Lag)
+	s.Lag, s.Cluster = max(s.Lag, next.Lag), max(s.Cluster, next.Cluster)
 	s.Outage, s.Out, s.Players, s.Tables = max(s.Outage, next.Outage), max(s.Out, next.Out), next.Players, next.Tables
 }
 
@@ -233,7 +236,7 @@ func (r *Recorder) Newest(from int) (Point, []Mark) {
 func (r *Recorder) point(s Step) Point {
 	p := Point{
 		At: r.since(s.End), Length: round(s.Length.Seconds()), OutageMS: float64(s.Outage.Microseconds()) / 1000, Out: s.Out, Players: s.Players, Tables: s.Tables,
-		Disconnects: s.Disconnects, Terms: s.Terms, SwarmLagMS: float64(s.Lag.Microseconds()) / 1000,
+		Disconnects: s.Disconnects, Terms: s.Terms, SwarmLagMS: float64(s.Lag.Microseconds()) / 1000, ClusterMS: float64(s.Cluster.Microseconds()) / 1000,
 		GatewayCPU: round(s.Cores.Gateway), NodesCPU: round(s.Cores.Nodes), SwarmCPU: round(s.Cores.Swarm),
 		GatewayMB: round(s.Memory.Gateway), NodesMB: round(s.Memory.Nodes), SwarmMB: round(s.Memory.Swarm),
 	}

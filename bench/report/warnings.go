@@ -24,7 +24,7 @@ func (s Summary) Warnings() (all []string) {
 		all = append(all, fmt.Sprintf("the swarm missed --rate by %d moves; add players", s.Open.Missing))
 	}
 	if s.GeneratorShort {
-		all = append(all, "the load generator was short of CPU, so these latencies and outages do not measure the cluster; give it more cores or machines")
+		all = append(all, "the load generator was short of CPU, so these latencies and waits do not measure the cluster; give it more cores or machines")
 	}
 	return all
 }

@@ -107,6 +107,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	})
 	for _, one := range quiet {
 		r.QuietMaxMS = max(r.QuietMaxMS, one.LatencyMS.Max)
+		r.Unanswered += one.Unanswered
 	}
 	for _, one := range busy {
 		r.MaxMS = max(r.MaxMS, one.LatencyMS.Max)

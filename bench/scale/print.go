@@ -9,7 +9,7 @@ import (
 )
 
 // Header stands above the lines of steps.
-const Header = `                           longest gap and outage, ms               CPU a move, µs      max/mean of the nodes
+const Header = `                           longest gap and wait, ms                 CPU a move, µs      max/mean of the nodes
 nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
 
 // String is a line under Header.

@@ -82,6 +82,7 @@ func (p *player) vanish(ctx, queueing context.Context) error {
 	}
 	p.seat.Store(&seat{table: id}) // not audited, because the stream repeats the stay
 	defer p.seat.Store(nil)
+	defer func() { p.comeback.end(&p.s.meter, time.Now()) }()
 	table, err := p.client.Attach(ctx, id)
 	if err == nil {
 		err = table.Leave(ctx)
@@ -122,7 +123,7 @@ func (p *player) beginWait() {
 	}
 }
 
-// endWait records the player's wait, if there is one. The end of play ends it too, so that a player who is never dealt in counts.
+// endWait records the player's wait, if there is one.
 func (p *player) endWait() {
 	if !p.readySince.IsZero() {
 		p.s.meter.dealt(time.Since(p.readySince))

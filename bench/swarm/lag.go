@@ -10,9 +10,11 @@ import (
 )
 
 const (
-	probeEvery = 50 * time.Millisecond
+	probeEvery = 10 * time.Millisecond
 	// minStall and maxStalls bound the stalls that are remembered; the oldest go.
 	minStall, maxStalls = 100 * time.Millisecond, 4096
+	// maxReads bounds the probe's reads that are remembered. They cover many steps of the timeline.
+	maxReads = 512
 )
 
 // lagMeter measures the delay that the load generator adds to its own figures. A byte is due in a pipe at fixed times, and its
@@ -22,6 +24,8 @@ type lagMeter struct {
 	phase  report.Latency
 	step   time.Duration   // the longest since recent was called
 	stalls []report.Period // in order and disjoint
+	reads  []report.Period // from when the oldest byte of each read was due until that read, in order
+	next   time.Time       // when the first unread byte is due; zero = none has been read
 }
 
 // start probes until stop is called.
@@ -73,6 +77,10 @@ func (m *lagMeter) record(due, read time.Time) {
 	lag := read.Sub(due)
 	m.phase.Record(lag)
 	m.step = max(m.step, lag)
+	m.next = due.Add(probeEvery)
+	if n := len(m.reads); n == 0 || m.reads[n-1].To.Before(read) {
+		m.reads = append(m.reads[max(0, n+1-maxReads):], report.Period{From: due, To: read})
+	}
 	switch last := len(m.stalls) - 1; {
 	case lag < minStall:
 	case last >= 0 && !m.stalls[last].To.Before(due):
@@ -80,6 +88,23 @@ func (m *lagMeter) record(due, read time.Time) {
 	default:
 		m.stalls = append(slices.Delete(m.stalls, 0, max(0, last+2-maxStalls)), report.Period{From: due, To: read})
 	}
+}
+
+// at returns the generator's lag at a recent moment: for how long a message that it read then may have been ready. The probe's read
+// may come shortly before that moment, or after it.
+func (m *lagMeter) at(moment time.Time) (lag time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.next.IsZero() {
+		lag = max(0, moment.Sub(m.next))
+	}
+	for _, r := range slices.Backward(m.reads) {
+		if moment.Sub(r.To) > probeEvery {
+			break
+		}
+		lag = max(lag, min(r.To.Sub(r.From), moment.Sub(r.From)))
+	}
+	return lag
 }
 
 // endPhase returns the lag since its last call.

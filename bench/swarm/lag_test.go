@@ -52,3 +52,30 @@ func TestLagProbeRuns(t *testing.T) {
 		}
 	}
 }
+
+// The generator stalls from 100 to 300 ms, and again from 400 ms on.
+func TestClusterPartOfAWait(t *testing.T) {
+	at := func(ms int) time.Time { return time.Unix(1000, 0).Add(time.Duration(ms) * time.Millisecond) }
+	for name, c := range map[string]struct{ from, to, want int }{
+		"before the stall":          {20, 80, 60},
+		"read before the probe":     {60, 299, 40},
+		"read after the probe":      {60, 302, 42},
+		"answered after the stall":  {60, 350, 290},
+		"wholly within the stall":   {150, 300, 0},
+		"the probe is still unread": {370, 500, 30},
+	} {
+		s := new(Swarm)
+		s.players = []*player{newPlayer(s, 0)}
+		for due := at(0); due.Before(at(400)); due = due.Add(probeEvery) {
+			read := due
+			if !due.Before(at(100)) && due.Before(at(300)) {
+				read = at(300)
+			}
+			s.lag.record(due, read)
+		}
+		s.players[0].watch.do(func(k *outage.Keeper) { k.Late(at(c.from), at(c.to)) })
+		if whole, cluster, _ := s.recent(at(500)); whole != at(c.to).Sub(at(c.from)) || cluster.Milliseconds() != int64(c.want) {
+			t.Errorf("%s: %v of %v, want %d ms", name, cluster, whole, c.want)
+		}
+	}
+}

@@ -32,8 +32,9 @@ type meter struct {
 	played      atomic.Int64              // moves acknowledged when the play ended
 	over        atomic.Pointer[time.Time] // since when; nil = not yet
 
-	early   atomic.Int64 // moves before their time
-	missing atomic.Int64 // moves that were due when the play ended
+	early      atomic.Int64 // moves before their time
+	missing    atomic.Int64 // moves that were due when the play ended
+	unanswered atomic.Int64 // moves
 
 	stripes [8]stripe // by player, so that they do not wait for each other
 
@@ -45,6 +46,10 @@ type meter struct {
 	due    report.Latency             // moves, from when they should have been made
 	errors map[string]int
 	losses map[string]int // of connections, by cause
+
+	unseated report.Unseated
+	returns  int
+	legs     [legs]report.Latency // of those returns
 }
 
 type stripe struct {
@@ -57,12 +62,7 @@ type stripe struct {
 
 // move takes the definite answer to a move.
 func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
-	for {
-		gap := m.gap.Load()
-		if int64(took) <= gap || m.gap.CompareAndSwap(gap, int64(took)) {
-			break
-		}
-	}
+	m.widenGap(took)
 	if code != wirepb.Code_OK {
 		m.count(code.String())
 		return
@@ -77,6 +77,30 @@ func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.acked++
+	m.recordLocked(s, took)
+}
+
+// abandoned takes the wait for a move that was never answered.
+func (m *meter) abandoned(player int, waited time.Duration) {
+	m.widenGap(waited)
+	m.unanswered.Add(1)
+	s := &m.stripes[player%len(m.stripes)]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	m.recordLocked(s, waited)
+}
+
+func (m *meter) widenGap(took time.Duration) {
+	for {
+		gap := m.gap.Load()
+		if int64(took) <= gap || m.gap.CompareAndSwap(gap, int64(took)) {
+			return
+		}
+	}
+}
+
+// recordLocked adds a latency to the phase in which its move was sent. The caller holds the stripe's lock.
+func (m *meter) recordLocked(s *stripe, took time.Duration) {
 	if over := m.over.Load(); over == nil || took >= time.Since(*over) {
 		s.took.Record(took)
 	} else {
@@ -156,6 +180,31 @@ func (m *meter) matched(wait time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.waits.Record(wait)
+}
+
+// unmatched takes a wait for a table that the end of play has cut short.
+func (m *meter) unmatched(wait time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.waits.Record(wait)
+	m.unseated.Add(wait)
+}
+
+func (m *meter) returned(spent [legs]time.Duration) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.returns++
+	for leg, d := range spent {
+		m.legs[leg].Record(d)
+	}
+}
+
+// missed takes the number of moves that were due at the end of play and had not been made.
+func (m *meter) missed(moves int, rate float64) {
+	m.missing.Store(int64(moves))
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.due.RecordBacklog(moves, rate)
 }
 
 func (m *meter) dealt(wait time.Duration) {
@@ -249,6 +298,13 @@ func (m *meter) into(sum *report.Summary) {
 	sum.MovesAcked, sum.MovesPerS = m.acked(), perSecond(m.inPlay(), sum.DurationS)
 	sum.MoveLatencyMS, sum.MatchWaitMS = steady, m.keepLocked("match_wait_ms", &m.waits)
 	sum.HandWaitMS, sum.Vanished = m.keepLocked("hand_wait_ms", &m.deals), int(m.vanished.Load())
+	sum.Unseated, sum.MovesUnanswered = m.unseated, int(m.unanswered.Load())
+	if m.returns > 0 {
+		sum.Returns = &report.Returns{
+			Count: m.returns, ConnectMS: m.keepLocked("returns.connect_ms", &m.legs[connecting]),
+			ResumeMS: m.keepLocked("returns.resume_ms", &m.legs[resuming]), AttachMS: m.keepLocked("returns.attach_ms", &m.legs[attaching]),
+		}
+	}
 	sum.Histograms = maps.Clone(m.kept)
 	if p := sum.Phases; p != nil {
 		rest := sum.MovesAcked - int(m.played.Load())

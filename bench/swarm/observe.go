@@ -138,7 +138,7 @@ func (o *observer) step(now time.Time) {
 		End: now, Length: now.Sub(o.at), Took: s.meter.since(), Moves: moves - o.moves, Hands: hands - o.hands, Disconnects: lost - o.lost,
 		Terms: o.terms.take(), Players: int(s.meter.players.Load()), Tables: Progress{Seats: int(s.meter.tables.Load()), TableSize: int(s.tableSize.Load())}.Tables(),
 	}
-	next.Outage, next.Out = s.recent(now)
+	next.Outage, next.Cluster, next.Out = s.recent(now)
 	next.Lag = s.lag.recent()
 	next.Cores, next.Memory = s.cpu.now()
 	s.cfg.Timeline.Add(next)
@@ -168,11 +168,16 @@ func (o *observer) report(now time.Time) {
 	s.cfg.Progress(p)
 }
 
-// recent is the longest outage since the last call, and how many players are out for long.
-func (s *Swarm) recent(now time.Time) (longest time.Duration, out int) {
+// recent returns the longest outage since the last call, the same without the generator's lag, and how many players are out for long.
+// Only the lag at the end of an outage is taken off, because an earlier one has passed while the cluster had not answered.
+func (s *Swarm) recent(now time.Time) (longest, cluster time.Duration, out int) {
 	for _, p := range s.players {
 		p.watch.sample(timelineSampler, func(k *outage.Keeper) bool {
-			longest = max(longest, k.Recent(now).Length())
+			span := k.Recent(now)
+			longest = max(longest, span.Length())
+			if span.Length() > cluster {
+				cluster = max(cluster, span.Length()-s.lag.at(span.To))
+			}
 			open, lasts := k.Open(now)
 			if lasts && open.Length() >= felt {
 				out++
@@ -180,7 +185,7 @@ func (s *Swarm) recent(now time.Time) (longest time.Duration, out int) {
 			return lasts
 		})
 	}
-	return longest, out
+	return longest, cluster, out
 }
 
 // leaders asks the nodes once a second who leads what, and notes who has begun to.

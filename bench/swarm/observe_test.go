@@ -56,7 +56,11 @@ func TestSamplersSeeOpenOutages(t *testing.T) {
 	s.players = []*player{newPlayer(s, 0), newPlayer(s, 1)}
 	lost := time.Unix(1000, 0)
 	s.players[1].watch.do(func(k *outage.Keeper) { k.Lost(lost) })
-	for name, sample := range map[string]func(time.Time) (time.Duration, int){"timeline": s.recent, "progress": s.standing} {
+	timeline := func(now time.Time) (time.Duration, int) {
+		longest, _, out := s.recent(now)
+		return longest, out
+	}
+	for name, sample := range map[string]func(time.Time) (time.Duration, int){"timeline": timeline, "progress": s.standing} {
 		for after := range time.Duration(3) {
 			if longest, out := sample(lost.Add(after * time.Second)); longest != after*time.Second || out != min(1, int(after)) {
 				t.Errorf("%s after %d s: longest %v, %d out", name, after, longest, out)
@@ -74,7 +78,7 @@ func TestOutageChartAgreesWithSummary(t *testing.T) {
 	late(0, 9)
 	s.forget(at(10))
 	late(10, 11)
-	longest, _ := s.recent(at(12))
+	longest, _, _ := s.recent(at(12))
 	s.cfg.Timeline.Add(report.Step{End: at(12), Length: 2 * time.Second, Outage: longest})
 	late(12, 15)
 	s.endTimeline(at(16))

@@ -172,7 +172,7 @@ func TestRampUpNamesTheCause(t *testing.T) {
 		"did not reply":   nil,
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			_, err := unconnected(t, Config{Players: 100}).rampUp(t.Context(), func(p *player, ctx context.Context) error {
+			r, err := unconnected(t, Config{Players: 100}).rampUp(t.Context(), func(p *player, ctx context.Context) error {
 				if p.index < 5 {
 					return nil
 				}
@@ -181,6 +181,9 @@ func TestRampUpNamesTheCause(t *testing.T) {
 			})
 			if text := fmt.Sprint(err); !strings.Contains(text, want) || !strings.HasPrefix(text, "5 of 100 players logged in") {
 				t.Errorf("%v, want %q", err, want)
+			}
+			if r.LoginMS.P50 < 60_000 {
+				t.Errorf("the latency omits the open logins: %v", r.LoginMS)
 			}
 		})
 	}

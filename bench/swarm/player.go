@@ -43,13 +43,16 @@ type player struct {
 	phaseEnd atomic.Int64 // of the timed phase at the player's table, in nanoseconds since Swarm.made; past = none
 	past     past
 	watch    watch
+	comeback comeback
 	parking  parking
 	sitting  *sitting // nil between rounds; owned by run
 	refusals int      // in a row; owned by run
 	cut      *sitting // which the end of the grace has broken off; owned by run, and then by Run
 
-	readySince time.Time    // for a hand at an open table; zero = the player is in a hand, or away. Owned by run
-	earlier    client.Stats // of the clients that the player has closed; owned by run, and then by Run
+	// owned by run, and then by Run
+	seating    seating
+	readySince time.Time    // for a hand at an open table; zero = the player is in a hand, or away
+	earlier    client.Stats // of the clients that the player has closed
 }
 
 // seat is a place at a table while it is taken.
@@ -167,6 +170,9 @@ func (p *player) connect(ctx context.Context, token string) error {
 				p.lost.Store(true)
 				p.s.meter.lost(why)
 				p.watch.do(func(k *outage.Keeper) { k.Lost(time.Now()) })
+				if p.seat.Load() != nil {
+					p.comeback.lost(time.Now())
+				}
 			},
 		},
 	})
@@ -186,6 +192,9 @@ func (p *player) received(e *wirepb.Envelope) {
 	now := time.Now()
 	if e.GetPush() == nil {
 		p.watch.do(func(k *outage.Keeper) { k.Received(e, now) })
+		if p.comeback.received(e, now) {
+			p.comeback.end(&p.s.meter, now)
+		}
 	}
 	if limited := e.GetReply().GetCode() == wirepb.Code_TOO_OFTEN || e.GetBye().GetCode() == wirepb.Code_TOO_OFTEN; limited && p.s.meter.limited.Add(1) == 1 {
 		p.s.cfg.Logger.Warn("the gateway's rate limits are slowing the swarm; add this machine's address to the gateway's --trust")
@@ -221,6 +230,7 @@ func (p *player) sent(e *wirepb.Envelope) {
 		return // the audit's downloads are not a player's outage
 	}
 	p.watch.do(func(k *outage.Keeper) { k.Sent(e, now) })
+	p.comeback.sent(e, now)
 	if call.GetMethod() != "table.attach" {
 		return
 	}
@@ -267,7 +277,6 @@ func (p *player) run(ctx, queueing context.Context) (ended bool) {
 			retry.Sleep(ctx, p.backOff())
 		}
 		if p.s.over() {
-			p.endWait()
 			return true
 		}
 	}
@@ -317,26 +326,25 @@ func (p *player) queue(ctx, queueing context.Context) (game.TableID, error) {
 	if p.s.over() {
 		return 0, nil
 	}
-	began := time.Now()
+	p.seating.begin()
 	ticket, err := p.client.Join(ctx, &wirepb.JoinRequest{Queue: p.s.cfg.Queue, Mode: p.s.cfg.Mode, Hands: p.s.cfg.Hands})
 	if err != nil {
 		if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE {
 			p.s.meter.failed(err)
-			return p.client.Table(), nil // back to it
+			return p.boundTo(p.client.Table()), nil // back to it
 		}
 		return 0, err
 	}
 	id, err := p.client.WaitMatched(queueing)
 	if err == nil {
-		p.s.meter.matched(time.Since(began))
-		return id, nil
+		return p.found(id), nil
 	}
 	if ctx.Err() != nil || !errors.Is(err, context.Canceled) {
 		return 0, err
 	}
 	switch err := p.client.Cancel(ctx, ticket); game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_AT_TABLE:
-		return p.client.Table(), nil // matched after all: play it out
+		return p.boundTo(p.client.Table()), nil // matched after all: play it out
 	case wirepb.Code_NO_TICKET:
 		return 0, nil
 	default:
@@ -386,6 +394,7 @@ func (p *player) cutOff() {
 func (s *sitting) rise() {
 	p, seat := s.player, s.seat
 	p.seat.Store(nil)
+	p.comeback.end(&p.s.meter, time.Now())
 	seat.mu.Lock()
 	defer seat.mu.Unlock()
 	id := seat.table

@@ -120,7 +120,11 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 			start := time.Now()
 			ctx, cancel := whileGrowing(ctx, &done, s.cfg.LoginTimeout)
 			defer cancel()
-			if err := login(p, ctx); err != nil {
+			err := login(p, ctx)
+			mu.Lock()
+			took.Record(time.Since(start)) // also if it has not ended
+			mu.Unlock()
+			if err != nil {
 				if ctx.Err() != nil {
 					err = fmt.Errorf("no login succeeded for %v: %w", s.cfg.LoginTimeout, lastAttempt(err))
 				}
@@ -128,9 +132,6 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 				return
 			}
 			done.Add(1)
-			mu.Lock()
-			defer mu.Unlock()
-			took.Record(time.Since(start))
 		})
 	}
 	logins.Wait()

@@ -161,6 +161,7 @@ func (s *sitting) opened(o *wirepb.Opened) {
 
 // answer thinks, then answers a prompt that was issued at asked. The time since then counts against the player's half of the limit.
 func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, asked time.Time) error {
+	s.seating.since = time.Time{} // see boundTo
 	if s.seat.AutoPlay {
 		return nil
 	}
@@ -195,7 +196,11 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	sent.Number, err = s.table.Move(ctx, number, move)
 	sent.Answered = time.Since(s.s.made)
 	s.moving.Store(0)
-	if err == nil && !due.IsZero() {
+	refused := game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_OK
+	if err != nil && !refused {
+		s.s.meter.abandoned(s.index, sent.Answered-sent.Sent)
+	}
+	if !refused && !due.IsZero() {
 		s.s.meter.made(time.Since(due))
 	}
 	s.seat.Moves = append(s.seat.Moves, sent)

@@ -45,6 +45,7 @@ func (s *Swarm) judge(sum *report.Summary) {
 		sum.HandsFinished = int(s.meter.hands.Load())
 	}
 	sum.Unreachable, sum.PromptsUnreachable = r.Unreachable, s.book.unreachable
+	sum.PromptsAutoPlayed = r.AutoPlayed
 	for _, note := range r.Notes {
 		s.cfg.Logger.Warn("audit", "found", note)
 	}

@@ -232,7 +232,7 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	s.meter.freeze()
 	ended := time.Now()
 	if s.rate != nil {
-		s.meter.missing.Store(int64(s.rate.Missing(ended)))
+		s.meter.missed(s.rate.Missing(ended), s.cfg.Rate)
 	}
 	s.Stop()
 	crew.stopQueueing()
@@ -256,6 +256,7 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	crew.players.Wait()
 	crew.abort()
 	winding.Wait()
+	s.countOpenWaits(ended)
 	phases.WindDown.LagMS = s.lag.endPhase()
 	phases.WindDown.DurationS, phases.WindDown.Outages = time.Since(ended).Seconds(), s.windDownOutages(time.Now())
 }

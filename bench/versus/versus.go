@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"teahouse/bench/echo"
+	"teahouse/bench/internal/number"
 )
 
 // Load is what each of them has to carry.
@@ -24,6 +25,9 @@ type Load struct {
 // ParseLoad reads 1000 (connections, in a closed loop) or 1000@10000 (messages a second, in an open loop).
 func ParseLoad(text string) (l Load, err error) {
 	connections, rate, open := strings.Cut(text, "@")
+	if err := number.Unambiguous(rate); err != nil {
+		return l, fmt.Errorf("load %q: %w", text, err)
+	}
 	l.Connections, err = strconv.Atoi(connections)
 	if err == nil && open {
 		l.Rate, err = strconv.ParseFloat(rate, 64)

@@ -63,7 +63,7 @@ swarm_has_begun() { grep -qE 'left +[0-9]+ players +[1-9][0-9]* tables' "$log/sw
 audit() {
   kill -TERM "$swarm" || true
   wait "$swarm" && grep -qE '^audit +clean$' "$log/swarm.txt" || fail "the swarm: $(tail -n 5 "$log/swarm.log"; cat "$log/swarm.txt")"
-  echo "     $scenario: audit clean; $(grep -m1 '^longest outage' "$log/swarm.txt" | tr -s ' ')" >&3
+  echo "     $scenario: audit clean; $(grep -m1 '^longest wait' "$log/swarm.txt" | tr -s ' ')" >&3
 }
 
 play() {

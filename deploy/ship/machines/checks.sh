@@ -61,5 +61,5 @@ start_swarm() {
 stop_swarm() {
   kill -INT "$swarm"
   wait "$swarm" && grep -q '^audit  *clean' "$log/swarm" || { tail -n 40 "$log/swarm"; return 1; }
-  grep -E '^(moves|longest outage|connections|audit)' "$log/swarm" | cut -c1-160
+  grep -E '^(moves|longest wait|connections|audit)' "$log/swarm" | cut -c1-160
 }

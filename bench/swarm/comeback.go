@@ -1,0 +1,88 @@
+package swarm
+
+import (
+	"strings"
+	"sync"
+	"time"
+
+	"teahouse/pkg/wire"
+	"teahouse/pkg/wire/wirepb"
+)
+
+// leg is a part of a seated player's return after a lost connection; see report.Returns.
+type leg int
+
+const (
+	connecting leg = iota
+	resuming
+	attaching
+	legs
+)
+
+// comeback divides the time of a return among its legs. A leg may be repeated. The zero value has no open return.
+type comeback struct {
+	mu    sync.Mutex
+	since time.Time // start of the current leg; zero = no return is open
+	leg   leg
+	call  uint64 // whose reply ends the current leg
+	spent [legs]time.Duration
+}
+
+func (c *comeback) enterLocked(next leg, now time.Time) {
+	if !c.since.IsZero() {
+		c.spent[c.leg] += now.Sub(c.since)
+	}
+	c.since, c.leg, c.call = now, next, 0
+}
+
+// lost opens a return, or sets the open one back.
+func (c *comeback) lost(now time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.enterLocked(connecting, now)
+}
+
+func (c *comeback) sent(e *wirepb.Envelope, now time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch call := e.GetCall(); {
+	case c.since.IsZero():
+	case e.GetHello() != nil && c.leg == resuming: // the last attempt has ended without a message
+		c.enterLocked(connecting, now)
+	case strings.HasPrefix(call.GetMethod(), "auth.") && c.leg == connecting:
+		c.enterLocked(resuming, now)
+		c.call = call.Id
+	case call.GetMethod() == wirepb.MethodTableAttach && c.leg == attaching:
+		c.call = call.Id
+	}
+}
+
+// received reports whether the message completes the return.
+func (c *comeback) received(e *wirepb.Envelope, now time.Time) (back bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	reply := e.GetReply()
+	answered := reply != nil && reply.Id == c.call
+	switch {
+	case c.since.IsZero():
+	case c.leg == attaching:
+		return answered && wire.Definite(reply.Code)
+	case c.leg == resuming && answered && reply.Code == wirepb.Code_OK:
+		c.enterLocked(attaching, now)
+	case answered || e.GetBye() != nil:
+		c.enterLocked(connecting, now)
+	}
+	return false
+}
+
+// end records the open return, if any.
+func (c *comeback) end(m *meter, now time.Time) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.since.IsZero() {
+		return
+	}
+	c.enterLocked(connecting, now)
+	m.returned(c.spent)
+	c.since, c.spent = time.Time{}, [legs]time.Duration{}
+}

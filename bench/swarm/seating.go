@@ -1,0 +1,51 @@
+package swarm
+
+import (
+	"time"
+
+	"teahouse/pkg/game"
+)
+
+// seating times a player's wait for a table. A wait continues across refused joins and ended tickets.
+type seating struct {
+	since time.Time    // of the first join; zero = the player is not waiting
+	last  game.TableID // the player's latest table
+}
+
+// begin starts a wait, unless one is open.
+func (s *seating) begin() {
+	if s.since.IsZero() {
+		s.since = time.Now()
+	}
+}
+
+// found ends the wait, because the player has been given a table.
+func (p *player) found(id game.TableID) game.TableID {
+	p.s.meter.matched(time.Since(p.seating.since))
+	p.seating = seating{last: id}
+	return id
+}
+
+// boundTo takes the table that has caused an AT_TABLE. The player's latest table does not end the wait, because its round may be
+// over; a prompt there does.
+func (p *player) boundTo(id game.TableID) game.TableID {
+	if id == 0 || id == p.seating.last {
+		return id
+	}
+	return p.found(id)
+}
+
+// countOpenWaits records the waits for a table or a hand that were open at the end of play, and the unfinished returns. The players
+// have stopped.
+func (s *Swarm) countOpenWaits(ended time.Time) {
+	open := func(since time.Time) bool { return !since.IsZero() && since.Before(ended) }
+	for _, p := range s.players {
+		if open(p.seating.since) {
+			s.meter.unmatched(ended.Sub(p.seating.since))
+		}
+		if open(p.readySince) {
+			s.meter.dealt(ended.Sub(p.readySince))
+		}
+		p.comeback.end(&s.meter, time.Now())
+	}
+}
