@@ -20,7 +20,7 @@ import (
 
 // Bounds of a local cluster.
 const (
-	MaxNodes    = 16 // at the same time
+	MaxNodes    = 32 // at the same time
 	MaxGateways = 8
 )
 
