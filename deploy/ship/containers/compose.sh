@@ -73,8 +73,9 @@ check_monitoring() {
 all_metrics_exist() {
   local exported
   exported=$(curl -fsS "$1/label/__name__/values" | jq -r '.data[]') || return
-  # The exception appears once a gateway has sent a client away.
-  ! grep -oE '\b(teahouse|go|process)_[a-z0-9_]+' "$box/expressions" | grep -vxF -e "$exported" -e teahouse_clients_byes_total
+  # The first exception appears once a gateway has sent a client away, and the second only with TLS.
+  ! grep -oE '\b(teahouse|go|process)_[a-z0-9_]+' "$box/expressions" | grep -vxF -e "$exported" \
+    -e teahouse_clients_byes_total -e teahouse_public_certificate_until_timestamp_seconds
 }
 
 # build_game LANGUAGE makes the image mygame of a project from "local new".
