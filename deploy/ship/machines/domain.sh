@@ -60,7 +60,7 @@ scenario_domain() { # a new cluster with an address record for each machine: a s
   site
   check_certificates 1 2 3
   check_resumption 1 2
-  type_here "The domain"
+  block $guide "The domain" | sed s/203.0.113.3/10.0.0.3/ | quietly bash -e
   start_swarm wss://play.example.org --mode quiz --db "file:$HOME/teahouse/admin.dsn"
 
   for n in 1 2 3; do
