@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 import type { Plugin } from "vite";
@@ -13,6 +13,7 @@ export function precompressed(): Plugin {
       dir = resolve(config.root, config.build.outDir);
     },
     closeBundle() {
+      if (!existsSync(join(dir, "index.html"))) return; // a test has built states.html
       const page = readFileSync(join(dir, "index.html"), "utf8");
       const assets = page.match(/assets\/[^"]+/g) ?? [];
       for (const name of ["index.html", ...assets]) {
