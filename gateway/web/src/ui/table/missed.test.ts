@@ -130,6 +130,25 @@ test("the log has a gap from a snapshot until the next deal", () => {
   expect(after(seen.at(-1)!, [steps.at(-1)!.snapshot]).gapAfter).toBeUndefined();
 });
 
+test("a snapshot drops log lines about other seats, and results that a restore has undone", () => {
+  const open = current.at(-1)!;
+  const before = witnessed(open).findLast(({ hand }) => hand === 1)!;
+  expect(after(before, [open.at(-1)!.snapshot]).log).not.toEqual([]);
+  expect(after({ ...before, seats: before.seats.toReversed() }, [open.at(-1)!.snapshot]).log).toEqual([]);
+
+  const match = current[3]!;
+  const seen = witnessed(match);
+  const restored = match[seen.findIndex(({ hand }) => hand === 2)]!.snapshot;
+  expect(after(seen.at(-1)!, [restored]).results.map(({ hand }) => hand)).toEqual([1]);
+});
+
+test("a result that was being saved before a snapshot of an older table is not said to be so still", () => {
+  const steps = older.at(-2)!;
+  const saving = witnessed(steps).find(({ results }) => results.length > 0)!;
+  expect(isSaved(saving)).toBe(false);
+  expect(isSaved(after(saving, [steps.findLast(({ snapshot }) => !after(saving, [snapshot]).ended)!.snapshot]))).toBeUndefined();
+});
+
 test("gomoku counts games, and says that a seat has resigned", () => {
   const table = witnessed(current[2]!).at(-1)!;
   expect(handName(table.hand, table)).toBe("Game 3/4");
