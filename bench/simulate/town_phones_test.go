@@ -71,10 +71,17 @@ func (t *town) asks(p *person, request proto.Message, of property) bool {
 	return err == nil
 }
 
-// vanish closes all connections for a while, as phones do when their owners switch to another app.
+// vanish closes all connections for a while, as phones do when their owners switch to another app. Unlike in a night, the
+// coordinator's log time passes.
 func (t *town) vanish(d time.Duration) {
+	t.night(0)
+	leader := t.groups[0].leader()
+	if leader == nil {
+		return // night has reported it
+	}
+	leader.stepper.polls = false
 	t.night(d)
-	t.awake = true
+	leader.stepper.polls, t.awake = true, true
 }
 
 // phones has a host invite a friend, and then play with a stranger. Their phones vanish for minutes in between.

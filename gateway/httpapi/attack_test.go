@@ -48,6 +48,8 @@ var attacks = map[string][]attack{
 	"bot.make":         {{body: `{"name":"a","owner":"8"}`, want: 400}, {query: "?name=a", want: 400}},
 	"bot.drop":         {{body: `{"player":-1}`, want: 400}, {query: "?player=8", want: 400}},
 	"queue.list":       {{query: "?player=8", want: 400}, {query: "?%zz", want: 400}},
+	"room.list":        {{query: "?offset=-1", want: 400}, {query: "?game=a&game=b", want: 400}, {query: "?player=8", want: 400}},
+	"room.invitation":  {{query: "?code=-1", want: 400}, {query: "?code=4294967296", want: 400}, {query: "?code=1&code=2", want: 400}},
 	"account.profile":  {{query: "?player=8", want: 400}, {query: "?a;b", want: 400}},
 	"archive.events":   {{query: "?table=-1&hand=1", want: 400}, {query: "?table=1&hand=1&from=4294967296", want: 400}, {query: "?table=1&hand=1&player=8", want: 400}},
 	"archive.analyse":  {{query: "?table=1&hand=1&seat=-1", want: 400}, {query: "?table=1&hand=1&player=8", want: 400}},
