@@ -95,7 +95,7 @@ func (t *town) phones() {
 }
 
 func (t *town) invite(host, friend *person) bool {
-	play := &wirepb.RoomPlay{Game: "duel", Hands: 1, Seats: 2, TurnMs: new(uint32(150_000))}
+	play := &wirepb.RoomPlay{Game: "duel", Hands: 16, Seats: 2, TurnMs: new(uint32(150_000))}
 	if !t.asks(host, &wirepb.RoomCreateRequest{Play: play}, invitationLasts) {
 		return false
 	}
@@ -145,7 +145,7 @@ func (t *town) meetStranger(host, stranger *person) bool {
 	return playing
 }
 
-// vanishInRound has both players return during their round, soon after it, or long after it. A deserted round lasts at least two minutes.
+// vanishInRound has both players return during their round, soon after it, or long after it. Auto-play needs two minutes for its 16 hands.
 func (t *town) vanishInRound(players ...*person) {
 	table, code := players[0].stay.table.ID(), players[0].device.engine.Room().GetCode()
 	away := t.between(130*time.Second, 8*time.Minute)

@@ -126,7 +126,7 @@ func (t *Table) addAbsent(e *linkpb.TableEnded) {
 	}
 	for _, s := range t.seats {
 		unseen := !s.Attached || s.Auto
-		if unseen && !s.Bot && !s.left {
+		if unseen && !s.Bot && !s.left && !s.Departed {
 			e.Absent = append(e.Absent, uint64(s.player))
 		}
 	}
