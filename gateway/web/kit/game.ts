@@ -5,13 +5,13 @@ import { mayAcceptDraw } from "../src/model/offers";
 import type { TableState, Turn } from "../src/model/state";
 import type { ChallengeAsk, Client, ClientState, Connection, MatchWish, Player, TableAct, Told, Wish } from "../src/net/client";
 import { BlockedReplySchema, BlockedRequestSchema, BlockReplySchema, BlockRequestSchema } from "../src/proto/people";
-import { Code, ListReplySchema, ListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
+import { Code, ListReplySchema, ListRequestSchema, RoomListReplySchema, RoomListRequestSchema, type BoardLine, type QueueInfo } from "../src/proto/wire";
 import { challengeNoticeOf, challengeOf, refOf, wishOf, type Challenge, type ChallengeNotice, type ChallengeRequest } from "./challenges";
 import { checkText, messageOf, say, talk, type ChatMessage } from "./chat";
 import { checked, explained, idOf } from "./errors";
 import { listOf, matchOf, newsOf, noticeOf, type Match, type MatchList, type MatchNews, type MatchNotice } from "./matches";
 import { lateResultOf, resultOf, type LateResult, type Result } from "./result";
-import { playOf, roomOf, type Room, type RoomSettings } from "./room";
+import { leftRoomOf, playOf, roomListOf, roomOf, type LeftRoom, type ListedRoom, type Room, type RoomList, type RoomQuery, type RoomSettings } from "./room";
 import { Spectator } from "./spectator";
 
 export type { Result, Standing } from "./result";
@@ -95,6 +95,10 @@ export interface Events<View, Move> {
   lost: (err: Refused) => void;
   /** The player's room or party has changed; undefined if the player is in none. */
   room: (room: Room | undefined) => void;
+  /** GameClient.leftRoom has changed. */
+  leftRoom: (left: LeftRoom | undefined) => void;
+  /** A login has found that the player's last round ended meanwhile. Neither `end` nor `result` has reported it. */
+  missedResult: (result: LateResult) => void;
   /** A message to the player's table or room, including the player's own. Messages sent during a disconnection are missed. */
   chat: (message: ChatMessage) => void;
   /** News about a correspondence match or ticket, whether or not it is open. Notices during a disconnection are missed: call matches() after one. */
@@ -136,6 +140,18 @@ export class GameClient<View = unknown, Move = unknown> {
   get unseated(): { table: bigint; reason: string } | undefined {
     const { unseated } = this.core.state;
     return unseated && { table: unseated.table, reason: unseated.reason };
+  }
+
+  /** The player's removal from a room while disconnected, until the next room or table. */
+  get leftRoom(): LeftRoom | undefined {
+    const { leftRoom } = this.core.state;
+    return leftRoom && leftRoomOf(leftRoom);
+  }
+
+  /** The result of the last live round, if it ended while the player was away and this client has not reported it; until the next table. */
+  get missedResult(): LateResult | undefined {
+    const { missedResult } = this.core.state;
+    return missedResult && lateResultOf(missedResult);
   }
 
   /** The player's room or party. */
@@ -470,10 +486,22 @@ export class GameClient<View = unknown, Move = unknown> {
     return this.#enter("createParty", (explain) => this.core.room("create", { play: typeof queue === "string" ? { queue } : queue }, explain));
   }
 
-  /** Joins the room or party with this code. */
-  async joinRoom(code: string | number): Promise<Room> {
+  /** Adds the room to listRooms, or removes it, which renews its code. Host only. */
+  publishRoom(listed = true): Promise<Room> {
+    return this.#enter("publishRoom", (explain) => this.core.room("publish", { listed }, explain));
+  }
+
+  /** Lists a page of the published rooms that have a free seat and a connected host. It throws UNKNOWN_METHOD or LEVEL_LOW if the cluster has no list. */
+  async listRooms(query: RoomQuery = {}): Promise<RoomList> {
+    return roomListOf(await explained("listing the rooms", this.core.ask("room.list", RoomListRequestSchema, query, RoomListReplySchema)));
+  }
+
+  /** Joins the room or party with this code, or a room from listRooms. If the latter is no longer open, it throws ROOM_FULL or ROOM_GONE. */
+  async joinRoom(room: string | number | ListedRoom): Promise<Room> {
+    const listed = typeof room === "object" && !!room?.host;
+    const code = listed ? room.code : room;
     if (!/^\d{1,6}$/.test(`${code}`.trim())) throw new Refused(Code.NOT_SENT, "a room code has six digits");
-    return this.#enter("joinRoom", (explain) => this.core.room("enter", { code: Number(code) }, explain));
+    return this.#enter("joinRoom", (explain) => this.core.room("enter", { code: Number(code), listed }, explain));
   }
 
   /**
@@ -644,7 +672,7 @@ const noticed = {
 };
 
 /** The events whose listeners also get undefined. */
-const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "table", "draw", "queue", "autoPlay", "standby"];
+const mayBeAbsent: readonly string[] = ["prompt", "turn", "room", "leftRoom", "table", "draw", "queue", "autoPlay", "standby"];
 
 /** For each other event: a key that changes when it must be reported, then the listener's arguments. */
 const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof noticed>, (state: ClientState) => unknown[]> = {
@@ -659,6 +687,8 @@ const read: Record<Exclude<keyof Events<unknown, unknown>, "chat" | keyof typeof
   end: ({ table }) => (table?.ended || table?.released ? [table.id, resultOf(table)] : []),
   lost: ({ lost }) => (lost ? [lost, lost] : []),
   room: (state) => [state.room, roomOf(state)],
+  leftRoom: ({ leftRoom }) => (leftRoom ? [`${leftRoom.revision}/${leftRoom.code}`, leftRoomOf(leftRoom)] : []),
+  missedResult: ({ missedResult }) => (missedResult ? [missedResult.table, lateResultOf(missedResult)] : []),
   queue: (state) => [queueStageOf(state), queueStageOf(state)],
   autoPlay: (state) => [autoPlays(state) || undefined, autoPlays(state)],
   standby: (state) => (state.standby ? [`${state.standby.reason}/${state.standby.turns}`, standbyOf(state)] : []),

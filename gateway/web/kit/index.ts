@@ -15,7 +15,7 @@ export type { ChatMessage } from "./chat";
 export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches";
 export type { LateResult, Result, Standing } from "./result";
-export type { Room, RoomMember, RoomSettings } from "./room";
+export type { LeftRoom, ListedRoom, Room, RoomList, RoomMember, RoomQuery, RoomSettings } from "./room";
 export type { Spectator, SpectatorEvents } from "./spectator";
 export type { Bystander, Ending, PreviousHand, Seat, SeatClock, TableState, Turn } from "../src/model/state";
 export type { Client, ClientState, Connection, MatchWish, Options, Player, Wish } from "../src/net/client";

@@ -3,7 +3,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { Refused } from "../src/engine/outcome";
 import type { ClientState } from "../src/net/client";
-import { Code, type RoomPlay, type RoomPlaySchema } from "../src/proto/wire";
+import { Code, type RoomLeft, type RoomListReply, type RoomPlay, type RoomPlaySchema } from "../src/proto/wire";
 
 /** The settings of a private table. An omitted one is the game's. */
 export interface RoomSettings {
@@ -61,7 +61,54 @@ export interface Room {
   queue?: string;
   /** The members' running table. */
   table?: bigint;
+  /** The host has published the room. */
+  listed?: boolean;
+  /** The disconnected host that the room is kept for. The first member stands in until that player joins again. */
+  absentHost?: { player: bigint; name: string };
 }
+
+/** A room that any player can join. */
+export interface ListedRoom {
+  code: string;
+  /** Show the name as plain text. */
+  host: { player: bigint; name: string };
+  /** The game's name for players. */
+  title: string;
+  /** The seats taken, of `settings.seats`. */
+  taken: number;
+  /** Its `rules` have only the booleans, numbers and lists of them that differ from the game's defaults. */
+  settings: RoomSettings;
+  /** Other options differ too, or the host has passed data. */
+  moreOptions: boolean;
+}
+
+export interface RoomQuery {
+  /** Default: all games. */
+  game?: string;
+  /** The `next` of the previous page. */
+  offset?: number;
+  /** Up to 50. Default: 20. */
+  limit?: number;
+}
+
+export interface RoomList {
+  rooms: ListedRoom[];
+  /** On all pages. */
+  total: number;
+  /** The offset of the next page; absent on the last. */
+  next?: number;
+}
+
+/** The player's removal from a room while disconnected. */
+export interface LeftRoom {
+  reason: "away" | "kicked";
+  /** The way back, for joinRoom. Absent if the player was kicked, or the room has closed or has a new code. */
+  code?: string;
+  /** The room is kept for the player, who becomes its host again by joining. */
+  isHost: boolean;
+}
+
+const codeText = (code: number): string => `${code}`.padStart(6, "0");
 
 const KEYS: readonly string[] = [
   "game", "rules", "data", "seats", "minSeats", "hands", "bots", "untimed", "correspondence", "turnMs", "reserveMs", "incrementMs", "unwatched", "watchDelayS",
@@ -96,11 +143,25 @@ export function settingsOf(play: RoomPlay): RoomSettings {
 export function roomOf({ room, player }: ClientState): Room | undefined {
   if (!room?.play) return undefined;
   return {
-    code: `${room.code}`.padStart(6, "0"),
+    code: codeText(room.code),
     isHost: room.members[0]?.player === player?.id,
     members: room.members.map(({ player, name, ready, away, playing, seat }) => ({ player, name, ready, away, playing, seat })),
     settings: settingsOf(room.play),
     queue: room.play.queue || undefined,
     table: room.table || undefined,
+    ...(room.listed && { listed: true }),
+    ...(room.absentHost && { absentHost: { player: room.absentHost.player, name: room.absentHost.name } }),
   };
+}
+
+export function roomListOf({ rooms, total, next }: RoomListReply): RoomList {
+  const listed = rooms.map(({ code, host, taken, play, moreOptions }) => ({
+    code: codeText(code), host: { player: host?.player ?? 0n, name: host?.name ?? "" }, title: play?.title || play?.game || "", taken,
+    settings: play ? settingsOf(play) : { game: "" }, moreOptions,
+  }));
+  return { rooms: listed, total, ...(next > 0 && { next }) };
+}
+
+export function leftRoomOf({ reason, code, host }: RoomLeft): LeftRoom {
+  return { reason: reason === Code.KICKED ? "kicked" : "away", ...(code > 0 && { code: codeText(code) }), isHost: host };
 }

@@ -135,7 +135,7 @@ export class Engine {
     this.late = false;
     this.login = { ...login, token: login.token || this.login.token };
     this.queue.loggedIn(login);
-    this.rooms.loggedIn(login.room);
+    this.rooms.loggedIn(login);
     for (const s of [...this.seats.values()]) s.attach();
     this.changed();
   }

@@ -1,7 +1,7 @@
 import { clone, create, toBinary, type DescMessage, type MessageShape } from "@bufbuild/protobuf";
 import {
   CancelReplySchema, CancelRequestSchema, Code, JoinReplySchema, JoinRequestSchema, WithdrawReplySchema,
-  type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued, type Unseated,
+  type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type RoundResult, type Unqueued, type Unseated,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { codeOf, inDoubt } from "./outcome";
@@ -19,6 +19,7 @@ export class Queue {
   lost = false; // the ticket is gone, and no table came of it
   why = Code.OK; // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
   unseated: Unseated | undefined; // from the login, until the next ticket or table
+  missed: RoundResult | undefined; // from the login, until the next table
 
   constructor(private readonly e: Engine) {}
 
@@ -29,6 +30,7 @@ export class Queue {
     if (this.ticket !== 0n && l.ticket !== this.ticket && l.table === 0n) this.lose(l.unqueued);
     this.ticket = l.ticket;
     this.unseated = l.unseated;
+    this.missed = l.missedResult;
     this.newest = l.table || this.newest;
   }
 
@@ -77,7 +79,7 @@ export class Queue {
     this.table = this.newest = table;
     this.ticket = 0n;
     this.lost = false;
-    this.unseated = undefined;
+    this.unseated = this.missed = this.e.rooms.removal = undefined;
     this.e.changed();
   }
 

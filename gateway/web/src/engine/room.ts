@@ -1,7 +1,8 @@
 import { create, toBinary, type MessageInitShape } from "@bufbuild/protobuf";
 import {
   Code, RoomChangeRequestSchema, RoomCreateRequestSchema, RoomEnterRequestSchema, RoomKickRequestSchema, RoomLeaveRequestSchema,
-  RoomReadyRequestSchema, RoomRematchRequestSchema, RoomReplySchema, RoomSeatRequestSchema, RoomSitRequestSchema, RoomStartRequestSchema, type Room,
+  RoomPublishRequestSchema, RoomReadyRequestSchema, RoomRematchRequestSchema, RoomReplySchema, RoomSeatRequestSchema, RoomSitRequestSchema,
+  RoomStartRequestSchema, type LoginReply, type Room, type RoomLeft,
 } from "../proto/wire";
 import type { Engine } from "./engine";
 import { codeOf, Refused } from "./outcome";
@@ -16,6 +17,7 @@ const asks = {
   ready: [RoomReadyRequestSchema, []],
   seat: [RoomSeatRequestSchema, []],
   change: [RoomChangeRequestSchema, []],
+  publish: [RoomPublishRequestSchema, []],
   kick: [RoomKickRequestSchema, [Code.NOT_FOUND]],
   start: [RoomStartRequestSchema, [Code.ALREADY_QUEUED, Code.AT_TABLE]],
   sit: [RoomSitRequestSchema, [Code.ALREADY_QUEUED, Code.AT_TABLE]],
@@ -27,6 +29,7 @@ export type RoomWords<What extends RoomAsk> = Omit<MessageInitShape<(typeof asks
 /** What the client knows of its player's room. */
 export class Rooms {
   private known: Room | undefined; // with code 0 he is in none
+  removal: RoomLeft | undefined; // from the login, until the next room or table
 
   constructor(private readonly e: Engine) {}
 
@@ -40,14 +43,16 @@ export class Rooms {
     return this.known?.left ?? Code.OK;
   }
 
-  loggedIn(code: number): void {
-    if (code === 0 && this.known) this.known = { ...this.known, code: 0 };
+  loggedIn({ room, leftRoom }: LoginReply): void {
+    if (room === 0 && this.known) this.known = { ...this.known, code: 0 };
+    this.removal = leftRoom;
   }
 
   /** Takes in a room, unless a newer one is known. It may bring a ticket, or a table, whose own notice was lost. */
   take(room: Room): void {
     if (this.known && room.revision < this.known.revision) return;
     this.known = room;
+    if (room.code !== 0) this.removal = undefined;
     const own = room.members.find((m) => m.player === this.e.player.id);
     this.e.queue.ofRoom(room.play?.correspondence ? 0n : room.ticket, own?.playing ? room.table : 0n);
     this.e.changed();
@@ -67,6 +72,8 @@ export class Rooms {
     return queue.command(`room.${what}`, build, RoomReplySchema, (doubt, err, reply) => {
       if (what === "sit" && err === undefined && queue.announced === announced) queue.table = 0n; // that of the earlier stay; Matched follows
       if (reply?.room) this.take(reply.room);
+      const wayBackClosed = codeOf(err) === Code.ROOM_UNKNOWN && this.removal?.code === request.code;
+      if (wayBackClosed && this.removal) this.removal = { ...this.removal, code: 0, host: false };
       // It was done under an earlier login, and the answer was lost.
       const same = what !== "enter" || reply?.room?.code === request.code;
       if (doubt && same && (before as readonly Code[]).includes(codeOf(err))) err = undefined;

@@ -17,7 +17,7 @@ import type { Refused } from "../engine/outcome";
 import type { RoomAsk, RoomWords } from "../engine/room";
 import type { Challenge, ChallengeSendRequestSchema, Match, MatchListReply } from "../proto/matches";
 import type { TalkReply, TalkRequest } from "../proto/people";
-import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoundResult, Notice as WireNotice } from "../proto/wire";
+import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoomLeft, RoundResult, Notice as WireNotice } from "../proto/wire";
 
 export interface ClientState {
   lost?: Refused; // why the events of a table last stopped without a result
@@ -33,6 +33,8 @@ export interface ClientState {
   unseated?: { table: bigint; reason: string }; // the login has found the chair at an open table gone, as in TableState; until the next join
   tableMoves?: number; // how often a queue has taken the player from one open table to seat it at another
   room?: Room; // in which the player is
+  leftRoom?: RoomLeft; // the player was removed from a room while disconnected; until the next room or table
+  missedResult?: RoundResult; // of the last live round, if this client has not seen it end; until the next table
   table?: TableState; // where the player sits
   maintenance?: number; // Date.now() from which on no new tables are made; absent = none is planned
   bound: bigint; // the player's live table, 0 = none; `table` follows once it has loaded, unless a match is open
@@ -164,7 +166,7 @@ export interface Client {
   cancel(explain?: Explain): Promise<Code>;
 
   /**
-   * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("ready", { playRevision }), …
+   * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("publish", { listed }), …
    * What comes of it is state.room. While the room's open table runs, "enter" takes a seat there, and room("sit", {}) does so again.
    */
   room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code>;

@@ -98,6 +98,7 @@ class Playing implements Client {
   private logins = 0; // of this session, as far as they are shown
   private nonsense = 0;
   private undecodable = 0n; // a live table whose events have ended connections; this session does not return to it
+  private lastEnded = 0n; // the last live table whose result this client has shown
   private published = false;
   private closed = false;
 
@@ -253,10 +254,11 @@ class Playing implements Client {
     this.sharing?.loggedOut();
     this.endMatch(Code.NOT_LOGGED_IN);
     this.table = this.wish = undefined;
+    this.lastEnded = 0n;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, joining: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
-      roundResult: undefined, rematchOffer: undefined, tableMoves: undefined, standby: undefined,
+      roundResult: undefined, rematchOffer: undefined, tableMoves: undefined, standby: undefined, leftRoom: undefined, missedResult: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
   }
@@ -301,7 +303,10 @@ class Playing implements Client {
     const stake = this.stake(session);
     this.drop();
     this.table = undefined;
-    this.show({ table: undefined, joining: undefined, ticket: undefined, sending: undefined, bound: 0n, room: undefined, rematchOffer: undefined, tableMoves: undefined });
+    this.show({
+      table: undefined, joining: undefined, ticket: undefined, sending: undefined, bound: 0n, room: undefined, rematchOffer: undefined, tableMoves: undefined,
+      leftRoom: undefined, missedResult: undefined,
+    });
     sharing.superseded(stake, !(session.lastEnd instanceof Farewell));
   }
 
@@ -393,12 +398,19 @@ class Playing implements Client {
       },
       unqueued: queue.lost ? { code: queue.why } : undefined,
       bound: live === this.leaving?.id ? 0n : live, sending: sent?.about, room: engine.rooms.room,
+      leftRoom: engine.rooms.removal, missedResult: this.missedResult(),
     });
     if (engine.rooms.room && this.state.rematchOffer && !before) this.show({ rematchOffer: undefined });
     if (before && !engine.rooms.room) this.notice(engine.rooms.left, "room");
     if (engine.online) void this.load();
     const wanted = this.match?.table ?? live;
     if (engine.online && wanted !== 0n && wanted !== this.seat?.id && wanted !== this.leaving?.id) this.sit(wanted);
+  }
+
+  /** The login's missed result, unless its table has shown the end or may still do so. */
+  private missedResult(): ClientState["missedResult"] {
+    const { missed, table } = this.session!.engine.queue;
+    return missed && [this.lastEnded, this.seat?.id, table].includes(missed.table) ? undefined : missed;
   }
 
   private hear(told: Told["body"]): void {
@@ -411,7 +423,10 @@ class Playing implements Client {
     if (body.case === "renewed") this.api.resume().catch(() => undefined); // later is early enough, and a lost login shows itself
     if (body.case === "moderated" && body.value.action.case === "renamed") this.renamed(body.value.action.value);
     if (body.case === "maintenance") this.show({ maintenance: body.value.over ? undefined : Date.now() + body.value.inMs });
-    if (body.case === "roundResult") this.show({ roundResult: body.value });
+    if (body.case === "roundResult") {
+      this.lastEnded = body.value.table;
+      this.show({ roundResult: body.value, missedResult: this.missedResult() });
+    }
     if (body.case === "rematchOffered") this.show({ rematchOffer: body.value });
     if (!this.table) return;
     if (body.case === "waiting" && body.value.table === this.table.id) {
@@ -586,6 +601,7 @@ class Playing implements Client {
 
   private update(t: TableState): void {
     this.table = t;
+    if (t.ended && !t.match) this.lastEnded = t.id;
     const known = t.seats.length > 0 || !!t.bystanders; // an open table has no seats before its first hand
     this.show({ table: known && this.leaving?.id !== t.id ? t : undefined });
   }
@@ -622,7 +638,7 @@ class Playing implements Client {
         const { table, match } = this;
         if (err instanceof Refused && err.cause instanceof Undecodable) this.undecodable = seat.id;
         this.seat = this.table = this.sending = undefined;
-        this.show({ table: undefined, sending: undefined });
+        this.show({ table: undefined, sending: undefined, missedResult: this.missedResult() });
         if (match?.table === seat.id && !this.leaving) this.matchLost(match, codeOf(err), table);
         else if (!(err instanceof Left) && !this.leaving) this.tableLost(codeOf(err), table);
         this.leaving?.finish(Code.OK);

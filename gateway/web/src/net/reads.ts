@@ -6,6 +6,7 @@ import type { Api } from "./api";
 const paths: Record<string, string> = {
   "account.hands": "me/hands", "account.profile": "me", "board.show": "boards", "chat.blocked": "chat/blocked", "friend.list": "friends",
   "ladder.show": "ladder", "match.list": "me/matches", "match.result": "me/matches/result", "player.profile": "players", "queue.list": "queues",
+  "room.list": "rooms",
 };
 
 export const isRead = (method: string): boolean => Object.hasOwn(paths, method);

@@ -2,7 +2,7 @@
 import { create, type DescMessage } from "@bufbuild/protobuf";
 import type { TableState } from "../model/state";
 import type { ClientState } from "../net/client";
-import { BoardReplySchema, Code, HandLineSchema, ProfileReplySchema, ProgressSchema, QueueInfoSchema, RoomSchema } from "../proto/wire";
+import { BoardReplySchema, Code, HandLineSchema, ProfileReplySchema, ProgressSchema, QueueInfoSchema, RoomLeftSchema, RoomSchema, RoundResultSchema } from "../proto/wire";
 import type { Told } from "../net/client";
 import { DailyFieldSchema, DailyResultSchema, type DailyReply } from "../proto/daily";
 import {
@@ -112,6 +112,13 @@ export const screens: Record<string, Partial<ClientState>> = {
   invited: { room: room(2n) },
   maintenance: { maintenance: Date.now() + 600_000 },
   unqueued: { unqueued: { code: Code.WAS_AWAY } },
+  acting: { room: { ...room(player.id), members: room(player.id).members.slice(0, 1), absentHost: create(PersonSchema, { player: 2n, name: names[1]! }) } },
+  returned: {
+    leftRoom: create(RoomLeftSchema, { reason: Code.WAS_AWAY, code: 42817, revision: 9n }),
+    missedResult: create(RoundResultSchema, {
+      table: 7n, game: "mahjong", seats: [player, ...names.slice(1).map((name) => ({ name }))], totals: [12n, 31n, -7n, -36n], places: [2, 1, 3, 4],
+    }),
+  },
 };
 
 const says = (n: number, from: number, text: string, more = {}) =>
@@ -138,6 +145,14 @@ const people: Record<string, Record<string, unknown>> = {
     recent: [24n, -8n, 3n, 0n, 12n].map((points, i) => create(DailyResultSchema, { day: 20_810 - i, done: i !== 3, points, streak: 5 - i })),
   } satisfies Partial<DailyReply>,
   "ladder.show": { rungs: [12n, -40n, -215n].map((sure, i) => ({ player: BigInt(70 + i), name: `bot-${names[i]}`, sure })) },
+  "room.list": {
+    rooms: [
+      { name: names[1]!, taken: 3, play: { game: "mahjong", seats: 4, hands: 8, bots: true, rules: new TextEncoder().encode('{"cap":6}') }, moreOptions: true },
+      { name: "A host with as long a name as any", taken: 1, play: { game: "gomoku", seats: 2, hands: 1, turnMs: 30_000 } },
+    ].map(({ name, ...listed }, i) => ({ ...listed, code: 100_000 + i, host: { player: BigInt(i + 2), name } })),
+    total: 7,
+    next: 2,
+  },
   "chat.talks": { talks: [{ with: 3n, name: names[1]!, last: 3n, unread: 2, timeMs: 1_790_000_000_000n }] } as Partial<TalksReply>,
   "news.list": {
     news: [

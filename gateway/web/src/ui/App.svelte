@@ -50,10 +50,16 @@ import { offers } from "./lobby/offers";
   const hidden = $derived(needs !== undefined && !entry.has(needs));
   const page = $derived(hidden ? "lobby" : route.at.page);
 
-  // An invitation is an address with a code: #/room/123456. It counts once the player is there, and only once, also if he is then led to his table.
+  // An invitation is an address with a code: #/room/123456. It is followed once, after the login, also if the player is then led to a table.
+  // Without one, a host that returns to this page enters the room that was kept for it.
+  const leftRoom = $derived($client.leftRoom);
+  let followed: bigint | undefined; // the removal that this page has acted on
   $effect(() => {
-    if (page !== "room" || !route.at.of || connection.stage !== "online") return;
-    const code = read(route.at.of);
+    const kept = leftRoom?.host && leftRoom.revision !== followed ? leftRoom.code : 0;
+    const leadsToRoom = page === "room" && (route.at.of !== "" || kept !== 0);
+    if (!leadsToRoom || connection.stage !== "online") return;
+    const code = route.at.of ? read(route.at.of) : kept;
+    followed = leftRoom?.revision;
     untrack(() => {
       route.go("room");
       if (code !== 0 && $client.room?.code !== code) void vacate(client).then(() => client.room("enter", { code }));
@@ -84,13 +90,19 @@ import { offers } from "./lobby/offers";
   $effect(() => ((player && page !== "table" && !inMatch) || page === "rules" ? client.watchQueues() : undefined));
   $effect.pre(() => void (offered.queues = [...$client.queues, ...($client.correspondence ?? [])]));
 
+  /** A refusal holds until the player has what was refused: another room, a ticket or table, or a login. */
+  function untilResolved(about: string): () => boolean {
+    const current = (): unknown => ({ room: $client.room?.code, queue: $client.ticket?.id ?? bound, login: playerID })[about];
+    const before = current();
+    return () => !current() || current() === before;
+  }
   $effect(() => {
     for (const notice of notices) {
       const { id, code, floor, points, game } = notice;
       const fromAuthor = game !== undefined && !games.includes(game);
       const lacksPoints = code === Code.POINTS_LOW && floor !== undefined;
       const text = lacksPoints ? t("notEnough", { floor: count(floor), points: count(points ?? 0) }) : explain(notice, fromAuthor ? gameSettings : undefined);
-      untrack(() => toast(text, { about: notice.about, ms: fromAuthor ? 15_000 : undefined }));
+      untrack(() => toast(text, { about: notice.about, ms: fromAuthor ? 15_000 : undefined, holds: untilResolved(notice.about) }));
       client.dismiss(id);
     }
   });
@@ -199,7 +211,7 @@ import { offers } from "./lobby/offers";
       {#if page === "rules" || page === "settings"}
         <Frame {page}>{@render common()}</Frame>
       {:else}
-        <Door {sit} busy={asking} queues={$client.queues} {connection} challenged={page === "challenge"} />
+        <Door {sit} busy={asking} queues={$client.queues} {connection} challenged={page === "challenge"} room={page === "room" ? read(route.at.of) : 0} />
       {/if}
     {/if}
   {:else if standby && page !== "lobby" && needsSession(route.at)}
@@ -225,6 +237,9 @@ import { offers } from "./lobby/offers";
           <a class="button accent" href={address("table")}>{t("toTable")}</a>
         </section>
       {/if}
+      {#if leftRoom || $client.missedResult}
+        <Later quiet part={() => import("./room/Absence.svelte")} props={{ client, player, inRoom: page === "room" }} />
+      {/if}
       {#if $client.maintenance !== undefined}
         <Later quiet part={() => import("./queue/Maintenance.svelte")} props={{ starts: $client.maintenance }} />
       {/if}
@@ -249,7 +264,10 @@ import { offers } from "./lobby/offers";
       {:else}
         <Lobby queues={$client.queues} {games} busy={asking || queueing || (bound !== 0n && !isOptional(seat))} {play}>
           {#snippet side()}<Later part={() => import("./lobby/Side.svelte")} props={{ client }} />{/snippet}
-          {#snippet below()}<Later quiet part={() => import("./people/News.svelte")} props={{ client }} />{/snippet}
+          {#snippet below()}
+            {#if entry.loaded && entry.has("room-list")}<Later quiet part={() => import("./room/OpenRooms.svelte")} props={{ client }} />{/if}
+            <Later quiet part={() => import("./people/News.svelte")} props={{ client }} />
+          {/snippet}
         </Lobby>
       {/if}
     </Frame>

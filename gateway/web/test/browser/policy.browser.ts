@@ -9,7 +9,7 @@ import { Player } from "./player.ts";
 
 const [desktop, phone] = looks as [Look, Look];
 const duel = `node ${join(import.meta.dirname, "../../kit/run.js")} ${join(import.meta.dirname, "duel.ts")}`;
-const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--disable", "mahjong", "--game", duel);
+const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--disable", "mahjong,room-list", "--game", duel);
 
 const mahjong = /mahjong|sichuan|\btiles?\b|\bstakes?\b|\b(pung|kong)\b|blood (battle|river)|麻将|底分|血战|血流|(?<!令)牌|[碰杠胡]/gi;
 
@@ -46,6 +46,7 @@ test("two players set up a room and play, and no page mentions mahjong", async (
     await p.tap(".cards .card:has-text('Duel <i>royale</i>')");
     await p.page.locator(".hero").getByText("Agree to begin.").waitFor();
     await p.check("plain-lobby");
+    expect(await p.page.locator("[data-open-rooms]").count(), "room-list is disabled").toBe(0);
     await visit(p.page, "#/rules/duel.duel", "[data-help]");
     expect(await p.page.locator("[data-help]").innerText()).toBe("Agree to begin.\n<img src=x> Then take turns.");
     await visit(p.page, "#/boards", ".boards .card p");
@@ -74,6 +75,7 @@ test("two players set up a room and play, and no page mentions mahjong", async (
   await bob.tap("[data-seat='0']");
   await ann.page.locator("[data-seat='0']:disabled").waitFor();
   await bob.check("plain-room");
+  expect(await ann.page.locator("[data-publish]").count(), "room-list is disabled").toBe(0);
   await bob.tap("footer .main");
   await ann.tap("footer .main");
 

@@ -88,6 +88,7 @@ const every: Screen[] = [
     await page.locator("[data-does=edit]").click();
     await page.locator("label:has([value=correspondence])").click();
   }],
+  ["room-host-away", "acting", "#/room", (page) => page.locator("[data-absent-host]").waitFor()],
 ];
 
 /** archive answers a page that asks for a hand, or for a link to it. */

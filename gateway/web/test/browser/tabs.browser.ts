@@ -11,6 +11,7 @@ import { open, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { place } from "./correspondence.ts";
 import { Player } from "./player.ts";
+import { starterRoom } from "./rooms.ts";
 
 const web = join(import.meta.dirname, "../..");
 const starter = join(web, "../../deploy/local/internal/starter/templates/common/web");
@@ -209,6 +210,8 @@ test("in Node.js the option changes nothing, and the package blocks a player", a
   expect(await second.blocked()).toEqual([]);
   for (const client of [first, second, other]) client.close();
 });
+
+test("two pages of a new project meet through the list of rooms", () => starterRoom(on, projectURL));
 
 test("the page of a new project shares its session, cancels a join and stops auto-play", async () => {
   const errors: string[] = [];

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { EnvelopeSchema } from "../../src/proto/wire.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
+import { absence, listedRoom } from "./rooms.ts";
 
 // Two friends in a room watch a hand of one of them in step: whoever moves on does so for both. And one watches while the other one plays.
 const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", ...swift);
@@ -112,3 +113,6 @@ test("a clip in step", async () => {
   await guest.page.locator("footer [role=alert]").waitFor();
   expect([host.wrong, guest.wrong]).toEqual([{}, {}]);
 });
+
+test("a stranger finds a listed room and plays a round, and a late join gets an answer", () => listedRoom(on));
+test("an invitation names its offline host, and a returning player learns what has happened", () => absence(on));

@@ -10,6 +10,7 @@
   import { settings, speaks } from "../settings.svelte";
   import { banText, explain, t } from "../texts";
   import Glyph from "../tiles/Glyph.svelte";
+  import { invitation } from "./invitation";
 
   interface Props {
     sit: (name: string) => void;
@@ -17,14 +18,18 @@
     queues: readonly QueueInfo[];
     connection: Connection;
     challenged?: boolean; // the visitor has come by a challenge's link
+    room?: number; // or by the link of the room with this code
   }
-  let { sit, busy, queues, connection, challenged }: Props = $props();
+  let { sit, busy, queues, connection, challenged, room }: Props = $props();
   const code = $derived(connection.code);
 
   let banned: Connection | undefined = $state.raw(); // outlasts a failed login, because a new guest would replace the banned one
   $effect(() => {
     if (banText(connection)) banned = connection;
   });
+
+  const invited = $derived(room ? invitation(room) : undefined);
+  const refusal = $derived(code === Code.TOKEN_EXPIRED ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : "");
 
   const people = $derived(queues.flatMap((q) => (q.name === "bench" ? [] : q.modes)).reduce((n, m) => n + m.playing + m.waiting, 0));
   const names = $derived(t("guestNames").split("|"));
@@ -62,8 +67,10 @@
     {#if banned}
       <p role="alert">{explain(banned)}</p>
       <button class="button" data-does="retry" onclick={() => location.reload()}>{t("again")}</button>
+    {:else if invited && !refusal}
+      <p data-invitation>{#await invited}{t("invited")}{:then words}{words()}{/await}</p>
     {:else}
-      <p>{code === Code.TOKEN_EXPIRED ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
+      <p>{refusal || t(challenged ? "challenged" : entry.has("mahjong") ? "doorSays" : "doorSaysAny")}</p>
     {/if}
     {#if guest && !banned}
     <form onsubmit={enter}>
@@ -139,6 +146,7 @@
   }
   p {
     text-wrap: balance;
+    overflow-wrap: anywhere;
   }
   form {
     display: grid;

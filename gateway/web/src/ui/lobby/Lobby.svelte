@@ -45,6 +45,8 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
   const numbers = (list: number[]) => list.toSorted((a, b) => a - b).map((n) => ({ value: n, label: count(n) }));
 
   const title = (o: Offer) => (hasTwin(all, o) ? `${nameOf(o.mode.name)} · ${nameOf(o.queue.name)}` : nameOf(o.mode.name));
+  // The names of mahjong's modes do not say which game they are.
+  const family = (o: Offer): string => (o.mode.game === "mahjong" ? t("mahjong") : "");
   function people(o: Offer): string {
     if (o.mode.playing > 0) return t("playing", { n: o.mode.playing });
     return o.mode.waiting > 0 ? t("waitingPeople", { n: o.mode.waiting }) : "";
@@ -69,6 +71,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     {#if offer && wish}
       <section class="hero" bind:this={hero} aria-labelledby="game">
         <div class="words">
+          {#if family(offer)}<p class="family">{family(offer)}</p>{/if}
           <h1 id="game">{title(offer)}</h1>
           <p class="says"><b class="rated" data-rated={isRated(offer)}>{rated(offer)}</b> {says(offer)}</p>
           <div class="choices">
@@ -118,6 +121,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
             <button class="card" onclick={() => feature(o)}>
               <Picture of={picture(o)} />
               <b>{apart(o.queue) ? nameOf(o.queue.name) : title(o)}</b>
+              {#if !apart(o.queue) && family(o)}<small>{family(o)}</small>{/if}
               <span class="quiet">{says(o)}</span>
               <span class="when">
                 {#each [rated(o), when(o, wished(o, kept(o))), people(o)].filter(Boolean) as fact, i (i)}{i > 0 ? " · " : ""}<span>{fact}</span>{/each}
@@ -180,6 +184,11 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
   }
   h1 {
     font-size: clamp(32px, 3.4vw, 44px);
+  }
+  .family {
+    margin-bottom: calc(-1 * var(--s3));
+    color: var(--felt-text-2);
+    font-weight: 700;
   }
   /* A game's own text can be long; the rules page has all of it. */
   .says,
@@ -268,6 +277,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     word-break: keep-all;
     overflow-wrap: anywhere;
   }
+  .card small,
   .card .quiet {
     font-size: var(--fs-s);
   }

@@ -18,3 +18,6 @@ export const stakeName = (): string => t(entry.has("mahjong") ? "stake" : "multi
 
 /** A table's stake with its name; "" where it says nothing. */
 export const stakeText = (stake: number): string => (stake > (entry.has("mahjong") ? 0 : 1) ? `${stakeName()} ${count(stake)}` : "");
+
+/** The name of a game whose title has come with it. */
+export const gameName = ({ game, title }: { game: string; title?: string }): string => (title && !translated.includes(game) ? title : nameOf(game));

@@ -1,7 +1,7 @@
 <!-- The player's room: who is there, what is played, and when it begins. Without one, the way into one. -->
 <script module lang="ts">
   // The setup data that this page saved last. It outlives a round, during which the room is not shown.
-  let saved = $state.raw<{ code: number; revision: bigint; data: string }>();
+  let saved = $state.raw<{ revision: bigint; data: string }>();
 </script>
 
 <script lang="ts">
@@ -12,7 +12,7 @@
   import Avatar from "../Avatar.svelte";
   import Value from "../generic/Value.svelte";
   import { t as generic } from "../generic/words";
-  import { nameOf, stakeText } from "../lobby/names.svelte";
+  import { nameOf } from "../lobby/names.svelte";
   import Name from "../people/Name.svelte";
   import { liveRematch } from "../rematch/page.svelte";
   import Panel from "../rematch/Panel.svelte";
@@ -24,12 +24,12 @@
   import { address } from "../route.svelte";
   import { vacate } from "../table/leave";
   import { playerName, t as common } from "../texts";
-  import { exact } from "../texts/times";
   import { clear, toast } from "../toasts.svelte";
   import Editor from "./Editor.svelte";
   import Enter from "./Enter.svelte";
   import { spoken } from "./code";
-  import { openEndedHands } from "./games";
+  import { facts } from "./facts";
+  import Publish from "./Publish.svelte";
   import { ask, shownAt } from "./screen";
   import Seats from "./Seats.svelte";
   import { t } from "./words";
@@ -50,18 +50,6 @@
   const tableOpen = $derived(!!play?.openSeats && !play.queue && !!room?.table); // members take a seat while it runs
   const playing = $derived(tableOpen || (room?.members.some((m) => m.playing) ?? false));
   const name = $derived(!play ? "" : read ? nameOf(rules?.mode || play.game) : play.title || nameOf(play.game));
-  const facts = (p: RoomPlay) => [
-    p.hands !== openEndedHands && t("rounds", { n: p.hands }),
-    p.openSeats && t("openSeats"),
-    ...(p.queue ? [stakeText(p.stake), t("public")] : [common("unrated"), t(p.bots ? "withBots" : "withoutBots")]),
-    p.untimed && t("isUntimed"),
-    p.correspondence && t("isCorrespondence"),
-    p.turnMs === 0 && !p.correspondence ? t("bankOnly") : p.turnMs && t("perMove", { time: exact(p.turnMs) }),
-    p.reserveMs !== undefined && t("bank", { time: exact(p.reserveMs) }),
-    p.incrementMs && t("increment", { time: exact(p.incrementMs) }),
-    p.hasData && t("hasData"),
-    p.unwatched ? t("unseen") : p.watchS && t("seenSoon"),
-  ].filter(Boolean);
 
   // A replay or a clip that everybody here watches in step.
   const people = $derived(peopleOf(client));
@@ -85,7 +73,7 @@
     if ((await client.room("change", { play: next })) !== Code.OK) return;
     clear(); // an earlier rejection no longer applies
     const changed = client.state.room;
-    saved = changed && { code: changed.code, revision: changed.playRevision, data };
+    saved = changed && { revision: changed.playRevision, data };
     editing = false;
   }
 
@@ -106,7 +94,7 @@
   function is(m: RoomMember, i: number): string {
     if (m.playing) return t("isPlaying");
     if (m.away) return t("isAway");
-    if (i === 0) return t("host");
+    if (i === 0) return t(room?.absentHost ? "actingHost" : "host");
     return t(m.ready ? "isReady" : "notReady");
   }
   const now = $derived.by(() => {
@@ -115,7 +103,8 @@
     if (others.length > 0) return t("waitsFor", { names: others.map((m) => playerName(m.name)).join(t("listed")) });
     if (lacks.length > 0) return t("waitsForYou");
     if (room?.ticket) return t("searching");
-    if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
+    const lacksPlayers = empty > 0 && !play?.bots && !play?.queue;
+    if (lacksPlayers) return room?.absentHost ? t("waitsForHost", { name: playerName(room.absentHost.name) }) : t("seatsEmpty");
     if (gap) return t("seatGap");
     if (empty > 0 && !play?.queue) return t("botsFill", { n: empty });
     return t(host || (room?.members.length ?? 0) < 2 ? "allReady" : "hostStarts");
@@ -143,7 +132,7 @@
       {#await watched(room.code) then link}
         {#if people.screen || link}<a class="button accent" href={people.screen || link}>{t("watchAlong")}</a>{/if}
       {:catch}{/await}
-      <p class="quiet">{t("inviteSays")}</p>
+      <p class="quiet">{t(room.listed ? "publishSays" : "inviteSays")}</p>
     </header>
     {#if $rematch.stage === "offered"}<div class="card offer"><Panel {client} /></div>{/if}
     <section class="card">
@@ -163,7 +152,14 @@
             {/if}
           </li>
         {/each}
-        {#each { length: empty }, i (i)}
+        {#if room.absentHost}
+          {@const { player: id, name } = room.absentHost}
+          <li class="dim" data-absent-host>
+            <Avatar name={playerName(name)} {id} size={44} />
+            <p><b><Name {client} player={id} {name} /></b><small>{t("absentHost")}</small></p>
+          </li>
+        {/if}
+        {#each { length: room.absentHost ? Math.max(0, empty - 1) : empty }, i (i)}
           <li class="dim"><span class="seat" aria-hidden="true"></span><p>{t(play.queue ? "stranger" : play.bots ? "bot" : "free")}</p></li>
         {/each}
       </ul>
@@ -171,6 +167,7 @@
       {#if !play.queue && !play.openSeats && play.seats > 1}
         <Seats {room} {own} first={read ? 1 : 0} disabled={busy || playing || !!room.ticket} choose={(seat) => does(() => client.room("seat", { seat }))} />
       {/if}
+      {#if host && !play.queue && !room.absentHost}<Publish {client} listed={room.listed} />{/if}
     </section>
     <section class="card">
       <h2>{t("what")}</h2>
@@ -178,9 +175,9 @@
       {#if editing && host}
         <Editor
           {play}
-          queues={$client.queues}
+          queues={room.listed ? [] : $client.queues}
           close={() => (editing = false)}
-          data={saved?.code === room.code && saved.revision === room.playRevision ? saved.data : ""}
+          data={saved?.revision === room.playRevision ? saved.data : ""}
           save={(next, data) => does(() => change(next, data))}
         />
       {:else}

@@ -88,4 +88,32 @@ export const en = {
   searching: "Finding players…",
   search: "Find a table",
   stranger: "Matched player",
+  absentHost: "Host · offline, seat kept",
+  actingHost: "Acting host",
+  waitsForHost: "Waiting for {name} to come back.",
+
+  // the list of open rooms
+  publish: "List this room",
+  publishSays: "Anyone in the lobby can find and join this room.",
+  unpublishSays: "Turning this off changes the code and the link.",
+  renewed: "The room is private again. Its new code is {code}.",
+  openRooms: "Open rooms",
+  allGames: "All",
+  noOpenRooms: "No open rooms right now. Create a room and list it, so that other players can find you.",
+  listFailed: "Can't load the open rooms. Retrying…",
+  taken: "{taken}/{seats} seats",
+  option: "{name}: {value}",
+  moreOptions: "other custom rules",
+  joinName: "Join {name}",
+  ownRoom: "Your room",
+  previous: "Previous",
+  next: "Next",
+  range: "{from}–{to} of {total}",
+
+  // after an absence
+  whileAway: "While you were away",
+  removed: "You were offline too long and left room {code}.",
+  keptForYou: "Room {code} is waiting for you. You are still its host.",
+  removedForGood: "You were offline too long and left your room. It has closed or has a new code.",
+  backToRoom: "Return to room",
 };

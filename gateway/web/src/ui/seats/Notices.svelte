@@ -4,6 +4,7 @@
   import type { Client } from "../../net/client";
   import { AutoPlayChanged_Reason } from "../../proto/wire";
   import Bar from "../rematch/Bar.svelte";
+  import { markSeen } from "../room/seen.svelte";
   import { retract, toast } from "../toasts.svelte";
   import { announcement } from "./outcome";
   import { unseated } from "./status";
@@ -23,6 +24,13 @@
     const own = log.findLast(({ what }) => what.kind === "auto-play" && what.seat === seat);
     if (own?.what.kind !== "auto-play" || own.late) return undefined;
     return !own.what.on && own.what.why === AutoPlayChanged_Reason.AWAY ? own.at : undefined;
+  });
+
+  // A later login may report this round as missed, as after auto-play.
+  const shown = $derived(result?.table ?? ($client.table?.ended && !$client.table.match ? $client.table.id : undefined));
+  $effect(() => {
+    const { player } = client.state;
+    if (shown && player) markSeen("result", player.id, shown);
   });
 
   $effect(() => (playing ? keepAwake() : undefined));

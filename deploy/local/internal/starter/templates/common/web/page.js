@@ -16,6 +16,14 @@ function element(tag, text) {
   return Object.assign(document.createElement(tag), { textContent: text });
 }
 
+/**
+ * @param {string} text
+ * @param {() => unknown} onclick
+ */
+function button(text, onclick) {
+  return Object.assign(element("button", text), { onclick });
+}
+
 /** @param {string} text */
 function showStatus(text) {
   byId("status").textContent = text;
@@ -28,6 +36,11 @@ const refusals = new Map([
   [Code.BARRED, "You left several games early. Please wait before you play again."],
   [Code.MAINTENANCE, "The server is under maintenance. Please try again later."],
   [Code.QUEUE_FULL, "Too many players are waiting. Please try again later."],
+  [Code.ROOM_FULL, "That room is full."],
+  [Code.ROOM_GONE, "That room is no longer open."],
+  [Code.ROOM_LIST_FULL, "Your network has too many open rooms."],
+  [Code.ROOM_UNKNOWN, "That room has closed."],
+  [Code.ROOM_UNREADY, "Not all players are ready."],
   [Code.UNAVAILABLE, "The server is not responding. Please try again later."],
 ]);
 
@@ -43,6 +56,7 @@ addEventListener("error", ({ error }) => showError(error));
 /** @type {import("./teahouse.js").GameClient<View, number>} */
 const client = await connect(location.origin, { standby: true });
 const title = document.title;
+let hasList = false; // the cluster offers a list of open rooms
 showStatus("");
 
 // The client reconnects by itself.
@@ -72,15 +86,23 @@ client.on("autoPlay", (on) => {
 
 client.on("table", showButtons);
 
+function isPlaying() {
+  const { table } = client;
+  return !!table && !table.ended && !table.released;
+}
+
 function showButtons() {
-  const { queueStage, table } = client;
-  const playing = !!table && !table.ended && !table.released;
+  const { queueStage, room, table } = client;
+  const playing = isPlaying();
   byId("cancel").hidden = queueStage !== "joining" && queueStage !== "waiting";
-  byId("again").hidden = playing || !!queueStage;
+  byId("again").hidden = playing || !!queueStage || !!room;
   byId("again").textContent = table ? "Play again" : "Play";
+  byId("room").hidden = playing || !room;
+  byId("list").hidden = playing || !!room || !hasList;
 }
 
 client.on("view", (view, table) => {
+  if (!table.ended) byId("results").replaceChildren();
   const previous = view.answer ? `The number was ${view.answer}. ` : "";
   const next = view.guess ? `You guessed ${view.guess}. Waiting for the others…` : `Guess the number. Questions left: ${view.left}.`;
   showStatus(previous + (view.left > 0 ? next : ""));
@@ -89,20 +111,77 @@ client.on("view", (view, table) => {
 
 // The prompt lists the legal moves. It is undefined while the player may not move.
 client.on("prompt", (prompt) => {
-  const buttons = (prompt?.moves ?? []).map((number) => {
-    const button = element("button", `${number}`);
-    button.onclick = () => client.move(number);
-    return button;
-  });
+  const buttons = (prompt?.moves ?? []).map((number) => button(`${number}`, () => client.move(number)));
   byId("moves").replaceChildren(...buttons);
 });
 
-client.on("end", ({ standings, voided }) => {
+client.on("end", showResult);
+client.on("missedResult", showResult); // the round ended while the player was away
+
+/** @param {Pick<import("./teahouse.js").Result, "standings" | "voided">} result */
+function showResult({ standings, voided }) {
   const lines = standings.map(({ name, score, place }) => Object.assign(element("li", `${name}: ${score}`), { value: place }));
   showStatus(voided ? "The round was aborted." : "The round is over.");
   byId("points").replaceChildren();
   byId("results").replaceChildren(...lines);
+}
+
+// A room's players meet without the queue. Its host starts each round once the others are ready.
+client.on("room", (room) => {
+  const members = room?.members ?? [];
+  const lines = members.map(({ name, ready, away }, i) => `${name}: ${away ? "offline" : i === 0 ? "host" : ready ? "ready" : "not ready"}`);
+  byId("members").replaceChildren(...lines.map((line) => element("li", line)));
+  byId("start").hidden = !room?.isHost;
+  byId("ready").hidden = !!room?.isHost || members.some(({ player, ready }) => player === client.player?.id && ready);
+  showButtons();
 });
+
+client.on("leftRoom", (left) => {
+  const code = left?.code;
+  byId("left").hidden = !left;
+  byId("left").textContent = left?.reason === "kicked" ? "The host removed you from the room. " : "You left your room while you were offline. ";
+  if (code) byId("left").append(button("Return to the room", () => enter(() => client.joinRoom(code))));
+});
+
+/**
+ * Leaves the queue and enters a room.
+ * @param {() => Promise<unknown>} call
+ */
+async function enter(call) {
+  if (client.queueStage) await client.cancel();
+  showStatus("");
+  await call();
+}
+
+async function openRoom() {
+  await client.createRoom({ game: "quiz", bots: true });
+  try {
+    await client.publishRoom();
+  } catch (error) {
+    await client.leaveRoom(); // no player could find it
+    throw error;
+  }
+}
+
+// The list has no event, so the page reads it every few seconds. It stays hidden on a cluster with --disable room-list.
+async function showRooms() {
+  const wanted = !document.hidden && !client.room && !isPlaying();
+  if (wanted) {
+    const list = await client.listRooms({ game: "quiz" }).catch(() => undefined);
+    const items = (list?.rooms ?? []).map((room) => {
+      const options = Object.entries(room.settings.rules ?? {}).map(([name, value]) => `, ${name}: ${value}`);
+      const item = element("li", `${room.host.name}: ${room.taken} of ${room.settings.seats} seats${options.join("")} `);
+      item.append(button("Join", () => enter(() => client.joinRoom(room))));
+      item.dataset.code = room.code;
+      return item;
+    });
+    const changed = items.map((item) => item.outerHTML).join("") !== byId("rooms").innerHTML;
+    if (changed) byId("rooms").replaceChildren(...items); // otherwise a button keeps its focus
+    hasList = !!list;
+    showButtons();
+  }
+  setTimeout(showRooms, 3000);
+}
 
 async function play() {
   localStorage.removeItem("canceled");
@@ -111,7 +190,8 @@ async function play() {
     await client.join("quiz"); // a queue in queues.json
   } catch (error) {
     const { code } = /** @type {import("./teahouse.js").Refused} */ (error);
-    if (code !== Code.NO_TICKET && code !== Code.ALREADY_QUEUED) throw error; // the player has canceled, or has reloaded while waiting
+    const expected = [Code.NO_TICKET, Code.ALREADY_QUEUED, Code.IN_ROOM]; // the player has canceled, or has reloaded in the queue or a room
+    if (!expected.includes(code)) throw error;
   }
 }
 
@@ -122,5 +202,10 @@ byId("cancel").onclick = () => {
 };
 byId("stop").onclick = () => client.setAutoPlay(false);
 byId("here").onclick = () => client.takeOver();
-if (localStorage.getItem("canceled")) showButtons();
+byId("host").onclick = () => enter(openRoom);
+byId("ready").onclick = () => client.ready();
+byId("start").onclick = () => client.start();
+byId("leave").onclick = () => client.leaveRoom();
+showRooms();
+if (localStorage.getItem("canceled") || client.leftRoom || client.missedResult) showButtons();
 else if (!client.standby) await play();

@@ -1,0 +1,149 @@
+// Listed rooms, invitations and absences, for the test files that have a cluster.
+import { expect } from "vitest";
+import { open, shoot, type Look } from "./browser.ts";
+import type { stage } from "./cluster.ts";
+import { place } from "./correspondence.ts";
+import { Player } from "./player.ts";
+
+type Stage = ReturnType<typeof stage>;
+
+export const desktop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
+export const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
+
+export const shown = (p: Player, selector: string, text: string | RegExp = ""): Promise<void> => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
+export const roomCode = async (p: Player): Promise<string> => /\d{6}/.exec(await p.page.locator(".room h1").innerText())![0];
+
+export async function logIn(p: Player, name: string): Promise<Player> {
+  await p.page.locator(".door input").fill(name);
+  await p.tap("form .main");
+  await p.page.locator(".door").waitFor({ state: "detached" });
+  return p;
+}
+
+/** Creates a room for one hand of gomoku, and returns its code. */
+export async function createRoom(host: Player): Promise<string> {
+  await host.tap(".side form + .button");
+  await host.tap("[data-does=edit]");
+  await host.tap("form label:has([value=gomoku])");
+  await host.tap("form fieldset:has([value='16']) label:has([value='1'])");
+  await host.tap("form .accent");
+  await shown(host, "[data-play]", /Gomoku|五子棋/);
+  return roomCode(host);
+}
+
+/** Starts the room's round and plays it. The first player to move wins with a row. */
+export async function playRound(host: Player, guest: Player): Promise<void> {
+  const free = ".board [aria-disabled=false]";
+  await guest.tap("footer .main");
+  await host.tap("footer .main");
+  for (const p of [host, guest]) await shown(p, "[data-call=offerDraw]");
+  const [first, second] = (await host.page.locator(free).count()) > 0 ? [host, guest] : [guest, host];
+  for (let move = 0; move < 9; move++) await place(move % 2 === 0 ? first : second, (move >> 1) + (move % 2) * 30, move + 1);
+  for (const p of [host, guest]) await shown(p, "[data-rematch=possible]");
+}
+
+export async function listedRoom(on: Stage): Promise<void> {
+  const name = "<i>Ann</i>";
+  const [ann, bob, cy] = await Promise.all([
+    Player.enter(on, desktop).then((p) => logIn(p, name)),
+    Player.enter(on, phone).then((p) => logIn(p, "Bob")),
+    Player.enter(on, { ...phone, language: "en" }).then((p) => logIn(p, "Cy")),
+  ]);
+  await shown(ann, ".hero", "Sichuan mahjong");
+  const unlisted = await createRoom(ann);
+  await shown(bob, "[data-open-rooms]", "暂时没有公开房间");
+  await ann.tap("[data-publish] input");
+  await shown(bob, "[data-open-rooms] li", /<i>Ann<\/i>\s*五子棋 · 1\/2 人/);
+  await bob.tap("[data-open-rooms] label:has([value=mahjong])");
+  await shown(bob, "[data-open-rooms]", "暂时没有公开房间");
+  await bob.tap("[data-open-rooms] label:has([value=gomoku])");
+
+  // Cy's page stops refreshing, so its join comes too late.
+  await shown(cy, "[data-open-rooms] li", name);
+  await cy.page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
+  await bob.tap("[data-open-rooms] li button");
+  await shown(ann, ".room li", "Bob");
+  await cy.sees("That room is full.", () => cy.tap("[data-open-rooms] li button"));
+  await shown(cy, "[data-open-rooms]", "No open rooms");
+
+  await playRound(ann, bob);
+  await ann.tap("dialog footer > .button");
+  await ann.tap("[data-publish] input");
+  await expect.poll(() => roomCode(ann)).not.toBe(unlisted);
+  await cy.page.context().clearCookies();
+  await cy.page.goto(`${on.cluster.url}/room/${unlisted}`);
+  await shown(cy, "[data-invitation]", "no longer valid");
+  await finish([ann, bob, cy]);
+}
+
+export async function absence(on: Stage): Promise<void> {
+  const ann = await logIn(await Player.enter(on, desktop), "Ann");
+  const code = await createRoom(ann);
+  await ann.page.goto("about:blank");
+  const bob = await Player.enter(on, phone, (page) => page.clock.install());
+  await bob.page.goto(`${on.cluster.url}/room/${code}`);
+  await shown(bob, "[data-invitation]", "Ann 邀请你一起玩五子棋");
+  await logIn(bob, "Bob");
+  await shown(bob, ".room li", /Ann.*离线/);
+
+  // A refusal disappears with its cause, while the page's timers stand still.
+  await bob.tap("footer > .button:last-child");
+  await bob.page.clock.pauseAt(Date.now() + 2000);
+  await bob.page.locator(".none input").fill(code === "111111" ? "222222" : "111111");
+  await bob.tap(".none form button");
+  await shown(bob, ".toast", "房间不存在");
+  await bob.page.locator(".none input").fill(code);
+  await bob.tap(".none form button");
+  await shown(bob, ".room li", "Bob");
+  expect(await bob.page.locator(".toast").count()).toBe(0);
+  await bob.page.clock.resume();
+
+  // The round ends without Bob, and then the host removes Bob from the room.
+  await ann.page.goto(`${on.cluster.url}/#/room`);
+  await bob.tap("footer .main");
+  await ann.tap("footer .main");
+  for (const p of [ann, bob]) await shown(p, "[data-call=offerDraw]");
+  await bob.page.goto("about:blank");
+  await shown(ann, "[data-plate]", "offline");
+  await ann.tap("[data-call=quit]");
+  await ann.tap("[data-call=resign]");
+  await ann.tap("dialog footer > .button");
+  await ann.tap(".room li button.small");
+  await ann.page.locator(".room li", { hasText: "Bob" }).waitFor({ state: "detached" });
+  await bob.page.goto(on.cluster.url);
+  await shown(bob, "[data-absence]", /五子棋.*你赢了.*1\s*Bob.*2\s*Ann.*你已被房主移出房间/s);
+  await bob.check("absence");
+  await bob.tap("[data-absence] .icon");
+  await bob.page.reload();
+  await shown(bob, "[data-open-rooms]");
+  expect(await bob.page.locator("[data-absence]").count()).toBe(0);
+  await finish([ann, bob]);
+}
+
+/** Two pages of a new project meet through its list. */
+export async function starterRoom({ browser }: Stage, url: string): Promise<void> {
+  const [{ page: host, errors }, { page: guest, errors: guestErrors }] = [await open(browser, desktop), await open(browser, phone)];
+  await host.goto(url);
+  await host.locator("#status", { hasText: "Waiting for players" }).waitFor();
+  await host.click("#host");
+  await host.locator("#members li").waitFor();
+  await guest.goto(url);
+  await guest.locator("#rooms button").waitFor();
+  await shoot(guest, "starter-list");
+  await host.reload();
+  await host.locator("#members li").waitFor();
+  await guest.click("#rooms button");
+  await guest.click("#ready");
+  await host.locator("#members li", { hasText: ": ready" }).waitFor();
+  await shoot(host, "starter-room");
+  await host.click("#start");
+  for (const page of [host, guest]) await page.locator("#moves button").first().waitFor();
+  expect([...errors, ...guestErrors]).toEqual([]);
+}
+
+export async function finish(players: Player[]): Promise<void> {
+  for (const p of players) {
+    expect(p.wrong).toEqual({});
+    await p.page.context().close();
+  }
+}
