@@ -7,13 +7,13 @@ import { Player } from "./player.ts";
 
 type Stage = ReturnType<typeof stage>;
 
-export const desktop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
-export const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
+const desktop: Look = { size: "1366x768", theme: "night", language: "en", still: true };
+const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
 
-export const shown = (p: Player, selector: string, text: string | RegExp = ""): Promise<void> => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
-export const roomCode = async (p: Player): Promise<string> => /\d{6}/.exec(await p.page.locator(".room h1").innerText())![0];
+const shown = (p: Player, selector: string, text: string | RegExp = ""): Promise<void> => p.page.locator(selector).filter({ hasText: text }).first().waitFor();
+const roomCode = async (p: Player): Promise<string> => /\d{6}/.exec(await p.page.locator(".room h1").innerText())![0];
 
-export async function logIn(p: Player, name: string): Promise<Player> {
+async function logIn(p: Player, name: string): Promise<Player> {
   await p.page.locator(".door input").fill(name);
   await p.tap("form .main");
   await p.page.locator(".door").waitFor({ state: "detached" });
@@ -21,7 +21,7 @@ export async function logIn(p: Player, name: string): Promise<Player> {
 }
 
 /** Creates a room for one hand of gomoku, and returns its code. */
-export async function createRoom(host: Player): Promise<string> {
+async function createRoom(host: Player): Promise<string> {
   await host.tap(".side form + .button");
   await host.tap("[data-does=edit]");
   await host.tap("form label:has([value=gomoku])");
@@ -31,12 +31,17 @@ export async function createRoom(host: Player): Promise<string> {
   return roomCode(host);
 }
 
-/** Starts the room's round and plays it. The first player to move wins with a row. */
-export async function playRound(host: Player, guest: Player): Promise<void> {
-  const free = ".board [aria-disabled=false]";
+async function start(host: Player, guest: Player): Promise<void> {
   await guest.tap("footer .main");
   await host.tap("footer .main");
   for (const p of [host, guest]) await shown(p, "[data-call=offerDraw]");
+}
+
+/** Starts the room's round and plays it. The first player to move wins with a row. */
+async function playRound(host: Player, guest: Player): Promise<void> {
+  const free = ".board [aria-disabled=false]";
+  await start(host, guest);
+  await expect.poll(async () => (await host.page.locator(free).count()) + (await guest.page.locator(free).count())).toBeGreaterThan(0);
   const [first, second] = (await host.page.locator(free).count()) > 0 ? [host, guest] : [guest, host];
   for (let move = 0; move < 9; move++) await place(move % 2 === 0 ? first : second, (move >> 1) + (move % 2) * 30, move + 1);
   for (const p of [host, guest]) await shown(p, "[data-rematch=possible]");
@@ -77,19 +82,41 @@ export async function listedRoom(on: Stage): Promise<void> {
 }
 
 export async function absence(on: Stage): Promise<void> {
-  const ann = await logIn(await Player.enter(on, desktop), "Ann");
-  const code = await createRoom(ann);
+  const [ann, bob, cy, dee] = await Promise.all([
+    Player.enter(on, desktop), Player.enter(on, phone, (page) => page.clock.install()), Player.enter(on, desktop), Player.enter(on, phone),
+  ]);
+  const code = await createRoom(await logIn(ann, "Ann"));
   await ann.page.goto("about:blank");
-  const bob = await Player.enter(on, phone, (page) => page.clock.install());
+
+  // In another room, the round ends without Dee. Dee's removal shows that Ann, who left earlier, has been removed too.
+  await dee.page.goto(`${on.cluster.url}/room/${await createRoom(await logIn(cy, "Cy"))}`);
+  await start(cy, await logIn(dee, "Dee"));
+  await dee.page.goto("about:blank");
+  await shown(cy, "[data-plate]", "offline");
+  await cy.tap("[data-call=quit]");
+  await cy.tap("[data-call=resign]");
+  await cy.tap("dialog footer > .button");
+  await shown(cy, ".room li", "Cy");
+  await cy.page.locator(".room li", { hasText: "Dee" }).waitFor({ state: "detached", timeout: 300_000 });
+
+  await dee.page.goto(on.cluster.url);
+  await shown(dee, "[data-absence]", /五子棋.*你赢了.*1\s*Dee.*2\s*Cy.*离线时间过长/s);
+  await dee.check("absence");
+  await dee.tap("[data-does=return]");
+  await shown(dee, ".room li", "Cy");
+  await dee.tap("[data-absence] .icon");
+  await dee.page.goto(on.cluster.url);
+  await shown(dee, "[data-open-rooms]");
+  expect(await dee.page.locator("[data-absence]").count(), "a dismissed result stays dismissed").toBe(0);
+
   await bob.page.goto(`${on.cluster.url}/room/${code}`);
   await shown(bob, "[data-invitation]", "Ann 邀请你一起玩五子棋");
-  await logIn(bob, "Bob");
-  await shown(bob, ".room li", /Ann.*离线/);
+  await shown(await logIn(bob, "Bob"), "[data-absent-host]", "Ann");
 
   // A refusal disappears with its cause, while the page's timers stand still.
   await bob.tap("footer > .button:last-child");
-  await bob.page.clock.pauseAt(Date.now() + 2000);
   await bob.page.locator(".none input").fill(code === "111111" ? "222222" : "111111");
+  await bob.page.clock.pauseAt(await bob.page.evaluate(() => Date.now() + 10_000));
   await bob.tap(".none form button");
   await shown(bob, ".toast", "房间不存在");
   await bob.page.locator(".none input").fill(code);
@@ -98,26 +125,10 @@ export async function absence(on: Stage): Promise<void> {
   expect(await bob.page.locator(".toast").count()).toBe(0);
   await bob.page.clock.resume();
 
-  // The round ends without Bob, and then the host removes Bob from the room.
   await ann.page.goto(`${on.cluster.url}/#/room`);
-  await bob.tap("footer .main");
-  await ann.tap("footer .main");
-  for (const p of [ann, bob]) await shown(p, "[data-call=offerDraw]");
-  await bob.page.goto("about:blank");
-  await shown(ann, "[data-plate]", "offline");
-  await ann.tap("[data-call=quit]");
-  await ann.tap("[data-call=resign]");
-  await ann.tap("dialog footer > .button");
-  await ann.tap(".room li button.small");
-  await ann.page.locator(".room li", { hasText: "Bob" }).waitFor({ state: "detached" });
-  await bob.page.goto(on.cluster.url);
-  await shown(bob, "[data-absence]", /五子棋.*你赢了.*1\s*Bob.*2\s*Ann.*你已被房主移出房间/s);
-  await bob.check("absence");
-  await bob.tap("[data-absence] .icon");
-  await bob.page.reload();
-  await shown(bob, "[data-open-rooms]");
-  expect(await bob.page.locator("[data-absence]").count()).toBe(0);
-  await finish([ann, bob]);
+  await shown(bob, ".room li:first-child", /Ann\s*房主/);
+  await start(ann, bob);
+  await finish([ann, bob, cy, dee]);
 }
 
 /** Two pages of a new project meet through its list. */
@@ -141,7 +152,7 @@ export async function starterRoom({ browser }: Stage, url: string): Promise<void
   expect([...errors, ...guestErrors]).toEqual([]);
 }
 
-export async function finish(players: Player[]): Promise<void> {
+async function finish(players: Player[]): Promise<void> {
   for (const p of players) {
     expect(p.wrong).toEqual({});
     await p.page.context().close();

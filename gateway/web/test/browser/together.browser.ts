@@ -6,6 +6,8 @@ import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 import { absence, listedRoom } from "./rooms.ts";
 
+process.env.TEAHOUSE_ROOM_ABSENCE ??= "10s"; // in place of two minutes; only a scripted build reads it
+
 // Two friends in a room watch a hand of one of them in step: whoever moves on does so for both. And one watches while the other one plays.
 const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", ...swift);
 
@@ -115,4 +117,4 @@ test("a clip in step", async () => {
 });
 
 test("a stranger finds a listed room and plays a round, and a late join gets an answer", () => listedRoom(on));
-test("an invitation names its offline host, and a returning player learns what has happened", () => absence(on));
+test("an invitation outlives the absence of its host, and a returning player learns what has happened", () => absence(on));
