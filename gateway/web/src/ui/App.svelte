@@ -10,7 +10,6 @@
   import Frame from "./Frame.svelte";
   import { inDialog } from "./keyboard";
   import Later from "./Later.svelte";
-  import Lobby from "./lobby/Lobby.svelte";
   import { offered } from "./lobby/names.svelte";
 import { offers } from "./lobby/offers";
   import Notice from "./Notice.svelte";
@@ -142,6 +141,10 @@ import { offers } from "./lobby/offers";
     if ((await client.cancel()) === Code.AT_TABLE) toast(t("foundJustThen"));
   }
 
+  // The lobby follows the first load at once, beside the protocol, without which no player is logged in.
+  const lobby = () => import("./lobby/Lobby.svelte");
+  lobby().catch(() => {}); // Later reports the failure
+
   // The table is there before anybody sits down: by then its gateway may be gone.
   const table = () => import("./table/Table.svelte");
   const bar = () => import("./queue/QueueBar.svelte");
@@ -191,6 +194,13 @@ import { offers } from "./lobby/offers";
   {:else}
     <Later part={() => import("./settings/Settings.svelte")} props={{ keys: () => (keys = true) }} />
   {/if}
+{/snippet}
+
+{#snippet side()}<Later part={() => import("./lobby/Side.svelte")} props={{ client }} />{/snippet}
+
+{#snippet below()}
+  {#if entry.loaded && entry.has("room-list")}<Later quiet part={() => import("./room/OpenRooms.svelte")} props={{ client }} />{/if}
+  <Later quiet part={() => import("./people/News.svelte")} props={{ client }} />
 {/snippet}
 
 {#snippet elsewhere(alone: boolean)}
@@ -262,13 +272,7 @@ import { offers } from "./lobby/offers";
       {:else if page === "rules" || page === "settings"}
         {@render common()}
       {:else}
-        <Lobby queues={$client.queues} {games} busy={asking || queueing || (bound !== 0n && !isOptional(seat))} {play}>
-          {#snippet side()}<Later part={() => import("./lobby/Side.svelte")} props={{ client }} />{/snippet}
-          {#snippet below()}
-            {#if entry.loaded && entry.has("room-list")}<Later quiet part={() => import("./room/OpenRooms.svelte")} props={{ client }} />{/if}
-            <Later quiet part={() => import("./people/News.svelte")} props={{ client }} />
-          {/snippet}
-        </Lobby>
+        <Later part={lobby} props={{ queues: $client.queues, games, busy: asking || queueing || (bound !== 0n && !isOptional(seat)), play, side, below }} />
       {/if}
     </Frame>
     {/key}

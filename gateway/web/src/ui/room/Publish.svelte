@@ -23,7 +23,7 @@
     const outcome = await client.room("publish", { listed: on });
     asked = undefined;
     const { room } = client.state;
-    if (outcome === Code.OK && !on && room) toast(t("renewed", { code: spoken(room.code) }), { about: "room", holds: () => !listed });
+    if (outcome === Code.OK && !on && room) toast(t("renewed", { code: spoken(room.code) }), { about: "room" });
   }
 </script>
 
