@@ -309,7 +309,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
     .hero > :global(.fan) {
       --tile: 50px;
       position: absolute;
-      top: 52px;
+      top: 80px;
       right: -58px;
     }
     .hero:has(> :global(.fan)) .says {

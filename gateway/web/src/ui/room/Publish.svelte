@@ -35,7 +35,7 @@
 
 <style>
   div {
-    padding-top: var(--s3);
-    border-top: 1px solid var(--line);
+    padding-bottom: var(--s3);
+    border-bottom: 1px solid var(--line);
   }
 </style>

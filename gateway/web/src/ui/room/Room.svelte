@@ -103,8 +103,8 @@
     if (others.length > 0) return t("waitsFor", { names: others.map((m) => playerName(m.name)).join(t("listed")) });
     if (lacks.length > 0) return t("waitsForYou");
     if (room?.ticket) return t("searching");
-    const lacksPlayers = empty > 0 && !play?.bots && !play?.queue;
-    if (lacksPlayers) return room?.absentHost ? t("waitsForHost", { name: playerName(room.absentHost.name) }) : t("seatsEmpty");
+    if (room?.absentHost) return t("waitsForHost", { name: playerName(room.absentHost.name) });
+    if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
     if (gap) return t("seatGap");
     if (empty > 0 && !play?.queue) return t("botsFill", { n: empty });
     return t(host || (room?.members.length ?? 0) < 2 ? "allReady" : "hostStarts");
@@ -137,6 +137,7 @@
     {#if $rematch.stage === "offered"}<div class="card offer"><Panel {client} /></div>{/if}
     <section class="card">
       <h2>{t("people")}</h2>
+      {#if host && !play.queue && !room.absentHost}<Publish {client} listed={room.listed} />{/if}
       <ul>
         {#each room.members as m, i (m.player)}
           <li class:dim={m.away}>
@@ -167,7 +168,6 @@
       {#if !play.queue && !play.openSeats && play.seats > 1}
         <Seats {room} {own} first={read ? 1 : 0} disabled={busy || playing || !!room.ticket} choose={(seat) => does(() => client.room("seat", { seat }))} />
       {/if}
-      {#if host && !play.queue && !room.absentHost}<Publish {client} listed={room.listed} />{/if}
     </section>
     <section class="card">
       <h2>{t("what")}</h2>

@@ -26,6 +26,7 @@ export const en = {
   noLimit: "No limit",
   sit: "Take a seat",
   rounds: { one: "{n} hand", other: "{n} hands" },
+  "rounds.gomoku": { one: "{n} game", other: "{n} games" },
   withBots: "bots fill empty seats",
   withoutBots: "no bots",
   byDefault: "Default rules.",
@@ -112,8 +113,8 @@ export const en = {
 
   // after an absence
   whileAway: "While you were away",
-  removed: "You were offline too long and left room {code}.",
+  removed: "You were removed from room {code} because you were offline.",
   keptForYou: "Room {code} is waiting for you. You are still its host.",
-  removedForGood: "You were offline too long and left your room. It has closed or has a new code.",
+  removedForGood: "You were removed from your room because you were offline. It has since closed or has a new code.",
   backToRoom: "Return to room",
 };

@@ -12,7 +12,7 @@ import { t } from "./words";
 
 /** The settings other than the game's options. */
 export const facts = (p: RoomPlay): string[] => [
-  p.hands !== openEndedHands && t("rounds", { n: p.hands }),
+  p.hands !== openEndedHands && t("rounds", { n: p.hands }, p.game),
   p.openSeats && t("openSeats"),
   ...(p.queue ? [stakeText(p.stake), t("public")] : [common("unrated"), t(p.bots ? "withBots" : "withoutBots")]),
   p.untimed && t("isUntimed"),

@@ -1,7 +1,7 @@
-import type { Text } from "../texts/say";
+import type { Translation } from "../texts/say";
 import type { en } from "./en";
 
-export const zh: Record<keyof typeof en, Text> = {
+export const zh: Translation<typeof en> = {
   room: "房间 {code}",
   noRoom: "好友房",
   noRoomSays: "自定义规则，与好友对局，不计入战绩。",
