@@ -72,7 +72,7 @@ export async function listedRoom(on: Stage): Promise<void> {
   await shown(cy, "[data-open-rooms]", "No open rooms");
 
   await playRound(ann, bob);
-  await ann.tap("dialog footer > .button");
+  await ann.tap("dialog footer .last");
   await ann.tap("[data-publish] input");
   await expect.poll(() => roomCode(ann)).not.toBe(unlisted);
   await cy.page.context().clearCookies();
@@ -95,7 +95,7 @@ export async function absence(on: Stage): Promise<void> {
   await shown(cy, "[data-plate]", "offline");
   await cy.tap("[data-call=quit]");
   await cy.tap("[data-call=resign]");
-  await cy.tap("dialog footer > .button");
+  await cy.tap("dialog footer .last");
   await shown(cy, ".room li", "Cy");
   await cy.page.locator(".room li", { hasText: "Dee" }).waitFor({ state: "detached", timeout: 300_000 });
 
