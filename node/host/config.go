@@ -15,6 +15,7 @@ import (
 	"teahouse/node/backend"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/internal/address"
+	"teahouse/node/internal/outbox"
 	"teahouse/node/internal/workers"
 	"teahouse/node/login"
 	"teahouse/node/retention"
@@ -152,6 +153,10 @@ type Config struct {
 	Logger *slog.Logger                      // default: discard
 	// LogFile is where Logger writes, for whoever asks what is wrong with this node; "" = to no file.
 	LogFile string
+
+	// callShards returns the function with which the coordinator's leader sends its outboxes. The default calls the shards' leaders;
+	// the measurement of the coordinator calls stand-ins.
+	callShards func(*node) outbox.OrderedCall
 }
 
 // Machine is network and disk. What is nil is the operating system's.
@@ -252,6 +257,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if _, err := c.tables(); err != nil {
 		return c, err
+	}
+	if c.callShards == nil {
+		c.callShards = func(n *node) outbox.OrderedCall { return n.member.CallInOrder }
 	}
 	if c.Ready == nil {
 		c.Ready = func(map[string]string) {}

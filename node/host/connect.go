@@ -125,7 +125,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	if err != nil {
 		return err
 	}
-	sender := outbox.New(n.member.CallInOrder)
+	sender := outbox.New(n.cfg.callShards(n))
 	players := directory.Players{Store: n.store, Pool: n.lookup, Remembered: func(id game.PlayerID) string { return n.coord.Who(id).Name }}
 	n.coord, err = coordinator.New(coordinator.Config{
 		Revocations: keeper, Tell: n.tell, Pacer: func() *raftgroup.Pacer { return n.raft.Pacer() },
