@@ -1,6 +1,7 @@
 package store
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -42,7 +43,41 @@ func (s snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Con
 			return nil, err
 		}
 	}
-	return sink, nil
+	return &syncingSink{SnapshotSink: sink, sync: func() error { return syncFile(filepath.Join(dir, "state.bin")) }}, nil
+}
+
+// snapshotSyncBytes is how much of a snapshot is written between two syncs.
+const snapshotSyncBytes = 2 << 20
+
+// syncingSink syncs a large snapshot in steps. The log's syncs wait behind a snapshot's, so a single one at the end would stall all
+// groups of the node for a time that grows with the snapshot.
+type syncingSink struct {
+	raft.SnapshotSink
+	sync     func() error
+	unsynced int // bytes
+}
+
+func (s *syncingSink) Write(data []byte) (written int, err error) {
+	for len(data) > 0 && err == nil {
+		var n int
+		n, err = s.SnapshotSink.Write(data[:min(len(data), snapshotSyncBytes-s.unsynced)])
+		data = data[n:]
+		written += n
+		s.unsynced += n
+		if err == nil && s.unsynced == snapshotSyncBytes {
+			s.unsynced = 0
+			err = s.sync()
+		}
+	}
+	return written, err
+}
+
+func syncFile(name string) error {
+	file, err := os.OpenFile(name, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	return errors.Join(file.Sync(), file.Close())
 }
 
 // Remove deletes a snapshot, even if its metadata is unreadable.
