@@ -476,6 +476,11 @@ func TestSnapshotBytes(t *testing.T) {
 			return f.snapshotSize.Load() > size && f.g.raft.ReloadableConfig().SnapshotThreshold > 1
 		})
 	}
+	c.nodes[0].close()
+	c.nodes[0].open()
+	if size := c.nodes[0].start(1, c.members()).fsm.snapshotSize.Load(); size < 100_000 {
+		t.Errorf("after a restart, the next snapshot waits as if the last had %d bytes", size)
+	}
 }
 
 // Only the owner may read the files of a log.

@@ -36,7 +36,8 @@ func (s *checkedSnapshots) List() ([]*raft.SnapshotMeta, error) {
 	return []*raft.SnapshotMeta{newest}, nil
 }
 
-// Open records any damage to the newest snapshot, and passes the index of a readable snapshot's configuration to fsm.
+// Open records any damage to the newest snapshot. It passes a readable snapshot's size and the index of its configuration to fsm,
+// so that a replica which has restored a large snapshot does not write the next one at once.
 func (s *checkedSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	meta, r, err := s.SnapshotStore.Open(id)
 	s.mu.Lock()
@@ -56,6 +57,7 @@ func (s *checkedSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, e
 		return nil, nil, err
 	}
 	s.fsm.noteConfig(meta.ConfigurationIndex)
+	s.fsm.snapshotSize.Store(meta.Size)
 	return meta, r, nil
 }
 
