@@ -10,7 +10,9 @@ import (
 	"slices"
 	"testing"
 	"time"
+	"unsafe"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator/coordpb"
@@ -92,6 +94,59 @@ func TestSnapshotIsIsolated(t *testing.T) {
 	}
 }
 
+// The players of a table share one lineup after a restore too, unless theirs differ.
+func TestRestoredPlayersShareLineups(t *testing.T) {
+	w := newLargeWorld(t)
+	w.fill(50)
+	odd := &w.players.Get(w.playerIDs()[1]).Played
+	odd.Lineup = proto.CloneOf(odd.Lineup)
+	odd.Lineup.Aborted = true
+	restored, err := Restore(w.bytes())
+	if err != nil || !bytes.Equal(restored.bytes(), w.bytes()) {
+		t.Fatalf("the restored state differs: %v", err)
+	}
+	lineups, names := make(map[*coordpb.Lineup]bool), make(map[*byte]bool)
+	for _, id := range w.playerIDs() {
+		p := restored.players.Get(id)
+		lineups[p.Played.Lineup] = true
+		for _, name := range []string{p.Gateway(), p.Played.Mode.Queue, p.Played.Mode.Mode} {
+			names[unsafe.StringData(name)] = true
+		}
+	}
+	if len(lineups) > 50+2 || len(names) != 3 {
+		t.Errorf("the players of 50 tables have %d lineups, and %d copies of 3 names", len(lineups), len(names))
+	}
+}
+
+// A restore decodes the players apart from the rest, one at a time, and checks each of them.
+func TestRestoreDecodesPlayersOneByOne(t *testing.T) {
+	w := newLargeWorld(t)
+	w.fill(50)
+	data := w.bytes()
+	encoded, rest, err := split(data, playersField)
+	var others coordpb.Snapshot
+	if err != nil || proto.Unmarshal(rest, &others) != nil || len(encoded) != 200 || len(others.Players) != 0 || len(others.Tables) != 50 {
+		t.Fatalf("split into %d players, and a rest with %d players and %d tables: %v", len(encoded), len(others.Players), len(others.Tables), err)
+	}
+	add := func(player ...byte) []byte {
+		return protowire.AppendBytes(protowire.AppendTag(slices.Clone(data), playersField, protowire.BytesType), player)
+	}
+	newer := protowire.AppendVarint(protowire.AppendTag(nil, 9999, protowire.VarintType), 1)
+	for name, c := range map[string]struct {
+		data    []byte
+		unknown bool
+	}{
+		"a newer player":        {add(newer...), true},
+		"a player as a number":  {protowire.AppendVarint(protowire.AppendTag(slices.Clone(data), playersField, protowire.VarintType), 1), true},
+		"a damaged player":      {add(0xff), false},
+		"an end within a field": {add(newer...)[:len(data)+3], false},
+	} {
+		if _, err := Restore(c.data); err == nil || errors.As(err, new(Unknown)) != c.unknown {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
 func TestSnapshotKeepsIdleOrder(t *testing.T) {
 	w := newWorld(t, nil)
 	a, b, c := w.one(guest("")), w.one(guest("")), w.one(guest(""))
@@ -144,6 +199,15 @@ func BenchmarkLarge(b *testing.B) {
 		run("overview", func() { w.Overview(nil, time.Time{}, 0) })
 		run("snapshot-write", func() {
 			if _, err := w.Snapshot().WriteTo(io.Discard); err != nil {
+				b.Fatal(err)
+			}
+		})
+		var image []byte
+		run("restore", func() {
+			if image == nil {
+				image = w.bytes()
+			}
+			if _, err := Restore(image); err != nil {
 				b.Fatal(err)
 			}
 		})

@@ -71,10 +71,14 @@ type Unknown string
 
 func (u Unknown) Error() string { return string(u) }
 
-// Restore reads what was written of a Snapshot. Damaged input is an error.
+// Restore reads what Snapshot has written. Damaged input is an error.
 func Restore(data []byte) (*State, error) {
+	encodedPlayers, rest, err := split(data, playersField)
+	if err != nil {
+		return nil, err
+	}
 	in := &coordpb.Snapshot{}
-	if err := proto.Unmarshal(data, in); err != nil {
+	if err := proto.Unmarshal(rest, in); err != nil {
 		return nil, err
 	}
 	if in.GetVersion() != snapshotVersion {
@@ -84,6 +88,10 @@ func Restore(data []byte) (*State, error) {
 		return nil, Unknown(what)
 	}
 	s := New()
+	if err := s.loadPlayers(encodedPlayers); err != nil {
+		return nil, err
+	}
+	s.players.Load(in)
 	s.now, s.lastID, s.maintenance, s.matchesFound = in.NowMs, in.LastTicket, in.Maintenance, in.MatchesFound
 	if in.Settings != nil && !s.config.Adopt(in.Settings) {
 		return nil, errors.New("invalid settings")
@@ -93,13 +101,30 @@ func Restore(data []byte) (*State, error) {
 	}
 	// Each step refers to what the earlier ones have loaded.
 	for _, load := range []func(*coordpb.Snapshot) error{
-		s.topology.Load, s.players.Load, s.loadRooms, s.loadMatches, s.loadChallenges, s.loadTickets, s.loadTables, s.players.LoadIdle,
+		s.topology.Load, s.loadRooms, s.loadMatches, s.loadChallenges, s.loadTickets, s.loadTables, s.players.LoadIdle,
 	} {
 		if err := load(in); err != nil {
 			return nil, err
 		}
 	}
 	return s, nil
+}
+
+// loadPlayers decodes one player at a time, because the messages of all would take as much memory again as the state.
+func (s *State) loadPlayers(encoded [][]byte) error {
+	load, m := s.players.Loader(), &coordpb.Player{}
+	for _, data := range encoded {
+		if err := proto.Unmarshal(data, m); err != nil {
+			return err
+		}
+		if what := versions.Unknown(m); what != "" {
+			return Unknown(what)
+		}
+		if err := load(m); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *State) loadRooms(in *coordpb.Snapshot) error {

@@ -64,3 +64,22 @@ func (s *stream) write(data []byte) {
 		s.written += int64(n)
 	}
 }
+
+// split separates the elements of a repeated message field, which are parts of data, from a copy of the other fields.
+func split(data []byte, field protowire.Number) (elements [][]byte, rest []byte, err error) {
+	for len(data) > 0 {
+		number, kind, size := protowire.ConsumeField(data)
+		if size < 0 {
+			return nil, nil, protowire.ParseError(size)
+		}
+		if number == field && kind == protowire.BytesType {
+			_, _, tagSize := protowire.ConsumeTag(data)
+			element, _ := protowire.ConsumeBytes(data[tagSize:])
+			elements = append(elements, element)
+		} else {
+			rest = append(rest, data[:size]...)
+		}
+		data = data[size:]
+	}
+	return elements, rest, nil
+}

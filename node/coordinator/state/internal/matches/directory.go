@@ -185,7 +185,7 @@ func (d *Directory) Remove(m *Match) {
 func (d *Directory) Freeze() iter.Seq[proto.Message] {
 	frozen := d.all.Freeze()
 	return func(yield func(proto.Message) bool) {
-		for _, m := range frozen.Sorted(func(a, b *Match) int { return cmp.Compare(a.id, b.id) }) {
+		for _, m := range frozen.Sorted(func(m *Match) uint64 { return uint64(m.id) }) {
 			if !yield(m.message()) {
 				return
 			}

@@ -33,7 +33,7 @@ func (r *Registry) Freeze(out *coordpb.Snapshot) func() iter.Seq[proto.Message] 
 				BanEndsUnixMs: v.Ban.EndsUnixMs, Restorable: v.Ban.Restorable, Lift: v.Ban.Lift,
 			})
 		}
-		sorted := roll.Sorted(func(a, b *Player) int { return cmp.Compare(a.ID, b.ID) })
+		sorted := roll.Sorted(func(p *Player) uint64 { return uint64(p.ID) })
 		out.Idle, out.Newcomers = idleIDs(sorted)
 		return func(yield func(proto.Message) bool) {
 			var b buffer
@@ -119,8 +119,39 @@ func decode(m *coordpb.Player) (*Player, error) {
 	return p, nil
 }
 
-// Load reads the players and revocations of a snapshot. The caller links the players to their rooms and holdings, and then calls LoadIdle.
-func (r *Registry) Load(in *coordpb.Snapshot) error {
+// Loader returns a function that adds one player of a snapshot. The caller may reuse the message itself, but not its parts.
+//
+// The players share names and lineups, as they did before the snapshot, so that a restored replica needs no more memory than the others.
+func (r *Registry) Loader() func(*coordpb.Player) error {
+	names, lineups := make(map[string]string), make(map[uint64]*coordpb.Lineup)
+	share := func(name *string) {
+		if _, known := names[*name]; !known {
+			names[*name] = *name
+		}
+		*name = names[*name]
+	}
+	return func(m *coordpb.Player) error {
+		p, err := decode(m)
+		if err != nil {
+			return err
+		}
+		share(&p.gateway)
+		share(&p.Played.Mode.Queue)
+		share(&p.Played.Mode.Mode)
+		if own := p.Played.Lineup; own != nil && proto.Equal(own, lineups[own.Table]) {
+			p.Played.Lineup = lineups[own.Table]
+		} else if own != nil {
+			lineups[own.Table] = own
+		}
+		r.barredUntil = max(r.barredUntil, p.barredUntil)
+		r.all.Put(p.ID, p)
+		return nil
+	}
+}
+
+// Load reads the counters and revocations of a snapshot. The caller adds the players with a Loader, links them to their rooms and
+// holdings, and then calls LoadIdle.
+func (r *Registry) Load(in *coordpb.Snapshot) {
 	r.lastID, r.lastEpoch = in.LastPlayer, in.LastEpoch
 	r.revocations.Forget(in.ForgottenRevocation)
 	for _, m := range in.Revocations {
@@ -130,15 +161,6 @@ func (r *Registry) Load(in *coordpb.Snapshot) error {
 		})
 	}
 	r.revocations.Reach(in.LastRevocation)
-	for _, m := range in.Players {
-		p, err := decode(m)
-		if err != nil {
-			return err
-		}
-		r.barredUntil = max(r.barredUntil, p.barredUntil)
-		r.all.Put(p.ID, p)
-	}
-	return nil
 }
 
 // LoadIdle rebuilds the idle lists and the counts of the origins.

@@ -130,10 +130,22 @@ func (f Frozen[V]) All(yield func(*V) bool) {
 	}
 }
 
-// Sorted lists the records, which must not be modified.
-func (f Frozen[V]) Sorted(compare func(a, b *V) int) []*V {
-	list := slices.AppendSeq(make([]*V, 0, f.count), f.All)
-	slices.SortFunc(list, compare)
+// Sorted lists the records, which must not be modified, by a unique key. It reads each record once: among a million, every read
+// misses the CPU's caches.
+func (f Frozen[V]) Sorted(key func(*V) uint64) []*V {
+	type keyed struct {
+		key    uint64
+		record *V
+	}
+	all := make([]keyed, 0, f.count)
+	for v := range f.All {
+		all = append(all, keyed{key(v), v})
+	}
+	slices.SortFunc(all, func(a, b keyed) int { return cmp.Compare(a.key, b.key) })
+	list := make([]*V, len(all))
+	for i, k := range all {
+		list[i] = k.record
+	}
 	return list
 }
 

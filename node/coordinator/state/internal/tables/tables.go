@@ -3,7 +3,6 @@
 package tables
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"maps"
@@ -124,7 +123,7 @@ func (d *Directory) Freeze() iter.Seq[proto.Message] {
 	frozen := d.all.Freeze()
 	return func(yield func(proto.Message) bool) {
 		var m coordpb.Table
-		for _, t := range frozen.Sorted(func(a, b *Table) int { return cmp.Compare(a.ID, b.ID) }) {
+		for _, t := range frozen.Sorted(func(t *Table) uint64 { return uint64(t.ID) }) {
 			m = coordpb.Table{
 				Id: uint64(t.ID), Queue: t.Mode.Queue, Mode: t.Mode.Mode, Players: m.Players[:0],
 				Owner: t.Owner, Key: t.Key, Unwatched: t.Unwatched, Chairs: t.chairs.message(),
