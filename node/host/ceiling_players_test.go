@@ -17,6 +17,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/link/linkpb"
 	"teahouse/pkg/origin"
+	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -201,7 +202,7 @@ func (p *population) endOldest() {
 		defer s.mu.Unlock()
 		seated = append(seated, s)
 	}
-	if r := p.shards.end(p.ctx, id); r.GetCode() != wirepb.Code_OK {
+	if r := p.shards.end(p.ctx, id); r != nil && r.Code != wirepb.Code_OK {
 		p.fail(fmt.Errorf("the end of table %v: %v %s", id, r.Code, r.Detail))
 	}
 	p.ended.Add(1)
@@ -213,7 +214,7 @@ func (p *population) endOldest() {
 	queueing.Wait()
 }
 
-// anySeated locks and returns a random session that is at its table.
+// anySeated locks and returns a random session that is at its table, or nil once the run has ended.
 func (p *population) anySeated() *session {
 	for p.ctx.Err() == nil {
 		if s := &p.sessions[rand.IntN(len(p.sessions))]; s.mu.TryLock() {
@@ -223,29 +224,56 @@ func (p *population) anySeated() *session {
 	return nil
 }
 
-// resume moves a session from anySeated to the next gateway, and unlocks it. The reply must name its table.
-func (p *population) resume(s *session) {
-	if s == nil {
-		return
+// resume moves sessions from anySeated to their next gateways, all at once. It repeats the resumes without a definite answer in
+// rounds. It starts no goroutine, because thousands of them would delay the links' heartbeats.
+func (p *population) resume(all ...*session) {
+	all = slices.DeleteFunc(all, func(s *session) bool { return s == nil })
+	began := time.Now()
+	for _, s := range all {
+		from := p.gateways[s.gateway]
+		from.locked(func() { from.book.Gone(s.player, s.epoch) })
+		s.gateway = (s.gateway + 1) % len(p.gateways)
 	}
+	type answer struct {
+		*session
+		response *linkpb.Response // nil = none
+	}
+	answers := make(chan answer, len(all))
+	for len(all) > 0 && p.ctx.Err() == nil {
+		for _, s := range all {
+			s.attempts++
+			req := s.request(wirepb.MethodAuthResume, &wirepb.ResumeRequest{Device: uint64(s.number + 1), Attempt: s.attempts, Epoch: s.epoch})
+			req.Epoch, req.Family = 0, &linkpb.Family{Number: s.family, Name: s.name}
+			p.gateways[s.gateway].send(req, func(r *linkpb.Response) { answers <- answer{s, r} })
+		}
+		var again []*session
+		for range all {
+			if a := <-answers; a.response == nil || !wire.Definite(a.response.Code) {
+				again = append(again, a.session)
+			} else {
+				p.logins.add(began)
+				p.resumed(a.session, a.response)
+			}
+		}
+		all = again
+		if len(all) > 0 {
+			time.Sleep(firstRetry)
+		}
+	}
+	for _, s := range all {
+		s.mu.Unlock()
+	}
+}
+
+// resumed checks that the answer to a resume names the session's table, and unlocks the session.
+func (p *population) resumed(s *session, r *linkpb.Response) {
 	defer s.mu.Unlock()
-	began, from := time.Now(), p.gateways[s.gateway]
-	from.locked(func() { from.book.Gone(s.player, s.epoch) })
-	s.gateway = (s.gateway + 1) % len(p.gateways)
-	r := p.gateways[s.gateway].call(p.ctx, func() *linkpb.Request {
-		s.attempts++
-		req := s.request(wirepb.MethodAuthResume, &wirepb.ResumeRequest{Device: uint64(s.number + 1), Attempt: s.attempts, Epoch: s.epoch})
-		req.Epoch, req.Family = 0, &linkpb.Family{Number: s.family, Name: s.name}
-		return req
-	})
 	var in wirepb.LoginReply
-	if !p.accepted(s, wirepb.MethodAuthResume, r, &in) {
-		return
+	if p.accepted(s, wirepb.MethodAuthResume, r, &in) {
+		s.epoch, s.commands = in.Epoch, 0
+		p.report(s, linkpb.Doing_PLAYING)
+		p.checkBinding(s, in.Table)
 	}
-	p.logins.add(began)
-	s.epoch, s.commands = in.Epoch, 0
-	p.report(s, linkpb.Doing_PLAYING)
-	p.checkBinding(s, in.Table)
 }
 
 // probe reads the binding of a seated session.

@@ -77,15 +77,33 @@ func (u *uplink) update(change func(link.Leaders) (link.Leaders, bool)) {
 	}
 }
 
-// call sends the coordinator's leader the requests that next returns, until one has a definite answer. It returns nil if ctx ends.
-func (u *uplink) call(ctx context.Context, next func() *linkpb.Request) *linkpb.Response {
-	backoff := retry.Backoff{Min: 50 * time.Millisecond, Max: time.Second}
+// leader returns the link to the coordinator's leader, or nil, and a channel that is closed when that may have changed.
+func (u *uplink) leader() (*link.Conn, <-chan struct{}) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	return u.pool.Conn(u.leaders.Of(uint32(game.Coordinator)).Node), u.changed
+}
+
+// send sends a request to the leader once. done gets the response or nil, and must not block.
+func (u *uplink) send(req *linkpb.Request, done func(*linkpb.Response)) {
+	conn, _ := u.leader()
+	if conn == nil {
+		done(nil)
+	} else if _, err := conn.Go(req, func(r *linkpb.Response, _ error) { done(r) }); err != nil {
+		done(nil)
+	}
+}
+
+// firstRetry is the pause after a first failure.
+const firstRetry = 50 * time.Millisecond
+
+// repeat sends an idempotent request to the leader until it has a definite answer. It returns nil if ctx ends.
+func (u *uplink) repeat(ctx context.Context, req *linkpb.Request) *linkpb.Response {
+	backoff := retry.Backoff{Min: firstRetry, Max: time.Second}
 	for failures := 1; ctx.Err() == nil; failures++ {
-		u.mu.Lock()
-		leader, changed := u.leaders.Of(uint32(game.Coordinator)).Node, u.changed
-		u.mu.Unlock()
-		if conn := u.pool.Conn(leader); conn != nil {
-			if r, err := conn.Call(ctx, next()); err == nil && wire.Definite(r.Code) {
+		conn, changed := u.leader()
+		if conn != nil {
+			if r, err := conn.Call(ctx, req); err == nil && wire.Definite(r.Code) {
 				return r
 			}
 		}
@@ -96,11 +114,6 @@ func (u *uplink) call(ctx context.Context, next func() *linkpb.Request) *linkpb.
 		}
 	}
 	return nil
-}
-
-// repeat is call for an idempotent request.
-func (u *uplink) repeat(ctx context.Context, req *linkpb.Request) *linkpb.Response {
-	return u.call(ctx, func() *linkpb.Request { return req })
 }
 
 // gatewayStandIn makes the calls that a gateway makes for its sessions, at the same intervals. It has no clients.

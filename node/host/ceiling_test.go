@@ -46,7 +46,7 @@ const (
 	sessionsPerGateway = 50_000
 	sessionsPerHome    = 8192 * seatsPerTable // a node with a full shard, at the default limit
 
-	// ceilingPatience ends a step that makes no progress. The figures are not checked against any limit.
+	// ceilingPatience ends a step that takes too long. The figures are not checked against any limit.
 	ceilingPatience = 30 * time.Minute
 )
 
@@ -125,7 +125,7 @@ func newCeiling(t *testing.T, sessions int) *ceiling {
 	must(t, token.GenerateKeyFiles(c.dir))
 	issue := func(role, name string) string {
 		dir := filepath.Join(c.dir, "certs", name)
-		bundle, err := authority.Issue(role, name, 24*time.Hour)
+		bundle, err := authority.Issue(role, name, peer.Life)
 		must(t, err)
 		must(t, bundle.Write(dir))
 		return dir
@@ -326,11 +326,7 @@ func (c *ceiling) storm() {
 		resuming[i] = c.anySeated()
 	}
 	began := time.Now()
-	var running sync.WaitGroup
-	for _, s := range resuming {
-		running.Go(func() { c.resume(s) })
-	}
-	running.Wait()
+	c.resume(resuming...)
 	c.figures["resumes"], c.figures["resumes_s"] = float64(len(resuming)), time.Since(began).Seconds()
 }
 
@@ -375,8 +371,10 @@ func (c *ceiling) killLeader() {
 	var killing sync.WaitGroup
 	began := time.Now()
 	killing.Go(leader.kill) // the kernel takes a while to free a large process
-	for conn := c.gateways[0].pool.Conn(leader.spec.Name); conn != nil && conn.Err() == nil; {
-		<-conn.Done() // no later answer can be the old leader's
+	for _, g := range c.gateways {
+		if conn := g.pool.Conn(leader.spec.Name); conn != nil {
+			<-conn.Done() // no later answer can be the old leader's
+		}
 	}
 	c.probe()
 	c.figures["pause_ms"] = milliseconds(time.Since(began))

@@ -119,6 +119,7 @@ func TestCeilingVoter(t *testing.T) {
 		fmt.Fprintln(os.Stderr, "the node has stopped:", Run(context.Background(), cfg))
 		os.Exit(1)
 	}()
+	go every(context.Background(), 100*time.Millisecond, func() { noteMoves(serving.Load()) }) // ends with the process
 	commands, reports := json.NewDecoder(os.Stdin), json.NewEncoder(os.NewFile(3, "reports"))
 	for {
 		var command voterCommand
@@ -130,6 +131,17 @@ func TestCeilingVoter(t *testing.T) {
 			report.Error = err.Error()
 		}
 		must(t, reports.Encode(report))
+	}
+}
+
+// noteMoves tells a node's Pacer of moves at 16 tables, as a shard with players would. The coordinator's entries then wait for the
+// commit tick, as they do in a cluster under load.
+func noteMoves(n *node) {
+	if n == nil {
+		return
+	}
+	for table := range uint64(16) {
+		n.raft.Pacer().Note(1, table, time.Now())
 	}
 }
 
