@@ -21,7 +21,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-const seatsPerTable = 4
+const (
+	seatsPerTable = 4
+	// firstRevocation is token.Claims.Checked in a cluster that has revoked no login. Without it, each resume would query the database.
+	firstRevocation = 1
+)
 
 // session is a player with its client.
 type session struct {
@@ -243,7 +247,7 @@ func (p *population) resume(all ...*session) {
 		for _, s := range all {
 			s.attempts++
 			req := s.request(wirepb.MethodAuthResume, &wirepb.ResumeRequest{Device: uint64(s.number + 1), Attempt: s.attempts, Epoch: s.epoch})
-			req.Epoch, req.Family = 0, &linkpb.Family{Number: s.family, Name: s.name}
+			req.Epoch, req.Family = 0, &linkpb.Family{Number: s.family, Name: s.name, Checked: firstRevocation}
 			p.gateways[s.gateway].send(req, func(r *linkpb.Response) { answers <- answer{s, r} })
 		}
 		var again []*session
