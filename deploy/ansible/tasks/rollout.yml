@@ -14,9 +14,9 @@
       changed_when: false
       when: plan.check | length > 0 and not ansible_check_mode
 
-    - name: Install the game
+    - name: Install the game, unless the trial of the release has done so
       ansible.builtin.include_tasks: game.yml
-      when: rollout.game | length > 0 and not ansible_check_mode
+      when: rollout.game | length > 0 and tried.rc is not defined and not ansible_check_mode
 
     - name: Write the programs, units and settings
       ansible.builtin.import_tasks: write.yml

@@ -34,7 +34,8 @@ set_up_ssh() {
   ssh-keygen -q -t ed25519 -N '' -f "$box/key"
   echo "10.0.0.* $(cat "$system/etc/ssh/ssh_host_ed25519_key.pub")" >"$box/known_hosts"
   printf '%s\n' "IdentityFile $box/key" "IdentitiesOnly yes" "UserKnownHostsFile $box/known_hosts" "BatchMode yes" \
-    "ControlMaster auto" "ControlPath /run/ssh-%h-%p" "ControlPersist 60" "ServerAliveInterval 20" >"$box/ssh_config"
+    "ControlMaster auto" "ControlPath /run/ssh-%h-%p" "ControlPersist 60" "ServerAliveInterval 20" \
+    "Ciphers aes128-gcm@openssh.com" >"$box/ssh_config"
   mkdir "$box/path"
   for program in ssh scp sftp; do
     printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(command -v $program)" "$box/ssh_config" >"$box/path/$program"

@@ -76,7 +76,7 @@ programs() {
   if [ -n "$2" ]; then
     cp "$2"/{node,gateway,bench,local} "$1/bin"
   else
-    CGO_ENABLED=0 go build -C "$1" -trimpath -o bin/ ./node ./gateway ./bench ./deploy/local
+    CGO_ENABLED=0 go build -C "$1" -trimpath -ldflags='-s -w' -o bin/ ./node ./gateway ./bench ./deploy/local
   fi
   for program in node gateway bench local; do mv "$1/bin/$program" "$1/bin/teahouse-$program"; done
 }
