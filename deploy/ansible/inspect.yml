@@ -1,4 +1,4 @@
-# Finds out what the machines have, for the planner. It changes nothing.
+# Collects the machines' current state for the planner. It changes nothing.
 - name: Inspect the machines
   hosts: teahouse
   gather_facts: false

@@ -58,8 +58,8 @@ def load(plan: Plan) -> None:
         database.client("mariadb-dump", dsn, *DUMP_FLAGS, f"--result-file={kept}/database.sql")
         print(f"The previous database is in {kept}/database.sql.")
 
-    # This fails while a node outside the inventory uses the database. It would also fail on a
-    # half-loaded dump, before which it has passed.
+    # Renewing fails while a node outside the inventory uses the database. A resumed run skips it:
+    # it has already passed once, and would now fail on the half-loaded dump.
     target = json.dumps(location(dsn))
     is_resumed = unfinished.exists() and unfinished.read_text() == target
     if not is_resumed and database.cluster_on_server(dsn):

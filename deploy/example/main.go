@@ -1,9 +1,10 @@
-// Command dice is a cluster's programs with four more games: a quiz, liar's dice, four in a row and poker. Build it, and start a cluster of it:
+// Command dice is the cluster's programs with four more games: a quiz, liar's dice, four in a row and poker. To build it and
+// start a local cluster:
 //
 //	go build -o /tmp/dice . && go run teahouse/deploy/local --binary /tmp/dice --queues queues.json
 //	go run ./play
 //
-// On machines of your own it is the node: dice --certs …, as teahouse-node.
+// In a deployment it replaces teahouse-node and takes the same flags: dice --certs …
 package main
 
 import (

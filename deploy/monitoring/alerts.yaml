@@ -139,7 +139,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations: {summary: "The p99 fsync latency of {{ $labels.instance }} is above 100 ms"}
-      # The lowest sample of the heap stands for its live objects.
+      # The lowest sample of the heap approximates its live objects.
       - alert: MemoryLow
         expr: min_over_time(go_memstats_heap_alloc_bytes{job="teahouse"}[10m]) + go_memstats_stack_inuse_bytes > 0.7 * go_gc_gomemlimit_bytes
         for: 5m

@@ -1,5 +1,5 @@
-# The browser client's messages, without what only the servers, the reference and benchmarks read:
-# it would be downloaded by everybody.
+# Generates the browser client's messages. Types that only the servers, the reference and the benchmarks use are
+# excluded, because every player would download them.
 version: v2
 inputs:
   - directory: .

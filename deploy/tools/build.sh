@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the programs into bin/: teahouse-node, teahouse-gateway, teahouse-bench and
-# teahouse-local. They need no C library, hold no path of this machine and know their
-# revision. What is given is passed on: bash deploy/tools/build.sh -tags faults
+# teahouse-local. They need no C library, contain no local paths, and record their Git
+# revision. Arguments are passed to go build: bash deploy/tools/build.sh -tags faults
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 for program in node gateway bench deploy/local; do

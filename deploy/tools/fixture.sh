@@ -1,24 +1,24 @@
 #!/usr/bin/env bash
-# Makes the fixture of a release, what later builds must open:
+# Creates a release's fixture, a cluster's data that later builds must be able to open:
 #
 #   bash deploy/tools/fixture.sh NAME COMMIT
 #
-# It builds COMMIT by `git archive`, plays on a cluster of it until every group has snapshots,
-# starts that cluster again, plays on, and kills everything at once in the midst of hands. What is
-# then on the disk becomes deploy/systest/testdata/releases/NAME.tar.zst, 1 MiB at most:
+# It builds COMMIT from `git archive`, plays on a cluster of that build until every Raft group has snapshots,
+# restarts the cluster, plays on, and kills all processes at once in the middle of hands. The files left
+# on disk become deploy/systest/testdata/releases/NAME.tar.zst, which may have up to 1 MiB:
 #
 #   release   the line "NAME COMMIT"
-#   data/     the cluster's folder: nodes, database, keys (of a cluster that exists nowhere else)
+#   data/     the cluster's directory: nodes, database and keys (which no other cluster uses)
 #   moves     the acknowledged moves of the last minute, as bench swarm --moves writes them
 #   tables.json
 #             the matches, challenges, open table and chess clocks of deploy/systest/testdata/extras
-#   wire.json each message between clients and gateways in that build's bytes, with what it says
+#   wire.json each message between clients and gateways, as that build encodes it and in decoded form
 #
 # It takes about two minutes, and needs git, Go, GNU tar and zstd.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-readonly most=$((1 << 20)) # bytes of a fixture
+readonly most=$((1 << 20)) # maximum size of a fixture, in bytes
 readonly folder=deploy/systest/testdata/releases
 
 die() { printf 'fixture.sh: %s\n' "$*" >&2; exit 1; }
@@ -51,7 +51,7 @@ cp -r deploy/systest/testdata/extras "$dir/source/deploy/"
 local_() { "$dir/local" "$@" --state "$dir/state.json" >>"$dir/commands.log" 2>&1; }
 bench() { "$dir/bench" "$@" --state "$dir/state.json" >>"$dir/bench.log" 2>&1; }
 
-# Few entries are kept behind a snapshot, so that a replica needs both to know where it was.
+# --keep-log keeps few entries behind a snapshot, so that a replica needs both its snapshot and its log to recover.
 "$dir/local" --binary "$dir/extras" --nodes 3 --listen 127.0.0.1:0 --state "$dir/state.json" --data "$dir/data" --keep-log 32 >"$dir/local.log" 2>&1 </dev/null &
 supervisor=$!
 running+=("$supervisor")
@@ -73,9 +73,9 @@ lacking() {
   done
 }
 
-# A group makes a snapshot after some thousands of entries. One player who comes back again and again
-# writes most of the coordinator's; tables of gomoku at full speed, with some of mahjong among them,
-# write the shards'.
+# A group takes a snapshot after a few thousand entries. One player that keeps reconnecting writes most
+# of the coordinator's entries. Gomoku tables at full speed, and some mahjong tables, write those of
+# the shards.
 echo "playing until all groups have snapshots"
 for round in $(seq 40); do
   playing=()
@@ -90,9 +90,9 @@ for round in $(seq 40); do
 done
 [ -z "$left" ] || die "no snapshots yet in" $left
 
-# Killed and started, so that the logs' stores hold tables too, and no longer what was compacted away.
+# Restart once, so that the Raft log stores also contain SSTables and have dropped their compacted entries.
 local_ kill all
-sleep 2 # some supervisors pass over who was killed and is not gone yet
+sleep 2 # the supervisors of some releases do not start a killed process that has not exited yet
 local_ start all
 
 "$dir/extras" tables "$dir/state.json" >>"$dir/tables.json"
@@ -104,7 +104,7 @@ running+=("$last")
 sleep 10
 local_ kill all
 sleep 2
-cp -a "$dir/data" "$dir/left" # now: whoever closes the database last tidies it up
+cp -a "$dir/data" "$dir/left" # copy now: the last process that closes the database checkpoints it
 wait "$last" || true # its hands are unfinished, as they should be
 local_ stop || true
 wait "$supervisor" || true
@@ -115,7 +115,7 @@ mv "$dir/left" "$dir/data"
 echo "$name $commit" >"$dir/release"
 cp "$dir/source/pkg/wire/vectors/messages.json" "$dir/wire.json"
 rm -rf "$dir/data/logs" "$dir"/data/lock "$dir"/data/node-*/LOCK
-# The replicas hold the same, far from each other: hence the long window.
+# The replicas' files repeat the same data far apart in the archive, hence zstd's long window.
 tar -c --sort=name --owner=0 --group=0 --numeric-owner -C "$dir" release data moves tables.json wire.json | zstd -q -19 --long=27 -o "$dir/fixture"
 size=$(stat -c %s "$dir/fixture")
 [ "$size" -le "$most" ] || die "the fixture would have $size bytes, $most at most are allowed"

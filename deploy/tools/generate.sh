@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Regenerates all that follows from the .proto files, with the tools that this
-# module pins: every *.pb.go, pkg/wire/PROTOCOL.md and the vectors beside it, and the
-# codes of the C# client and messages of the browser client, for which it needs npm. Run it from anywhere:
+# Regenerates everything that derives from the .proto files, with the tools that this module pins:
+# every *.pb.go, pkg/wire/PROTOCOL.md and the test vectors beside it, the C# client's error codes, and
+# the browser client's messages (which need npm). Run it from any directory:
 # bash deploy/tools/generate.sh
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -15,7 +15,7 @@ awk -f deploy/tools/method-names.awk pkg/wire/wirepb/*.proto | gofmt >pkg/wire/w
 [ -x gateway/web/node_modules/.bin/protoc-gen-es ] || npm ci --prefix gateway/web
 buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.web.yaml
 (
-  cd gateway/web/src/proto # the codes apart from the messages: a page shows them before it has the protocol
+  cd gateway/web/src/proto # the codes get their own file, so that a page can show them before it has loaded the messages
   echo "// The codes alone: who needs no message loads none. Written by deploy/tools/generate.sh."
   sed -n '/^export enum Code {/,/^}/p' pkg/wire/wirepb/envelope_pb.ts | grep -v '\*\|^$'
 ) >gateway/web/src/proto/code.ts

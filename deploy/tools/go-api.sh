@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Judges the report of `apidiff -m` by an allow file: bash deploy/tools/go-api.sh ALLOW <REPORT
+# Checks the report of `apidiff -m` against an allow file: bash deploy/tools/go-api.sh ALLOW <REPORT
 # It fails on an incompatible change or a new exported name that the file does not list, and prints the lines to add.
 # Run it at the top of the module.
 set -euo pipefail

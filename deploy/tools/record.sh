@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records the demonstration that the README shows: bash deploy/tools/record.sh
-# It starts a cluster of its own with players in it, and takes a machine that does little else.
+# It starts its own cluster with simulated players, and needs an otherwise idle machine.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
@@ -9,7 +9,7 @@ trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 go build -o "$work/" ./deploy/local ./bench
 "$work/local" --listen 127.0.0.1:0 --state "$work/state.json" >"$work/said" &
 until dashboard=$(sed -n 's/^Dashboard: //p' "$work/said") && [ -n "$dashboard" ]; do
-  kill -0 $! # or it has ended
+  kill -0 $! # fails if the cluster has exited
   sleep 0.2
 done
 "$work/bench" swarm --state "$work/state.json" --players 60 --duration 10m --pace 500ms >/dev/null 2>&1 &

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Gives the module a public import path, so that others can require it without a replace:
+# Gives the module a public import path, so that other modules can require it without a replace directive:
 # bash deploy/tools/rehome.sh github.com/you/teahouse
-# It changes files, makes the generated ones anew, and commits nothing. What players and operators know by the name Teahouse stays.
+# It edits files, regenerates the generated ones, and commits nothing. Names that players and operators see do not change.
 set -euo pipefail
 [[ ${1-} =~ ^[a-z0-9-]+(\.[a-z0-9-]+)+(/[A-Za-z0-9._-]+)*/teahouse$ ]] || { sed -n '2,4s/^# //p' "$0"; exit 2; }
 cd "$(dirname "$0")/../.."

@@ -14,7 +14,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export CGO_ENABLED=0
 
-# licences PROGRAMS... shows those of what is linked, each once.
+# licences PROGRAMS... prints the licence of each module that the programs link, once.
 licences() {
   go list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}}@{{.Version}} {{.Dir}}{{end}}{{end}}' "$@" | sort -u | while read -r module dir; do
     texts=$(find "$dir" -maxdepth 1 -type f \( -iname 'licen[sc]e*' -o -iname 'copying*' -o -iname 'notice*' \) | sort)
@@ -29,7 +29,8 @@ pack() {
   tar -C "$1" --sort=name --owner=0 --group=0 --numeric-owner --mtime="$(git log -1 --format=%cI)" -c "$2" | gzip -n
 }
 
-# What all platforms share. With the source, an unpacked archive can stand in for a clone: a Go game requires it, and the image builds from it.
+# The files common to all platforms. They include the source, so an unpacked archive can replace a clone: a Go game can
+# require it as a module, and the image builds from it.
 mkdir "$work/shared" "$work/package"
 {
   git ls-files -z . ':!*_test.go' ':!*.test.ts' ':!*/testdata/*' ':!gateway/web/test' ':!.ci' ':!.github' ':!deploy/local/internal/starter/templates'

@@ -81,7 +81,7 @@ def ssh_ports(used: int) -> list[int]:
     """Return every port on which SSH may be reached: configured, listening, or in use."""
     ports = re.findall(r"^(?:port |listenaddress .*:)(\d+)$", output("sshd", "-T"), re.MULTILINE)
     for host, port in re.findall(r'(\S+):(\d+) .*"sshd"', output("ss", "-Hltnp")):
-        if host not in ("127.0.0.1", "[::1]"):  # those are forwardings of a session
+        if host not in ("127.0.0.1", "[::1]"):  # on loopback, sshd listens for port forwarding
             ports.append(port)
     ports += re.findall(
         r"(\d+) \(Stream\)", output("systemctl", "show", "-P", "Listen", "ssh.socket")

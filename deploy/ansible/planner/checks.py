@@ -19,7 +19,7 @@ Check = Callable[[Cluster], Problems]
 ARCHITECTURES = {"x86_64": ("amd64", 62), "aarch64": ("arm64", 183)}  # Go's name, and ELF's number
 OLDEST_NODE_JS = 20
 TYPE_NAMES = {str: "text", bool: "true or false", int: "a number", list: "a list"}
-# Settings that need one of some others. The programs check these only after reading credentials.
+# Settings that need one of the listed others. Programs check this only after reading credentials.
 NEEDS = {
     "redis-.*": ["redis"],
     "redis-user": ["redis-password-file"],

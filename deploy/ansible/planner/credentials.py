@@ -53,7 +53,7 @@ def identities(cluster: Cluster, machine: Machine) -> dict[str, str]:
 
 
 def is_due(file: Path) -> bool:
-    """Report whether a certificate is missing or near its end."""
+    """Report whether a certificate is missing or expires soon."""
     if not file.exists():
         return True
     certificate = x509.load_pem_x509_certificate(file.read_bytes())

@@ -149,9 +149,9 @@ def consul(cluster: Cluster, machine: Machine) -> list[File]:
     files = [
         File(f"{UNITS}/{CONSUL}", (TEMPLATES / CONSUL).read_text(), restarts=CONSUL),
         replace(private, owner="consul", restarts=CONSUL),
-        # One that was written by hand holds the secrets.
+        # Secret, because a consul.hcl that was written by hand contains Consul's secrets.
         File("/etc/consul.d/consul.hcl", "\n".join(lines) + "\n", secret=True, restarts=CONSUL),
-        # Only an agent that starts needs this one.
+        # The agent reads this only at startup, so a change needs no restart.
         File("/etc/consul.d/join.hcl", f"retry_join = {json.dumps(peers)}\n"),
     ]
     if program := cluster.shared("consul"):

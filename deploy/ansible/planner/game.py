@@ -47,7 +47,7 @@ def cluster_directories(project: Path) -> list[Path]:
 
 @cache
 def directory(project: Path) -> str:
-    """Return its directory on the machines. A new version never replaces a running one's files."""
+    """Return the game's directory on the machines. Each version has its own."""
     digest = hashlib.sha256()
     for path in contents(project):
         digest.update(os.fsencode(path.relative_to(project)) + b"\0")

@@ -55,7 +55,7 @@ Settings = dict[str, dict[str, Any]]  # by role, and then by name
 
 
 def as_list(value: Any) -> list[Any]:
-    """Return a value for which one item may stand for a list."""
+    """Return a value as a list. A single item counts as a list of one."""
     if value is None:
         return []
     return value if isinstance(value, list) else [value]

@@ -7,7 +7,7 @@ from . import checks, credentials, files, game, matches, restore, settings, take
 from .files import CONSUL, GATEWAY, NODE, REGISTRY, RELOAD, SOCKET, TIMER, UNITS, File
 from .inventory import SETTINGS_FILE, Cluster, Machine, as_list, parse_settings
 
-# Lists the restarts that a rollout still owes, so that the next run makes them up.
+# Lists the restarts that a rollout has not done yet, so that the next run does them.
 PENDING_FILE = "/etc/teahouse/pending"
 PACKAGES = {
     "nft": "nftables",
@@ -197,7 +197,7 @@ def rollout(cluster: Cluster, machine: Machine) -> Plan:
 
 
 def stage(cluster: Cluster, machine: Machine, work: Plan) -> str:
-    """Return when a machine has its turn. Nodes that do not run may need each other to start."""
+    """Return the machine's rollout stage. Stopped nodes may need each other in order to start."""
     if is_growing(cluster, machine):
         return "grow"
     is_new_cluster = not any(m.runs(NODE) for m in cluster.staying)

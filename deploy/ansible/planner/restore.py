@@ -10,7 +10,7 @@ from .checks import Problems
 from .files import CONSUL, NODE, TIMER, UNITS
 from .inventory import PREFIX, Cluster
 
-# Beside the inventory while the database and the nodes' data may not belong together.
+# This file exists beside the inventory while the database and the nodes' data may not match.
 UNFINISHED_FILE = "restore-unfinished"
 
 

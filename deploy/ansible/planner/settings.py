@@ -59,7 +59,7 @@ def has_domain(cluster: Cluster) -> bool:
 
 
 def is_public(cluster: Cluster, machine: Machine) -> bool:
-    """Beside a domain, gateways without TLS serve only the private network."""
+    """Report whether the gateway is public. If one has a domain, those without TLS are private."""
     if "port" in machine.variables or cluster.domains(machine):
         return True
     return not has_domain(cluster)

@@ -12,7 +12,7 @@ Problems = Iterator[str]
 GUIDE_KEYS = "/root/teahouse"  # where the one-server guide keeps the keys
 KEY_FILES = ("session.key", "session.pub", "registry.token", "status.token", "tls.tickets")
 FIREWALL_FILE = "/etc/nftables.conf"
-# What a firewall of Debian's, of the guides' or of the playbook's consists of.
+# Matches the lines of the firewalls that Debian, the guides and the playbook install.
 KNOWN_RULE = re.compile(
     r"|}|flush ruleset|(delete )?table inet (filter|teahouse)( {)?|chain \w+ {|type \w+ hook .*"
     r"|ct state established,related accept|iif lo accept|meta l4proto { icmp, ipv6-icmp } accept"

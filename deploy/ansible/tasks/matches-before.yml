@@ -49,7 +49,7 @@
       ansible.builtin.debug:
         msg: "{{ tried.stdout_lines }}"
 
-# A cluster that cannot answer may need this very run. Then every match that is paused afterwards counts.
+# This run may be what repairs a cluster that cannot answer, so it goes on. Every match that is paused afterwards then counts as new.
 - name: Note the matches that are paused already
   ansible.builtin.shell:
     cmd: |

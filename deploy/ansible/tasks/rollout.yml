@@ -1,4 +1,4 @@
-# The changes that need a restart. A unit may wait for the cluster without a limit, hence "timeout".
+# The changes that need a restart. A unit may wait for the cluster indefinitely, so the commands run under "timeout".
 - name: Roll out
   vars:
     rollout: "{{ plan.rollout }}"

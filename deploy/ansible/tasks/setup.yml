@@ -1,4 +1,4 @@
-# What all machines do at once, because it interrupts nothing.
+# Changes that interrupt nothing, and so run on all machines at once.
 - name: Install packages
   ansible.builtin.apt:
     name: "{{ plan.setup.packages + ['netbase'] }}"

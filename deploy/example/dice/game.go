@@ -1,8 +1,9 @@
-// Package dice is liar's dice (吹牛): each of three players looks at five dice of his own and says how many of a kind all fifteen show at least. The next one says
-// more, or calls him a liar; then all dice are shown, and one of the two pays.
+// Package dice is liar's dice (吹牛). Each of three players sees only their own five dice, and bids that all fifteen show a
+// face at least so many times. The next player bids higher or calls the bid a lie. After a call, all dice are shown, and
+// the bidder or the caller pays.
 //
-// It is an example of a game of one's own, from nothing. It imports what a game needs: package game, the codes of refusals, and rulebook for its options. All its messages
-// are JSON, which is easy to read in a browser; protobuf would be smaller.
+// It is an example of a game that implements game.Game directly. It imports only package game, the error codes, and rulebook
+// for its options. Its messages are JSON, which is easy to read in a browser; protobuf would be smaller.
 package dice
 
 import (
@@ -20,7 +21,7 @@ const (
 	limit = 20 * time.Second
 )
 
-// liar implements game.Game. It keeps nothing, so one value serves all tables.
+// liar implements game.Game. It is stateless, so one value serves all tables.
 type liar struct{}
 
 // New returns the game.
@@ -31,17 +32,17 @@ func (liar) Version() uint32      { return 1 }
 func (liar) Seats() int           { return seats }
 func (liar) Limits() []game.Limit { return []game.Limit{{Question: "turn", Limit: limit}} }
 
-// Traits says that Timeout only plays like a bot, so a seat that is late in a correspondence match resigns instead.
+// Traits declares that Timeout only plays like a bot, so a seat that is late in a correspondence match resigns instead.
 func (liar) Traits() game.Traits { return game.Traits{NoTimeout: true} }
 
-// rules are what Options says, in its order.
+// rules holds the values of the options, in the order of Options.
 type rules struct {
 	Dice int   `json:"dice"`
 	Wild bool  `json:"wild"`
 	Base int64 `json:"base"`
 }
 
-// Options says all of that to people too: clients build their editor of rules from it.
+// Options describes the rules, with labels for players. Clients build their rule editor from it.
 func (liar) Options() game.Catalogue {
 	say := func(english, chinese string) game.Text { return game.Text{English: english, Chinese: chinese} }
 	number := func(key, standard string, least, most int64, label, help game.Text) game.Option {
@@ -61,7 +62,7 @@ func (g liar) Rules(overrides []byte) ([]byte, error) {
 	return rulebook.Complete(g.Options(), overrides)
 }
 
-// Deal throws the dice. The seed is the hand's only source of chance, so every replica throws the same.
+// Deal rolls the dice. The seed is the hand's only source of randomness, so every replica gets the same dice.
 func (g liar) Deal(s game.Setup) (game.Hand, error) {
 	if s.Version > g.Version() {
 		return nil, fmt.Errorf("dice: version %d", s.Version)
@@ -80,10 +81,10 @@ func (g liar) Deal(s game.Setup) (game.Hand, error) {
 	return h, nil
 }
 
-// state is a hand as it is replicated. The rest follows from it.
+// state is the replicated part of a hand. Everything else is derived from it.
 type state struct {
 	Rules  json.RawMessage `json:"rules"`
-	Dealer int             `json:"dealer"` // who begins
+	Dealer int             `json:"dealer"` // the seat that bids first
 	Dice   [seats][]int    `json:"dice"`
 	Bids   []Bid           `json:"bids"`
 	Called bool            `json:"called"`
@@ -102,7 +103,7 @@ func (g liar) begin(s state) (*hand, error) {
 	return h, json.Unmarshal(whole, &h.rules)
 }
 
-// Restore says every bid again, so no damaged snapshot can be a hand that was never played.
+// Restore replays every bid, so that a corrupt snapshot cannot produce an illegal position.
 func (g liar) Restore(snapshot []byte) (game.Hand, error) {
 	var s state
 	if err := json.Unmarshal(snapshot, &s); err != nil {
@@ -137,7 +138,7 @@ func (g liar) Restore(snapshot []byte) (game.Hand, error) {
 	return h, nil
 }
 
-// encode writes what cannot fail: plain fields, always in the same order.
+// encode returns v as JSON. The types here have only plain fields, so it cannot fail and its output is deterministic.
 func encode(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Bid says that all dice together show a number of pips so many times, at least.
+// Bid claims that at least Count of all the dice show Pips.
 type Bid struct {
 	Count int `json:"count"`
 	Pips  int `json:"pips"`
@@ -22,18 +22,18 @@ func (b Bid) above(last Bid) bool {
 	return b.Count > last.Count || b.Count == last.Count && b.Pips > last.Pips
 }
 
-// Move is a player's answer: a higher bid, or that the last one was a lie.
+// Move is a player's answer: a higher bid, or a call, which claims that the last bid was a lie.
 type Move struct {
 	Bid  *Bid `json:"bid,omitempty"`
 	Call bool `json:"call,omitempty"`
 }
 
-// Event is all that happens. The dealt dice are told to their owner alone.
+// Event reports the deal, a bid or a call. Dealt dice are sent only to their owner.
 type Event struct {
 	Turn  int     `json:"turn"`            // whose turn it is now
-	Dealt []int   `json:"dealt,omitempty"` // at the beginning, one's own
+	Dealt []int   `json:"dealt,omitempty"` // at the deal: the receiver's own dice
 	Bid   *Bid    `json:"bid,omitempty"`
-	Shown [][]int `json:"shown,omitempty"` // at the end, by seat; Turn has lost
+	Shown [][]int `json:"shown,omitempty"` // after a call: all dice, by seat; Turn is then the loser
 }
 
 // hand implements game.Hand.
@@ -51,7 +51,7 @@ func (h *hand) last() Bid {
 	return h.state.Bids[len(h.state.Bids)-1]
 }
 
-// Prompt asks whose turn it is. The view has all that it takes to answer, so there is nothing to say.
+// Prompt asks the seat whose turn it is to move. Its payload is empty, because the view has all that the player needs.
 func (h *hand) Prompt(seat int) game.Prompt {
 	if h.state.Called || seat != h.turn() {
 		return game.Prompt{}
@@ -59,7 +59,7 @@ func (h *hand) Prompt(seat int) game.Prompt {
 	return game.Prompt{Serial: uint32(len(h.state.Bids)) + 1, Limit: limit, Payload: []byte{}}
 }
 
-// Hold and Release are for games in which others may claim something in secret. Nobody can here.
+// Hold and Release are for games in which other seats can make a secret claim. This game has none.
 func (h *hand) Hold() time.Duration { return 0 }
 
 func (h *hand) Release() (game.Step, error) {
@@ -85,7 +85,7 @@ func (h *hand) Move(seat int, move []byte) (game.Step, error) {
 	return h.say(*m.Bid)
 }
 
-// Timeout is for who lets the time run out, Auto for who is away: both do what a bot would.
+// Timeout acts for a seat that has run out of time, and Auto for an absent player. Both make the bot's move.
 func (h *hand) Timeout(seat int) (game.Step, error) { return h.Auto(seat) }
 
 func (h *hand) Auto(seat int) (game.Step, error) {
@@ -121,7 +121,7 @@ func (h *hand) call() (game.Step, error) {
 	return toAll(Event{Turn: h.loser(), Shown: h.state.Dice[:]}), nil
 }
 
-// loser is who called a true bid, or who was caught.
+// loser returns the seat that called a true bid, or that made a false one.
 func (h *hand) loser() int {
 	last, shown := h.last(), 0
 	for _, dice := range h.state.Dice {
@@ -142,13 +142,13 @@ func count(dice []int, pips int, wild bool) (n int) {
 	return n
 }
 
-// toAll tells all seats the same, and who only watches too.
+// toAll sends the same event to all seats and to spectators.
 func toAll(e Event) game.Step {
 	text := encode(e)
 	return game.Step{Events: []game.Event{{Seats: [][]byte{text, text, text}, Public: text}}}
 }
 
-// Opening tells each seat its own dice, and the public none.
+// Opening sends each seat its own dice. Spectators see none.
 func (h *hand) Opening() []game.Event {
 	e := game.Event{Public: encode(Event{Turn: h.turn()})}
 	for _, dice := range h.state.Dice {

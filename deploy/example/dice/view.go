@@ -8,10 +8,10 @@ import (
 	"teahouse/pkg/game"
 )
 
-// View is all that a seat may know, or the public, who has no dice.
+// View is all that a seat or a spectator may know. A spectator has no dice.
 type View struct {
 	Own   []int   `json:"own,omitempty"`
-	Turn  int     `json:"turn"` // at the end: who has lost
+	Turn  int     `json:"turn"` // after a call: the loser
 	Bids  []Bid   `json:"bids,omitempty"`
 	Shown [][]int `json:"shown,omitempty"` // at the end, by seat
 }
@@ -29,7 +29,7 @@ func (h *hand) view(seat int) View {
 	return v
 }
 
-// follower keeps a view by events, as clients do: events are small, and nobody needs to be sent his view again.
+// follower updates a view from events, as clients do. Events are small, so the server need not resend the view.
 type follower struct{ view View }
 
 func (liar) Follow(seat int, _, view []byte) (game.Follower, error) {
@@ -78,7 +78,8 @@ func (g liar) Think(overrides, view, _ []byte, strength game.Strength) ([]byte, 
 	return encode(think(h.rules, v, strength)), nil
 }
 
-// think says the highest count that the bot's own dice and the average of all others make likely. If that is not enough any more it calls.
+// think makes the highest bid that the bot's own dice and the expected value of the others support. If that bid does not
+// beat the last one, it calls.
 func think(r rules, v View, strength game.Strength) Move {
 	last := Bid{}
 	if len(v.Bids) > 0 {
@@ -89,7 +90,7 @@ func think(r rules, v View, strength game.Strength) Move {
 		if r.Wild && pips != 1 {
 			show = 2
 		}
-		if strength == game.Weak { // believes that others have nothing
+		if strength == game.Weak { // assumes that no other die matches
 			others = 0
 		}
 		return count(v.Own, pips, r.Wild) + (others*show+3)/6

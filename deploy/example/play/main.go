@@ -1,4 +1,4 @@
-// Command play is liar's dice in a terminal: a client of one's own.
+// Command play is a terminal client for liar's dice, and an example of a client written with package client.
 //
 //	go run ./play --addr 127.0.0.1:7700
 package main
@@ -33,7 +33,7 @@ func main() {
 	}
 }
 
-// play finds a table and plays a round there. The client reconnects and sends again by itself.
+// play finds a table and plays a round there. The client reconnects and retries calls automatically.
 func play(ctx context.Context, addr, name string, in io.Reader, out io.Writer) error {
 	c, err := client.Dial(ctx, client.Config{Addr: addr, Name: name, Games: func(name string) game.Game {
 		if g := dice.New(); name == g.Name() {
@@ -94,12 +94,12 @@ func tell(out io.Writer, text []byte) {
 	}
 }
 
-// answer reads lines until the table takes one.
+// answer reads moves from the input until the table accepts one.
 func answer(ctx context.Context, table *client.Table, prompt uint64, lines *bufio.Scanner, out io.Writer) error {
 	for {
 		fmt.Fprint(out, "You: ")
 		if !lines.Scan() {
-			_, err := table.AutoPlay(ctx, true) // a bot goes on
+			_, err := table.AutoPlay(ctx, true) // end of input: a bot takes over
 			return err
 		}
 		var m dice.Move
