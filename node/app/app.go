@@ -6,7 +6,7 @@
 //	process.Main(program.CommandWith(rpcs))
 //
 // A handler runs on the player's home node, concurrently with other calls, and outside the replicated state.
-// node/backend runs the handlers. Anybody may import this package.
+// node/backend runs the handlers. Any package may import this one.
 package app
 
 import (
@@ -36,7 +36,7 @@ type Caller struct {
 // connection and an error that wraps game.ErrOutcomeUnknown are reported as OUTCOME_UNKNOWN, and the rest as INTERNAL.
 type Handler func(ctx context.Context, caller Caller, request json.RawMessage) (result any, err error)
 
-// Handlers are by method name, such as "app.inventory".
+// Handlers maps method names, such as "app.inventory", to their handlers.
 type Handlers map[string]Handler
 
 // Func makes a Handler that decodes the request. A request that does not fit Request gets BAD_REQUEST.

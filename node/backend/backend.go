@@ -106,7 +106,7 @@ func (s *Service) endpoint(url string) webhook.Endpoint {
 	return webhook.Endpoint{URL: url, Secrets: s.secrets, Client: s.client}
 }
 
-// Handlers are by method.
+// Handlers returns the service's handlers, by method name.
 func (s *Service) Handlers() map[string]login.Handler {
 	return map[string]login.Handler{
 		wire.MethodApp:             func(_ string, req *linkpb.Request, reply func(*linkpb.Response)) { s.rpcs.handle(req, reply) },

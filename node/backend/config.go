@@ -50,7 +50,7 @@ type Config struct {
 	AppRate    int
 }
 
-// AddFlags adds the command line; parsing it fills c.
+// AddFlags registers the command-line flags that fill c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.BoolVar(&c.NoGuests, "no-guest-login", false, "refuse new guests; existing guests can still resume and link to an account")
 	f.BoolVar(&c.NoPasswords, "no-password-login", false, "refuse registration, login and recovery with a password; bots still log in with their keys")

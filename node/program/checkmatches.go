@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/process"
 )
 
-// checkMatchesCommand tries a release before it is deployed.
+// checkMatchesCommand checks, before a deploy, that this build can continue the open correspondence matches.
 func checkMatchesCommand(p *process.Process, games []game.Game) *cobra.Command {
 	var dsn string
 	var scripts host.Scripts

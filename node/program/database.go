@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/process"
 )
 
-// databaseCommand is for who looks after the database.
+// databaseCommand groups the subcommands for database administrators.
 func databaseCommand(p *process.Process) *cobra.Command {
 	var dsn string
 	cmd := &cobra.Command{

@@ -1,8 +1,8 @@
-// Package program is the command line of a node, for programs that have games of their own:
+// Package program is a node's command line, for programs that add their own games:
 //
 //	func main() { process.Main(program.Command(mygame.New())) }
 //
-// See deploy/example. Only mains import it.
+// See deploy/example. Only main packages import it.
 package program
 
 import (
@@ -24,7 +24,8 @@ import (
 	"teahouse/pkg/teardown"
 )
 
-// Command returns the program's command for process.Main. Its tables can run these games beside those of Teahouse; all nodes of a cluster need the same ones.
+// Command returns the node's command, for process.Main. The node runs these games in addition to the built-in ones. All nodes of a
+// cluster need the same games.
 func Command(games ...game.Game) func(*process.Process) *cobra.Command {
 	return CommandWith(nil, games...)
 }

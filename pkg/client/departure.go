@@ -13,13 +13,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// quietFor bounds how long new calls are held back for those that are unanswered, before a change of
-// gateways is put off.
+// quietFor limits how long new calls are held back while earlier ones are unanswered. After that, the migration to
+// another gateway is postponed.
 const quietFor = time.Second
 
-// departure is the change from a gateway that is going away to another one, at a random moment before
-// the end that was announced, and between two calls. The old connection is read until the new one has
-// taken over, so no event waits for it.
+// departure migrates the session from a gateway that has sent GoingAway to another one. It does so between two calls,
+// at a random moment before the announced end. The old connection is read until the new one has taken over, so no event
+// is delayed.
 type departure struct {
 	// immutable
 	ctx    context.Context // ends with the client, or with the old connection
@@ -28,16 +28,16 @@ type departure struct {
 	old    *conn
 	rand   *rand.Rand // owned by run, once begun
 
-	begun bool // owned by who reads the old connection
+	begun bool // owned by the reader of the old connection
 
-	resuming bool // guarded by Client.mu; the resume is on its way, by which the old connection may end
+	resuming bool // guarded by Client.mu; the resume is in flight, and may cause the old connection to close
 
-	done  chan struct{} // closed when run has ended; what follows is set before
+	done  chan struct{} // closed when run returns; the fields below are set before that
 	next  *conn         // nil = the old connection was kept
-	doubt bool          // a resume may have taken effect although its answer did not come
+	doubt bool          // a resume may have taken effect although no answer arrived
 }
 
-// departure prepares one from conn, which may never begin.
+// departure prepares a migration away from conn. It starts only if begin is called.
 func (c *Client) departure(life context.Context, conn *conn) *departure {
 	ctx, cancel := context.WithCancel(life)
 	return &departure{
@@ -46,7 +46,7 @@ func (c *Client) departure(life context.Context, conn *conn) *departure {
 	}
 }
 
-// begin starts it unless that has been done; the old connection will be ended at that time.
+// begin starts the migration, once. at is when the gateway will close the old connection.
 func (d *departure) begin(c *Client, at time.Time) {
 	if !d.begun {
 		d.begun = true
@@ -54,8 +54,8 @@ func (d *departure) begin(c *Client, at time.Time) {
 	}
 }
 
-// end is called when the old connection has ended with err. It returns the one that has taken over, or
-// why the session is without one.
+// end is called when the old connection has closed with err. It returns the connection that has taken over, or
+// the reason why the session has none.
 func (d *departure) end(c *Client, err error) (*conn, error) {
 	defer d.cancel()
 	if !d.begun {
@@ -69,7 +69,7 @@ func (d *departure) end(c *Client, err error) (*conn, error) {
 	<-d.done
 	var bye *engine.ByeError
 	if d.doubt && errors.As(err, &bye) && !bye.Bye.Reconnect {
-		// The client's own resume may have superseded it, so that is no reason to end.
+		// The client's own resume may have superseded the old connection, so this Bye must not stop the client.
 		err = fmt.Errorf("client: while migrating to another gateway: %v", err)
 	}
 	return d.next, err
@@ -77,7 +77,7 @@ func (d *departure) end(c *Client, err error) (*conn, error) {
 
 func (d *departure) run(c *Client, at time.Time) {
 	defer close(d.done)
-	// Not all clients at once, and not so late that there is no time for a second attempt.
+	// Spread the clients over time, but leave enough for a second attempt.
 	wait := time.Duration(d.rand.Int64N(int64(max(0, time.Until(at)))*3/4 + 1))
 	for failures := 0; ; failures++ {
 		if c.sleep(d.ctx, wait) != nil {
@@ -96,7 +96,7 @@ func (d *departure) run(c *Client, at time.Time) {
 	}
 }
 
-// try changes the connection once. On an error the old one stays.
+// try makes one attempt to migrate. After an error the old connection stays in use.
 func (d *departure) try(c *Client) (err error) {
 	conn, err := c.connect(d.life, d.ctx)
 	if err != nil {
@@ -128,7 +128,7 @@ func (d *departure) try(c *Client) (err error) {
 	return nil
 }
 
-// hold waits until nothing is in doubt, and lets nothing new begin. On an error everything goes on.
+// hold blocks new calls, and waits until all sent calls have a definite answer. After an error it unblocks them.
 func (d *departure) hold(c *Client) error {
 	c.mu.Lock()
 	c.engine.Hold()
@@ -139,7 +139,7 @@ func (d *departure) hold(c *Client) error {
 	c.mu.Lock()
 	defer c.unlock()
 	if err == nil {
-		err = d.ctx.Err() // the old connection has ended meanwhile
+		err = d.ctx.Err() // the old connection may have closed meanwhile
 	}
 	if err != nil {
 		c.engine.Release()

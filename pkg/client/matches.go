@@ -48,8 +48,8 @@ func (c *Client) CancelMatchTicket(ctx context.Context, ticket uint64) error {
 // OpenMatch attaches to the current table of a match, which differs from the match's id after a restore. It waits while the match is
 // unreachable. TABLE_GONE means that the match has finished or that a restore has lost it, and NOT_FOUND that Matches does not list it.
 //
-// If the Table later fails with TABLE_GONE, call OpenMatch again. After a restore, TableView.restored_unix_ms then says from when
-// the position is.
+// If the Table later fails with TABLE_GONE, call OpenMatch again. After a restore, TableView.restored_unix_ms then gives the time of
+// the restored position.
 func (c *Client) OpenMatch(ctx context.Context, id uint64) (*Table, error) {
 	for {
 		list, err := c.Matches(ctx)

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// pathDead reports whether the other machine has confirmed nothing of what was sent to it for so long. A gateway that is only busy is on a
-// machine that still confirms. It is false where the system cannot tell.
+// pathDead reports whether sent data is unacknowledged and no TCP ACK has arrived for at least after. The kernel of a gateway that is
+// merely busy still acknowledges. It returns false if the system cannot tell.
 func pathDead(nc net.Conn, after time.Duration) (dead bool) {
 	for {
 		inner, wrapped := nc.(interface{ NetConn() net.Conn })

@@ -7,5 +7,5 @@ import (
 	"time"
 )
 
-// pathDead is false: this system does not tell.
+// pathDead always returns false, because this system does not report TCP acknowledgements.
 func pathDead(net.Conn, time.Duration) bool { return false }

@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	// ErrNameTaken means that another account has the name, or had it until lately.
+	// ErrNameTaken means that another account has the name, or gave it up less than NameKept ago.
 	ErrNameTaken = errors.New("game: the name is taken")
 	// ErrHasAccount means that the player has an account already.
 	ErrHasAccount = errors.New("game: the player has an account")
@@ -15,52 +15,53 @@ var (
 	ErrBotsFull = errors.New("game: the owner has enough bots")
 )
 
-// NameKept is how long nobody else can take a name that was given up.
+// NameKept is how long a name stays reserved after its account has given it up.
 const NameKept = 30 * 24 * time.Hour
 
-// MaxBots bounds the bots of an account.
+// MaxBots is the maximum number of bots per account.
 const MaxBots = 5
 
-// BotName is how the names of bots begin, and those of nobody else who has an account.
+// BotName is the prefix of every bot's name. No other account's name may start with it.
 const BotName = "bot-"
 
-// Account is what lets a player come back with a name and a password.
+// Account lets a player log in again with a name and a password.
 type Account struct {
 	Player   PlayerID
-	Name     string // as others see it
-	Key      string // what the name is found by: equal for names that look alike in small letters
-	Look     string // one more key that nobody else may have: what its capitals look like; "" = none
-	Password string // its argon2id hash, in the PHC format; of a bot, SHA-256 of its key
+	Name     string // as shown to others
+	Key      string // the unique lookup key, equal for names that look alike in lower case
+	Look     string // a second unique key, from how the name's capital letters look; "" = none
+	Password string // argon2id hash in PHC format; for a bot, the SHA-256 of its key
 	Created  time.Time
 	Renamed  time.Time // zero = never
 	Banned   bool      // by an operator
-	Owner    PlayerID  // whose bot it is; 0 = a person's own
+	Owner    PlayerID  // the bot's owner; 0 = not a bot
 	Logins   []Login   // oldest first
-	Codes    [][]byte  // SHA-256 of each recovery code that is left
+	Codes    [][]byte  // SHA-256 of each unused recovery code
 	Reset    Reset
-	Origins  []uint64  // see Login.Origin: from where its owner has last come in, the newest last
+	Origins  []uint64  // the addresses of recent logins (see Login.Origin), newest last
 	Revoked  time.Time // ID tokens issued until then no longer log in; zero = none is revoked
 }
 
-// Reset is a recovery code that an operator has made. The zero value is none.
+// Reset is a recovery code that an operator has issued. The zero value means that there is none.
 type Reset struct {
 	Code  []byte    `json:",omitzero"` // SHA-256
 	Until time.Time `json:",omitzero"`
 }
 
-// Login is one log-in of an account: a family of tokens.
+// Login is one login of an account, that is, one token family.
 type Login struct {
 	Family uint64
-	Device string    // as the client has called it
-	Origin uint64    // stands for the client's address; 0 = a trusted one
+	Device string    // a label chosen by the client
+	Origin uint64    // an opaque stand-in for the client's address; 0 = a trusted address
 	Since  time.Time // when it began
 
-	// The newest of its tokens that was shown to be renewed, the id of those that were given for it, and when.
+	// The state of token rotation. Turn and Token are the generation and the id of the newest token that was presented for renewal.
+	// Next is the id of the tokens issued in return, and Given is when they were issued.
 	Turn  uint32    `json:",omitzero"`
 	Token uint64    `json:",omitzero"`
 	Next  uint64    `json:",omitzero"`
 	Given time.Time `json:",omitzero"`
-	// Before is the id of the one that was shown before it, which a late tab may still have.
+	// Before is the id of the token that was presented before Token. A slow browser tab may still hold it.
 	Before uint64 `json:",omitzero"`
 
 	TokenTimes // zero unless the login began with an ID token
@@ -68,17 +69,18 @@ type Login struct {
 
 // Accounts stores accounts. Implementations are safe for concurrent use.
 type Accounts interface {
-	// Register stores a new account, else ErrNameTaken or ErrHasAccount; of a bot also ErrBotsFull, or ErrNotFound without its owner.
+	// Register stores a new account, or fails with ErrNameTaken or ErrHasAccount. For a bot it can also fail with ErrBotsFull, or
+	// with ErrNotFound if the owner has no account.
 	Register(context.Context, Account) error
-	// Named is the account with this key, Account that of a player; else ErrNotFound.
+	// Named finds an account by its Key, and Account by its player. Both fail with ErrNotFound.
 	Named(ctx context.Context, key string) (Account, error)
 	Account(context.Context, PlayerID) (Account, error)
-	// Owned lists the bots of a player, the oldest first.
+	// Owned lists a player's bots, oldest first.
 	Owned(ctx context.Context, owner PlayerID) ([]Account, error)
-	// Change has f change an account, alone, and stores it unless f returns an error. f may run several times, and must not
-	// change the player. After now, an old key stays taken for everybody else for NameKept.
+	// Change calls f with exclusive access to an account, and stores the result unless f returns an error. f may run several times,
+	// and must not change Player. If f changes the key, the old one stays reserved for NameKept from now.
 	Change(ctx context.Context, player PlayerID, now time.Time, f func(*Account) error) (Account, error)
-	// Delete removes an account. In the records of its hands and lines, its name becomes anonymous: in a thousand of each at once, in the
-	// others by Retention (OldAccounts).
+	// Delete removes an account, and replaces its name with anonymous in its hands and chat messages. It rewrites a thousand of each
+	// at once, and leaves the rest to Retention (OldAccounts).
 	Delete(ctx context.Context, player PlayerID, anonymous string) error
 }

@@ -42,7 +42,7 @@ const (
 	RoundVoided = "round.voided"
 )
 
-// WebhookState says what has become of a Webhook. The values are stored.
+// WebhookState is the delivery state of a Webhook. The values are stored.
 type WebhookState uint32
 
 const (
@@ -72,15 +72,15 @@ type Webhook struct {
 	Restores   Restores  // of ClusterRestored, which announces the last one
 }
 
-// WebhookResult is the result of a hand or a round, or describes a turn. It has no names, and is stored as JSON.
+// WebhookResult is the result of a hand or a round, or describes a turn. It contains no player names, and is stored as JSON.
 type WebhookResult struct {
 	Game, Mode, Queue string
 	Stake, Hand       uint32
 	Rated             bool
 	Players           []PlayerID // by seat; 0 = a bot
 	Scores            []int64    // by seat; for RoundEnded, the totals
-	Places            []int      `json:",omitempty"` // of RoundEnded, as in HandResult
-	Teams             []int      `json:",omitempty"` // likewise, of all types
+	Places            []int      `json:",omitempty"` // in RoundEnded; as in HandResult
+	Teams             []int      `json:",omitempty"` // in all types; as in HandResult
 
 	BackendKey string `json:",omitempty"`
 	Ending     string `json:",omitempty"` // of a round: played, timeout, resignation or voided

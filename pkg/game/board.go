@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// DayClock is the time of a place's calendar, as if it was one in UTC: so its days since 1970 are that calendar's. nil = UTC.
+// DayClock returns the wall-clock time of t in zone, labelled as UTC, so that its days since 1970 are those of the zone's calendar.
+// A nil zone is UTC.
 func DayClock(t time.Time, zone *time.Location) time.Time {
 	if zone == nil {
 		return t.UTC()
@@ -15,22 +16,22 @@ func DayClock(t time.Time, zone *time.Location) time.Time {
 	return t.UTC().Add(time.Duration(offset) * time.Second)
 }
 
-// Standing is all that boards show of a player.
+// Standing holds all of a player's values that the leaderboards show.
 type Standing struct {
 	Player PlayerID
 	Skills []Skill
 	Gains  []Gain
 }
 
-// Skill is a player's rating in a mode; "" = over all of them.
+// Skill is a player's rating in one mode; Mode "" = over all modes.
 type Skill struct {
 	Mode    string
 	Rating  int64
 	Reached time.Time
 }
 
-// Gain is what the hands of a mode have brought, on a day since 1970 (UTC) or, on day 0, in all. Only that one is known over all
-// modes ("").
+// Gain is a player's total score in one mode on one day, counted since 1970 in the cluster's time zone (see DayClock). Day 0 holds
+// the all-time total, which is the only Gain that also exists over all modes (Mode "").
 type Gain struct {
 	Mode    string
 	Day     int
@@ -38,69 +39,70 @@ type Gain struct {
 	Reached time.Time
 }
 
-// Changed is a player whose standing boards do not show yet. The number is that of the newest change.
+// Changed is a player whose latest standing is not on the leaderboards yet. Number identifies the newest change.
 type Changed struct {
 	Player PlayerID
 	Number int64
 }
 
-// Standings is what a database knows for boards.
+// Standings is the data in the database from which the leaderboards are built.
 type Standings interface {
-	// Changed lists at most limit players.
+	// Changed lists up to limit players whose standing has changed.
 	Changed(ctx context.Context, limit int) ([]Changed, error)
-	// Shown takes players off that list, but for those who have changed again.
+	// Shown removes players from that list, unless their standing has changed again since.
 	Shown(context.Context, []Changed) error
-	// Standings returns how these players stand, with the gains of the days from since on; who has none is left out.
+	// Standings returns the standings of these players, with their gains from the day since on. Players without one are omitted.
 	Standings(ctx context.Context, players []PlayerID, since int) ([]Standing, error)
-	// Ranked lists at most limit players who have a standing, above the id after, in order of their ids.
+	// Ranked lists up to limit players that have a standing and an id above after, in order of id.
 	Ranked(ctx context.Context, after PlayerID, limit int) ([]PlayerID, error)
-	// Names returns what players are called.
+	// Names returns the players' names.
 	Names(context.Context, []PlayerID) (map[PlayerID]string, error)
 }
 
-// Place is where somebody stands on a board.
+// Place is a player's position on a leaderboard.
 type Place struct {
-	Number int64 // from 1; 0 = not on it
+	Number int64 // from 1; 0 = not on the leaderboard
 	Player PlayerID
 	Value  int64
 }
 
-// BoardUpdate sets players' values on one board.
+// BoardUpdate sets a player's value on one leaderboard.
 type BoardUpdate struct {
 	Board  string
 	Player PlayerID
 	Value  int64
-	// Reached decides between equal values: who had his earlier stands before.
+	// Reached breaks ties: the player that reached the value first ranks higher.
 	Reached time.Time
-	Until   time.Time // the board is forgotten then; zero = never
-	// Gone takes the player off all boards instead.
+	Until   time.Time // when the leaderboard expires; zero = never
+	// Gone removes the player from all leaderboards instead.
 	Gone bool
 }
 
-// BoardPage is a part of a board, best first.
+// BoardPage is a part of a leaderboard, best first.
 type BoardPage struct {
 	Places  []Place
-	Players int64    // on the whole board
-	Own     Place    // of who asks
-	Boards  []string // all that there are
+	Players int64    // on the whole leaderboard
+	Own     Place    // of the requesting player
+	Boards  []string // all existing leaderboards
 	Mark    string   // see Boards
 }
 
-// ErrMark means that the boards have another mark than their writer thought.
+// ErrMark means that the leaderboards' mark is not the one that their writer expected.
 var ErrMark = errors.New("game: the boards have another mark")
 
-// Boards keeps leaderboards in order. They can be lost at any time, and made anew of Standings. So that their only writer notices
-// it, each write replaces a mark, all or nothing.
+// Boards stores sorted leaderboards. They may be lost at any time, and are then rebuilt from Standings. So that their single writer
+// notices a loss, each write also replaces a marker value, the mark, atomically.
 type Boards interface {
-	// Mark returns what the last write has left, "" = there are no boards.
+	// Mark returns the mark of the last write; "" = there are no leaderboards.
 	Mark(context.Context) (string, error)
-	// Write updates boards whose mark is was, else it is ErrMark. After any other error it may have happened.
+	// Write applies the updates and sets the mark if the current mark is was, and otherwise fails with ErrMark. After any other error
+	// the write may have taken effect.
 	Write(ctx context.Context, was, mark string, updates []BoardUpdate) error
-	// Clear removes all boards, and leaves a mark.
+	// Clear removes all leaderboards and sets the mark.
 	Clear(ctx context.Context, mark string) error
-	// Page lists limit places from one on (counted from 1), or those around the player's own, so many on each side, if around is not 0
-	// and he has one. A board that is not there is empty.
+	// Page lists limit places starting at from, which counts from 1. If around is not 0 and the player has a place, it instead lists
+	// that many places on each side of the player's. A leaderboard that does not exist is empty.
 	Page(ctx context.Context, board string, player PlayerID, from, limit, around int64) (BoardPage, error)
-	// Among lists the places on the whole board of those of the players who have one, best first.
+	// Among lists the given players' places on the whole leaderboard, best first. Players without a place are omitted.
 	Among(ctx context.Context, board string, players []PlayerID) ([]Place, error)
 }

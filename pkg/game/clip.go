@@ -3,11 +3,11 @@ package game
 import "strconv"
 
 const (
-	// ClipsBucket has the films that players upload.
+	// ClipsBucket is the bucket for the video clips that players upload.
 	ClipsBucket = "teahouse-clips"
-	// ClipsPath is where they are asked for, at gateways and nodes.
+	// ClipsPath is the URL path under which gateways and nodes serve them.
 	ClipsPath = "/clips/"
 )
 
-// ClipsOf begins the names of a player's clips.
+// ClipsOf returns the prefix of the object names of a player's clips.
 func ClipsOf(player PlayerID) string { return strconv.FormatUint(uint64(player), 10) + "-" }

@@ -2,61 +2,63 @@ package game
 
 import "context"
 
-// DailyGroup is in place of a shard in the ids of hands that were played at no table: the daily ones. The number of such a "table" is its day.
+// DailyGroup takes the place of the shard in the ids of daily hands, which are played at no table. The sequence number in such an id
+// is the day.
 const DailyGroup GroupID = 0
 
-// MaxDay is beyond all days, which count from 1970.
+// MaxDay is an exclusive upper limit on days, which count from 1970.
 const MaxDay = 1 << 20
 
-// DailyTable is the id by which a player finds his hand of a day again.
+// DailyTable returns the table id under which a player's daily hand of that day is stored.
 func DailyTable(day int32) TableID { return MakeTableID(DailyGroup, uint64(day)) }
 
-// DailyOf is the day of such an id.
+// DailyOf returns the day of an id from DailyTable. ok is false for any other id.
 func DailyOf(t TableID) (day int32, ok bool) {
 	return int32(t), t > 0 && t < MaxDay
 }
 
-// Daily is the deal that everybody plays on a day.
+// Daily is the deal that all players get on one day.
 type Daily struct {
 	Day     int32
-	Secret  []byte // the wall follows from it
+	Secret  []byte // determines the deal
 	Game    string
 	Version uint32 // of the game
 	Rules   []byte
 }
 
-// Attempt is how a player plays it.
+// Attempt is one player's play of a daily hand.
 type Attempt struct {
 	Day     int32
 	Player  PlayerID
-	AtMs    int64  // when he began
-	Answers int    // that were stored
-	State   []byte // of its owner; once it is done, the record of the hand
+	AtMs    int64  // when the player started
+	Answers int    // number of answers stored
+	State   []byte // opaque to the store; once Done, the record of the hand
 	Done    bool
 	Points  int64
-	Streak  int // days in a row that he has played to the end, with this one
+	Streak  int // consecutive days that the player has completed, including this one
 }
 
-// Scored is how many have a result.
+// Scored counts the players that finished with the same points.
 type Scored struct {
 	Points  int64
 	Players int64
 }
 
-// Dailies stores them.
+// Dailies stores the daily deals and the players' attempts.
 type Dailies interface {
-	// Daily stores d, unless its day has a deal: that one is returned.
+	// Daily stores d and returns it. If the day already has a deal, it returns that one instead.
 	Daily(ctx context.Context, d Daily) (Daily, error)
-	// Dealt returns the deal of a day, else ErrNotFound.
+	// Dealt returns a day's deal, or ErrNotFound.
 	Dealt(ctx context.Context, day int32) (Daily, error)
-	// Begin stores a, unless its player has begun on that day: that one is returned.
+	// Begin stores a and returns it. If the player already has an attempt on that day, it returns that one instead.
 	Begin(ctx context.Context, a Attempt) (Attempt, error)
-	// Attempt returns a player's attempt, else ErrNotFound.
+	// Attempt returns a player's attempt, or ErrNotFound.
 	Attempt(ctx context.Context, day int32, player PlayerID) (Attempt, error)
-	// Answer stores a with one answer more than there were. It is ErrReplaced if somebody else was faster, or it is done. With the last answer the result counts.
+	// Answer stores a, which has one answer more than the stored attempt. It fails with ErrReplaced if another writer was faster, or if
+	// the attempt is already done. The last answer adds the result to the day's scores.
 	Answer(ctx context.Context, a Attempt) (Attempt, error)
-	// Scores lists all results of a day, the lowest first.
+	// Scores lists the results of a day, lowest first.
 	Scores(ctx context.Context, day int32) ([]Scored, error)
-	// Attempts returns the newest of a player, without their state.
+	// Attempts returns a player's newest attempts, up to most, without their State.
 	Attempts(ctx context.Context, player PlayerID, most int) ([]Attempt, error)
 }

@@ -30,12 +30,12 @@ type Ending struct {
 	Resigned []int `json:"resigned,omitempty"`
 }
 
-// Conclusion is what the rules make of an Ending.
+// Conclusion is the rules' answer to an Ending.
 type Conclusion struct {
 	Carry     []byte // as in Result, but nil keeps the value that the hand was dealt with
 	EndsRound bool
-	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. Those of the last hand
-	// stand; nil leaves the places to the totals and the resignations.
+	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. The places after the last
+	// hand are final. With nil, the totals and the resignations decide.
 	Places []int64
 }
 
@@ -46,7 +46,7 @@ type Concluder interface {
 	Conclude(Ending) (Conclusion, error)
 }
 
-// Conclude asks a hand that may be a Concluder.
+// Conclude calls h.Conclude if h is a Concluder, and otherwise returns errors.ErrUnsupported.
 func Conclude(h Hand, e Ending) (Conclusion, error) {
 	if c, is := h.(Concluder); is {
 		return c.Conclude(e)

@@ -2,25 +2,25 @@ package game
 
 import "context"
 
-// Rung is how a player's bot stands on the ladder, and the hand that it plays there.
+// Rung is a player-owned bot's standing on the ladder, and the hand that it is playing there.
 type Rung struct {
 	Player PlayerID
-	Turn   uint64   // number of its open question, over all deals, from 1
+	Turn   uint64   // number of its open prompt, counted from 1 over all deals
 	Seed   [32]byte // of the deal; secret
 	Hand   []byte   // Hand.Snapshot
-	Leads  []int64  // points more than the strong bot has made of each of the last deals, the newest last
-	Deals  uint64   // that it has ever played to their end
-	// Mean is the lead in a hundred deals, and Sure the lower end of its confidence interval.
+	Leads  []int64  // for each of its latest deals, its points minus the strong bot's on the same deal; newest last
+	Deals  uint64   // total number of deals that it has completed
+	// Mean is its average lead per hundred deals, and Sure is the lower end of Mean's confidence interval.
 	Mean, Sure int64
-	Ranked     bool // it has played enough for a place
+	Ranked     bool // it has played enough deals to be listed
 }
 
-// Ladder keeps one Rung a bot, as long as its account.
+// Ladder stores one Rung per bot, for as long as the bot's account exists.
 type Ladder interface {
-	// Rung fails with ErrNotFound for who has not begun.
+	// Rung returns a bot's rung, or ErrNotFound if the bot has not started.
 	Rung(ctx context.Context, player PlayerID) (Rung, error)
-	// Climb stores r in place of the one of the turn before. If that is not there any more, it fails with ErrReplaced.
+	// Climb stores r in place of the rung of the previous turn. It fails with ErrReplaced if that is no longer the stored one.
 	Climb(ctx context.Context, r Rung) error
-	// Rungs lists so many that are ranked, the highest Sure first, less those of them that are banned. They have no seed, hand and leads.
+	// Rungs lists the best limit ranked bots, highest Sure first, and then omits the banned ones. Seed, Hand and Leads are not set.
 	Rungs(ctx context.Context, limit int) ([]Rung, error)
 }

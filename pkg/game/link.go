@@ -5,29 +5,30 @@ import (
 	"time"
 )
 
-// Link lets whoever has its token watch a finished hand. The hand is kept for as long.
+// Link is a share link: any holder of its token can watch a finished hand. The hand is retained as long as the link exists.
 type Link struct {
 	Token  string
 	Key    HandKey
-	Player PlayerID // who has made it, and sat there
+	Player PlayerID // its creator, who played in the hand
 	Made   time.Time
 }
 
-// Links stores links, and who does not want to be named by those of others.
+// Links stores share links, and which players hide their names in the links of others.
 type Links interface {
-	// Share stores l, unless its player has a link to this hand: that one is returned. Of more than most links of a player the oldest
-	// end; had is how many he has had with this one. It is ErrNotFound for whoever did not sit there or if the record is gone, and ErrNotOver while the round runs.
+	// Share stores l and returns it. If the player already has a link to this hand, it returns that one instead. If the player then has
+	// more than most links, the oldest are deleted; had is the count before that, including this link. It fails with ErrNotFound if
+	// the player was not in the hand or its record is gone, and with ErrNotOver while the round is running.
 	Share(ctx context.Context, l Link, most int) (_ Link, had int, err error)
-	// Links lists those of a player, newest first.
+	// Links lists a player's links, newest first.
 	Links(ctx context.Context, player PlayerID) ([]Link, error)
-	// Linked returns a link, else ErrNotFound.
+	// Linked returns the link with this token, or ErrNotFound.
 	Linked(ctx context.Context, token string) (Link, error)
-	// Unshare ends a link of the player, if there is one.
+	// Unshare deletes one of the player's links, if it exists.
 	Unshare(ctx context.Context, player PlayerID, token string) error
-	// Hide says whether the player's name is left out where others share a hand.
+	// Hide sets whether the player's name is omitted from hands that others share.
 	Hide(ctx context.Context, player PlayerID, hide bool) error
 	// Hidden returns which of the players hide their names.
 	Hidden(ctx context.Context, players []PlayerID) ([]PlayerID, error)
-	// Called returns the names that the scores of a hand have by now. Its record keeps those of accounts that were deleted since.
+	// Called returns the current names in a hand's scores. Use these: the hand's record still has the names of deleted accounts.
 	Called(ctx context.Context, key HandKey) (map[PlayerID]string, error)
 }

@@ -11,7 +11,7 @@ type MatchLine struct {
 	Line
 	Match   TableID
 	Players []PlayerID // by seat; 0 = a bot
-	Hearers []PlayerID // that the rules let receive it; see Leaver
+	Hearers []PlayerID // the players that the rules allow to receive it; see Leaver
 }
 
 // MatchExit is a player's departure from a correspondence match that continues.

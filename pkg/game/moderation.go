@@ -5,10 +5,10 @@ import "time"
 // NearbyComplaint reports a message at a table or in a room. The store does not have such messages, so the complaint carries them.
 type NearbyComplaint struct {
 	By     PlayerID
-	Table  TableID // or
+	Table  TableID // either Table or Room is set
 	Room   uint32
 	Number uint64 // of the reported message, which is another player's
-	Lines  []Line // that By has received
+	Lines  []Line // the messages that By has received
 	Text   string
 	At     time.Time
 }

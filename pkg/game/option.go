@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Language is one that people are told things in.
+// Language is a language of the texts that are shown to users.
 type Language string
 
 const (
@@ -13,7 +13,7 @@ const (
 	Chinese Language = "zh"
 )
 
-// ParseLanguage reads the short name of a language.
+// ParseLanguage parses a language code: en or zh.
 func ParseLanguage(name string) (Language, error) {
 	switch l := Language(name); l {
 	case English, Chinese:
@@ -22,7 +22,7 @@ func ParseLanguage(name string) (Language, error) {
 	return "", fmt.Errorf("game: language %q: want en or zh", name)
 }
 
-// Text is words in every language. Chinese is optional, and English stands in for it.
+// Text is a text in every supported language. Chinese is optional, and falls back to English.
 type Text struct {
 	English string `json:"en"`
 	Chinese string `json:"zh"`
@@ -35,22 +35,21 @@ func (t Text) In(l Language) string {
 	return t.English
 }
 
-// Catalogue is all that a game's rules leave open, as data for people: from it rules are shown (package
-// rulebook) and an editor of rules can be built. It has exactly the options that Game.Rules reads, in
-// the order in which people want to read them.
+// Catalogue describes a game's rule options for users. Package rulebook displays rules from it, and a client
+// can build a rule editor from it. It lists exactly the options that Game.Rules reads, in display order.
 type Catalogue struct {
 	Groups  []OptionGroup `json:"groups"`
 	Presets []Preset      `json:"presets,omitempty"` // the default first
 }
 
-// OptionGroup is options that belong together.
+// OptionGroup is a group of related options.
 type OptionGroup struct {
 	Name    string   `json:"name"` // its id
 	Label   Text     `json:"label"`
 	Options []Option `json:"options"`
 }
 
-// Option is one key of a rule set. Values are JSON: numbers are whole, and lists have no spaces.
+// Option is one key of a rule set. Its values are JSON, in which numbers are integers and lists contain no spaces.
 type Option struct {
 	Key     string          `json:"key"`
 	Kind    OptionKind      `json:"kind"`
@@ -58,14 +57,14 @@ type Option struct {
 	Help    Text            `json:"help"`  // one sentence
 	Unit    Text            `json:"unit,omitzero"`
 	Default json.RawMessage `json:"default"`
-	// Defaults are its other defaults: the first whose If holds counts instead of Default. They depend
-	// on options that have only one default each.
+	// Defaults are conditional defaults: the first one whose If holds replaces Default. A condition may
+	// refer only to an option that has no conditional defaults itself.
 	Defaults []OtherDefault `json:"defaults,omitempty"`
-	Range    Range          `json:"range,omitzero"`   // of a number, or of each in a list
+	Range    Range          `json:"range,omitzero"`   // of a number, or of each number in a list
 	Length   int            `json:"length,omitempty"` // of a list
-	// Values is all values of a choice; of a number, those in Range that have a name.
+	// Values lists all values of a choice. For a number, it lists the values in Range that have a name.
 	Values []OptionValue `json:"values,omitempty"`
-	// Only says where the option has an effect at all; nil = everywhere. It may be set elsewhere too.
+	// Only is the condition under which the option has an effect; nil = always. The option may still be set if it does not hold.
 	Only *Condition `json:"only,omitempty"`
 }
 
@@ -79,17 +78,17 @@ const (
 	OptionNumbers OptionKind = "numbers" // a list of Length numbers, each in Range
 )
 
-// Range is the numbers from Min to Max, both included.
+// Range is the integers from Min to Max, inclusive.
 type Range struct {
 	Min int64 `json:"min"`
 	Max int64 `json:"max"`
 }
 
-// OptionValue is a value and what people call it.
+// OptionValue is a value of an option, with its label.
 type OptionValue struct {
 	Value json.RawMessage `json:"value"`
 	Label Text            `json:"label"`
-	// Needs are keys that must be given too where this value is: their defaults make no sense with it.
+	// Needs lists the keys that must also be set if this value is chosen, because their defaults make no sense with it.
 	Needs []string `json:"needs,omitempty"`
 }
 
@@ -99,13 +98,13 @@ type OtherDefault struct {
 	Default json.RawMessage `json:"default"`
 }
 
-// Condition holds where the option Key has one of Values.
+// Condition holds if the option Key has one of Values.
 type Condition struct {
 	Key    string            `json:"key"`
 	Values []json.RawMessage `json:"values"`
 }
 
-// Preset is a rule set with a name.
+// Preset is a named rule set.
 type Preset struct {
 	Name  string          `json:"name"` // its id
 	Label Text            `json:"label"`

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// Pack is an object with the archives of many hands, in a store outside of the database.
+// Pack is an object that holds the archives of many hands, in a store outside the database.
 type Pack struct {
-	Object [32]byte // SHA-256 of its bytes, which names it
+	Object [32]byte // SHA-256 of its bytes, which is also its id
 	Size   int64    // bytes
-	Place  string   // the store, for people
+	Place  string   // a description of the store, for operators
 	Made   time.Time
-	Used   bool // some of its archives are still kept
+	Used   bool // some of its archives are still retained
 }
 
 // Unpacked is a hand whose archive is still in the database.
@@ -20,24 +20,24 @@ type Unpacked struct {
 	Finished time.Time
 }
 
-// InPack says where a hand's archive is in what a pack unpacks to, in bytes.
+// InPack is the byte range of a hand's archive in the unpacked content of a pack.
 type InPack struct {
 	ID            uint64
 	Start, Length int
 }
 
-// Packs is the way of archives out of the database. They come into it with their hand's settlement, and stay until somebody has kept them elsewhere: so
-// none depends on another store, and at worst one is kept twice.
+// Packs moves archives out of the database. An archive enters the database when its hand is settled, and stays until it has been
+// stored in a pack. So settlement never depends on another store, and at worst an archive is stored twice.
 type Packs interface {
-	// Unpacked lists at most limit of them, in order of settlement.
+	// Unpacked lists up to limit hands whose archives are still in the database, in order of settlement.
 	Unpacked(ctx context.Context, limit int) ([]Unpacked, error)
-	// Records returns the archives of such hands, by id; those that are gone are missing.
+	// Records returns the archives of such hands, by id. Those that no longer exist are omitted.
 	Records(ctx context.Context, ids []uint64) (map[uint64][]byte, error)
-	// Packed notes that archives are in a pack, and takes them out of the database, all or nothing. Those that are gone or packed already are left
-	// as they are. It is ErrReplaced if somebody with a higher term deletes or packs now.
+	// Packed atomically records that archives are in a pack and removes them from the database. It skips archives that are deleted or
+	// already packed. It fails with ErrReplaced if a process with a higher term has taken over deleting and packing.
 	Packed(ctx context.Context, term uint64, p Pack, at []InPack) error
-	// Packs lists at most limit packs with objects above after, in their order.
+	// Packs lists up to limit packs whose Object is above after, in that order.
 	Packs(ctx context.Context, after [32]byte, limit int) ([]Pack, error)
-	// Forget takes a pack that is not used off the list, see Packed.
+	// Forget drops the record of an unused pack. term is as in Packed.
 	Forget(ctx context.Context, term uint64, object [32]byte) error
 }

@@ -2,16 +2,16 @@ package game
 
 import "time"
 
-// Points are what stakes are played for. A player has StartPoints, what his hands have brought, and what he was given
-// when he had too few.
+// Points are the currency of stakes. A player's balance is StartPoints, plus the results of the player's hands, plus the refills
+// that were granted when the balance was too low.
 const (
 	StartPoints = 1000
-	// RefillEvery is the least time between two refills.
+	// RefillEvery is the minimum time between two refills.
 	RefillEvery = time.Hour
 )
 
-// Risky is a Game that says what a hand may cost; one that does not counts as 1.
+// Risky is a Game that declares how much a hand may cost. Any other game has a risk of 1.
 type Risky interface {
-	// Risk is what a seat loses in a bad hand by these rules, for each point of the stake.
+	// Risk returns what a seat loses in a bad hand under these rules, per point of stake.
 	Risk(rules []byte) uint32
 }

@@ -79,7 +79,7 @@ func (p *Policy) SeatTeams() (teams []uint32) {
 	return teams
 }
 
-// check reports what is wrong with the policy of a game with up to so many seats.
+// check validates the policy of a game with up to that many seats.
 func (p *Policy) check(seats int) error {
 	switch {
 	case p == nil:

@@ -2,34 +2,35 @@ package game
 
 import "context"
 
-// UploadedOf reports whether a hand was not played here but uploaded by the player who has it. Such hands are of no shard, and no table has such an id.
+// UploadedOf reports whether t is the id of a hand that a player has uploaded. Such hands belong to no shard, and no table has such
+// an id.
 func UploadedOf(t TableID) bool { return t >= firstUploaded && t <= LastUploaded }
 
 const (
-	// firstUploaded is beyond all days: see DailyOf.
+	// firstUploaded is above the ids of all daily hands; see DailyOf.
 	firstUploaded TableID = 1 << (tableBits - 1)
 	LastUploaded  TableID = 1<<tableBits - 1
 )
 
-// UploadedTable is such an id. Any number will do.
+// UploadedTable maps any number to the id of an uploaded hand.
 func UploadedTable(n uint64) TableID { return firstUploaded | TableID(n)%firstUploaded }
 
-// Recorded is a hand as it was played: the deal, and all that its Hand was called with since.
+// Recorded is a hand as it was played: its setup, and every call to its Hand since the deal.
 type Recorded struct {
 	Setup Setup
-	Stake uint32 // of a point
+	Stake uint32 // the multiplier of the scores
 	Calls []Call
 }
 
-// Call is one call of a Hand that was no error.
+// Call is one successful call of a Hand's method.
 type Call struct {
 	What CallKind
-	Seat int    // but for Released
-	Move []byte // of Moved
-	AtMs uint64 // on a clock that only rises; 0 = nobody knows
+	Seat int    // unused for Released
+	Move []byte // set for Moved
+	AtMs uint64 // on a monotonic clock; 0 = unknown
 }
 
-// CallKind is a method of Hand.
+// CallKind identifies a method of Hand.
 type CallKind int
 
 const (
@@ -39,15 +40,16 @@ const (
 	Released
 )
 
-// Reader is implemented by games of which there are records by other programs.
+// Reader is implemented by games that can import the records of other programs.
 type Reader interface {
-	// Read takes one that may come from anybody. The error says what is wrong, and where.
+	// Read parses an untrusted record. The error says what is wrong, and where.
 	Read(record []byte) (Recorded, error)
 }
 
-// Uploads stores uploaded hands among those that Results has.
+// Uploads stores uploaded hands alongside the hands in Results.
 type Uploads interface {
-	// Upload stores r, unless it is there, as a hand that counts for nothing and is only its one player's. It is ErrTooOften if he has uploaded
-	// more than often since the hour before. Of more than most of his the oldest go that no link keeps.
+	// Upload stores r, unless it is already stored, as a hand that belongs to its single player and counts for nothing. It fails with
+	// ErrTooOften if the player has already uploaded often hands in the past hour. Uploads beyond the player's newest most are
+	// deleted, unless they have a share link.
 	Upload(ctx context.Context, r HandResult, often, most int) error
 }

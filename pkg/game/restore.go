@@ -29,7 +29,8 @@ func (all Restores) Last() Restore {
 	return all[len(all)-1]
 }
 
-// Recent returns the newest restore, for as long as a player may be away from a correspondence match without having heard of it.
+// Recent returns the newest restore. ok is true for MaxCorrespondenceTurn after it, the longest that a player can be away from a
+// correspondence match and so not know of the restore.
 func (all Restores) Recent(now time.Time) (r Restore, ok bool) {
 	r = all.Last()
 	return r, len(all) > 0 && now.Sub(r.At) < MaxCorrespondenceTurn

@@ -6,54 +6,54 @@ import (
 	"time"
 )
 
-// What a store deletes once its time is over. Nobody's points or rating change by it: those are sums, which are kept apart.
+// The kinds of data that a store deletes once they expire. Deleting them changes no points or ratings, which are stored separately.
 const (
-	OldGuests        = "guests"        // standing, refills and friends of who has no account, and has won and lost nothing since
+	OldGuests        = "guests"        // standing, refills and friends of guests that have won or lost nothing since the cutoff
 	OldArchives      = "archives"      // records of hands
-	OldHands         = "hands"         // in players' histories, with their archives
-	OldDailies       = "dailies"       // how players have played the daily hand
-	OldDays          = "days"          // what players have won on single days, for boards of weeks and months
-	OldLogins        = "logins"        // that began before, of accounts
-	OldNames         = "names"         // kept back until then for who gave them up
-	OldDeeds         = "deeds"         // of operators
+	OldHands         = "hands"         // entries in players' histories, with their archives
+	OldDailies       = "dailies"       // attempts at the daily hand
+	OldDays          = "days"          // players' winnings per day, for the weekly and monthly leaderboards
+	OldLogins        = "logins"        // logins of accounts that began before the cutoff
+	OldNames         = "names"         // names whose reservation for their former owner ended before the cutoff
+	OldDeeds         = "deeds"         // audit log entries
 	OldReports       = "reports"       // about players
-	OldLines         = "chat"          // that players have said
-	OldTalks         = "talks"         // of two players who have been silent since, once their lines are gone
-	OldAccounts      = "accounts"      // that were deleted: the names that their hands and lines still bear
-	OldComplaints    = "chat-reports"  // about such lines
-	OldMutes         = "mutes"         // that ended before
-	OldAnnouncements = "announcements" // that ended before
+	OldLines         = "chat"          // chat messages
+	OldTalks         = "talks"         // private conversations without activity since the cutoff, once their messages are deleted
+	OldAccounts      = "accounts"      // deleted accounts: their names are removed from their remaining hands and messages
+	OldComplaints    = "chat-reports"  // reports about chat messages
+	OldMutes         = "mutes"         // mutes that ended before the cutoff
+	OldAnnouncements = "announcements" // announcements that ended before the cutoff
 	OldMatches       = "matches"       // results of correspondence matches, seen or not
-	OldRevocations   = "revocations"   // of logins whose tokens expired before
-	OldVisits        = "visits"        // of guests who have been absent since
+	OldRevocations   = "revocations"   // revocations of logins whose tokens expired before the cutoff
+	OldVisits        = "visits"        // visits of guests that have been absent since the cutoff
 )
 
-// Expiry asks for one batch of it.
+// Expiry requests the deletion of one batch of expired data.
 type Expiry struct {
 	What   string
-	Before time.Time // what is older goes
-	After  int64     // Expired.After of the batch before; 0 = from the beginning
-	Limit  int       // rows that are looked at, about
-	Term   uint64    // of who asks, see Retention
-	DryRun bool      // it is only counted
-	// Known reports whether a guest is about, or sits at a table: he is left alone. It must not block.
+	Before time.Time // the cutoff: older data is deleted
+	After  int64     // Expired.After of the previous batch; 0 = start at the beginning
+	Limit  int       // approximate number of rows to examine
+	Term   uint64    // the caller's term; see Retention
+	DryRun bool      // only count
+	// Known reports whether a guest is active or at a table, in which case the guest's data is kept. It must not block.
 	Known func(PlayerID) bool
 }
 
-// Expired is what has come of a batch.
+// Expired is the result of one batch.
 type Expired struct {
 	Gone  int64
 	After int64
-	More  bool // there may be others behind it
+	More  bool // more expired data may follow
 }
 
-// ErrReplaced means that somebody with a higher term deletes now.
+// ErrReplaced means that another writer has taken over, such as a process with a higher term.
 var ErrReplaced = errors.New("game: somebody else deletes now")
 
-// Retention deletes what is old, for one process of the cluster at a time.
+// Retention deletes expired data. Terms ensure that only one process of the cluster does so at a time.
 type Retention interface {
-	// Reign ends the right of everybody with a lower term to delete, else it is ErrReplaced.
+	// Reign fences out all callers with a lower term. It fails with ErrReplaced if a higher term has already done so.
 	Reign(ctx context.Context, term uint64) error
-	// Expire deletes a batch, all or nothing. To repeat it does no harm.
+	// Expire deletes one batch atomically. It is safe to repeat.
 	Expire(context.Context, Expiry) (Expired, error)
 }

@@ -15,7 +15,7 @@ const (
 	Ranks Scoring = "ranks"
 )
 
-// Wire returns the scoring as the protocol has it, where ZeroSum is empty.
+// Wire returns the scoring's name in the client protocol, where ZeroSum is empty.
 func (s Scoring) Wire() string {
 	if s == ZeroSum {
 		return ""

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Strength is how well a bot plays. A game with fewer kinds of bots than strengths may use one for
-// several.
+// Strength is how well a bot plays. A game with fewer bots than strengths may use one bot for
+// several of them.
 type Strength uint8
 
 const (
@@ -17,7 +17,7 @@ const (
 
 var strengthNames = [...]string{"", "weak", "middle", "strong"}
 
-// Strengths lists them, weakest first.
+// Strengths lists all strengths, weakest first.
 func Strengths() []Strength { return []Strength{Weak, Middle, Strong} }
 
 // String returns the name that ParseStrength reads.

@@ -7,116 +7,118 @@ import (
 )
 
 var (
-	// ErrMuted means that an operator does not let the player talk.
+	// ErrMuted means that an operator has muted the player.
 	ErrMuted = errors.New("game: the player is muted")
-	// ErrFull means that the player has as many of these as there may be.
+	// ErrFull means that the player has reached the limit on friends or on blocked players.
 	ErrFull = errors.New("game: there is no room for more")
 )
 
-// Line is what a player has said: in the lobby, or to another one.
+// Line is a chat message, in the lobby or to another player.
 type Line struct {
-	Number uint64   // from 1, without a gap within its talk; the store gives it
+	Number uint64   // consecutive within its conversation, from 1; assigned by the store
 	To     PlayerID // 0 = the lobby
 	Player PlayerID
 	Name   string
 	Text   string
 	Emote  int32 // in place of a text
 	At     time.Time
-	Key    uint64 // see Say
+	Key    uint64 // idempotency key; see Talks.Say
 }
 
-// Talk is what was said between a player and another one, as the player sees it.
+// Talk is a private conversation, as one of its two players sees it.
 type Talk struct {
 	With   PlayerID
-	Last   uint64 // number of the newest line that he sees
+	Last   uint64 // number of the newest message that this player can see
 	Unread uint32
 	At     time.Time
 }
 
-// Talks stores what players say, with numbers that become visible in their order: whoever has seen a line misses none before it.
+// Talks stores chat messages. They become visible in the order of their numbers, so a reader that has seen one misses no earlier one.
 // Implementations are safe for concurrent use.
 type Talks interface {
-	// Say keeps lines of the lobby, all or none, and returns them with their numbers. A line whose player has said one with the same key in the
-	// same place is that one. Lines of muted players get no number.
+	// Say stores lobby messages atomically, and returns them with their numbers. A message with the same player, key and conversation as
+	// a stored one is a retry, and returns the stored one. Messages of muted players get no number.
 	Say(context.Context, []Line) ([]Line, error)
-	// Whisper is Say for one line to another player; heard is false if that one has blocked its player, and never sees it. It is ErrMuted if an
-	// operator does not let him talk.
+	// Whisper is Say for one private message. heard is false if the recipient has blocked the sender, and so never sees the message.
+	// It fails with ErrMuted if the sender is muted.
 	Whisper(context.Context, Line) (said Line, heard bool, err error)
-	// Lines lists at most limit lines that player sees of his talk with another one, or of the lobby (with = 0), in the order of their numbers:
-	// the first after a number, or if before is not 0, the last before that. last is the newest number of the talk.
+	// Lines lists up to limit messages that player can see in a private conversation, or in the lobby (with = 0), in order of number.
+	// They are the first ones above after or, if before is not 0, the last ones below before. last is the conversation's newest number.
 	Lines(ctx context.Context, player, with PlayerID, after, before uint64, limit int) (lines []Line, last uint64, err error)
-	// Said lists at most limit lines that a player has said in the lobby, in an order of the store's own: from 0 on, or from the next of the call before.
-	// next is 0 at the end.
+	// Said lists up to limit of a player's lobby messages, in an order that the store chooses. from is 0 for the first page, and then
+	// the previous call's next. next is 0 at the end.
 	Said(ctx context.Context, player PlayerID, from uint64, limit int) (lines []Line, next uint64, err error)
-	// Talks lists at most limit talks of a player with others, newest first, behind one of them unless that is the zero Talk. Read says that he has read one.
+	// Talks lists up to limit of a player's conversations, newest first, starting after behind unless that is the zero Talk.
+	// Read marks one as read.
 	Talks(ctx context.Context, player PlayerID, behind Talk, limit int) ([]Talk, error)
 	Read(ctx context.Context, player, with PlayerID) error
-	// Mute keeps a player from talking until then; zero = no longer.
+	// Mute mutes a player until the given time. The zero time unmutes.
 	Mute(ctx context.Context, player PlayerID, until time.Time) error
-	// Muted lists at most limit players who may not talk now, those first who may soonest.
+	// Muted lists up to limit muted players, starting with those whose mute ends soonest.
 	Muted(ctx context.Context, now time.Time, limit int) ([]PlayerID, error)
-	// Complain stores what a player says about a line of another one, with the lines around it. It takes the place of what he has said of it before. It
-	// is ErrNotFound if he does not see such a line.
+	// Complain stores a player's report about another player's message, with the messages around it. It replaces that player's earlier
+	// report about the same message. It fails with ErrNotFound if the player cannot see such a message.
 	Complain(context.Context, Complaint) error
 }
 
-// Complaint is what a player says about a line, for whoever runs the cluster.
+// Complaint is a player's report about a chat message, for the operators.
 type Complaint struct {
 	By     PlayerID
-	With   PlayerID // whose talk with By it is in; 0 = the lobby
+	With   PlayerID // the other player of the private conversation; 0 = the lobby
 	Number uint64
 	Text   string
 	At     time.Time
 
-	// These the store adds.
+	// The store fills in these.
 	About PlayerID
 	Lines []Line
 }
 
-// Friendship is how another player stands with one.
+// Friendship is a player's relationship with another player.
 type Friendship struct {
 	Player PlayerID
 	State  FriendState
 }
 
-// FriendState is a step to a friendship.
+// FriendState is the state of a friendship or a friend request.
 type FriendState int8
 
 const (
 	NoFriend    FriendState = iota
-	AskedFriend             // the player has asked the other one
-	AsksFriend              // the other one has asked
+	AskedFriend             // the player has sent a request
+	AsksFriend              // the other player has sent a request
 	Friends
 )
 
-// People stores who knows whom. Implementations are safe for concurrent use.
+// People stores friendships and blocks. Implementations are safe for concurrent use.
 type People interface {
-	// Friends lists the friends of a player, and requests of both sides, in order of their ids.
+	// Friends lists a player's friends and the requests in both directions, in order of player id.
 	Friends(context.Context, PlayerID) ([]Friendship, error)
-	// Ask has a player ask another one to be friends, or say yes if that one has asked. It returns how they stand then, for the player, and whether that
-	// is new. Who is blocked by the other one has asked, and the other one does not see it. Of more than most the oldest request that
-	// was not answered gives way; it is ErrFull if there is none.
+	// Ask sends a friend request to other, or accepts other's request. It returns the resulting state from the player's side, and
+	// whether that is new. If other has blocked the player, the request appears sent, but other never sees it. If the player already
+	// has most friends and requests, the oldest unanswered request is dropped; if there is none, it fails with ErrFull.
 	Ask(ctx context.Context, player, other PlayerID, most int, now time.Time) (state FriendState, fresh bool, err error)
-	// Drop ends whatever there is between them.
+	// Drop removes any friendship or request between the two.
 	Drop(ctx context.Context, player, other PlayerID) error
-	// Block keeps another player away from one, or no longer, and ends what is between them. It is ErrFull beyond most.
+	// Block blocks or unblocks other. Blocking ends their friendship, and removes their requests from the player's list. It fails
+	// with ErrFull beyond most blocked players.
 	Block(ctx context.Context, player, other PlayerID, on bool, most int, now time.Time) error
-	// Blocked lists whom a player has blocked.
+	// Blocked lists the players that a player has blocked.
 	Blocked(context.Context, PlayerID) ([]PlayerID, error)
 }
 
-// Announcement is what an operator tells everybody. At least one language is there.
+// Announcement is an operator's message to all players, in at least one language.
 type Announcement struct {
-	ID      uint64 // rises; the store gives it
+	ID      uint64 // increasing; assigned by the store
 	En, Zh  string
 	At      time.Time
-	Until   time.Time // zero = for good
-	AtLogin bool      // shown to whoever comes
+	Until   time.Time // when it expires; zero = never
+	AtLogin bool      // also shown to players when they log in
 }
 
 // News stores announcements.
 type News interface {
 	Announce(context.Context, Announcement) (Announcement, error)
-	// News lists at most limit announcements that are in force, newest first.
+	// News lists up to limit announcements that have not expired, newest first.
 	News(ctx context.Context, now time.Time, limit int) ([]Announcement, error)
 }

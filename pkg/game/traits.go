@@ -17,7 +17,7 @@ type Described interface {
 // Traits are a game's optional properties. The zero value describes a zero-sum game with a fixed number of seats, a
 // bot and a payload format of its own.
 type Traits struct {
-	// MinSeats is the size of the smallest table, where Game.Seats is that of the largest; 0 = Game.Seats.
+	// MinSeats is the size of the smallest table, and Game.Seats that of the largest; 0 = Game.Seats.
 	// Setup.Seats gives the size of each table.
 	MinSeats int
 	// Scoring says what Result.Scores means; "" = ZeroSum.
@@ -29,8 +29,8 @@ type Traits struct {
 	NoBots bool
 	// Forfeits means that a seat loses by a timeout, so auto-play must not answer for it before its deadline.
 	Forfeits bool
-	// NoTimeout means that Hand.Timeout is no rule of the game: it makes a bot's move or forfeits. A seat that misses its deadline
-	// then resigns in a correspondence match. On a chess clock it resigns too, or in a JSON game gets LateForfeit.
+	// NoTimeout means that Hand.Timeout is not a rule of the game: it only makes a bot's move or forfeits. A seat that misses its
+	// deadline in a correspondence match then resigns. On a chess clock it also resigns, or in a JSON game gets LateForfeit.
 	NoTimeout bool
 	// Reserve is each seat's time bank per hand, unless the queue sets one; nil = the node's default.
 	Reserve *time.Duration
@@ -53,7 +53,7 @@ func TraitsOf(g Game) Traits {
 	return t
 }
 
-// CheckTraits reports why no table could run g.
+// CheckTraits returns an error if g's traits are invalid, so that no table could run it.
 func CheckTraits(g Game) error {
 	switch t := TraitsOf(g); {
 	case t.MinSeats < 1 || t.MinSeats > g.Seats() || g.Seats() > MaxSeats:
@@ -71,8 +71,8 @@ func CheckTraits(g Game) error {
 
 // Resigner is a Hand that reacts when a player gives up the round. Without it, auto-play answers for the seat.
 type Resigner interface {
-	// Resign is called once per hand and resigned seat, also directly after later deals, and never after the hand is
-	// over. It must not fail. The hand may stop asking the seat, or end; then the round ends too. With Policy.EndsRound it
-	// ends only after a later call has ended another hand, which scores nothing.
+	// Resign is called once per hand for each resigned seat, including directly after later deals, and never after the hand is over.
+	// It must not fail. The hand may stop prompting the seat, or end, which also ends the round. With Policy.EndsRound, the round
+	// ends only when a later call has ended another hand, and that hand scores nothing.
 	Resign(seat int) (Step, error)
 }

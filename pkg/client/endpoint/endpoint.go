@@ -1,12 +1,12 @@
-// Package endpoint connects to a gateway by URL, over whichever transport that names.
+// Package endpoint connects to a gateway over the transport that its URL names.
 //
 //	d, err := endpoint.New("tls://a.example:7700,wss://b.example", endpoint.Config{})
-//	conn, err := d.Dial(ctx) // to the next of them
+//	conn, err := d.Dial(ctx) // each call uses the next address
 //
-// What tls and wss trust are the authorities of the system, or those of a file: tls://127.0.0.1:7700?ca=ca.pem.
+// The schemes tls and wss trust the system's CAs, or those in a file: tls://127.0.0.1:7700?ca=ca.pem.
 //
-// The connection carries length-prefixed frames, as pkg/wire has them, on every transport. Package client uses it, and
-// tools that speak to a gateway by hand.
+// On every transport, the connection carries the length-prefixed frames of pkg/wire. Package client uses it, and so do
+// tools that speak the protocol directly.
 package endpoint
 
 import (
@@ -26,15 +26,15 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// Config tells how to connect. The zero value is ready.
+// Config configures a Dialer. The zero value is usable.
 type Config struct {
-	// TCP opens the connection below the transport. Default: that of package net.
+	// TCP opens the underlying TCP connection. Default: a net.Dialer.
 	TCP func(ctx context.Context, addr string) (net.Conn, error)
-	// First is which address comes first; the others follow in their order.
+	// First is the index of the address to dial first. The others follow in order.
 	First uint32
 }
 
-// Dialer connects to the addresses in turns, and likewise to the IP addresses of a name. Its methods may be called from any goroutine.
+// Dialer rotates through its addresses, and through the IP addresses of each host name. It is safe for concurrent use.
 type Dialer struct {
 	// immutable
 	tcp       func(ctx context.Context, addr string) (net.Conn, error)
@@ -46,15 +46,15 @@ type Dialer struct {
 
 type address struct {
 	*url.URL
-	tls *tls.Config // nil = without
+	tls *tls.Config // nil = no TLS
 	ips *rotation
 }
 
-// ports are those of a URL without one.
+// ports holds the default port of each scheme.
 var ports = map[string]string{"tcp": "7700", "tls": "7700", "ws": "80", "wss": "443"}
 
-// New reads addresses, separated by commas: host:port, or URLs of the schemes tcp, tls, ws and wss. A site's http or https URL
-// stands for its WebSocket.
+// New parses a comma-separated list of addresses: host:port, or URLs with the scheme tcp, tls, ws or wss. A site's http or https URL
+// stands for its WebSocket endpoint.
 func New(addrs string, cfg Config) (*Dialer, error) {
 	d := &Dialer{tcp: cfg.TCP, lookup: net.DefaultResolver.LookupHost}
 	for text := range strings.SplitSeq(addrs, ",") {
@@ -91,7 +91,7 @@ func parse(text string) (a address, err error) {
 	web, secure := u.Scheme == "ws" || u.Scheme == "wss", u.Scheme == "tls" || u.Scheme == "wss"
 	query := u.Query()
 	if secure {
-		// Whoever comes back need not prove the certificate again.
+		// The session cache lets a reconnect resume the TLS session without a full handshake.
 		a.tls = &tls.Config{ServerName: u.Hostname(), ClientSessionCache: tls.NewLRUClientSessionCache(1), MinVersion: tls.VersionTLS12}
 		a.tls.NextProtos = []string{wire.ALPN}
 		if web {
@@ -131,7 +131,7 @@ func handshakeWithin(ctx context.Context) time.Duration {
 	return least
 }
 
-// Dial connects to the next address. ctx bounds that only.
+// Dial connects to the next address. ctx limits only the dial, not the connection's lifetime.
 func (d *Dialer) Dial(ctx context.Context) (net.Conn, error) {
 	a := d.addresses[(d.next.Add(1)-1)%uint32(len(d.addresses))]
 	tcp, err := d.reach(ctx, a)
@@ -178,7 +178,7 @@ func handshake(ctx context.Context, conn net.Conn, cfg *tls.Config) (*tls.Conn, 
 	return secure, err
 }
 
-// roots reads the authorities of a PEM file.
+// roots reads the CA certificates in a PEM file.
 func roots(file string) (*x509.CertPool, error) {
 	text, err := textfile.ReadPEM(file)
 	if err != nil {

@@ -7,11 +7,11 @@ import (
 )
 
 const (
-	// silent is how long a machine may take to answer at all.
+	// silent is the timeout for resolving a name and opening the TCP connection.
 	silent = 4 * time.Second
-	// headStart is what each address of a name has before the next one is tried beside it, as in RFC 8305: a machine that is gone says nothing.
+	// headStart is the delay before a name's next IP address is tried in parallel, as in RFC 8305. A dead machine sends no refusal.
 	headStart = 300 * time.Millisecond
-	// maxAddresses bounds those that are tried.
+	// maxAddresses limits how many IP addresses are tried.
 	maxAddresses = 8
 )
 
@@ -31,7 +31,7 @@ func (d *Dialer) reach(ctx context.Context, a address) (net.Conn, error) {
 	}
 	all, err := d.lookup(ctx, host)
 	if err != nil || len(all) < 2 {
-		return d.tcp(ctx, a.Host) // which knows better what is wrong
+		return d.tcp(ctx, a.Host) // it reports a failed lookup better
 	}
 	a.ips.order(all)
 	a.ips.use(all[0]) // even if it does not answer
@@ -43,7 +43,7 @@ func (d *Dialer) reach(ctx context.Context, a address) (net.Conn, error) {
 	return won.Conn, nil
 }
 
-// race connects to the first of these machines that answers.
+// race connects to the first of these IP addresses that answers.
 func (d *Dialer) race(ctx context.Context, all []string, port string) (_ dialed, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -76,7 +76,7 @@ func (d *Dialer) race(ctx context.Context, all []string, port string) (_ dialed,
 	return dialed{}, err
 }
 
-// closeOthers closes connections that came too late. They end at once, because their context has ended.
+// closeOthers closes the connections that lost the race. Their dials return at once, because their context is canceled.
 func closeOthers(late <-chan dialed, count int) {
 	for range count {
 		if r := <-late; r.err == nil {

@@ -21,10 +21,10 @@ import (
 // protocol is the subprotocol in which a binary message is an Envelope.
 const protocol = "teahouse.v1"
 
-// parting is how long Close may take to say so.
+// parting is the time limit for Close to send its close frame.
 const parting = 50 * time.Millisecond
 
-// upgrade makes a WebSocket of conn.
+// upgrade performs the WebSocket handshake on conn.
 func upgrade(conn net.Conn, u *url.URL) (net.Conn, error) {
 	in, hs, err := ws.Dialer{Protocols: []string{protocol}}.Upgrade(conn, u)
 	if err != nil {
@@ -39,27 +39,27 @@ func upgrade(conn net.Conn, u *url.URL) (net.Conn, error) {
 	return &socket{Conn: conn, in: in}, nil
 }
 
-// socket is a WebSocket whose binary messages are read and written as length-prefixed frames. A read that has
-// failed by its deadline may be tried again, as on any net.Conn: nothing of what has come is lost.
+// socket is a WebSocket whose binary messages are read and written as length-prefixed frames. As on any net.Conn,
+// a read that has timed out may be retried, and no received data is lost.
 type socket struct {
 	net.Conn
 
-	// Owned by whoever reads.
+	// Owned by the reading goroutine.
 	in      *bufio.Reader
-	frame   ws.Header // that is being read, less what has been read of it
-	within  bool      // there is one
+	frame   ws.Header // the frame being read; its Length counts the unread bytes
+	within  bool      // a frame is being read
 	state   ws.State
-	message []byte // with room for its length before it
+	message []byte // the message being assembled, after space for its length prefix
 	control []byte
-	ready   []byte // the rest of a message that is whole
+	ready   []byte // the unread rest of a complete message
 
 	mu     sync.Mutex // serialises writes, and guards what follows
 	out    bytes.Buffer
-	part   []byte // the start of a frame whose rest was not written yet
+	part   []byte // the start of a frame whose rest has not been passed to Write yet
 	broken bool   // a write has failed, perhaps within a frame
 }
 
-// NetConn returns the connection below, as that of a tls.Conn does.
+// NetConn returns the underlying connection, like the method of tls.Conn.
 func (s *socket) NetConn() net.Conn { return s.Conn }
 
 func (s *socket) Read(p []byte) (int, error) {
@@ -142,7 +142,7 @@ func (s *socket) header() error {
 	return nil
 }
 
-// controlled acts on a control frame.
+// controlled handles a complete control frame.
 func (s *socket) controlled() error {
 	switch s.frame.OpCode {
 	case ws.OpPing:
@@ -158,7 +158,7 @@ func (s *socket) controlled() error {
 	return nil
 }
 
-// unexpected is an end where more had to come.
+// unexpected turns io.EOF into io.ErrUnexpectedEOF.
 func unexpected(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF
@@ -166,7 +166,7 @@ func unexpected(err error) error {
 	return err
 }
 
-// Write sends each frame that p completes as a message, all of them at once.
+// Write sends each frame that p completes as one WebSocket message, all in a single write.
 func (s *socket) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,10 +194,10 @@ func (s *socket) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// add appends a frame with a mask to what is written next.
+// add appends a masked frame to the output buffer.
 func (s *socket) add(op ws.OpCode, payload []byte) {
 	h := ws.Header{Fin: true, OpCode: op, Masked: true, Mask: ws.NewMask(), Length: int64(len(payload))}
-	ws.WriteHeader(&s.out, h) // a bytes.Buffer takes everything
+	ws.WriteHeader(&s.out, h) // writing to a bytes.Buffer cannot fail
 	s.out.Write(payload)
 	ws.Cipher(s.out.Bytes()[s.out.Len()-len(payload):], h.Mask, 0)
 }
@@ -223,7 +223,7 @@ func (s *socket) flushLocked() error {
 	return err
 }
 
-// Close says goodbye, unless something is being written or was not.
+// Close sends a close frame, unless a write is in progress or has failed, and closes the connection.
 func (s *socket) Close() error {
 	if s.mu.TryLock() {
 		if !s.broken {

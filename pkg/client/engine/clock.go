@@ -6,50 +6,50 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Clock estimates a gateway's clock from what it answers to Pings, so that a client can tell how
-// long ago something happened, whatever its own clock says.
+// Clock estimates a gateway's clock from its Pongs, so that a client can tell how long ago an event
+// happened even if its own clock is wrong.
 //
 //	send(&wirepb.Ping{Nonce: c.Ping(now)})
 //	c.Pong(pong, later)
 //	at, ok := c.Local(push.TimeMs) // by the client's own clock
 //
-// It is of one connection, because each gateway has a clock of its own. Of the last exchanges it
-// believes the one with the shortest round trip, which errs by half of that at most. The zero value
-// knows nothing yet.
+// A Clock belongs to one connection, because each gateway has its own clock. It uses the recent
+// exchange with the shortest round trip, whose error is at most half of that round trip. The zero
+// value has no estimate yet.
 type Clock struct {
-	fastest trip   // of trips, because each event needs it
-	filled  int    // how many of trips count
-	next    int    // which one is overwritten next
+	fastest trip   // the fastest of trips, cached because every event needs it
+	filled  int    // number of valid entries in trips
+	next    int    // index in trips to overwrite next
 	last    uint64 // nonce of the newest Ping
-	asked   [4]ask // the newest Pings that have no answer
+	asked   [4]ask // the newest unanswered Pings
 	trips   [8]trip
 }
 
-// ask is a Ping without an answer; nonce 0 is none.
+// ask is an unanswered Ping. Nonce 0 marks an empty slot.
 type ask struct {
 	nonce uint64
 	sent  time.Time
 }
 
-// trip is one exchange.
+// trip is one exchange of Ping and Pong.
 type trip struct {
 	sent, back time.Time // by the client's clock
-	time       int64     // by the gateway's, in milliseconds of Unix time
+	time       int64     // by the gateway's clock, Unix time in milliseconds
 }
 
 func (t trip) took() time.Duration { return t.back.Sub(t.sent) }
 
-// middle is when the gateway answered if its answer took as long as the question.
+// middle estimates when the gateway answered, assuming equal latency in both directions.
 func (t trip) middle() time.Time { return t.sent.Add(t.took() / 2) }
 
 const (
-	// stepped is by how much two exchanges may contradict each other before one of the clocks counts
-	// as set anew: clocks drift, and times are told in whole milliseconds.
+	// stepped is how far two exchanges may disagree before one of the clocks is assumed to have been
+	// set. It allows for drift, and for times in whole milliseconds.
 	stepped = 10 * time.Millisecond
 	// farOff and oldest bound a valid time in the future and in the past. A correspondence match replays events that are weeks old.
 	farOff = 24 * time.Hour
 	oldest = (1 << 32) * time.Millisecond
-	// maxTime is the last time that a gateway may tell, in the year 2248. In nanoseconds it is still a
+	// maxTime is the latest time accepted from a gateway, in the year 2248. In nanoseconds it still fits a
 	// time.Duration.
 	maxTime = 1 << 43
 )
@@ -61,10 +61,10 @@ func (c *Clock) Ping(now time.Time) (nonce uint64) {
 	return c.last
 }
 
-// Asked is when the newest Ping was sent; zero = none was.
+// Asked returns when the newest Ping was sent; zero = never.
 func (c *Clock) Asked() time.Time { return c.asked[c.last%uint64(len(c.asked))].sent }
 
-// Pong takes an answer. One that was not asked for, or tells no time, says nothing.
+// Pong records an answer. It ignores one that matches no Ping or carries no time.
 func (c *Clock) Pong(p *wirepb.Pong, now time.Time) {
 	q := &c.asked[p.Nonce%uint64(len(c.asked))]
 	if p.Nonce == 0 || q.nonce != p.Nonce || now.Before(q.sent) {
@@ -84,7 +84,7 @@ func (c *Clock) Pong(p *wirepb.Pong, now time.Time) {
 	c.fastest = c.findFastest()
 }
 
-// contradict reports whether two exchanges cannot both be true of the same two clocks.
+// contradict reports whether two exchanges imply incompatible offsets between the clocks.
 func contradict(a, b trip) bool {
 	apart := b.middle().Sub(a.middle()) - time.Duration(b.time-a.time)*time.Millisecond
 	return apart.Abs() > (a.took()+b.took())/2+stepped
@@ -92,7 +92,7 @@ func contradict(a, b trip) bool {
 
 func (c *Clock) best() (best trip, ok bool) { return c.fastest, c.filled > 0 }
 
-// findFastest returns the exchange with the shortest round trip; of equal ones the newest.
+// findFastest returns the exchange with the shortest round trip, and the newest in a tie.
 func (c *Clock) findFastest() (best trip) {
 	for i := range c.filled {
 		t := c.trips[(c.next+len(c.trips)-c.filled+i)%len(c.trips)]
@@ -103,7 +103,7 @@ func (c *Clock) findFastest() (best trip) {
 	return best
 }
 
-// RoundTrip is the shortest one of the last exchanges; ok is false before the first.
+// RoundTrip returns the shortest recent round trip. ok is false before the first exchange.
 func (c *Clock) RoundTrip() (took time.Duration, ok bool) {
 	best, ok := c.best()
 	return best.took(), ok

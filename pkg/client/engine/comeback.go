@@ -9,15 +9,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ByeError is the gateway's Bye, as the reason why a connection ended.
+// ByeError is the error of a connection that the gateway has closed with a Bye.
 type ByeError struct{ Bye *wirepb.Bye }
 
 func (e *ByeError) Error() string {
 	return fmt.Sprintf("the gateway closed the connection: %v %s", e.Bye.Code, e.Bye.Detail)
 }
 
-// ComeBack says whether to reconnect after a connection, or the attempt to get one, ended with err,
-// and how long to wait at least. Final is the reason not to. A resume that comes too late is none: the next login says so.
+// ComeBack decides whether to reconnect after a connection, or an attempt to connect, has failed with err. It returns the minimum
+// wait, or in final the reason to give up. A resume with an expired token is not final: the next attempt uses auth.return.
 func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 	var bye *ByeError
 	if errors.As(err, &bye) {
@@ -30,7 +30,7 @@ func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 		return e.faults.pause(), nil
 	}
 	switch game.CodeOf(err, wirepb.Code_OK) {
-	case wirepb.Code_TOO_OFTEN: // others log in from the same address
+	case wirepb.Code_TOO_OFTEN: // other clients are logging in from the same address
 		return time.Second, nil
 	case wirepb.Code_TOKEN_EXPIRED:
 		if !e.late && e.login.Token != "" {
@@ -40,7 +40,7 @@ func (e *Engine) ComeBack(err error) (wait time.Duration, final error) {
 		return 0, err
 	case wirepb.Code_TOKEN_INVALID, wirepb.Code_BAD_REQUEST, wirepb.Code_SUPERSEDED, wirepb.Code_LOGGED_OUT,
 		wirepb.Code_LOGIN_WRONG, wirepb.Code_BANNED, wirepb.Code_NAME_TAKEN, wirepb.Code_NAME_INVALID, wirepb.Code_PASSWORD_WEAK, wirepb.Code_HAS_ACCOUNT,
-		wirepb.Code_VERSION_UNSUPPORTED, wirepb.Code_UNKNOWN_METHOD: // an earlier gateway knows no late login
+		wirepb.Code_VERSION_UNSUPPORTED, wirepb.Code_UNKNOWN_METHOD: // a gateway of an earlier release lacks auth.return
 		return 0, err
 	}
 	return 0, nil

@@ -1,5 +1,5 @@
-// Package engine makes the decisions of a client of a Teahouse cluster: when a request is resent
-// and under which number, what of a table's stream is new, when to attach again. It is pure: no
+// Package engine is the decision logic of a Teahouse client: when to resend a request and under which
+// number, which events of a table's stream are new, and when to attach again. It is pure: no
 // clock, no network, no lock and no goroutine.
 //
 //	e := engine.New(engine.Config{MaxEvents: 1024})
@@ -10,7 +10,7 @@
 // The owner of an Engine (package client, or a simulation) calls one method at a time. The
 // functions in Output.Done may use the Engine again.
 //
-// It frames no message and keeps no connection. Package client and simulations of a cluster may
+// It does no framing and holds no connection. Package client and cluster simulations may
 // import it.
 package engine
 
@@ -30,46 +30,46 @@ import (
 
 // Config configures an Engine.
 type Config struct {
-	Name      string // of a new guest, or of an account; empty = made up by the cluster
+	Name      string // of a new guest, or of an account; empty = the cluster generates one
 	Password  string // of the account; empty = a guest
-	Register  bool   // make the account if there is none
+	Register  bool   // create the account if it does not exist
 	Guest     string // token of the guest who becomes that account; empty = a new player
 	IDToken   string // of the cluster's OIDC provider; replaces Password
 	Token     string // resumes the session of a player; empty = a new guest
-	Device    uint64 // random, identifies this program; 0 = its logins cannot be ordered
-	MaxEvents int    // received events of a table kept for Receive; any more are fetched again
+	Device    uint64 // a random id of this running client; 0 = the cluster cannot order its login attempts
+	MaxEvents int    // maximum events that a table buffers for Receive; further ones are dropped and fetched again
 }
 
 // Stats counts what happened to a client.
 type Stats struct {
 	Disconnects uint64 // logged-in connections lost
 	Resumes     uint64 // sessions continued over a new connection after that
-	Departures  uint64 // sessions continued over another gateway, because theirs was going away
+	Departures  uint64 // sessions migrated to another gateway after GoingAway
 	Resends     uint64 // calls sent again because the outcome was unknown
-	Duplicates  uint64 // events received before, and dropped
-	Gaps        uint64 // events that came too early; the table was attached again
-	Overflows   uint64 // times a table's queue was full
+	Duplicates  uint64 // events dropped because they had already been received
+	Gaps        uint64 // events that arrived out of order, causing a new attach
+	Overflows   uint64 // times that a table's event buffer was full
 }
 
 // Engine is one player's session across all its connections.
 type Engine struct {
 	cfg   Config
 	stats Stats
-	err   error // why it has ended
+	err   error // why the Engine has ended
 
 	up     bool   // logged in on a connection
-	late   bool   // the token has expired: it is good for a new login, not for a resume
+	late   bool   // the token has expired, so it works for auth.return but not for auth.resume
 	held   bool   // see Hold
-	gen    uint64 // counts those connections
+	gen    uint64 // counts the logged-in connections
 	login  *wirepb.LoginReply
-	logins uint64 // attempts
+	logins uint64 // counts the login attempts
 	nextID uint64
 	calls  map[uint64]*Request
-	open   []*Request // without a final answer yet, oldest first
+	open   []*Request // requests without a final answer, oldest first
 	tables map[game.TableID]*Table
 	faults faults
 	queue  queue
-	room   *wirepb.Room // the newest that was heard of; nil = none
+	room   *wirepb.Room // the newest known state of the player's room; nil = none
 
 	out Output
 }
@@ -80,7 +80,7 @@ type Output struct {
 	Timers  []Timer
 	Done    []func()         // to be called without the lock that guards the Engine
 	Changed bool             // something that callers wait for has changed
-	Notices []*wirepb.Notice // news of tables in use for their users: Waiting, told and taken back in turns, and Moving; of people; MatchChanged; and Maintenance
+	Notices []*wirepb.Notice // for the user: Waiting (alternately set and over) and Moving for tables in use, and social, match and maintenance notices
 }
 
 // Timer asks for Fire to be called, like any method of the Engine, once the time has passed.
@@ -97,7 +97,7 @@ func New(cfg Config) *Engine {
 	}
 }
 
-// Take returns what has to be done since the last Take.
+// Take returns and clears the Output that has accumulated since the last Take.
 func (e *Engine) Take() Output {
 	out := e.out
 	e.out = Output{}
@@ -106,7 +106,7 @@ func (e *Engine) Take() Output {
 
 const methodResume = "auth.resume"
 
-// Login is the call that logs in on a new connection. Its answer comes before all others.
+// Login returns the call that logs in on a new connection. Its reply precedes all other replies.
 func (e *Engine) Login() (*wirepb.Call, error) {
 	method, req := "auth.guest", proto.Message(&wirepb.GuestRequest{Name: e.cfg.Name})
 	e.logins++
@@ -127,14 +127,14 @@ func (e *Engine) Login() (*wirepb.Call, error) {
 	return &wirepb.Call{Method: method, Payload: payload}, err
 }
 
-// LoggedIn reads the answer to Login. The error says whether to come back; see ComeBack.
+// LoggedIn decodes the reply to Login. Pass its error to ComeBack to learn whether to reconnect.
 func LoggedIn(method string, r *wirepb.Reply) (*wirepb.LoginReply, error) {
 	login := &wirepb.LoginReply{}
 	return login, decode(method, r, login)
 }
 
-// Up takes in a new connection, on which login was the answer, and attaches the current table on it. It takes
-// the place of the present one, if there is one: see Hold.
+// Up reports a new connection whose login reply was login, and attaches the current table on it. It replaces
+// the present connection, if there is one; see Hold.
 func (e *Engine) Up(login *wirepb.LoginReply) (resumed bool) {
 	resumed = e.gen > 0
 	switch {
@@ -161,7 +161,7 @@ func (e *Engine) Up(login *wirepb.LoginReply) (resumed bool) {
 	return resumed
 }
 
-// Down removes the connection. What was sent over it has an unknown outcome.
+// Down reports that the connection is lost. The calls in flight on it have an unknown outcome.
 func (e *Engine) Down(err error) {
 	e.stats.Disconnects++
 	e.lose(err)
@@ -171,7 +171,7 @@ func (e *Engine) Down(err error) {
 	e.changed()
 }
 
-// lose ends what is in flight on the connection.
+// lose fails the connection's calls in flight with OUTCOME_UNKNOWN.
 func (e *Engine) lose(err error) {
 	e.up, e.held = false, false
 	e.out.Calls = nil
@@ -185,13 +185,13 @@ func (e *Engine) lose(err error) {
 	}
 }
 
-// Hold begins no request until the next Up, Down or Release, so that the connection can be changed
-// between two of them: what has been sent is still sent again until it is definite, and once Quiet
-// reports true nothing is in doubt. It does nothing without a connection.
+// Hold starts no new request until the next Up, Down or Release, so that the connection can be replaced
+// between requests. Requests that were already sent are still retried until their answer is definite, and
+// Quiet reports when none is left. It does nothing without a connection.
 func (e *Engine) Hold() { e.held = e.up }
 
-// Quiet reports whether nothing that was sent waits for its definite answer. While requests are held,
-// Output.Changed says that it may have become true.
+// Quiet reports whether every request that was sent has its definite answer. While requests are held,
+// Output.Changed signals that it may have become true.
 func (e *Engine) Quiet() bool {
 	return !slices.ContainsFunc(e.open, func(r *Request) bool { return r.sent })
 }
@@ -207,13 +207,13 @@ func (e *Engine) Release() {
 			t.attach()
 		}
 		if t.behind {
-			t.wakeUp() // what was dropped since is fetched once the kept events are read
+			t.wakeUp() // dropped events are fetched once the buffered ones are read
 		}
 	}
 	e.changed()
 }
 
-// End means that there will be no other connection.
+// End stops the Engine for good. Its requests and tables fail with err.
 func (e *Engine) End(err error) {
 	e.up, e.err = false, err
 	for _, t := range e.sorted() {
@@ -222,7 +222,7 @@ func (e *Engine) End(err error) {
 	e.changed()
 }
 
-// Reply takes an answer from the gateway.
+// Reply handles a reply from the gateway.
 func (e *Engine) Reply(r *wirepb.Reply) {
 	if call := e.calls[r.Id]; call != nil {
 		delete(e.calls, r.Id)
@@ -230,7 +230,7 @@ func (e *Engine) Reply(r *wirepb.Reply) {
 	}
 }
 
-// Push takes an unsolicited message from the gateway.
+// Push handles an unsolicited message from the gateway.
 func (e *Engine) Push(p *wirepb.Push) {
 	if p.Kind == wirepb.Push_NOTICE {
 		e.notice(p)
@@ -250,18 +250,18 @@ func (e *Engine) Err() error { return e.err }
 // Player is the logged-in player.
 func (e *Engine) Player() game.PlayerID { return game.PlayerID(e.login.Player) }
 
-// Token resumes this session elsewhere. It is the newest one, and a secret.
+// Token returns the newest session token, with which another client can resume the session. It is a secret.
 func (e *Engine) Token() string { return e.login.Token }
 
 // Bound is the table that the player was bound to at the last login or resume, or since then
 // by a match; 0 = none.
 func (e *Engine) Bound() game.TableID { return e.queue.table }
 
-// Ticket is the place in a queue that the player holds as far as it knows, or 0.
+// Ticket returns the player's queue ticket as far as the client knows, or 0.
 func (e *Engine) Ticket() uint64 { return e.queue.ticket }
 
-// Progress is how far the ticket that is held has come, as the cluster said last; nil = it has not said, or there is
-// no ticket. It is never modified.
+// Progress returns the cluster's latest report on the current ticket, or nil if there is no report or no
+// ticket. The result is never modified.
 func (e *Engine) Progress() *wirepb.Progress {
 	if e.queue.ticket == 0 || e.queue.news.GetTicket() != e.queue.ticket {
 		return nil
@@ -269,13 +269,13 @@ func (e *Engine) Progress() *wirepb.Progress {
 	return e.queue.news
 }
 
-// Unqueued reports whether the ticket that was held is gone without a table. The next Join clears it.
+// Unqueued reports whether the player's ticket has ended without a table. The next Join clears it.
 func (e *Engine) Unqueued() bool { return e.queue.lost }
 
-// WhyUnqueued is the code by which the cluster has ended the ticket that is gone; OK = its round is over.
+// WhyUnqueued returns the code with which the cluster ended that ticket; OK = its round is already over.
 func (e *Engine) WhyUnqueued() wirepb.Code { return e.queue.why }
 
-// Stats are the present figures.
+// Stats returns the current counters.
 func (e *Engine) Stats() Stats { return e.stats }
 
 // sorted lists the tables by their latest use, so that equal inputs give equal outputs.

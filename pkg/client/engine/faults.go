@@ -17,8 +17,8 @@ const (
 	firstFaultPause, longestFaultPause = 50 * time.Millisecond, 5 * time.Second
 )
 
-// faults counts the connections that undecodable messages have ended while a table's stream stood still. The gateway would resend a
-// bad event after every reconnect.
+// faults counts the connections that were closed by undecodable messages while a table's stream made no progress. Without it, the
+// gateway would resend a bad event after every reconnect.
 type faults struct {
 	count int
 	table *Table // nil = none was followed
@@ -50,7 +50,7 @@ func (f *faults) note(t *Table, cause error) {
 	f.last = t.last
 }
 
-// pause is how long to wait at least before reconnecting. A successful login does not reset it.
+// pause returns the minimum wait before reconnecting. A successful login does not reset it.
 func (f *faults) pause() time.Duration {
 	if f.count < snapshotAfter {
 		return 0

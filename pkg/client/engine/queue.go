@@ -15,12 +15,12 @@ import (
 // queue is what the client knows about its place in a queue.
 type queue struct {
 	next   uint64           // number of the next queue command of this login
-	table  game.TableID     // bound to, or 0
-	newest game.TableID     // the last one that was
-	ticket uint64           // held, or 0
-	lost   bool             // the ticket is gone, and no table came of it
-	why    wirepb.Code      // it is lost: WAS_AWAY, QUEUE_CLOSED, or OK: its round is over
-	news   *wirepb.Progress // of the ticket or of one before; nil = none yet
+	table  game.TableID     // the table that the player is bound to, or 0
+	newest game.TableID     // the last table that the player was bound to
+	ticket uint64           // the player's ticket, or 0
+	lost   bool             // the ticket has ended without a table
+	why    wirepb.Code      // why it was lost, such as WAS_AWAY or QUEUE_CLOSED; OK = its round is over
+	news   *wirepb.Progress // progress of this ticket or an earlier one; nil = none yet
 	lane   lane
 
 	matched uint64 // the ticket of the last Matched
@@ -28,7 +28,7 @@ type queue struct {
 	unseated *wirepb.Unseated // of the last login
 }
 
-// loggedIn starts the numbering of the new epoch and takes over the cluster's state.
+// loggedIn restarts the command numbering for the new epoch, and adopts the cluster's state.
 func (q *queue) loggedIn(l *wirepb.LoginReply) {
 	q.next = 1
 	q.table = game.TableID(l.Table)
@@ -42,7 +42,7 @@ func (q *queue) loggedIn(l *wirepb.LoginReply) {
 // Unseated returns LoginReply.unseated of the last login.
 func (e *Engine) Unseated() *wirepb.Unseated { return e.queue.unseated }
 
-// lose records that the ticket is gone; m says why if it is about this one.
+// lose records that the ticket has ended. It takes the reason from m if m is about this ticket.
 func (q *queue) lose(m *wirepb.Unqueued) {
 	q.lost, q.why = true, wirepb.Code_OK
 	if m.GetTicket() == q.ticket {
@@ -85,7 +85,7 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 	})
 }
 
-// CancelTicket gives a ticket back; see client.Client.Cancel. AT_TABLE means that it had already matched: see Bound.
+// CancelTicket cancels a ticket; see client.Client.Cancel. AT_TABLE means that it had already matched: see Bound.
 func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	reply := &wirepb.CancelReply{}
 	if ticket == 0 && planted.Is(planted.CancelMissesJoin) {
@@ -120,11 +120,11 @@ func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 }
 
 // queueCommand sends a numbered command until the answer is definite: under the same number within
-// one login, renumbered after a resume. Doubt means that an attempt under an earlier login may have
+// one login, and renumbered after a resume. doubt means that an attempt under an earlier login may have
 // had an effect that this answer does not show.
 //
-// One command is in flight at a time. The cluster remembers only a player's last one, so if one
-// overtook another, the slower would be refused as old, whether done or not.
+// Only one command is in flight at a time. The cluster remembers only a player's last command, so one that
+// was overtaken would be refused as outdated, whether or not it had been executed.
 func (e *Engine) queueCommand(method string, build func(number uint64) proto.Message, reply proto.Message, done func(doubt bool, err error)) *Request {
 	var gen, number uint64
 	var doubt, open bool // open: an attempt under number may have taken effect
@@ -143,7 +143,7 @@ func (e *Engine) queueCommand(method string, build func(number uint64) proto.Mes
 	return e.start(r)
 }
 
-// notice takes a hint.
+// notice handles a NOTICE push.
 func (e *Engine) notice(p *wirepb.Push) {
 	n := &wirepb.Notice{}
 	if proto.Unmarshal(p.Payload, n) != nil {

@@ -12,26 +12,26 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Request is one request until its answer is definite.
+// Request tracks one call, with its retries, until its answer is definite.
 type Request struct {
 	e       *Engine
 	method  string
 	table   game.TableID
 	payload func() ([]byte, error) // for the next attempt
 	ready   func() (bool, error)   // whether to send now; an error ends the request
-	resp    proto.Message          // nil = nobody needs it
-	once    bool                   // the first answer counts, even if not definite
+	resp    proto.Message          // receives the reply; nil = discard it
+	once    bool                   // no retries: the first answer counts, even if it is not definite
 	lane    *lane                  // nil = it waits for no other request
 	moves   *moves                 // of the seat that moves or leaves; else nil
 	open    func(error)            // gets each answer that is not definite; may be nil
-	doubt   func()                 // called if it is given up after an attempt; may be nil
+	doubt   func()                 // called if the request is canceled after an attempt; may be nil
 	done    func(error)            // called within the Engine, once, with the answer
 
 	id      uint64 // of the unanswered attempt
 	flying  bool
 	pausing bool
 	ended   bool
-	replied bool // with an answer that could be decoded
+	replied bool // it has got a reply that could be decoded
 	unknown bool // an attempt may have taken effect
 	sent    bool // at least once
 	try     int
@@ -40,10 +40,10 @@ type Request struct {
 	withdrawn   bool // it has ended without effect after withdraw
 }
 
-// oftenPause is the least pause after an answer TOO_OFTEN.
+// oftenPause is the minimum pause after the code TOO_OFTEN.
 const oftenPause = 250 * time.Millisecond
 
-// lane holds requests of which one at a time is in flight.
+// lane is a queue of requests, of which only the first may be in flight.
 type lane struct{ queue []*Request }
 
 func (e *Engine) start(r *Request) *Request {
@@ -87,7 +87,7 @@ func (r *Request) advance() {
 	e.out.Calls = append(e.out.Calls, &wirepb.Call{Id: r.id, Method: r.method, Table: uint64(r.table), Payload: payload})
 }
 
-// abandoned is the error of a request in doubt. It is no refusal, whatever code the end of the client or table carries.
+// abandoned returns the error for a request with an unknown outcome. Its code is OUTCOME_UNKNOWN, whatever code why has.
 func (r *Request) abandoned(why error) error {
 	return fmt.Errorf("%w: %w", game.Errorf(wirepb.Code_OUTCOME_UNKNOWN, "%s was abandoned", r.method), why)
 }
@@ -114,7 +114,7 @@ func (r *Request) answered(reply *wirepb.Reply, err error) {
 	pause := min(5*time.Millisecond<<min(r.try, 10), 500*time.Millisecond)
 	r.try++
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TOO_OFTEN {
-		pause = max(pause, oftenPause) // whoever asks at once is refused again
+		pause = max(pause, oftenPause) // an immediate retry would be refused again
 	} else if r.try == 1 {
 		r.advance() // at once: the broken connection has already cost time
 		return
@@ -159,8 +159,8 @@ func (r *Request) endIfWithdrawn() bool {
 	return r.withdrawn
 }
 
-// Cancel gives the request up unless it has ended: it may still take effect without anyone learning
-// of it.
+// Cancel abandons the request, unless it has already ended. It may still take effect, and the caller will
+// not be notified.
 func (r *Request) Cancel() {
 	if r.ended {
 		return
@@ -191,15 +191,15 @@ func (r *Request) leave() {
 	}
 }
 
-// pass lets the lane's next request go.
+// pass starts the lane's next request.
 func (r *Request) pass() {
 	if r.lane != nil && len(r.lane.queue) > 0 {
 		r.lane.queue[0].advance()
 	}
 }
 
-// Call sends one request when there is a connection. done gets the error that the answer stands
-// for, if any; OUTCOME_UNKNOWN means that the connection broke first.
+// Call sends one request, once, as soon as there is a connection. done gets the reply's error, if any.
+// OUTCOME_UNKNOWN means that the connection broke before the reply.
 func (e *Engine) Call(method string, table game.TableID, payload []byte, resp proto.Message, done func(error)) *Request {
 	return e.start(e.request(method, table, payload, resp, done, true))
 }

@@ -25,19 +25,19 @@ type Table struct {
 	moves *moves
 
 	order    uint64         // of the latest Use; see Engine.current
-	users    int            // see Use
+	users    int            // number of Use calls that GiveUp has not undone
 	last     uint64         // number of the newest event that is in events or was received
-	events   []*wirepb.Push // not received yet
-	behind   bool           // something was dropped: attach again once events is empty
+	events   []*wirepb.Push // buffered for Receive
+	behind   bool           // events were dropped: attach again once the buffer is empty
 	attached uint64         // Engine.gen of the connection on which it is attached
 	pending  uint64         // Engine.gen of the connection on which an attach is in flight
-	doubtful bool           // that attach does not tell the next move's number
+	doubtful bool           // the reply to that attach may have an outdated move number
 	match    game.TableID   // see Match
-	waiting  bool           // nobody runs it, as the gateway has said
+	waiting  bool           // the gateway has reported that the table has no leader
 	err      error          // why the stream has ended
 
 	seat       int  // see Seat
-	newestSeat int  // the seat as of the event last
+	newestSeat int  // the seat as of event number last
 	reseats    bool // the stream has had a Seating
 }
 
@@ -49,8 +49,8 @@ type consumer interface {
 	Consume(seat int, p *wirepb.Push) bool
 }
 
-// Use points the seat's stream at this client, starting with the first event. If the table is in
-// use already, that Table is returned; owner is for a new one. Once it is attached, other tables end with ErrDetached.
+// Use subscribes to the seat's stream, starting with the first event. If the table is already in use, it returns that
+// Table and ignores owner. Once it is attached, other tables end with ErrDetached.
 func (e *Engine) Use(id game.TableID, owner Owner) *Table {
 	t := e.tables[id]
 	if t == nil {
@@ -68,7 +68,7 @@ func (e *Engine) Use(id game.TableID, owner Owner) *Table {
 	return t
 }
 
-// GiveUp undoes a Use that was not waited for.
+// GiveUp undoes a Use whose caller has stopped waiting.
 func (t *Table) GiveUp() {
 	if t.users--; t.users == 0 {
 		t.forget()
@@ -121,7 +121,7 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 		// RESUME_INVALID attaches too; a snapshot will correct the last number.
 		t.attachedAs(reply)
 		t.match = game.TableID(reply.Match)
-		if t.waiting { // another gateway knows nothing of that
+		if t.waiting { // a new gateway would never report the end of that wait
 			t.waiting = false
 			e.out.Notices = append(e.out.Notices, &wirepb.Notice{Body: &wirepb.Notice_Waiting{
 				Waiting: &wirepb.Waiting{Table: uint64(t.id), Over: true},
@@ -137,7 +137,7 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 			t.detachOthers()
 		}
 		if t.behind {
-			t.wakeUp() // what was dropped since is fetched once the kept events are read
+			t.wakeUp() // dropped events are fetched once the buffered ones are read
 		}
 		e.changed()
 	case again(err):
@@ -158,7 +158,7 @@ func (t *Table) push(p *wirepb.Push) {
 	e := t.e
 	switch {
 	case t.behind:
-		return // will come again after the attach
+		return // the attach will deliver it again
 	case p.Kind == wirepb.Push_EVENT && p.Number <= t.last:
 		e.stats.Duplicates++
 		return
@@ -260,7 +260,7 @@ func (t *Table) doubt() {
 	t.attach()
 }
 
-// Leave gives up a finished seat or an open table, or confirms to an ended table that nothing more is needed of it. It forgets the table.
+// Leave gives up a finished seat or an open table, or confirms that an ended table is no longer needed. It forgets the table.
 func (t *Table) Leave(done func(error)) *Request {
 	r := t.e.request("table.leave", t.id, nil, &wirepb.LeaveReply{}, nil, false)
 	r.moves = t.moves
@@ -273,7 +273,7 @@ func (t *Table) Leave(done func(error)) *Request {
 	r.done = func(err error) {
 		t.end(ErrLeft)
 		if t.moves.over || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_GONE {
-			err = nil // already forgotten, as was asked
+			err = nil // the player is already gone from the table, as requested
 		}
 		t.e.later(func() { done(err) })
 	}

@@ -7,14 +7,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// View keeps what a seat may know of the hand at its table, by what the seat is told. Prompts
-// do not repeat it.
+// View maintains a seat's view of the current hand from the events that the seat receives. Prompts
+// do not include the view.
 //
 //	v := engine.NewView(seat, games)
-//	err := v.Told(event) // or v.Snapshot(view), each that the table pushes
+//	err := v.Told(event) // or v.Snapshot(view), for each push of the table
 //	move, err := v.Think(prompt.Game, game.Strong)
 //
-// It is not safe for concurrent use. Without a game that games knows it keeps nothing.
+// It is not safe for concurrent use. If games does not know the table's game, it keeps no view.
 type View struct {
 	seat     int
 	games    func(name string) game.Game
@@ -23,13 +23,13 @@ type View struct {
 	follower game.Follower
 }
 
-// NewView begins before the first event of a seat. The function games returns nil for a game that
+// NewView returns a View before the seat's first event. The function games returns nil for a game that
 // this client does not know.
 func NewView(seat int, games func(name string) game.Game) *View {
 	return &View{seat: seat, games: games}
 }
 
-// Told takes in the next event of the table. An error says that no table would tell this.
+// Told applies the table's next event. An error means that the event is invalid.
 func (v *View) Told(e *wirepb.TableEvent) error {
 	switch b := e.GetBody().(type) {
 	case *wirepb.TableEvent_Opened:
@@ -48,7 +48,7 @@ func (v *View) Told(e *wirepb.TableEvent) error {
 	return nil
 }
 
-// Snapshot begins anew from a view of the table.
+// Snapshot replaces the view with that of a table snapshot.
 func (v *View) Snapshot(t *wirepb.TableView) error {
 	if seating := t.GetSeating(); seating != nil {
 		v.seat = seatOf(seating)
@@ -72,7 +72,7 @@ func (v *View) follow(view []byte) (err error) {
 	return err
 }
 
-// Game is the view, as game.Hand.View makes it; nil if the game is not known.
+// Game returns the view in the format of game.Hand.View, or nil if the game is unknown.
 func (v *View) Game() []byte {
 	if v == nil || v.follower == nil {
 		return nil

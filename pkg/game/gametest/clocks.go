@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// seatPlayers adds what a table tells the rules about its seats.
+// seatPlayers fills in Setup.Players as a table does, and calls Config.Setup.
 func (s *suite) seatPlayers(setup *game.Setup, rng *rand.Rand) {
 	setup.Players = make([]game.Player, setup.Seats)
 	for seat := range setup.Players {
@@ -42,7 +42,7 @@ func (s *suite) awaited(h game.Hand) []int {
 	return slices.DeleteFunc(s.asked(h), func(seat int) bool { return h.Prompt(seat).Optional })
 }
 
-// move returns a move that has taken no time, some time, or more than the prompt's limit, as a time bank allows.
+// move returns a move with a random elapsed time: none, some, or more than the prompt's limit, which a time bank allows.
 func (w *walk) move(seat int, move []byte) act {
 	a := act{kind: 'm', seat: seat, move: move}
 	if _, ok := w.h.(game.Timed); ok {

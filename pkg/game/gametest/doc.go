@@ -1,5 +1,5 @@
-// Package gametest is the contract of a game as a suite that any game runs: what package game's comments
-// promise to tables, clients and bots, tried on hands that a seeded source plays.
+// Package gametest is a contract test suite for games. It plays seeded random hands, and checks the guarantees that
+// package game documents for tables, clients and bots.
 //
 //	func TestContract(t *testing.T) {
 //		gametest.Run(t, mygame.New(), gametest.Config{
@@ -9,10 +9,10 @@
 //		})
 //	}
 //
-// Each promise is a subtest of its name (Promises lists them), so one of them runs by -run
-// 'TestContract/snapshots'. Everything is drawn from the number of a hand, so what fails once fails again. With
-// TEAHOUSE_SLOW=1 there are many more hands.
+// Each guarantee is a Promise and runs as a subtest of its name (Promises lists them), so -run
+// 'TestContract/snapshots' runs one of them. All randomness derives from a hand's number, so failures are reproducible.
+// With TEAHOUSE_SLOW=1 the suite plays many more hands.
 //
-// It knows no game and cannot see what a game hides: that is what Twins are for. It shows that promises are
-// broken, never that a game is right. Only tests import it.
+// The suite cannot know what a game hides; Config.Twins tells it. It can find violations, but cannot prove a game
+// correct. Only tests import it.
 package gametest

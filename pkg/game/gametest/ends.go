@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// checkBounds weighs all that a hand gives out.
+// checkBounds checks the sizes of everything that a hand outputs against Config.Bounds.
 func checkBounds(s *suite) error {
 	b := &s.cfg.Bounds
 	return s.each(slowly(16, 600), func(n int) error {
@@ -57,11 +57,11 @@ func checkBounds(s *suite) error {
 	})
 }
 
-// checkEnds lets hands be ended by the clock alone, or by auto-play, from any moment on.
+// checkEnds checks that timeouts alone, or auto-play alone, end a hand from any position.
 func checkEnds(s *suite) error {
 	return s.each(slowly(24, 800), func(n int) error {
 		rng := rand.New(rand.NewPCG(uint64(n), 12))
-		until := []int{0, rng.IntN(8), rng.IntN(200)}[n%3] // how many acts are made before
+		until := []int{0, rng.IntN(8), rng.IntN(200)}[n%3] // number of ordinary acts to play first
 		kind := byte('t')
 		if n/3%4 == 3 {
 			kind = 'a'
@@ -96,7 +96,7 @@ func checkEnds(s *suite) error {
 	})
 }
 
-// valid is what every result is.
+// valid checks a result's scores and next dealer.
 func (s *suite) valid(r *game.Result) error {
 	if len(r.Scores) != s.g.Seats() || r.NextDealer < 0 || r.NextDealer >= s.g.Seats() {
 		return fmt.Errorf("%d seats, the scores %v and the next dealer %d", s.g.Seats(), r.Scores, r.NextDealer)
@@ -105,7 +105,7 @@ func (s *suite) valid(r *game.Result) error {
 	return err
 }
 
-// checkResults plays to the end, and then tries to go on.
+// checkResults plays hands to their end, and checks that nothing is accepted afterwards.
 func checkResults(s *suite) error {
 	return s.each(slowly(24, 800), func(n int) error {
 		return s.play(n, 13, func(w *walk) error {
@@ -142,7 +142,7 @@ func checkResults(s *suite) error {
 	})
 }
 
-// checkIdle plays hands in pairs whose rules differ only in an option that has no effect beside the others.
+// checkIdle plays pairs of hands whose rules differ only in an option that Option.Only declares to have no effect.
 func checkIdle(s *suite) error {
 	c := s.g.Options()
 	var idle []game.Option
@@ -176,7 +176,7 @@ func checkIdle(s *suite) error {
 				}
 				events = step.Events
 			}
-			// Snapshots hold the rules; all that anybody sees is the same.
+			// Snapshots contain the rules, so skip them. Everything that viewers see must be equal.
 			if err := differ(append(told(w.events), s.look(w.h)[1:]...), append(told(events), s.look(twin)[1:]...)); err != nil {
 				return fmt.Errorf("%s has an effect where Options says that it has none; by the rules %s and %s: %w", o.Key, rules, other, err)
 			}
@@ -201,7 +201,7 @@ func (s *suite) idlePair(c game.Catalogue, o *game.Option, rng *rand.Rand) (rule
 		}
 		fields = append(fields, field{condition.Key, value})
 		if rules, err = s.g.Rules(object(append(slices.Clone(fields), field{o.Key, drawn(o, rng)})...)); err != nil {
-			continue // it needs something else
+			continue // the value needs another option
 		}
 		if other, err = s.g.Rules(object(append(fields, field{o.Key, drawn(o, rng)})...)); err != nil {
 			continue

@@ -16,40 +16,40 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Config is what the suite cannot know of a game. Its functions are called by several goroutines.
+// Config supplies what the suite cannot know about a game. Its functions are called concurrently.
 type Config struct {
-	// Legal lists answers to a prompt that the hand must accept: all that the prompt allows or, where these are too
-	// many, some that rng draws. It gets what Think gets. It is required.
+	// Legal lists answers to a prompt that the hand must accept: all legal ones or, if there are too many, a sample
+	// drawn from rng. It gets the same rules, view and prompt as Think. It is required.
 	Legal func(rules, view, prompt []byte, rng *rand.Rand) ([][]byte, error)
-	// Twins makes a pair of hands of g, by these rules, that some viewers must not be able to tell apart. Each call draws
-	// another pair, with all sorts of viewers. It is required, unless Open is set: then the game hides nothing, and all
-	// are told and shown the same.
+	// Twins returns a pair of hands of g, under these rules, that some viewers must not be able to tell apart. Each call
+	// should draw a new pair, and vary the viewers. It is required unless Open is set, which means that the game hides nothing:
+	// all viewers get the same events and views.
 	Twins func(g game.Game, rules []byte, rng *rand.Rand) (*Twins, error)
 	Open  bool
-	// Rules are overrides that are played beside the default, the presets and what is drawn from the catalogue.
+	// Rules are overrides to play in addition to the default, the presets and random draws from the catalogue.
 	Rules []string
 	// Setup, if not nil, adds setup data to a deal: Data, and that of its Players. It must draw only from rng.
 	Setup func(s *game.Setup, rng *rand.Rand)
-	// Bounds are those of the game.
+	// Bounds are the game's size limits.
 	Bounds Bounds
-	// OptionsFile is a file that holds rulebook.JSON of the game, for clients that are not in Go; "" = there is
-	// none. A file that is not fresh breaks the promise "options"; TEAHOUSE_UPDATE=1 writes it.
+	// OptionsFile is a file with the game's rulebook.JSON, for clients in other languages; "" = there is none.
+	// An outdated file fails the promise "options". TEAHOUSE_UPDATE=1 rewrites it.
 	OptionsFile string
-	// Event, if not nil, hears of every event that somebody is told while views are followed: a test can see that
-	// all kinds of events were met.
+	// Event, if not nil, is called with every event that a viewer receives while the promise "views" runs. A test can use it
+	// to check that all kinds of events occurred.
 	Event func(payload []byte)
 }
 
-// Bounds is how large things may become: in bytes, or in number. A zero field means its default, with which
+// Bounds holds upper limits, in bytes or as counts. A zero field takes its default. With the defaults,
 // everything fits into frames, batches and logs.
 type Bounds struct {
 	Prompt   int // default 1 KiB
 	Event    int // for one seat; default 8 KiB
-	View     int // and Result's summary, and rules; default 32 KiB
+	View     int // also limits Result's summary and the rules; default 32 KiB
 	Snapshot int // default 64 KiB
 	Move     int // default 4 KiB
-	Events   int // of one act; default 256
-	Acts     int // moves, time-outs and releases of a hand; default 5000
+	Events   int // events per act; default 256
+	Acts     int // moves, timeouts and releases per hand; default 5000
 }
 
 func (b Bounds) withDefaults() Bounds {
@@ -59,7 +59,7 @@ func (b Bounds) withDefaults() Bounds {
 	}
 }
 
-// Run demands every promise of g, each as a subtest.
+// Run checks every promise for g, each as a subtest.
 func Run(t *testing.T, g game.Game, cfg Config) {
 	for _, p := range Promises() {
 		t.Run(p.Name, func(t *testing.T) {
@@ -70,14 +70,14 @@ func Run(t *testing.T, g game.Game, cfg Config) {
 	}
 }
 
-// Promise is one part of the contract.
+// Promise is one guarantee of the game contract.
 type Promise struct {
-	Name  string // a word
-	Says  string // a sentence
+	Name  string // one word, which names the subtest
+	Says  string // a one-sentence description
 	check func(*suite) error
 }
 
-// Promises lists the contract.
+// Promises lists all guarantees of the contract.
 func Promises() []Promise {
 	return []Promise{
 		{"options", "Options and Rules say the same, in every language", checkOptions},
@@ -100,7 +100,7 @@ func Promises() []Promise {
 	}
 }
 
-// Check returns how g breaks the promise, or nil. A panic of the game is an error too.
+// Check returns how g breaks the promise, or nil. A panic in the game is returned as an error too.
 func (p Promise) Check(g game.Game, cfg Config) error {
 	cfg.Bounds = cfg.Bounds.withDefaults()
 	return guarded(func() error {
@@ -135,10 +135,10 @@ func guarded(f func() error) (err error) {
 	return f()
 }
 
-// caught is the error of a panic, where it is recovered.
+// caught turns a recovered panic into an error with its stack. Call it in the deferred function.
 func caught(value any) error { return fmt.Errorf("a panic: %v\n%s", value, debug.Stack()) }
 
-// slowly is many if the slow checks are run, else few.
+// slowly returns many if TEAHOUSE_SLOW is set, and otherwise few, or fewer under the race detector.
 func slowly(few, many int) int {
 	if os.Getenv("TEAHOUSE_SLOW") != "" {
 		return many
@@ -170,10 +170,10 @@ func each(count int, check func(n int) error) error {
 	return nil
 }
 
-// found collects what is wrong, so that a developer sees more of it than the first.
+// found collects failures, so that a developer sees more than the first.
 type found struct{ errs []error }
 
-// most is how much of it is shown.
+// most is the maximum number of failures to show.
 const most = 12
 
 func (f *found) add(format string, args ...any) {

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkAnswers demands at every moment that the hand goes on, whatever legal answer comes.
+// checkAnswers checks in every position that the hand can continue after any legal answer.
 func checkAnswers(s *suite) error {
 	if s.cfg.Legal == nil {
 		return errors.New("Config.Legal is missing")
@@ -67,7 +67,7 @@ func (s *suite) describes(l game.Limit, p game.Prompt) bool {
 	return l.Limit == p.Limit && (l.Secret == p.Secret || game.TraitsOf(s.g).JSON)
 }
 
-// limits returns Limits, in which every kind of prompt has some time: its own, or the game's reserve.
+// limits returns the game's Limits, and checks that every kind of prompt has some time: its own limit, or the game's time bank.
 func (s *suite) limits() ([]game.Limit, error) {
 	limits := s.g.Limits()
 	clear(limits)
@@ -83,7 +83,7 @@ func (s *suite) limits() ([]game.Limit, error) {
 	return limits, nil
 }
 
-// alive demands that something can happen to a hand, or that it is over.
+// alive checks that a hand is either over or waits for a prompt, a hold or a phase.
 func (s *suite) alive(h game.Hand) error {
 	asked, hold := s.asked(h), h.Hold()
 	if _, over := h.Result(); over {
@@ -101,7 +101,7 @@ func (s *suite) alive(h game.Hand) error {
 	return nil
 }
 
-// sound demands that a hand can go on, here and elsewhere.
+// sound checks that a hand is alive and survives a snapshot and restore unchanged.
 func (s *suite) sound(h game.Hand) error {
 	if err := s.alive(h); err != nil {
 		return err
@@ -113,7 +113,7 @@ func (s *suite) sound(h game.Hand) error {
 	return differ(s.look(h), s.look(again))
 }
 
-// accepted makes an act on a copy, which must take it and go on.
+// accepted applies an act to a copy of the hand, which must accept it and stay sound.
 func (s *suite) accepted(w *walk, a act) error {
 	h, err := s.copy(w.h)
 	if err != nil {
@@ -132,7 +132,7 @@ func (s *suite) accepted(w *walk, a act) error {
 	return nil
 }
 
-// answers tries what may answer the prompt of a seat: legal moves, bots, auto-play and the clock.
+// answers tries each way to answer a seat's prompt: legal moves, bots, auto-play and a timeout.
 func (s *suite) answers(w *walk, seat int) error {
 	var acts []act
 	if !w.h.Prompt(seat).Optional {
@@ -149,7 +149,7 @@ func (s *suite) answers(w *walk, seat int) error {
 	var middle []byte
 	for _, strength := range game.Strengths() {
 		if s.noBots() || strength == game.Strong && w.rng.IntN(slowly(8, 2)) > 0 {
-			continue // it may think long
+			continue // a strong bot may be slow
 		}
 		move, err := s.think(w, seat, strength)
 		if err != nil {
@@ -170,10 +170,10 @@ func (s *suite) answers(w *walk, seat int) error {
 	return nil
 }
 
-// checkRefusals tries, at every moment, what must be refused or may be. What is refused leaves no trace, now or later.
+// checkRefusals tries acts that must or may be refused. A refused act must have no effect, now or later.
 func checkRefusals(s *suite) error {
 	return s.each(slowly(12, 300), func(n int) error {
-		var tried game.Hand // beside w.h: the same, but for what it refused
+		var tried game.Hand // a copy of w.h that has also been given the refused acts
 		var old [][]byte    // moves that were made before
 		return s.play(n, 10, func(w *walk) (err error) {
 			want := s.look(w.h)
@@ -231,7 +231,7 @@ func checkRefusals(s *suite) error {
 	})
 }
 
-// try is an act that must be refused, or perhaps not.
+// try is an act that must be refused or, if perhaps is set, may be.
 type try struct {
 	act     act
 	why     string

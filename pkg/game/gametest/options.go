@@ -14,14 +14,14 @@ import (
 	"teahouse/pkg/game/rulebook"
 )
 
-// checkOptions looks at the catalogue by itself, then at what Rules makes of each of its values.
+// checkOptions checks the catalogue on its own, and then how Rules handles each of its values.
 func checkOptions(s *suite) error {
 	var f found
 	s.own(&f)
 	c := s.g.Options()
 	wellFormed(&f, c)
 	if len(f.errs) > 0 {
-		return f.err() // what follows would only say it again
+		return f.err() // the remaining checks would only repeat these failures
 	}
 	s.defaults(&f, c)
 	for _, o := range all(c) {
@@ -32,7 +32,7 @@ func checkOptions(s *suite) error {
 	return f.err()
 }
 
-// all is every option of c, in order.
+// all returns every option of c, in order.
 func all(c game.Catalogue) (options []game.Option) {
 	for _, g := range c.Groups {
 		options = append(options, g.Options...)
@@ -40,7 +40,7 @@ func all(c game.Catalogue) (options []game.Option) {
 	return options
 }
 
-// own spoils a catalogue, of which nobody else may notice anything.
+// own overwrites one result of Options, and checks that its other results share no memory with it.
 func (s *suite) own(f *found) {
 	before, other := encode(s.g.Options()), s.g.Options()
 	spoiled := s.g.Options()
@@ -53,12 +53,12 @@ func (s *suite) own(f *found) {
 func encode(v any) []byte {
 	text, err := json.Marshal(v)
 	if err != nil {
-		return []byte(err.Error()) // of a catalogue with values that are no JSON
+		return []byte(err.Error()) // the catalogue has values that are not valid JSON
 	}
 	return text
 }
 
-// spoil overwrites all that v holds, through pointers and slices.
+// spoil zeroes everything in v, following pointers and slices.
 func spoil(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -78,14 +78,14 @@ func spoil(v reflect.Value) {
 	}
 }
 
-// plain reports whether a name is one of a-z, 0-9 and _, and begins with a letter.
+// plain reports whether a name consists of a-z, 0-9 and _, and begins with a letter.
 func plain(name string) bool {
 	return name != "" && name[0] >= 'a' && name[0] <= 'z' && !strings.ContainsFunc(name, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < '0' || r > '9') && r != '_'
 	})
 }
 
-// wellFormed checks all that can be seen without the game.
+// wellFormed checks everything that can be checked without calling the game.
 func wellFormed(f *found, c game.Catalogue) {
 	known := make(map[string]game.Option)
 	groups := make(map[string]bool)
@@ -122,7 +122,7 @@ func id(f *found, where, name string, seen map[string]bool) {
 	seen[name] = true
 }
 
-// say checks words: level 0 may be missing, 1 is a few words, 2 a sentence.
+// say checks a text. At level 0 it is optional, at 1 it must be a short label, and at 2 a sentence.
 func say(f *found, where string, t game.Text, level int) {
 	if t == (game.Text{}) && level == 0 {
 		return
@@ -209,7 +209,7 @@ func option(f *found, o *game.Option, known map[string]game.Option) {
 	}
 }
 
-// defaults compares the default rule set.
+// defaults checks that Rules and the catalogue agree on the default rule set.
 func (s *suite) defaults(f *found, c game.Catalogue) {
 	rules, err := s.g.Rules(nil)
 	if err != nil {
@@ -231,7 +231,7 @@ func (s *suite) defaults(f *found, c game.Catalogue) {
 	}
 }
 
-// same compares what Rules made of overrides with what the catalogue makes of them.
+// same checks that rules, which Rules has returned for overrides, equal the catalogue's completion of overrides.
 func (s *suite) same(f *found, c game.Catalogue, overrides, rules []byte) {
 	want, err := rulebook.Complete(c, overrides)
 	if err != nil {
@@ -246,7 +246,7 @@ func (s *suite) same(f *found, c game.Catalogue, overrides, rules []byte) {
 	for _, u := range got.Unknown {
 		f.add("Rules knows what Options does not list: %s", u)
 	}
-	other, _ := rulebook.Read(c, want) // what Complete returns can be read
+	other, _ := rulebook.Read(c, want) // the output of Complete always parses
 	for i, g := range got.Groups {
 		for j, l := range g.Lines {
 			if want := other.Groups[i].Lines[j].Value; !bytes.Equal(l.Value, want) {
@@ -256,7 +256,7 @@ func (s *suite) same(f *found, c game.Catalogue, overrides, rules []byte) {
 	}
 }
 
-// values tries every value of an option, and what lies beside it.
+// values checks that Rules accepts sample values of an option, and refuses invalid values and keys.
 func (s *suite) values(f *found, c game.Catalogue, o *game.Option) {
 	for _, v := range samples(o) {
 		needs := s.needs(c, o, v)
@@ -297,7 +297,7 @@ func object(fields ...field) []byte {
 	return []byte("{" + strings.Join(parts, ",") + "}")
 }
 
-// needs is what must be given beside a value of o, with values of its own.
+// needs returns the other options that this value of o requires, each with a sample value.
 func (s *suite) needs(c game.Catalogue, o *game.Option, value json.RawMessage) (fields []field) {
 	for _, v := range o.Values {
 		if !bytes.Equal(v.Value, value) {
@@ -312,7 +312,7 @@ func (s *suite) needs(c game.Catalogue, o *game.Option, value json.RawMessage) (
 	return fields
 }
 
-// samples are values of an option: all, or of numbers those at the bounds, beside them and with names.
+// samples returns valid values of an option: all of them or, for numbers, those at and near the limits, the middle and the named ones.
 func samples(o *game.Option) (values []json.RawMessage) {
 	add := func(format string, args ...any) {
 		v := fmt.Appendf(nil, format, args...)
@@ -344,7 +344,7 @@ func samples(o *game.Option) (values []json.RawMessage) {
 	return values
 }
 
-// strangers are values that an option has not, among them those just beside its own.
+// strangers returns invalid values for an option, including near misses.
 func strangers(o *game.Option) (values []json.RawMessage) {
 	for _, text := range []string{`null`, `1.5`, `{}`, `""`, `"no such"`, `[]`, `[1.5]`} {
 		values = append(values, json.RawMessage(text))
@@ -385,7 +385,7 @@ func strangers(o *game.Option) (values []json.RawMessage) {
 	return values
 }
 
-// presets are taken, and differ.
+// presets checks that Rules accepts every preset, that they differ, and that the first is the default.
 func (s *suite) presets(f *found, c game.Catalogue) {
 	seen := make(map[string]string)
 	for i, p := range c.Presets {
@@ -405,7 +405,7 @@ func (s *suite) presets(f *found, c game.Catalogue) {
 	}
 }
 
-// file compares the file that clients in other languages read.
+// file checks that Config.OptionsFile is up to date, or rewrites it.
 func (s *suite) file(f *found) {
 	if s.cfg.OptionsFile == "" {
 		return

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// act is something that happens to a hand.
+// act is one input to a hand.
 type act struct {
 	kind byte // 'm'ove, 't'ime-out, 'a'uto-play, 'r'elease, 'q'uit (resign), 'e'xpiry of a phase, 'T'ime-outs
 	seat int
@@ -69,27 +69,27 @@ func (a act) String() string {
 type walk struct {
 	*suite
 	rng    *rand.Rand
-	rules  []byte // as a table has them
+	rules  []byte // complete, as a table passes them
 	setup  game.Setup
 	h      game.Hand
 	acts   []act
-	events []game.Event // what the last act told; before any, the opening
+	events []game.Event // the events of the last act, or the opening events before the first
 	styles []style      // by seat
 }
 
-// style is how a seat plays, in percent of its answers; the rest are a bot's.
+// style is how a seat plays: the percentages of random legal moves, timeouts and auto-play. Its other answers are a bot's.
 type style struct {
 	any, timeout, auto int
 	strength           game.Strength
 }
 
-// play plays hand n to its end. see is called after the deal and after every act; it may put an equal hand in place
-// of w.h.
+// play plays hand n to its end. see is called after the deal and after every act, and may replace w.h with an equal
+// hand.
 func (s *suite) play(n int, salt uint64, see func(w *walk) error) error {
 	return s.playBy(n, salt, nil, see)
 }
 
-// playBy plays by given rules; nil = as play does.
+// playBy is play with the given rules; nil = those that play would choose.
 func (s *suite) playBy(n int, salt uint64, rules []byte, see func(w *walk) error) error {
 	w, err := s.deal(n, salt, rules)
 	if err != nil {
@@ -101,7 +101,7 @@ func (s *suite) playBy(n int, salt uint64, rules []byte, see func(w *walk) error
 // playOut is play for a hand that has been dealt.
 func (w *walk) playOut(n int, see func(w *walk) error) (err error) {
 	defer func() { err = w.located(n, err) }()
-	defer func() { // here, so that it is located too
+	defer func() { // recover here, so that a panic also gets its location
 		if r := recover(); r != nil {
 			err = caught(r)
 		}
@@ -126,7 +126,7 @@ func (w *walk) playOut(n int, see func(w *walk) error) (err error) {
 	}
 }
 
-// do makes an act that must be accepted.
+// do applies an act that must be accepted.
 func (w *walk) do(a act) error {
 	step, err := a.do(w.h)
 	if err != nil {
@@ -136,7 +136,7 @@ func (w *walk) do(a act) error {
 	return nil
 }
 
-// located says where in which hand something is wrong.
+// located adds the hand and the position in it to an error.
 func (w *walk) located(n int, err error) error {
 	if err == nil {
 		return nil
@@ -151,7 +151,7 @@ func (w *walk) located(n int, err error) error {
 	return fmt.Errorf("hand %d, dealer %d, totals %v, rules %s, after %d acts (the last: %v): %w", n, w.setup.Dealer, w.setup.Totals, w.rules, len(w.acts), last, err)
 }
 
-// deal deals hand n, by its own rules where none are given. Different salts give different hands.
+// deal deals hand n. If rules is nil, ruleSet chooses them. Different salts give different hands.
 func (s *suite) deal(n int, salt uint64, rules []byte) (*walk, error) {
 	w := &walk{suite: s, rng: rand.New(rand.NewPCG(uint64(n), salt)), rules: rules}
 	var err error
@@ -196,7 +196,7 @@ func (w *walk) start(n int) (err error) {
 	return nil
 }
 
-// ruleSet is the default, a preset, one of Config.Rules or drawn from the catalogue.
+// ruleSet chooses the rules of hand n: the default, a preset, one of Config.Rules, or a random draw from the catalogue.
 func (s *suite) ruleSet(n int, salt uint64, rng *rand.Rand) ([]byte, error) {
 	c := s.g.Options()
 	overrides := object(draw(c, rng)...)
@@ -217,7 +217,7 @@ func (s *suite) ruleSet(n int, salt uint64, rng *rand.Rand) ([]byte, error) {
 	return rules, nil
 }
 
-// totals is what the seats have won so far: nothing, or points that sum to zero.
+// totals draws the seats' totals before a hand: nil, or points that sum to zero.
 func totals(seats int, rng *rand.Rand) []int64 {
 	most := []int64{0, 0, 20, 1 << 40}[rng.IntN(4)]
 	if most == 0 {
@@ -244,7 +244,7 @@ func (s *suite) asked(h game.Hand) (seats []int) {
 
 var errStuck = errors.New("the hand is not over, asks nobody and does not hold: it needs a required prompt, a hold or a phase")
 
-// next draws what happens next.
+// next draws the next act.
 func (w *walk) next() (act, error) {
 	seats := w.asked(w.h)
 	if w.h.Hold() > 0 && (len(seats) == 0 || w.rng.IntN(4) == 0) {
@@ -280,7 +280,7 @@ func (w *walk) next() (act, error) {
 	return w.move(seat, move), nil
 }
 
-// legal is what the game lists as answers of a seat that is asked.
+// legal returns the answers that Config.Legal lists for a prompted seat.
 func (w *walk) legal(seat int) ([][]byte, error) {
 	legal, err := w.cfg.Legal(w.rules, w.h.View(seat), w.h.Prompt(seat).Payload, w.rng)
 	if err == nil && len(legal) == 0 {
@@ -292,7 +292,7 @@ func (w *walk) legal(seat int) ([][]byte, error) {
 	return legal, nil
 }
 
-// copy is a second hand in the same state.
+// copy returns a second hand in the same state, restored from a snapshot.
 func (s *suite) copy(h game.Hand) (game.Hand, error) {
 	again, err := s.g.Restore(bytes.Clone(h.Snapshot()))
 	if err == nil && again == nil {
@@ -304,13 +304,13 @@ func (s *suite) copy(h game.Hand) (game.Hand, error) {
 	return again, nil
 }
 
-// entry is something that can be seen of a hand, or is told of it.
+// entry is one observation of a hand, or one event, for comparison.
 type entry struct {
 	name  string
-	value string // as it is, so that looking costs little
+	value string // raw bytes, formatted only on a failure
 }
 
-// look is all that can be seen of a hand.
+// look returns everything that can be observed of a hand.
 func (s *suite) look(h game.Hand) []entry {
 	all := []entry{
 		{"snapshot", string(h.Snapshot())},
@@ -331,8 +331,8 @@ func result(h game.Hand) entry {
 		over, r.Scores, r.NextDealer, r.Summary, r.TimedOut, r.Unrated, r.Carry, r.EndsRound)}
 }
 
-// seen is what a viewer sees of a hand. A prompt's serial may count the prompts of all seats, and only a seat that is asked
-// hears of its prompt.
+// seen returns a viewer's view and prompt. The prompt's serial is included only on request, because it may count the prompts
+// of all seats, and a seat learns only of its own.
 func seen(h game.Hand, viewer int, serial bool) []entry {
 	all := []entry{{who(viewer) + ", view", string(h.View(viewer))}}
 	if viewer == game.Public {
@@ -356,7 +356,7 @@ func who(viewer int) string {
 	return fmt.Sprintf("seat %d", viewer)
 }
 
-// told is what events tell, whom.
+// told returns each viewer's version of each event.
 func told(events []game.Event) (all []entry) {
 	for i := range events {
 		for seat := range events[i].Seats {
@@ -367,7 +367,7 @@ func told(events []game.Event) (all []entry) {
 	return all
 }
 
-// heard is what event i tells a viewer.
+// heard returns a viewer's version of event i.
 func heard(i int, e *game.Event, viewer int) entry {
 	if payload := valueOf(e, viewer); payload != nil {
 		return entry{fmt.Sprintf("event %d for %s", i, who(viewer)), string(payload)}
@@ -375,7 +375,7 @@ func heard(i int, e *game.Event, viewer int) entry {
 	return entry{fmt.Sprintf("event %d, not for %s", i, who(viewer)), ""}
 }
 
-// text shows bytes: as text where they are text.
+// text formats bytes as a quoted string if they are printable, and otherwise in hexadecimal.
 func text(b []byte) string {
 	switch {
 	case b == nil:
@@ -386,7 +386,7 @@ func text(b []byte) string {
 	return fmt.Sprintf("%x", b)
 }
 
-// differ is the first difference between two lists, or nil.
+// differ returns the first difference between two lists as an error, or nil.
 func differ(a, b []entry) error {
 	for i := range max(len(a), len(b)) {
 		switch {
@@ -401,7 +401,7 @@ func differ(a, b []entry) error {
 	return nil
 }
 
-// valueOf is what was told to a viewer by an event; nil = nothing.
+// valueOf returns a viewer's payload of an event; nil = the viewer receives nothing.
 func valueOf(e *game.Event, viewer int) []byte {
 	if viewer == game.Public {
 		return e.Public

@@ -2,5 +2,5 @@
 
 package gametest
 
-// raceFactor divides the hands: the race detector makes everything ten times as slow, and what hands share shows early.
+// raceFactor divides the number of hands: the race detector is ten times slower, and state shared between hands shows up early.
 const raceFactor = 6

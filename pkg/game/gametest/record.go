@@ -68,7 +68,7 @@ type recordedStep struct {
 	Seats   []int         `json:"seats,omitempty"`
 	Flow    string        `json:"flow"` // see flow
 
-	// Of the steps 0, 1, 2, 4, 8 and so on, and of the last one.
+	// Set for the steps 0, 1, 2, 4, 8 and so on, and for the last one.
 	Snapshot []byte   `json:"snapshot,omitempty"`
 	Views    [][]byte `json:"views,omitempty"` // of viewers(Seat)
 }
@@ -103,7 +103,7 @@ func Record(g game.Game, cfg Config, dir string) (written string, err error) {
 	return file, os.WriteFile(file, packed.Bytes(), 0o644)
 }
 
-// dealLater deals hand n as the second or third of a round, if the round lasts so long.
+// dealLater deals hand n as the second or third hand of a round, if the round lasts that long.
 func (s *suite) dealLater(n int) (*walk, error) {
 	var last walk
 	err := s.playRound(n, recordingSalt, 2+n/2%2, func(w *walk, _ *gamecase.Round) error {

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// remembers reports whether the game's hands may depend on each other by more than any totals that sum to zero.
+// remembers reports whether a hand of the game may depend on earlier hands in more than arbitrary zero-sum totals.
 func (s *suite) remembers() bool {
 	traits := game.TraitsOf(s.g)
 	p := cmp.Or(traits.Policy, &game.Policy{})
@@ -32,7 +32,7 @@ func checkRounds(s *suite) error {
 	})
 }
 
-// playRound plays round n until it ends or has had so many hands. see is called as by play.
+// playRound plays round n until it ends or has had that many hands. see is called as in play.
 func (s *suite) playRound(n int, salt uint64, hands int, see func(*walk, *gamecase.Round) error) error {
 	w, err := s.deal(n, salt, nil)
 	if err != nil {
@@ -113,7 +113,7 @@ func finishedSeats(h game.Hand, seats int) (parts []string) {
 	return parts
 }
 
-// standing describes what a hand means for its round now. It is empty for a game that uses none of it.
+// standing describes a hand's effects on its round: finished seats, the round's end and places. It is empty if there are none.
 func standing(g game.Game, h game.Hand, setup game.Setup) []string {
 	parts := finishedSeats(h, setup.Seats)
 	o, err := outcome(g, h, setup)

@@ -13,12 +13,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkRules reads rule sets of all kinds.
+// checkRules passes valid, malformed and corrupted rule sets to Rules.
 func checkRules(s *suite) error {
 	var f found
 	for _, overrides := range []string{"", "{}"} {
 		if err := s.ownRules([]byte(overrides)); err != nil {
-			return err // else all that follows would be spoiled
+			return err // the remaining checks would see the overwritten result
 		}
 	}
 	standard, err := s.g.Rules(nil)
@@ -59,7 +59,7 @@ func checkRules(s *suite) error {
 	return f.err()
 }
 
-// read reads a rule set in several forms, which are all the same.
+// read checks that a rule set gives the same result whatever its key order and spacing.
 func (s *suite) read(f *found, c game.Catalogue, fields []field, rng *rand.Rand) {
 	overrides := object(fields...)
 	rules, err := s.g.Rules(overrides)
@@ -84,7 +84,7 @@ func (s *suite) read(f *found, c game.Catalogue, fields []field, rng *rand.Rand)
 	}
 }
 
-// ownRules spoils what Rules returned, of which nobody else may notice anything.
+// ownRules overwrites a result of Rules, and checks that the next call is unaffected.
 func (s *suite) ownRules(overrides []byte) error {
 	first, err := s.g.Rules(overrides)
 	if err != nil {
@@ -98,7 +98,7 @@ func (s *suite) ownRules(overrides []byte) error {
 	return nil
 }
 
-// refused demands that overrides are refused, by the name of an option if there is one.
+// refused checks that Rules refuses overrides, with an error that names key.
 func (s *suite) refused(f *found, overrides []byte, key string) {
 	rules, err := s.g.Rules(overrides)
 	if err == nil {
@@ -111,14 +111,14 @@ func (s *suite) refused(f *found, overrides []byte, key string) {
 	}
 }
 
-// coded demands the code of a refused rule set.
+// coded checks that a refused rule set has the code RULES_INVALID.
 func (s *suite) coded(f *found, overrides []byte, err error) {
 	if code := game.CodeOf(err, wirepb.Code_OK); code != wirepb.Code_RULES_INVALID {
 		f.add("%q is refused with the code %v: %v", overrides, code, err)
 	}
 }
 
-// draw draws overrides: of nothing, of a few options or of all.
+// draw returns random overrides for none, a few or all of the options.
 func draw(c game.Catalogue, rng *rand.Rand) (fields []field) {
 	share := []int{10, 30, 100, 100, 100}[rng.IntN(5)]
 	given := make(map[string]bool)
@@ -131,7 +131,7 @@ func draw(c game.Catalogue, rng *rand.Rand) (fields []field) {
 		value := drawn(o, rng)
 		fields, given[o.Key] = append(fields, field{o.Key, value}), true
 	}
-	for _, f := range fields { // grows no further: a needed option needs none
+	for _, f := range fields { // one pass is enough: a needed option needs no others
 		for i := range options {
 			o := &options[i]
 			for _, v := range o.Values {
@@ -149,7 +149,7 @@ func draw(c game.Catalogue, rng *rand.Rand) (fields []field) {
 	return fields
 }
 
-// drawn is a value of o: its default, one of samples, or any.
+// drawn returns a random value of o: its default, one of samples, or any in its range.
 func drawn(o *game.Option, rng *rand.Rand) json.RawMessage {
 	values := samples(o)
 	switch n := rng.IntN(8); {
@@ -167,7 +167,7 @@ func drawn(o *game.Option, rng *rand.Rand) json.RawMessage {
 	return values[rng.IntN(len(values))]
 }
 
-// between draws a number, small ones as often as large ones.
+// between draws a number from r. Half of the draws favour its low end.
 func between(r game.Range, rng *rand.Rand) int64 {
 	span := r.Max - r.Min
 	if span < 1<<62 && rng.IntN(2) == 0 {

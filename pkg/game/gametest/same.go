@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkDeal deals.
+// checkDeal checks that Deal refuses invalid setups, does not modify or retain its arguments, and is deterministic.
 func checkDeal(s *suite) error {
 	switch {
 	case s.g.Name() == "" || s.g.Version() < 1:
@@ -62,7 +62,7 @@ func checkDeal(s *suite) error {
 	})
 }
 
-// checkDeterminism plays a hand, and then its acts again, twice at the same time.
+// checkDeterminism plays a hand, then replays its acts twice concurrently, and compares the results.
 func checkDeterminism(s *suite) error {
 	return s.each(slowly(12, 300), func(n int) error {
 		var tape [][]entry
@@ -82,7 +82,7 @@ func checkDeterminism(s *suite) error {
 			rng := rand.New(rand.NewPCG(uint64(replay), uint64(n)))
 			events := h.Opening()
 			for i, want := range tape {
-				for replay == 1 && rng.IntN(2) == 0 { // looking changes nothing
+				for replay == 1 && rng.IntN(2) == 0 { // reading a hand must not change it
 					s.look(h)
 				}
 				if err := differ(want, append(told(events), s.look(h)...)); err != nil {
@@ -104,7 +104,7 @@ func checkDeterminism(s *suite) error {
 	})
 }
 
-// thinksTwice asks a bot twice.
+// thinksTwice checks that a bot gives the same answer twice.
 func (s *suite) thinksTwice(w *walk) error {
 	seats := s.asked(w.h)
 	if len(seats) == 0 || w.rng.IntN(4) > 0 || s.noBots() {
@@ -124,7 +124,7 @@ func (s *suite) thinksTwice(w *walk) error {
 	return nil
 }
 
-// think asks a bot, which must leave what it is shown as it is.
+// think calls Think, and checks that it does not modify its arguments.
 func (s *suite) think(w *walk, seat int, strength game.Strength) ([]byte, error) {
 	view, payload := bytes.Clone(w.h.View(seat)), bytes.Clone(w.h.Prompt(seat).Payload)
 	move, err := s.g.Think(w.rules, view, payload, strength)
@@ -137,8 +137,8 @@ func (s *suite) think(w *walk, seat int, strength game.Strength) ([]byte, error)
 	return move, nil
 }
 
-// checkSnapshots goes on from restored hands beside the one that was never restored: from one that is restored after each act,
-// and from one that is restored now and then.
+// checkSnapshots plays three copies of a hand in step and compares them. One is never restored, one is restored from its snapshot
+// after each act, and one now and then.
 func checkSnapshots(s *suite) error {
 	return s.each(slowly(12, 400), func(n int) error {
 		var always, sometimes game.Hand
@@ -186,7 +186,7 @@ func checkSnapshots(s *suite) error {
 	})
 }
 
-// checkDamage restores what no hand has written.
+// checkDamage restores random and corrupted snapshots.
 func checkDamage(s *suite) error {
 	rng := rand.New(rand.NewPCG(0, 5))
 	for range slowly(300, 20_000) {
@@ -211,7 +211,7 @@ func checkDamage(s *suite) error {
 	})
 }
 
-// damaged restores a snapshot that is damaged. What is restored may be any hand, but it is one.
+// damaged restores a corrupt snapshot. Restore must fail, or return some valid hand.
 func (s *suite) damaged(w *walk, snapshot []byte, rng *rand.Rand) error {
 	err := guarded(func() error {
 		h, err := s.g.Restore(bytes.Clone(snapshot))
@@ -228,7 +228,7 @@ func (s *suite) damaged(w *walk, snapshot []byte, rng *rand.Rand) error {
 		if err := differ(s.look(h), s.look(again)); err != nil {
 			return fmt.Errorf("restored once and again: %w", err)
 		}
-		for range 3 { // it can be played, too
+		for range 3 { // it must be playable too
 			if phaseOf(h).Serial != 0 && rng.IntN(2) == 0 {
 				act{kind: 'e'}.do(h)
 			} else if seats := s.awaited(h); len(seats) > 0 && rng.IntN(3) > 0 {

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// checkViews keeps the view of everybody by what they are told, as clients do: from the deal on, and from a view in the middle.
+// checkViews rebuilds every viewer's view from its events, as clients do, starting both at the deal and at a view in mid-hand.
 func checkViews(s *suite) error {
 	for _, seat := range []int{game.Public - 1, s.g.Seats()} {
 		if _, err := s.g.Follow(seat, nil, nil); err == nil {
@@ -20,7 +20,7 @@ func checkViews(s *suite) error {
 	}
 	return s.each(slowly(24, 600), func(n int) error {
 		var all history
-		var followers [][2]game.Follower // by seat, the public last; from the deal on, and from later on
+		var followers [][2]game.Follower // by seat, with the public last; [0] starts at the deal, and [1] at a later view
 		return s.play(n, 6, func(w *walk) (err error) {
 			if followers == nil {
 				followers = make([][2]game.Follower, s.g.Seats()+1)
@@ -56,7 +56,7 @@ func checkViews(s *suite) error {
 	})
 }
 
-// viewer is the i-th of those who look: the seats, then the public.
+// viewer returns the i-th viewer: the seats, then the public.
 func (s *suite) viewer(i int) int {
 	if i == s.g.Seats() {
 		return game.Public
@@ -64,7 +64,7 @@ func (s *suite) viewer(i int) int {
 	return i
 }
 
-// follow tells a follower what its viewer is told by the last act.
+// follow passes a viewer's events of the last act to its follower, and compares the resulting view with the hand's.
 func (s *suite) follow(w *walk, viewer int, f game.Follower) error {
 	for i := range w.events {
 		payload := valueOf(&w.events[i], viewer)
@@ -84,7 +84,7 @@ func (s *suite) follow(w *walk, viewer int, f game.Follower) error {
 	return nil
 }
 
-// shape is what every event looks like.
+// shape checks that every event has one entry per seat.
 func (s *suite) shape(events []game.Event) error {
 	for i, e := range events {
 		if len(e.Seats) != s.g.Seats() {
@@ -94,20 +94,20 @@ func (s *suite) shape(events []game.Event) error {
 	return nil
 }
 
-// history is all that anybody was shown and told in a hand.
+// history holds all views and events of a hand so far.
 type history struct {
 	views  []sight
 	events [][]byte
 }
 
-// sight is a view.
+// sight is one viewer's view.
 type sight struct {
 	viewer int
 	view   []byte
 }
 
-// toldNonsense tells a follower what no hand tells, and at the end of the hand many: it may take that or not, but it does not
-// panic.
+// toldNonsense feeds corrupted and misplaced events to a follower, once per act and 200 times at the end of the hand. The follower
+// may accept or refuse them, but must not panic.
 func (s *suite) toldNonsense(w *walk, h *history) error {
 	for i := range s.g.Seats() + 1 {
 		viewer := s.viewer(i)
@@ -156,16 +156,16 @@ func (s *suite) toldNonsense(w *walk, h *history) error {
 	return nil
 }
 
-// Act is something that happens to a hand: a method of game.Hand with what it needs.
+// Act is one input to a hand: a call of a game.Hand method, with its arguments bound.
 type Act func(game.Hand) (game.Step, error)
 
-// Twins are two hands that differ in what some viewers must not know, and what happens in them.
+// Twins are two hands that differ only in what some viewers must not know, with the acts to play in them.
 type Twins struct {
-	Hands   [2]game.Hand // just dealt; of the game that Config.Twins was given
+	Hands   [2]game.Hand // freshly dealt, by the game that was passed to Config.Twins
 	Viewers []int        // seats, or game.Public
-	// Steps are what happens next in either hand; in one of them it may be nothing. Before the first and after each,
-	// the hands look the same to the viewers, who were told the same so far. What happens must not itself show the
-	// viewers a difference, so the steps end where something that all see has to differ.
+	// Steps lists the acts for each of the two hands, step by step; one hand's list may be empty. Before the first step and after
+	// each one, the viewers must have had the same views and events in both hands. The acts themselves must not reveal a
+	// difference, so end the steps before something public has to differ.
 	Steps [][2][]Act
 }
 
@@ -174,7 +174,7 @@ func checkSecrets(s *suite) error {
 	return s.twins(7, func(t *Twins) []int { return t.Viewers })
 }
 
-// checkPublic compares twins for the public: what one seat cannot know it must not know either.
+// checkPublic compares twins for the public, which must not learn what any one seat may not know.
 func checkPublic(s *suite) error {
 	err := s.each(slowly(8, 200), func(n int) error {
 		return s.play(n, 8, func(w *walk) error {
@@ -241,7 +241,7 @@ func (s *suite) twins(salt uint64, viewers func(*Twins) []int) error {
 
 // compare plays twins, and returns the step after which a viewer can tell them apart.
 func (s *suite) compare(t *Twins, viewers []int) (step int, err error) {
-	var pending [2][]entry // by hand: what a viewer was told since the last look
+	var pending [2][]entry // by hand: the events that the viewers have received since the last comparison
 	hear := func(i int, events []game.Event) error {
 		if err := s.shape(events); err != nil {
 			return err
@@ -269,7 +269,7 @@ func (s *suite) compare(t *Twins, viewers []int) (step int, err error) {
 				looks[i] = append(looks[i], seen(h, viewer, false)...)
 			}
 		}
-		// Who has time to think about a secret question that nothing holds takes it, and nobody can hide that.
+		// A secret prompt outside a hold takes as long as its player thinks, and no game can hide that.
 		if a, b := t.Hands[0].Hold(), t.Hands[1].Hold(); a != b && !s.unheld(t.Hands[0]) && !s.unheld(t.Hands[1]) {
 			return step, fmt.Errorf("anybody can tell two hands apart: one holds for %v, the other for %v", a, b)
 		}
@@ -293,7 +293,7 @@ func (s *suite) compare(t *Twins, viewers []int) (step int, err error) {
 	}
 }
 
-// openly is what all are told by the table: its phase, and the seats with a public, required prompt.
+// openly returns what the table announces to all viewers: its phase, and the seats with a public, required prompt.
 func (s *suite) openly(h game.Hand) entry {
 	var said []string
 	for seat := range s.g.Seats() {
@@ -307,12 +307,12 @@ func (s *suite) openly(h game.Hand) entry {
 	return entry{"who is asked openly", strings.Join(said, ", ")}
 }
 
-// unheld reports whether somebody is asked in secret, and nothing holds.
+// unheld reports whether a seat has a secret prompt outside a hold.
 func (s *suite) unheld(h game.Hand) bool {
 	return h.Hold() == 0 && slices.ContainsFunc(s.asked(h), func(seat int) bool { return h.Prompt(seat).Secret })
 }
 
-// open demands that nothing is hidden: all are told the same, and see the same.
+// open checks that nothing is hidden: all viewers get the same events and views.
 func (s *suite) open(salt uint64) error {
 	return s.each(slowly(8, 200), func(n int) error {
 		return s.play(n, salt, func(w *walk) error {

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// sized is a game with a seat range at one size of table.
+// sized fixes a game that has a range of seats at one table size.
 type sized struct {
 	game.Game
 	seats int

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// spoilt is bytes with something wrong in them, or other bytes altogether.
+// spoilt returns a corrupted copy of from, or random bytes.
 func spoilt(from []byte, rng *rand.Rand) []byte {
 	b := bytes.Clone(from)
 	switch rng.IntN(16) {
@@ -48,10 +48,10 @@ func randomBytes(n int, rng *rand.Rand) []byte {
 type wireField struct {
 	number protowire.Number
 	kind   protowire.Type
-	value  []byte // as it is written; of bytes and messages without the length
+	value  []byte // as encoded; for bytes and messages, without the length prefix
 }
 
-// fieldsOf splits a protobuf message; nil if it is none, or empty.
+// fieldsOf splits a protobuf message into its fields. It returns nil if b is empty or not a valid message.
 func fieldsOf(b []byte) (fields []wireField) {
 	for len(b) > 0 {
 		number, kind, n := protowire.ConsumeTag(b)
@@ -71,8 +71,8 @@ func fieldsOf(b []byte) (fields []wireField) {
 	return fields
 }
 
-// reshaped is a protobuf message again, of which a field somewhere inside is gone, there twice, elsewhere or another one: it is read
-// to its end, as flipped bits rarely are.
+// reshaped re-encodes a message with one field, at any depth, removed, duplicated, renumbered or changed. The result still parses,
+// which a message with flipped bits rarely does.
 func reshaped(fields []wireField, rng *rand.Rand) (b []byte) {
 	fields = slices.Clone(fields)
 	at := rng.IntN(len(fields))

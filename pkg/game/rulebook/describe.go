@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Describe writes the options of c as a table for whoever writes rules: keys, values, defaults and help.
+// Describe writes a reference table of c's options for authors of rule sets: keys, values, defaults and help.
 func Describe(w io.Writer, c game.Catalogue, l game.Language) error {
 	words := wordsOf(l)
 	var out strings.Builder
@@ -44,7 +44,7 @@ func Describe(w io.Writer, c game.Catalogue, l game.Language) error {
 	return err
 }
 
-// values lists what an option can be, and its defaults.
+// values describes an option's allowed values and its defaults.
 func values(o *game.Option, l game.Language) string {
 	words := wordsOf(l)
 	var parts []string
@@ -82,7 +82,7 @@ func joined(values []json.RawMessage, between string) string {
 	return strings.Join(all, between)
 }
 
-// JSON is the catalogue of a game as a file for clients that are not in Go: an object with "game" (its name),
+// JSON returns a game's catalogue as a file for clients in other languages: an object with "game" (its name),
 // "version", and the fields of game.Catalogue. Equal catalogues give equal bytes.
 func JSON(g game.Game) ([]byte, error) {
 	var out strings.Builder

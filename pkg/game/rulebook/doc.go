@@ -1,11 +1,11 @@
-// Package rulebook reads rules by a game's catalogue of options, and shows them to people:
+// Package rulebook parses rule sets against a game's catalogue of options, and displays them:
 //
-//	rules, err := g.Rules([]byte(`{"cap":6}`)) // or of a table, or of a queue's mode
+//	rules, err := g.Rules([]byte(`{"cap":6}`)) // or the rules of a table, or of a queue's mode
 //	sheet, err := rulebook.Read(g.Options(), rules)
 //	err = sheet.Write(os.Stdout, game.English) // what differs from the default, then everything
 //
-// A game can read its rules by its catalogue alone: Complete is all that its Rules needs then. JSON is
-// the catalogue as a file, for clients that are not in Go.
+// A game whose catalogue fully describes its rules can implement Rules with a call of Complete. JSON
+// exports the catalogue for clients in other languages.
 //
-// It knows no game. Whoever has a game may import it; it is pure.
+// The package is pure and depends on no particular game. Any package may import it.
 package rulebook

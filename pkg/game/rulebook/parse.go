@@ -13,9 +13,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Complete reads overrides (a JSON object; empty = {}) on top of the defaults of c, and returns the whole
-// rule set in canonical form: every option, in the order of c. An unknown or repeated key, a
-// bad value and a missing one give a refusal with the code RULES_INVALID that names the key.
+// Complete applies overrides (a JSON object; empty = {}) to the defaults of c, and returns the complete
+// rule set in canonical form: every option, in the order of c. An unknown or repeated key, an invalid
+// value or a missing required one gives an error with the code RULES_INVALID that names the key.
 func Complete(c game.Catalogue, overrides []byte) ([]byte, error) {
 	if isCanonical(c, overrides) {
 		return bytes.Clone(overrides), nil
@@ -57,7 +57,7 @@ func refused(format string, args ...any) error {
 	return game.Errorf(wirepb.Code_RULES_INVALID, format, args...)
 }
 
-// options is every option of c, in order.
+// options iterates over every option of c, in order.
 func options(c game.Catalogue) func(yield func(game.Option) bool) {
 	return func(yield func(game.Option) bool) {
 		for _, g := range c.Groups {
@@ -81,7 +81,7 @@ func fill(c game.Catalogue, values map[string]json.RawMessage) {
 	}
 }
 
-// standard is the default of o beside the other values.
+// standard returns the default of o, given the values of the other options.
 func standard(o *game.Option, values map[string]json.RawMessage) json.RawMessage {
 	for _, d := range o.Defaults {
 		if holds(&d.If, values) {
@@ -95,8 +95,8 @@ func holds(c *game.Condition, values map[string]json.RawMessage) bool {
 	return slices.ContainsFunc(c.Values, func(v json.RawMessage) bool { return bytes.Equal(v, values[c.Key]) })
 }
 
-// Value reads a value of o and returns it in canonical form. It is strict where encoding/json is not: that
-// takes null for anything, and lists of other lengths.
+// Value parses a value of o and returns it in canonical form. It is stricter than encoding/json, which
+// accepts null for any type and lists of the wrong length.
 func Value(o *game.Option, text json.RawMessage) (json.RawMessage, error) {
 	switch o.Kind {
 	case game.OptionChoice:
@@ -104,7 +104,7 @@ func Value(o *game.Option, text json.RawMessage) (json.RawMessage, error) {
 		if json.Unmarshal(text, &name) != nil || name == nil {
 			return nil, fmt.Errorf("%.40s is not text", text)
 		}
-		value, _ := json.Marshal(*name) // no string fails
+		value, _ := json.Marshal(*name) // encoding a string cannot fail
 		for _, v := range o.Values {
 			if bytes.Equal(v.Value, value) {
 				return value, nil
@@ -154,7 +154,7 @@ func names(o *game.Option) (all [][]byte) {
 	return all
 }
 
-// readObject splits a JSON object and finds repeated keys, of which encoding/json would let the last one win.
+// readObject splits a JSON object into its members. It refuses repeated keys, where encoding/json would keep the last one.
 func readObject(text []byte) (map[string]json.RawMessage, error) {
 	if len(bytes.TrimSpace(text)) == 0 {
 		return nil, nil

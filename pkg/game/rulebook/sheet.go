@@ -12,15 +12,15 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Sheet is a whole rule set, as people read it.
+// Sheet is a complete rule set, arranged for display.
 type Sheet struct {
 	Groups []Group
-	// Unknown is what stands in the rules and not in the catalogue, as "key: value": the rules are of a
-	// newer version of the game. They mean more than the groups say.
+	// Unknown lists the entries of the rules that the catalogue lacks, as "key: value". They come from a
+	// newer version of the game, so Groups does not describe such rules fully.
 	Unknown []string
 }
 
-// Group is the options of a group with their values.
+// Group holds the options of one group, with their values.
 type Group struct {
 	Label game.Text
 	Lines []Line
@@ -30,15 +30,15 @@ type Group struct {
 type Line struct {
 	Option  game.Option
 	Value   json.RawMessage
-	Default json.RawMessage // beside the other values
-	Idle    bool            // it has no effect beside the other values
+	Default json.RawMessage // given the other options' values
+	Idle    bool            // the option has no effect, given the other options' values
 }
 
 // Differs reports whether the value is not the default.
 func (l *Line) Differs() bool { return !bytes.Equal(l.Value, l.Default) }
 
-// Read reads a whole rule set, as Game.Rules returns it. What it lacks has its default: games leave out later
-// options that are off.
+// Read parses a complete rule set, as Game.Rules returns it. A missing option gets its default, because games omit
+// options that were added later while these are off.
 func Read(c game.Catalogue, rules []byte) (*Sheet, error) {
 	given, err := readObject(rules)
 	if err != nil {
@@ -70,7 +70,7 @@ func Read(c game.Catalogue, rules []byte) (*Sheet, error) {
 	return s, nil
 }
 
-// Write says it in words: first what differs from the default, then everything by group.
+// Write prints the rules as text: first the differences from the default, then all options by group.
 func (s *Sheet) Write(w io.Writer, l game.Language) error {
 	words := wordsOf(l)
 	var out strings.Builder
@@ -110,12 +110,12 @@ func (s *Sheet) Write(w io.Writer, l game.Language) error {
 	return err
 }
 
-// said is the option and its value.
+// said formats the option's label and value.
 func (l *Line) said(lang game.Language) string {
 	return l.Option.Label.In(lang) + wordsOf(lang).colon + Say(&l.Option, l.Value, lang)
 }
 
-// Say says a value of an option in words.
+// Say formats a value of an option for display.
 func Say(o *game.Option, value json.RawMessage, l game.Language) string {
 	words := wordsOf(l)
 	for _, v := range o.Values {
@@ -138,7 +138,7 @@ func Say(o *game.Option, value json.RawMessage, l game.Language) string {
 	return string(value)
 }
 
-// words are the phrases of a language.
+// words holds the phrases of one language.
 type words struct {
 	allDefault, differs, standard, unknown, idle  string
 	yes, no, colon, comma, semicolon, open, close string

@@ -110,8 +110,8 @@ type Game[S, M, V any] struct {
 type Outcome struct {
 	Carry     any  // private; the next hand gets its JSON as Table.Carried. If it is left out, the earlier value stays
 	RoundOver bool // this hand is the round's last
-	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. Those of the last hand
-	// stand, also for seats that have resigned; nil leaves the places to the totals and the resignations.
+	// Places ranks the seats in the round so far. A lower number is better, and equal numbers share a place. The places after the
+	// last hand are final, even for seats that have resigned. With nil, the totals and the resignations decide.
 	Places []int64
 }
 
