@@ -223,8 +223,8 @@ func makeAccounts(ctx context.Context, dsn, folder string) error {
 	return errors.Join(store.Accounts(ctx, "localhost", folder), store.Close())
 }
 
-// Main is process.Main for a program that is also every process of the clusters that it starts: Config.Executable can be its
-// own. Their tables can run these games too.
+// Main is process.Main for a program that can also run as any process of a local cluster, so that it can be that cluster's
+// Config.Executable. The nodes of such a cluster run these games in addition to the built-in ones.
 func Main(command func(*process.Process) *cobra.Command, games ...game.Game) {
 	MainWith(command, nil, games...)
 }

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Field numbers of Envelope, Call and Reply, which a gateway reads and writes by hand as it does pushes.
+// Field numbers of Envelope, Call and Reply, which a gateway encodes and decodes without reflection, like pushes.
 const (
 	envelopeCall, envelopeReply = 5, 6
 
@@ -16,14 +16,14 @@ const (
 	replyID, replyCode, replyDetail, replyPayload = 1, 2, 3, 4
 )
 
-// parseCall is ParseEnvelope for a usual Call; nil = it is something else.
+// parseCall is the fast path of ParseEnvelope for an ordinary Call. It returns nil for anything else.
 func parseCall(body []byte) *wirepb.Envelope {
 	var outer, f flat.Fields
 	if !outer.Read(body, 0, 1<<envelopeCall) || outer.Bytes[envelopeCall] == nil ||
 		!f.Read(outer.Bytes[envelopeCall], 1<<callID|1<<callTable, 1<<callMethod|1<<callPayload) || !utf8.Valid(f.Bytes[callMethod]) {
 		return nil
 	}
-	all := &struct { // one allocation for three
+	all := &struct { // one allocation for all three
 		envelope wirepb.Envelope
 		body     wirepb.Envelope_Call
 		call     wirepb.Call
@@ -44,10 +44,10 @@ func (r *Reply) inner() int {
 	return flat.SizeUint(r.ID) + flat.SizeUint(uint64(r.Code)) + flat.SizeBytes(r.Detail) + flat.SizeBytes(r.Payload)
 }
 
-// Size is the length of the Envelope with the reply.
+// Size returns the encoded length of an Envelope that holds the reply.
 func (r *Reply) Size() int { return flat.SizeMessage(r.inner()) }
 
-// Append appends that Envelope, without a frame.
+// Append appends that Envelope, without a frame header.
 func (r *Reply) Append(dst []byte) []byte {
 	dst = flat.AppendHead(dst, envelopeReply, r.inner())
 	dst = flat.AppendUint(dst, replyID, r.ID)

@@ -6,14 +6,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Framer is how the messages of one connection lie in its bytes. It does no I/O. It may have a state, so each
-// connection has one of its own. Whoever reads calls Next and Parse, and whoever writes the others, at the same time.
+// Framer splits a connection's bytes into messages, and encodes messages. It does no I/O. It may have state, so each
+// connection has its own. The reader calls Next and Parse while the writer concurrently calls the other methods.
 type Framer interface {
-	// Next takes the first frame off buf, in which it may move bytes. ErrPartial loses nothing: append more to buf
-	// and try again; Frame.Len is then how long buf has to become at least, or 0 if that is not known yet. Any other
-	// error carries a code and ends the connection. A message has at most longest bytes.
+	// Next returns the first frame in buf, and may move bytes within buf. After ErrPartial, append more input to buf
+	// and try again; Frame.Len is then the minimum length that buf needs, or 0 if that is not known yet. Any other
+	// error carries a code, and the connection must be closed. A message may have up to longest bytes.
 	Next(buf []byte, longest int) (Frame, error)
-	// Parse reads a message. The result shares no memory with it. An error carries BAD_FRAME.
+	// Parse decodes a message. The result shares no memory with it. An error carries BAD_FRAME.
 	Parse(message []byte) (*wirepb.Envelope, error)
 	// Append appends e to dst as one message. On an error it returns dst unchanged.
 	Append(dst []byte, e *wirepb.Envelope) ([]byte, error)
@@ -21,29 +21,29 @@ type Framer interface {
 	AppendPush(dst []byte, p Push) ([]byte, error)
 	// AppendReply is Append for a reply that fits into a frame.
 	AppendReply(dst []byte, r Reply) ([]byte, error)
-	// AppendEnd appends what follows the Bye, if anything does.
+	// AppendEnd appends any bytes that the framing requires after the Bye.
 	AppendEnd(dst []byte, bye *wirepb.Bye) []byte
 }
 
-// Frame is what a Framer has found at the start of its input. It fits into registers.
+// Frame is the frame that a Framer has found at the start of its input. It is small enough to be returned in registers.
 type Frame struct {
-	Len  int // bytes of the input that are done with
+	Len  int // bytes of the input that were consumed
 	Kind Kind
 	Body []byte // valid until the input changes; see Kind
-	More bool   // a message has begun and not ended: what there is of it is at the start of what follows
+	More bool   // a message is incomplete, and its bytes so far are at the start of the remaining input
 }
 
 // Kind says what a frame is.
 type Kind uint8
 
 const (
-	Message Kind = iota // Body is what Parse reads
-	Part                // of a message that goes on; no Body
-	Control             // of the framing itself; Body is the answer to send, if there is one
-	Last                // the same, and the client neither says nor hears anything after it
+	Message Kind = iota // a complete message; pass Body to Parse
+	Part                // a fragment of a message that continues; no Body
+	Control             // a control frame of the framing itself; Body is the answer to send, if any
+	Last                // as Control, but the client neither sends nor receives anything after it
 )
 
-// Binary is the Framer of the length-prefixed frames. It has no state.
+// Binary is the Framer for length-prefixed frames. It has no state.
 type Binary struct{}
 
 func (Binary) Next(buf []byte, longest int) (Frame, error) {

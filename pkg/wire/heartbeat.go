@@ -17,7 +17,7 @@ const (
 	heartbeatNonce, heartbeatTime = 1, 2
 )
 
-// parseHeartbeat is ParseEnvelope for a usual Ping or Pong. It returns nil for anything else.
+// parseHeartbeat is the fast path of ParseEnvelope for an ordinary Ping or Pong. It returns nil for anything else.
 func parseHeartbeat(body []byte) *wirepb.Envelope {
 	if len(body) < 2 || body[1] >= 0x80 || int(body[1]) != len(body)-2 {
 		return nil
@@ -25,7 +25,7 @@ func parseHeartbeat(body []byte) *wirepb.Envelope {
 	var f flat.Fields
 	switch tag := uint64(body[0]); {
 	case tag == protowire.EncodeTag(envelopePing, protowire.BytesType) && f.Read(body[2:], 1<<heartbeatNonce, 0):
-		all := &struct { // one allocation for three
+		all := &struct { // one allocation for all three
 			envelope wirepb.Envelope
 			body     wirepb.Envelope_Ping
 			ping     wirepb.Ping

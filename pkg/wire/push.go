@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Field numbers of Envelope and Push. A gateway writes more pushes than anything else, and writes
-// them by hand: that takes a quarter of the time and no memory.
+// Field numbers of Envelope and Push. A gateway writes more pushes than anything else, so it encodes them
+// without reflection, which takes a quarter of the time and allocates nothing.
 const (
 	envelopePush protowire.Number = 7
 
@@ -37,10 +37,10 @@ func (p *Push) inner() int {
 		flat.SizeUint(uint64(p.Coding))
 }
 
-// Size is the length of the Envelope with the push.
+// Size returns the encoded length of an Envelope that holds the push.
 func (p *Push) Size() int { return flat.SizeMessage(p.inner()) }
 
-// Append appends that Envelope, without a frame.
+// Append appends that Envelope, without a frame header.
 func (p *Push) Append(dst []byte) []byte {
 	dst = flat.AppendHead(dst, envelopePush, p.inner())
 	dst = flat.AppendUint(dst, pushKind, uint64(p.Kind))

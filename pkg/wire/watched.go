@@ -12,7 +12,7 @@ import (
 // read it. A larger item is sent alone.
 const PageBytes = 60 << 10
 
-// thinAbove is the size from which ThinWatched acts.
+// thinAbove is the size in bytes above which ThinWatched shrinks a message.
 const thinAbove = 32 << 10
 
 // ThinWatched shrinks a long part of a hand by replacing outdated items with empty events, which keep the items'

@@ -1,24 +1,25 @@
-// Package flat reads and writes protobuf messages of numbers and bytes without reflection, for the few that every call takes:
+// Package flat encodes and decodes protobuf messages of varint and bytes fields without reflection. It is for the few messages that
+// every call uses:
 //
 //	b = flat.AppendBytes(flat.AppendUint(b, 1, id), 2, method)
 //
 //	var f flat.Fields
 //	if !f.Read(b, 1<<1, 1<<2) { /* leave it to protobuf */ }
 //
-// It reads only what is usual, so protobuf alone says what is wrong. Only pkg/wire, pkg/link, pkg/client and node/internal/movecodec
-// import it, and their fuzz tests compare it with protobuf.
+// It decodes only the common encoding and leaves the rest to protobuf, so all error reports come from protobuf. Only pkg/wire, pkg/link,
+// pkg/client and node/internal/movecodec import it, and their fuzz tests compare it with protobuf.
 package flat
 
 import "google.golang.org/protobuf/encoding/protowire"
 
-// Fields are those of one message, by number. Bytes are parts of what was read, and nil if the field is absent.
+// Fields holds the fields of one message, by number. Bytes alias the input, and are nil for an absent field.
 type Fields struct {
 	Uint  [16]uint64
 	Bytes [16][]byte
 }
 
-// Read reads a message into zero Fields. uints and bytes have a bit for the number of each field of that type. It reports false
-// if there is another field, one of bytes twice, or anything malformed.
+// Read decodes a message into f, which must be zero. uints and bytes are bit masks of the expected field numbers of each type. It
+// returns false for any other field, a repeated bytes field, or malformed input.
 func (f *Fields) Read(b []byte, uints, bytes uint16) bool {
 	for len(b) > 0 {
 		number, kind, n := b[0]>>3, protowire.Type(b[0]&7), -1
@@ -36,7 +37,7 @@ func (f *Fields) Read(b []byte, uints, bytes uint16) bool {
 	return true
 }
 
-// AppendUint appends a field, unless it is zero. Its number is below 16, here and below.
+// AppendUint appends a varint field, unless v is zero. In all Append functions, the field number must be below 16.
 func AppendUint(dst []byte, field protowire.Number, v uint64) []byte {
 	if v == 0 {
 		return dst
@@ -52,12 +53,12 @@ func AppendBytes[T string | []byte](dst []byte, field protowire.Number, v T) []b
 	return append(AppendHead(dst, field, len(v)), v...)
 }
 
-// AppendHead appends what stands before an inner message of that size.
+// AppendHead appends the tag and the length of an embedded message of that size.
 func AppendHead(dst []byte, field protowire.Number, size int) []byte {
 	return protowire.AppendVarint(append(dst, byte(protowire.EncodeTag(field, protowire.BytesType))), uint64(size))
 }
 
-// SizeUint is how much AppendUint appends.
+// SizeUint returns the number of bytes that AppendUint appends.
 func SizeUint(v uint64) int {
 	if v == 0 {
 		return 0
@@ -65,7 +66,7 @@ func SizeUint(v uint64) int {
 	return 1 + protowire.SizeVarint(v)
 }
 
-// SizeBytes is how much AppendBytes appends.
+// SizeBytes returns the number of bytes that AppendBytes appends.
 func SizeBytes[T string | []byte](v T) int {
 	if len(v) == 0 {
 		return 0
@@ -73,5 +74,5 @@ func SizeBytes[T string | []byte](v T) int {
 	return SizeMessage(len(v))
 }
 
-// SizeMessage is the size of an inner message with its head.
+// SizeMessage returns the size of an embedded message including its tag and length.
 func SizeMessage(size int) int { return 1 + protowire.SizeBytes(size) }

@@ -15,27 +15,27 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// step is a Step whose messages have been read.
+// step is a Step whose messages have been parsed.
 type step struct {
 	*Step
-	at      int // of the script's step, from 1
+	at      int // number of the script's step, from 1
 	receive []message
 	request proto.Message // of User
 	sends   []message
 }
 
-// message is an envelope; label stands for the call that it is or answers.
+// message is an envelope. label is the script's name for the call that it is, or that it answers.
 type message struct {
 	*wirepb.Envelope
 	label string
 }
 
-// compiler reads a script's messages.
+// compiler parses and validates a script's messages.
 type compiler struct {
 	methods *wire.Methods
 	labels  map[string]string // method by Call.As
 	answers map[string]bool   // Op.As
-	token   string            // the newest
+	token   string            // the newest session token
 	name    string
 	out     []step
 	at      int
@@ -91,7 +91,7 @@ func (c *compiler) step(s *Step) error {
 	return c.plain(s)
 }
 
-// plain reads a step that is not short for others.
+// plain compiles a step that is not a shorthand.
 func (c *compiler) plain(s *Step) (err error) {
 	out := step{Step: s, at: c.at}
 	for _, e := range s.Receive {
@@ -122,7 +122,7 @@ func (c *compiler) plain(s *Step) (err error) {
 	return nil
 }
 
-// online is short for a connection on which the client says Hello and logs in.
+// online expands the shorthand for a connection on which the client sends Hello and logs in.
 func (c *compiler) online(s *Step) error {
 	login := &wirepb.LoginReply{}
 	if err := protojson.Unmarshal(s.Online, login); err != nil {
@@ -154,7 +154,7 @@ func (c *compiler) online(s *Step) error {
 		&last)
 }
 
-// seated is short for sitting down at a table.
+// seated expands the shorthand for attaching to a table.
 func (c *compiler) seated(s *Step) error {
 	const label = "its attach"
 	last := *s
@@ -176,7 +176,7 @@ func (c *compiler) all(steps ...*Step) error {
 	return nil
 }
 
-// received reads what a gateway sends.
+// received parses a message that the gateway sends.
 func (c *compiler) received(e Envelope) ([]message, error) {
 	switch {
 	case e.Call != nil:
@@ -252,7 +252,7 @@ func push(e Envelope, number uint64) (message, error) {
 	}}}}, err
 }
 
-// sent reads what a client has to send.
+// sent parses a message that the client must send.
 func (c *compiler) sent(e Envelope) (message, error) {
 	if e.Reply != nil || e.Push != nil {
 		return message{}, errors.New("a client sends neither replies nor pushes")
@@ -274,7 +274,7 @@ func (c *compiler) sent(e Envelope) (message, error) {
 	}}}}, err
 }
 
-// plainBody reads a message that is neither a call nor a reply nor a push.
+// plainBody parses a message that is not a call, a reply or a push.
 func plainBody(e Envelope) (message, error) {
 	if err := single(e); err != nil {
 		return message{}, err
@@ -287,7 +287,7 @@ func plainBody(e Envelope) (message, error) {
 	return message{Envelope: m}, protojson.Unmarshal(raw, m)
 }
 
-// single refuses an envelope with two bodies, or none.
+// single checks that an envelope has exactly one body.
 func single(e Envelope) error {
 	n := 0
 	for _, is := range []bool{
@@ -303,7 +303,7 @@ func single(e Envelope) error {
 	return nil
 }
 
-// contents is the encoding of a payload that is written as ProtoJSON.
+// contents converts a payload from ProtoJSON to its binary encoding.
 func contents(message string, text json.RawMessage) ([]byte, error) {
 	if len(text) == 0 {
 		text = json.RawMessage(`{}`)
@@ -326,7 +326,7 @@ func codeOf(name string) (wirepb.Code, error) {
 	return wirepb.Code(code), nil
 }
 
-// op checks what a user does and reads the request that goes with it, if any.
+// op validates a user's action, and parses its request, if it has one.
 func (c *compiler) op(o *Op) (request proto.Message, err error) {
 	n, table, answered := 0, false, true
 	read := func(text json.RawMessage, m proto.Message) {

@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// Encode encodes a message in the one way that the vectors have: fields in the order of their numbers,
-// what is zero or empty left out, numbers in as few bytes as possible, lists of numbers packed. Go's own
-// encoder does the same but for the order of some fields.
+// Encode encodes a message in the canonical form of the vectors: fields in order of number, zero and empty
+// values omitted, varints as short as possible, and lists of numbers packed. Go's own encoder differs only in
+// the order of some fields.
 func Encode(m proto.Message) ([]byte, error) {
 	raw, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	if err != nil {

@@ -1,14 +1,13 @@
-// Package vectors reads the protocol's test vectors, which lie beside it as JSON, so that the tests of
-// this repository and those of a client in another language read the same files. README.md beside it
-// says what each member means.
+// Package vectors reads the protocol's test vectors. They are JSON files in this directory, so that this
+// repository's tests and clients in other languages use the same files. README.md in this directory describes
+// each member.
 //
 //	frames, err := vectors.ReadFrames("vectors/frames.json")
 //	scripts, err := vectors.ReadScripts("../../wire/vectors/client")
 //	for _, s := range scripts { s.Play(t, client) }
 //
-// A member that the format does not know is an error, so that no misspelt one passes. The package knows
-// nothing of any client. Tests and deploy/protocol, which writes all but the scripts, may
-// import it.
+// An unknown member is an error, so that misspellings are caught. The package depends on no particular
+// client. Only tests and deploy/protocol, which generates all vectors except the scripts, may import it.
 package vectors
 
 import (
@@ -28,23 +27,23 @@ import (
 
 // Frames is frames.json.
 type Frames struct {
-	MaxFrame   int          `json:"max_frame"` // bytes of a body
+	MaxFrame   int          `json:"max_frame"` // maximum bytes of a frame's body
 	Frames     []Frame      `json:"frames"`
 	Reads      []Read       `json:"reads"`
 	Refused    []Refused    `json:"refused"`
 	Unfinished []Unfinished `json:"unfinished"`
 }
 
-// Frame is one whole frame and what it says.
+// Frame is one complete frame and its decoded content.
 type Frame struct {
 	Name       string          `json:"name"`
 	Hex        Hex             `json:"hex"`
 	Envelope   json.RawMessage `json:"envelope"`              // ProtoJSON
-	Holds      []Held          `json:"holds,omitempty"`       // what its opaque bytes are
-	DecodeOnly bool            `json:"decode_only,omitempty"` // nobody would encode it in this way
+	Holds      []Held          `json:"holds,omitempty"`       // the decoded content of its bytes fields
+	DecodeOnly bool            `json:"decode_only,omitempty"` // valid, but no encoder would produce these bytes
 }
 
-// Held is a message that is the contents of a field of bytes.
+// Held is a message that is encoded in a bytes field.
 type Held struct {
 	Field   string          `json:"field"`   // path of names, such as "call.payload"
 	Message string          `json:"message"` // full name of its type
@@ -52,27 +51,27 @@ type Held struct {
 	Holds   []Held          `json:"holds,omitempty"`
 }
 
-// Read is a stream in the pieces in which it arrives.
+// Read is a byte stream, split into the reads in which it arrives.
 type Read struct {
 	Name      string            `json:"name"`
 	Reads     []Hex             `json:"reads"`
 	Envelopes []json.RawMessage `json:"envelopes"` // ProtoJSON, in order
 }
 
-// Refused is what ends a connection.
+// Refused is input that must close the connection.
 type Refused struct {
 	Name string `json:"name"`
 	Hex  Hex    `json:"hex"`
 	Code string `json:"code"` // of the Bye
 }
 
-// Unfinished is the beginning of a frame: neither a message nor an error until more comes.
+// Unfinished is the beginning of a frame, which is neither a message nor an error until more input arrives.
 type Unfinished struct {
 	Name string `json:"name"`
 	Hex  Hex    `json:"hex"`
 }
 
-// Messages is messages.json: every message of the protocol, filled in by rote.
+// Messages is messages.json: every message of the protocol, filled with generated sample values.
 type Messages struct {
 	Messages []Message `json:"messages"`
 }
@@ -90,7 +89,7 @@ type Fair struct {
 	Hands []FairHand `json:"hands"`
 }
 
-// FairHand is a deal of mahjong with all that it follows from.
+// FairHand is a mahjong deal with all the inputs that determine it.
 type FairHand struct {
 	Table      uint64 `json:"table,string"`
 	Hand       uint32 `json:"hand"`
@@ -102,7 +101,7 @@ type FairHand struct {
 	Direction  int    `json:"direction"`
 }
 
-// Hex is bytes that are written as two digits each.
+// Hex is a byte slice that is written in hexadecimal.
 type Hex []byte
 
 func (h Hex) MarshalText() ([]byte, error) { return hex.AppendEncode(nil, h), nil }
@@ -133,7 +132,7 @@ func readFile[T any](path string) (*T, error) {
 	return into, nil
 }
 
-// strict reads one JSON value and refuses what into does not have, and a member that comes twice.
+// strict decodes exactly one JSON value, and refuses unknown and duplicate members.
 func strict(raw []byte, into any) error {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.DisallowUnknownFields()
@@ -146,7 +145,7 @@ func strict(raw []byte, into any) error {
 	return unique(json.NewDecoder(bytes.NewReader(raw)))
 }
 
-// unique refuses an object with two members of one name, of which the decoder would drop one.
+// unique refuses an object with a duplicate member name, where the decoder would silently drop one value.
 func unique(d *json.Decoder) error {
 	token, err := d.Token()
 	if err != nil {

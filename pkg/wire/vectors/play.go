@@ -12,22 +12,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Client is a client that is played with. Its user reads events as they come, until he is told not to.
+// Client is the client under test. Its user reads events as they arrive, unless Op.Read has turned that off.
 type Client interface {
-	// Connect opens the connection that the client has asked for, if it has one already beside that. The error says that it does not ask
-	// for one, or that it did so sooner than after had passed since it lost the one before.
+	// Connect opens the connection that the client has asked for, in addition to any that it has. It fails if the client has not asked
+	// for one, or asked less than after since it lost the previous one.
 	Connect(after time.Duration) error
-	// Receive lets a message of the gateway arrive, on the newest connection or, if old, on the one before.
+	// Receive delivers a message from the gateway on the newest connection or, if old is set, on the previous one.
 	Receive(e *wirepb.Envelope, old bool)
-	// Lose breaks one of the same.
+	// Lose breaks the newest connection or, if old is set, the previous one.
 	Lose(old bool)
-	// Do lets the user do something. request is what Op says as JSON; nil if it says nothing.
+	// Do performs a user's action. request is the Op's parsed request; nil if it has none.
 	Do(o *Op, request proto.Message)
 	// Pass lets time pass.
 	Pass(time.Duration)
-	// Did is what has happened since it was called last.
+	// Did returns what the client has done since the previous call of Did.
 	Did() Did
-	// Now is what the client knows.
+	// Now returns the client's current state.
 	Now() Now
 }
 
@@ -38,7 +38,7 @@ type Did struct {
 	Events []Event
 }
 
-// Now is a State without gaps.
+// Now is a State with all fields set.
 type Now struct {
 	Online        bool
 	Table, Ticket uint64
@@ -46,10 +46,10 @@ type Now struct {
 	Seat          uint64
 	Watching      bool
 	Attached      bool
-	Clock         int64 // the gateway's, in ms of Unix time; 0 = not known
+	Clock         int64 // the estimate of the gateway's clock, Unix time in ms; 0 = unknown
 }
 
-// Play plays the script with a client that knows what s.Start says.
+// Play runs the script against a client that was set up with s.Start.
 func (s *Script) Play(t testing.TB, c Client) {
 	t.Helper()
 	steps, err := compile(s)
@@ -70,7 +70,7 @@ type player struct {
 	client Client
 	at     int
 	ids    map[string]uint64 // ids of calls by their names in the script
-	ping   uint64            // nonce of the newest one that it has sent
+	ping   uint64            // nonce of the client's newest Ping
 
 	device, attempt uint64 // of the last resume
 }
@@ -118,7 +118,7 @@ func (p *player) step(s step) {
 	}
 }
 
-// sent compares what was sent with what should be. Its order does not count, nor do Pings.
+// sent compares the sent messages with the expected ones, ignoring their order and Pings.
 func (p *player) sent(s step, sent []*wirepb.Envelope) {
 	p.t.Helper()
 	pings := 0
@@ -149,7 +149,7 @@ func (p *player) sent(s step, sent []*wirepb.Envelope) {
 	}
 }
 
-// same reports whether a sent message is the one that is wanted, in all that no client is free to choose.
+// same reports whether a sent message equals the expected one, apart from the fields that a client may choose freely.
 func (p *player) same(got, want *wirepb.Envelope) bool {
 	got = proto.CloneOf(got)
 	if h := got.GetHello(); h != nil && want.GetHello() != nil {
@@ -171,7 +171,7 @@ func (p *player) same(got, want *wirepb.Envelope) bool {
 	return sameContents(call.Method, call.Payload, wanted.Payload)
 }
 
-// sameResume compares the tokens of two resumes, and demands that the client counts its attempts.
+// sameResume compares the tokens of two resumes, and checks that the client numbers its attempts.
 func (p *player) sameResume(got, want []byte) bool {
 	a, b := &wirepb.ResumeRequest{}, &wirepb.ResumeRequest{}
 	if proto.Unmarshal(got, a) != nil || proto.Unmarshal(want, b) != nil || a.Token != b.Token {

@@ -8,30 +8,30 @@ import (
 	"slices"
 )
 
-// Script is what happens to a client, step by step, and what it has to do.
+// Script is a conformance test: a sequence of inputs to a client, with the reactions that it must show.
 type Script struct {
 	Name  string   `json:"name"`
-	Rules []string `json:"rules"`           // of ../protocol/client-rules.md
-	Needs []string `json:"needs,omitempty"` // what only some clients have, see Needs
+	Rules []string `json:"rules"`           // the rules in ../protocol/client-rules.md that it tests
+	Needs []string `json:"needs,omitempty"` // optional client features that it requires; see Needs
 	Start Start    `json:"start"`
 	Steps []Step   `json:"steps"`
 
 	file string
 }
 
-// Needs lists what a Script may need of a client beyond its decisions: a clock of its own for heartbeats, a
-// bound of events that it keeps for its user, a second connection beside the first, switching between tables, or open tables.
+// Needs lists the optional client features that a Script may require: a heartbeat timer, a limit on buffered events, a second
+// connection alongside the first, switching between tables, and open tables.
 func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switches", "open"} }
 
 // Start is what a client knows before its first connection.
 type Start struct {
 	Name  string `json:"name,omitempty"`  // of a new guest
 	Token string `json:"token,omitempty"` // of a session to resume
-	Keeps int    `json:"keeps,omitempty"` // events that it keeps for its user; 0 = many
+	Keeps int    `json:"keeps,omitempty"` // maximum events that it buffers for its user; 0 = many
 }
 
-// Step is one input, which is exactly one of the first members, the time that passes then, and all that the
-// client does until it has passed.
+// Step is one input (exactly one of the fields from Connect to Seated), the time that passes after it, and
+// everything that the client must do until then.
 type Step struct {
 	About string `json:"about,omitempty"`
 
@@ -40,10 +40,10 @@ type Step struct {
 	Lose    *Nothing        `json:"lose,omitempty"`
 	User    *Op             `json:"user,omitempty"`
 	Wait    *Nothing        `json:"wait,omitempty"`
-	Online  json.RawMessage `json:"online,omitempty"` // short for three steps, see README.md
-	Seated  *Seated         `json:"seated,omitempty"` // short for two steps
+	Online  json.RawMessage `json:"online,omitempty"` // shorthand for three steps; see README.md
+	Seated  *Seated         `json:"seated,omitempty"` // shorthand for two steps
 
-	Old    bool `json:"old,omitempty"` // Receive and Lose mean the connection before the newest
+	Old    bool `json:"old,omitempty"` // Receive and Lose apply to the previous connection
 	PassMS int  `json:"pass_ms,omitempty"`
 
 	Sends  []Envelope `json:"sends,omitempty"`
@@ -58,7 +58,7 @@ type Nothing struct{}
 
 // Connect opens a connection, because the client has asked for one.
 type Connect struct {
-	NotBeforeMS int `json:"not_before_ms,omitempty"` // since it lost the one before
+	NotBeforeMS int `json:"not_before_ms,omitempty"` // minimum time since the client lost the previous one
 }
 
 // Seated is a seat at a table whose attach is answered with Reply.
@@ -67,7 +67,7 @@ type Seated struct {
 	Reply json.RawMessage `json:"reply"`
 }
 
-// Envelope is a message on the connection: a Call, Reply or Push, whose payload is written out, or any
+// Envelope is a message on the connection: a Call, Reply or Push with its payload in ProtoJSON, or any
 // other body.
 type Envelope struct {
 	Call  *Call  `json:"call,omitempty"`
@@ -83,7 +83,7 @@ type Envelope struct {
 }
 
 type Call struct {
-	As      string          `json:"as"` // what later replies call it
+	As      string          `json:"as"` // the label by which replies refer to it
 	Method  string          `json:"method"`
 	Table   uint64          `json:"table,omitempty"`
 	Payload json.RawMessage `json:"payload,omitempty"` // of the method's request; absent = empty
@@ -103,9 +103,9 @@ type Push struct {
 	Payload json.RawMessage `json:"payload,omitempty"`
 }
 
-// Op is something that the user does: exactly one member beside As and Table.
+// Op is a user's action. Exactly one field other than As and Table is set.
 type Op struct {
-	As    string `json:"as,omitempty"`    // what the answer is told under
+	As    string `json:"as,omitempty"`    // the label under which the client reports the answer
 	Table uint64 `json:"table,omitempty"` // of Sit, Move, Leave and Detach
 
 	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without number
@@ -115,26 +115,26 @@ type Op struct {
 	Leave  *Nothing        `json:"leave,omitempty"`
 	Detach *Nothing        `json:"detach,omitempty"`
 	Call   *Asked          `json:"call,omitempty"`
-	GiveUp string          `json:"give_up,omitempty"` // As of what is not waited for any longer
-	Read   *bool           `json:"read,omitempty"`    // whether events are taken as they come, as at first
+	GiveUp string          `json:"give_up,omitempty"` // the As of an action that the user stops waiting for
+	Read   *bool           `json:"read,omitempty"`    // whether the user reads events as they arrive; initially true
 }
 
-// Asked is a call that the client knows nothing special about.
+// Asked is a generic call, for which the client has no special handling.
 type Asked struct {
 	Method  string          `json:"method"`
 	Payload json.RawMessage `json:"payload,omitempty"`
-	Repeat  bool            `json:"repeat,omitempty"` // until the answer is definite
+	Repeat  bool            `json:"repeat,omitempty"` // resend it until the answer is definite
 }
 
-// Told is what a client tells its user: exactly one of Answer, Over, Offline and Ended.
+// Told is something that a client reports to its user. Exactly one of Answer, Over, Offline and Ended is set.
 type Told struct {
 	Answer string `json:"answer,omitempty"` // Op.As
-	Number uint64 `json:"number,omitempty"` // under which a move was sent
+	Number uint64 `json:"number,omitempty"` // the number under which a move was sent
 	Ticket uint64 `json:"ticket,omitempty"` // of a join
 
-	Over    uint64 `json:"over,omitempty"`    // a table whose events end
-	Offline bool   `json:"offline,omitempty"` // a connection that was logged in is lost
-	Ended   bool   `json:"ended,omitempty"`   // the session, for good
+	Over    uint64 `json:"over,omitempty"`    // a table whose event stream has ended
+	Offline bool   `json:"offline,omitempty"` // a logged-in connection was lost
+	Ended   bool   `json:"ended,omitempty"`   // the session has ended permanently
 
 	Code string `json:"code,omitempty"` // of Answer, Over and Ended; absent = OK
 }
@@ -145,16 +145,16 @@ type Event struct {
 	Snapshot bool
 }
 
-// State is what the client knows now. What is absent is not compared.
+// State is the client's expected state. Absent fields are not compared.
 type State struct {
 	Online   *bool   `json:"online,omitempty"`   // logged in on a connection
-	Table    *uint64 `json:"table,omitempty"`    // that the player is bound to; 0 = none
-	Ticket   *uint64 `json:"ticket,omitempty"`   // held; 0 = none
-	Unqueued *bool   `json:"unqueued,omitempty"` // the ticket is gone without a table, and the user must know
-	Seat     *uint64 `json:"seat,omitempty"`     // at the table that he sits at
+	Table    *uint64 `json:"table,omitempty"`    // the table that the player is bound to; 0 = none
+	Ticket   *uint64 `json:"ticket,omitempty"`   // the player's ticket; 0 = none
+	Unqueued *bool   `json:"unqueued,omitempty"` // the ticket has ended without a table, which the user must be told
+	Seat     *uint64 `json:"seat,omitempty"`     // the player's seat at the current table
 	Watching *bool   `json:"watching,omitempty"` // at an open table, without a seat in this hand
-	Attached *bool   `json:"attached,omitempty"` // to that, on this connection
-	ClockMS  *int64  `json:"clock_ms,omitempty"` // what the gateway's clock says, Unix time; 0 = not known
+	Attached *bool   `json:"attached,omitempty"` // attached to that table, on this connection
+	ClockMS  *int64  `json:"clock_ms,omitempty"` // the estimate of the gateway's clock, Unix time; 0 = unknown
 }
 
 func (e *Event) UnmarshalJSON(raw []byte) error {
@@ -181,8 +181,8 @@ func (e Event) String() string {
 	return fmt.Sprint(e.Number)
 }
 
-// ReadScripts reads all scripts of a folder, by file and in their order. Whatever a client could not
-// play is an error: an unknown member, code, method or label, a message that is not as the definition says.
+// ReadScripts reads all scripts in a directory, in order of file and position. It refuses a script that no client could
+// run: one with an unknown member, code, method or label, or with a message that does not match the protocol.
 func ReadScripts(dir string) ([]Script, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.json"))
 	if err != nil {
@@ -212,7 +212,7 @@ func ReadScripts(dir string) ([]Script, error) {
 	return all, nil
 }
 
-// File is the name of the file that has the script.
+// File returns the name of the file that contains the script.
 func (s *Script) File() string { return s.file }
 
 func parseScripts(raw []byte) ([]Script, error) {

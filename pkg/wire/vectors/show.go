@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// requestOf reads the payload of a call; nil if it is none.
+// requestOf decodes the payload of a call. It returns nil if the method is unknown or the payload is invalid.
 func requestOf(method string, payload []byte) proto.Message {
 	m, known := wire.NewMethods().Lookup(method)
 	if !known {
@@ -28,7 +28,7 @@ func sameContents(method string, a, b []byte) bool {
 	return x != nil && y != nil && proto.Equal(x, y)
 }
 
-// show is a message in words, with what its payload says.
+// show formats a message for a failure report, with a call's payload decoded.
 func show(e *wirepb.Envelope) string {
 	c := e.GetCall()
 	if c == nil {

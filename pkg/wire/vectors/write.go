@@ -7,8 +7,8 @@ import (
 	"os"
 )
 
-// Write writes a Frames or Messages as the files are kept: each vector's members on lines of their own,
-// so that a difference shows what has changed.
+// Write writes a Frames or Messages in the layout of the committed files: one line per member of each
+// vector, so that a diff shows what has changed.
 func Write(path string, v any) error {
 	raw, err := compact(v)
 	if err != nil {
@@ -100,5 +100,5 @@ func compact(v any) ([]byte, error) {
 	return bytes.TrimSpace(out.Bytes()), err
 }
 
-// Compact removes the spaces between the parts of a JSON text.
+// Compact removes insignificant whitespace from a JSON text.
 func Compact(raw json.RawMessage) (json.RawMessage, error) { return compact(raw) }

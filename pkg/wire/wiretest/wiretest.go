@@ -1,4 +1,4 @@
-// Package wiretest has what tests of those who answer calls have in common.
+// Package wiretest checks call handlers against their declarations in methods.proto.
 //
 //	s.Handle("gw", req, func(r *linkpb.Response) { wiretest.Answered(t, req.Method, r.Code) })
 //
@@ -19,9 +19,9 @@ import (
 
 var methods = sync.OnceValue(wire.NewMethods)
 
-// Answered fails the test if the protocol's definition does not list code among the answers to method:
-// the (terms) in methods.proto, the (where) of the code. A node may also answer what its gateway keeps
-// from the client, and SESSION_FORGOTTEN, which that turns into a Bye. Calls between nodes are not looked at.
+// Answered fails the test if the protocol does not list code as a reply to method, either in the method's (terms)
+// or in the code's (where). It also allows the codes that a gateway never forwards, and SESSION_FORGOTTEN, which
+// the gateway turns into a Bye. Calls between nodes are not checked.
 func Answered(t testing.TB, method string, code wirepb.Code) {
 	t.Helper()
 	if code == wirepb.Code_OK {
@@ -35,8 +35,8 @@ func Answered(t testing.TB, method string, code wirepb.Code) {
 	t.Errorf("%s is answered %v, which methods.proto does not list", method, code)
 }
 
-// Bounded fails the test if the limits of a method, which are words, do not name these bounds. Whoever
-// has a bound in its code tests it with this, so that the words stay true.
+// Bounded fails the test if the text of a method's limits does not contain these numbers. A package that enforces
+// a limit calls it in a test, so that the documented limit stays true.
 func Bounded(t testing.TB, method string, bounds ...int64) {
 	t.Helper()
 	m, known := methods().Lookup(method)

@@ -19,7 +19,7 @@ import (
 
 // Run plays many seeded hands at the smallest, a middle and the largest table, and checks that the game is
 // deterministic, survives snapshots, accepts its legal moves and ends. It tries every ending, and at an open table
-// arrivals and departures. Warnings go to standard error. It cannot know what a view must hide.
+// arrivals and departures. Warnings go to standard error. It cannot check that a view hides what it must.
 //
 // Moves come from Game.Moves or Game.Bot. A game with neither needs examples: values of its move type that are legal
 // whenever a seat is active. An example of the type Data supplies setup data instead.
