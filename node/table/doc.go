@@ -10,7 +10,7 @@
 // concurrent use.
 //
 // A table has four parts: its terms and its round (round.go), supervision (supervision.go) and, in a correspondence match,
-// saving (saving.go). Every hand ends through package ending (ending.go).
+// saving (saving.go). A hand ends through package ending (ending.go), unless a void discards it.
 // The round includes what it remembers (carry.go), its offers (offers.go) and, at an open table, the
 // roster (roster.go). node/internal/policy says how it treats time and absence, and internal/clock computes the deadlines.
 //

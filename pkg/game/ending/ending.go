@@ -1,8 +1,9 @@
-// Package ending is the one step through which every hand ends, at a table, in the playground and in tests:
+// Package ending is the one step through which a hand ends, at a table, in the playground and in tests:
 //
 //	outcome, err := round.End(hand, ending.Cause{Reason: game.ByDraw})
 //
-// It asks the rules what they can answer, and supplies the rest. The package is pure.
+// It asks the rules what they can answer, and supplies the rest. A table that is voided discards its open hand without this step.
+// The package is pure.
 package ending
 
 import (
