@@ -64,7 +64,7 @@ func (s *session) recordErrorLocked(err error) {
 	s.recordEndLocked(cause, now)
 }
 
-// received adds n bytes that have been read into the input's room.
+// received records that n bytes have been read into the input buffer.
 func (s *session) received(n int) {
 	s.in.read(n)
 	s.record.Received(n)

@@ -50,7 +50,7 @@ func (s *session) admit(m *wire.Method, req *linkpb.Request, now time.Time) (ref
 	return nil
 }
 
-// exceedsLocked counts a call against a rate limit. If the call exceeds the limit, it says what there are too many of.
+// exceedsLocked counts a call against a rate limit. If the call exceeds it, the result names the kind of call for the error text.
 func (s *session) exceedsLocked(rate wirepb.Handling_Rate, now time.Time) (what string) {
 	switch {
 	case rate == wirepb.Handling_LOGINS && !s.from.Login(), rate == wirepb.Handling_RESUMES && !s.from.Resume():

@@ -6,23 +6,22 @@ import (
 	"teahouse/pkg/game"
 )
 
-// readBindingEvery is how often the coordinator is asked for news of a client's ticket: pushes are hints and
-// may get lost; the binding is authoritative. It also tells that the client is here.
+// readBindingEvery is how often the coordinator is polled about a client's ticket. Pushes are only hints and may be lost;
+// the coordinator's binding is authoritative. The poll also reports that the client is still connected.
 const readBindingEvery = 2 * time.Second
 
-// binding is what the client knows about its ticket and table. It makes sure that the client hears
-// of a match exactly once, whichever way the news arrives. It is pure; the zero value knows of
-// neither.
+// binding tracks what the client knows about its ticket and table, so that it is notified of a match exactly once, whether
+// the match arrives by push or by poll. It does no I/O. The zero value has no ticket and no table.
 type binding struct {
 	ticket uint64       // held by the client, or 0
-	newest uint64       // the highest ticket seen; tickets count up
-	told   game.TableID // the last table the client was told of
+	newest uint64       // the highest ticket seen; ticket numbers only rise
+	told   game.TableID // the last table announced to the client
 	asking bool         // a read is in flight
-	news   bool         // the client has logged in with the ticket and does not know how far it has come
+	news   bool         // the client logged in with the ticket and has not received its Progress yet
 	next   time.Time    // when to read again
 }
 
-// holds records that the client holds the ticket (0 = none) and knows of the table (0 = none).
+// holds records the client's ticket and the table that it knows of. Either may be 0 for none.
 func (b *binding) holds(ticket uint64, table game.TableID, now time.Time) {
 	b.ticket = ticket
 	b.sees(ticket)
@@ -39,15 +38,15 @@ func (b *binding) sees(ticket uint64) {
 	}
 }
 
-// moved records the ticket with which an open table has released the player, unless its Matched was faster; 0 = there is none.
+// moved records the ticket with which an open table has released the player (0 = none), unless its Matched arrived first.
 func (b *binding) moved(ticket uint64, now time.Time) {
 	if ticket > b.newest {
 		b.holds(ticket, 0, now)
 	}
 }
 
-// due reports whether to tell now that the client is here, or to read the binding, and records that it is being done. other says that it
-// is to be told without a ticket, too.
+// due reports whether it is time to report the client's presence or read its binding, and if so marks that as in flight.
+// With other, presence is reported even if the client has no ticket.
 func (b *binding) due(now time.Time, other bool) bool {
 	if b.ticket == 0 && !other || b.asking || now.Before(b.next) {
 		return false
@@ -63,9 +62,9 @@ func (b *binding) soon() { b.next = time.Time{} }
 // waits reports whether the client holds this ticket.
 func (b *binding) waits(ticket uint64) bool { return ticket != 0 && ticket == b.ticket }
 
-// read takes in the binding that a read returned; asked is the ticket that the client held when it
-// was sent. News means that the client must be told that its ticket has become the table or, if
-// table is 0, that the ticket is gone: its round is already over and the hint was lost.
+// read applies the result of a binding read; asked is the ticket that the client held when the read was sent. It returns
+// true if the client must be notified: of its table or, if table is 0, that the ticket is gone (its round is already over
+// and the hint was lost).
 func (b *binding) read(asked, ticket uint64, table game.TableID) (news bool) {
 	if asked == 0 || asked != b.ticket {
 		return false // the client has joined or cancelled since
@@ -77,8 +76,8 @@ func (b *binding) read(asked, ticket uint64, table game.TableID) (news bool) {
 	return b.matched(asked, table)
 }
 
-// matched takes in a match. It reports false if the client already knows, or if the hint is about
-// an older ticket than the client's: it was held up in a node that was paused.
+// matched records a match. It returns false if the client already knows the table, or if the hint is for an older ticket,
+// which happens when a paused node delivers it late.
 func (b *binding) matched(ticket uint64, table game.TableID) (news bool) {
 	if ticket < b.newest {
 		return false

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// blocking drives a session by what every system has: a goroutine waits for input, without a buffer if the connection has a
-// descriptor of its own, and another one writes for as long as there is output.
+// blocking drives a session with goroutines, which works on every platform. One waits for input, without holding a buffer
+// if the connection has its own file descriptor. Another runs only while there is output to write.
 type blocking struct {
 	s       *session
 	conn    net.Conn
@@ -29,9 +29,9 @@ func newBlocking(s *session, conn net.Conn, start func(func())) *blocking {
 	return b
 }
 
-// serve returns when the connection is closed and nothing of the session runs any more.
+// serve returns once the connection is closed and the session's writer goroutines have finished.
 func (s *session) serve(conn net.Conn) {
-	var writers sync.WaitGroup // Add under the session's lock, and not once it has left
+	var writers sync.WaitGroup // Add is called under the session's lock, and never after Hub.leave
 	b := newBlocking(s, conn, writers.Go)
 	s.line = b
 	s.hub.admit(s)
@@ -72,8 +72,7 @@ func (b *blocking) fill() error {
 	return nil
 }
 
-// fillBlind is fill for a connection of which nobody can tell whether there is input. It waits for the first byte without a
-// buffer.
+// fillBlind is fill for a connection that cannot be polled for input. It waits for the first byte without holding a buffer.
 func (b *blocking) fillBlind() error {
 	s := b.s
 	if s.in != nil && s.in.partial() {
@@ -85,7 +84,7 @@ func (b *blocking) fillBlind() error {
 		n, err := b.conn.Read(room)
 		s.received(n)
 		if n > 0 {
-			return nil // an error comes again
+			return nil // the next read returns any error again
 		}
 		return err
 	}

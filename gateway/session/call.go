@@ -30,7 +30,7 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 	method, known := s.hub.methods.Lookup(c.Method)
 	name := game.TableID(c.Table)
 	var from uint64
-	var refusal *linkpb.Response // nil = the call goes on
+	var refusal *linkpb.Response // nil = not refused
 	switch {
 	case !known:
 		refusal = refuse(wirepb.Code_UNKNOWN_METHOD, "no such method")
@@ -116,7 +116,7 @@ func (s *session) replyLocked(id uint64, r *linkpb.Response, now time.Time) {
 	})
 }
 
-// answered learns from the answer to the client's call and forwards it.
+// answered updates the session from the answer to a client's call, and forwards the answer.
 func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	now := s.hub.cfg.Now()
 	method, _ := s.hub.methods.Lookup(c.Method)
@@ -133,7 +133,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	s.mu.Lock()
 	s.calls--
 	gone, before := s.out.closing, s.stream.table
-	if s.stream.waiting { // its table's next leader ends the attachment, unless this session confirms it
+	if s.stream.waiting { // no need to detach: the table's next leader drops the attachment unless this session confirms it
 		before = 0
 	}
 	s.learnLocked(c, method.Response, from, r, now)
@@ -172,13 +172,13 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 		older.bye(wirepb.Code_SUPERSEDED, superseded)
 	}
 	if gone && c.Method == wirepb.MethodTableAttach && attaches(r.Code) {
-		s.tellGone(game.TableID(c.Table)) // the table learned of this session too late
+		s.tellGone(game.TableID(c.Table)) // the session closed while the attach was in flight
 	}
 	s.tellDetached(abandoned)
 	s.reattach()
 }
 
-// askReaderLocked asks for a proof that the client reads its answers, now and then.
+// askReaderLocked counts a reply, and periodically sends a Ping to check that the client reads its replies (see reading).
 func (s *session) askReaderLocked(now time.Time) {
 	if !s.reading.answered() {
 		return
@@ -188,7 +188,7 @@ func (s *session) askReaderLocked(now time.Time) {
 	s.pingLocked(nonce, now)
 }
 
-// roomReply is the reply of every method that says how the player's room stands.
+// roomReply is the reply type of every method that returns the state of the player's room.
 var roomReply = (&wirepb.RoomReply{}).ProtoReflect().Descriptor()
 
 // learnLocked updates the session from an answer, whose payload has the type reply.
@@ -242,14 +242,13 @@ func (s *session) learnLocked(c *wirepb.Call, reply protoreflect.MessageDescript
 		case wirepb.Code_OK:
 			s.binding.holds(0, 0, now)
 		case wirepb.Code_AT_TABLE:
-			// The shard may still refuse that table; then the ticket goes back into the queue for
-			// another one.
+			// Keep the ticket: the shard may still refuse that table, and then the ticket returns to the queue.
 			s.binding.holds(s.binding.ticket, game.TableID(m.Table), now)
 		}
 	}
 }
 
-// wait tells the client that nobody runs its table, if that is one of the group's.
+// wait notifies the client that its table has no leader, if the table belongs to the group.
 func (s *session) wait(group game.GroupID) {
 	now := s.hub.cfg.Now()
 	s.mu.Lock()
@@ -266,8 +265,8 @@ func (s *session) waitingLocked(table game.TableID, over bool, now time.Time) {
 	s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Waiting{Waiting: &wirepb.Waiting{Table: uint64(table), Over: over}}}, now)
 }
 
-// moves tells the client that its table passes to another node, and reports whether the table is one of the group's. With later, the
-// notice waits for the next write.
+// moves notifies the client that its table is moving to another node, and reports whether the table belongs to the group.
+// With later, the notice waits for the next write.
 func (s *session) moves(group game.GroupID, later bool, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -280,7 +279,7 @@ func (s *session) moves(group game.GroupID, later bool, now time.Time) bool {
 	return true
 }
 
-// reattach asks for the stream after the last forwarded event, if needed. For a congested client, a later sweep does.
+// reattach requests the events after the last forwarded one, if needed. A congested client is left to a later sweep.
 func (s *session) reattach() {
 	s.mu.Lock()
 	if s.state != open || s.out.closing || s.congestedLocked() {
@@ -327,8 +326,7 @@ func (s *session) reattached(table game.TableID, last uint64, r *linkpb.Response
 	} else if elsewhere && attaches(r.Code) {
 		s.tellDetached(table)
 	}
-	// The sweep retries what failed temporarily; what became necessary in the meantime starts at
-	// once.
+	// After a temporary failure the sweep retries. Otherwise start any reattach that became necessary in the meantime.
 	if !unsettled(r.Code) {
 		s.reattach()
 	}
@@ -390,7 +388,7 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 	}}, now)
 }
 
-// noteLocked sends a hint of the gateway's own.
+// noteLocked sends a notice that originates in the gateway.
 func (s *session) noteLocked(n *wirepb.Notice, now time.Time) {
 	payload, err := proto.Marshal(n)
 	if err != nil {

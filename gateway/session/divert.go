@@ -9,8 +9,9 @@ import (
 
 const tryAnother = "this gateway cannot reach the nodes: connect to another one"
 
-// Divert disconnects the clients that need one of these groups, which another gateway reaches: those at its tables, and for the
-// coordinator those at none. Until the next call, newcomers says whether new clients are refused too.
+// Divert disconnects the clients that need one of these groups, so that they reconnect to a gateway that can reach it.
+// A client needs the shard of its table, or the coordinator if it has no table. With newcomers, new clients are refused too,
+// until the next call.
 func (h *Hub) Divert(groups []game.GroupID, newcomers bool) {
 	h.diverting.Store(newcomers)
 	if len(groups) == 0 {

@@ -4,55 +4,64 @@
 //	go hub.Run(ctx)
 //	go hub.Serve(conn, from, session.Via{}) // for each accepted connection; calls from.Leave once it is closed
 //
-// A session starts with Hello and opens with a login. It checks what it can without a node (frames,
-// methods, tokens, bounds), stamps player and epoch on each call and passes it to the Upstream.
-// Whatever a client sends ends in a Reply with a code or in a Bye. How messages lie in the bytes is up to the wire.Framer
-// in Via: length-prefixed frames, or those of gateway/websocket.
+// A session starts with Hello and opens with a login. It checks what it can without a node (frames, methods, tokens,
+// limits), adds the player and epoch to each call, and passes the call to the Upstream. Every call ends in a Reply with
+// a code or in a Bye. The wire.Framer in Via decides the framing: length-prefixed, or WebSocket (gateway/websocket).
 //
-// From a table's stream it forwards exactly the next event (stream). It attaches again by itself on
-// a gap, and if the session has missed events when the table's group gets a leader (reattachAll); if the table refuses, the client gets a
-// Notice (Detached). While clients hold queue tickets it tells the coordinator every two seconds that they
-// are here, all in one call, and reads the bindings of which there is news, so that a lost hint loses no match; if the ticket is gone because its round is already over, the
-// client gets a Notice too (Unqueued; see binding). Progress is forwarded if it is of the client's ticket; who
-// has logged in with one is told by the first read. Two more are about its table: Waiting, when nobody
-// runs it for longer than a moment, with its counterpart once it is heard again, and Moving.
+// A session forwards a table's events in order, each once (see stream). It reattaches on its own after a gap, or if it
+// has missed events when the table's group gets a leader (see reattachAll). If the table refuses, the client gets the
+// notice Detached. Two more notices concern the table: Waiting, when it has had no leader for longer than a moment and
+// again when that is over, and Moving, when it moves to another node.
 //
-// A session follows one table: that of the client's latest successful attach, until table.detach. The previous table is told, and treats the
-// player as disconnected (see tellDetached). Correspondence matches use the same stream, and never the binding.
+// Every two seconds the gateway reports to the coordinator, in batches, which clients with a queue ticket are connected.
+// It then reads the bindings that have changed, so a lost push cannot lose a match (see binding). If the ticket is gone
+// because its round is already over, the client gets the notice Unqueued. Progress is forwarded only for the client's
+// own ticket. A client that logs in with a ticket gets its Progress from the first read.
 //
-// It measures the round trip to a client that sits at a table, by a Ping beside what is sent anyway, and
-// tells it with each attach and move to the table, which gives the seat that much more time (see lag).
-// Nobody else is told, and no log.
+// A session follows one table: that of the client's latest successful attach, until table.detach. The previous table is
+// notified and treats the player as disconnected (see tellDetached). Correspondence matches use the same stream, and never
+// the binding.
 //
-// # Who drives a session
+// For a client at a table, the session measures the round-trip time with Pings that accompany other output. It passes
+// the result to the table with each attach and move, and the table gives the seat that much extra time (see lag). A
+// client's lag is not sent anywhere else and is not logged.
 //
-// A session does no I/O of its own: whoever drives it reads into its input, has the frames handled, and writes the output that
-// it has. Three do so, and the same tests run on the first two:
+// # Drivers
 //
-//   - loops of gateway/engine (Config.Loops) for TCP, also with TLS, as a WebSocket or behind a proxy's header. An idle
-//     one has no goroutine, and no buffer but those of TLS;
-//   - goroutines for all others, and everywhere without Config.Loops: one that waits for input, without a buffer
-//     where the system allows it, and one that writes for as long as there is output;
-//   - a simulation, by Steps.
+// A session does no I/O itself. Its driver reads into the session's input, has the frames handled, and writes the pending
+// output. There are three drivers, and the same tests run on the first two:
 //
-// Buffers come from pools when there is something to read or to say. All that is pending for a client goes with one write, and a slow client
-// blocks nobody else. Heartbeats and deadlines are timestamps; a periodic sweep visits the sessions that are due (schedule).
+//   - The event loops of gateway/engine (Config.Loops) serve TCP, including TLS, WebSocket and the PROXY protocol. An idle
+//     connection has no goroutine, and no buffers except those of TLS.
+//   - Goroutines serve all other connections, and all connections if Config.Loops is nil. One waits for input, without
+//     a buffer where the platform allows it. Another runs while there is output to write.
+//   - A simulation drives the session through Steps.
 //
-// Nobody stops reading from a client because others are busy: what it may have open is bounded by MaxCalls, and by what it has
-// read (see reading). Who does not take what is said to him is sent away at MaxOutbound.
+// Buffers are taken from pools only while there is input or output. All pending output of a client goes out in one write,
+// and a slow client blocks no other. Heartbeats and deadlines are timestamps; a periodic sweep visits the sessions that
+// are due (see schedule).
 //
-// # Who goes on with a session
+// The gateway never stops reading from a client because of other clients' load. Instead, a client's calls are limited by
+// MaxCalls and by the number of replies that it has not read (see reading). A client whose pending output exceeds
+// MaxOutbound is disconnected.
 //
-// A session on a loop can be taken out of its Hub at any moment at which no call of its client's is open (Leavers), as an image
-// (imagepb), and goes on in another Hub, of the next process, where the image ends (Hub.Adopt). There is no other way in which a session
-// begins in the middle. The client gets the same bytes as if nothing had happened. The session keeps its id, so nodes can push to it under the gateway's name.
+// # Hot restart
 //
-// # Bounds
+// A session on an event loop can be removed from its Hub whenever its client has no call in flight (Leavers). Its state is
+// serialized as an image (imagepb), from which the next process's Hub continues (Hub.Adopt). This is the only way in which
+// a session starts mid-connection. The client receives the same bytes as it would without a restart. The session keeps
+// its id, so nodes can still push to it under the gateway's name.
 //
-// Who may connect is decided before (gateway/front); a Visitor is where the client comes from and what it shares
-// with others there. Limits.MaxCalls unanswered calls per client, and answers that it does not read (else BUSY),
-// Config.Calls, Attaches and Hints (else TOO_OFTEN), Config.Frames (else Bye TOO_OFTEN), Limits.MaxFrame bytes per frame (else Bye FRAME_TOO_LONG; an answer that is longer
-// becomes INTERNAL), MaxOutbound pending bytes (else Bye TOO_SLOW). Each is counted in Stats.
+// # Limits
+//
+// gateway/front decides earlier which connections to accept. A Visitor holds the limits that a client shares with others
+// from the same address. This package limits each client as follows, and counts each case in Stats:
+//
+//   - Limits.MaxCalls calls in flight, and the number of unread replies: BUSY.
+//   - Config.Calls, Attaches and Hints: TOO_OFTEN.
+//   - Config.Frames: Bye TOO_OFTEN.
+//   - Limits.MaxFrame bytes per frame: Bye FRAME_TOO_LONG. A longer reply is replaced by INTERNAL.
+//   - MaxOutbound pending bytes: Bye TOO_SLOW.
 //
 // The package does not listen and knows nothing of links. Only package gateway/edge may import it.
 package session

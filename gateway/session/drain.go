@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Warn tells all clients, and those that still come, that they will be sent away in a while. They are served until Drain.
+// Warn sends GoingAway to all current and future clients, announcing a disconnect after in. They are served until Drain.
 func (h *Hub) Warn(in time.Duration) {
 	h.mu.Lock()
 	h.leaving = h.cfg.Now().Add(in)
@@ -17,7 +17,7 @@ func (h *Hub) Warn(in time.Duration) {
 	}
 }
 
-// leavesAt is when everybody will be sent away; zero = that is not planned.
+// leavesAt returns the disconnect time that Warn has announced, or the zero time.
 func (h *Hub) leavesAt() time.Time {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
@@ -48,7 +48,7 @@ func (h *Hub) Drain(ctx context.Context) {
 	}
 }
 
-// signalEmptyLocked ends the wait of Drain, if nobody is left.
+// signalEmptyLocked wakes Drain if no session is left.
 func (h *Hub) signalEmptyLocked() {
 	if !h.draining || len(h.sessions) > 0 {
 		return

@@ -20,19 +20,19 @@ const (
 	// loggedOut is the detail of Bye LOGGED_OUT.
 	loggedOut = "this login was revoked: log in again"
 
-	// askRevokedEvery is how often the coordinator is asked which logins have been ended. A call that finds no leader
-	// waits for the next one, so the news comes with the first answer after an outage.
+	// askRevokedEvery is how often the coordinator is polled for revoked logins. A poll that finds no leader waits for the
+	// next leader, so revocations arrive with the first answer after an outage.
 	askRevokedEvery = 500 * time.Millisecond
 )
 
-// family is what is known of the session's token. It is pure; the session's lock guards it.
+// family holds the session's token family and renewal state. It does no I/O; the session's lock guards it.
 type family struct {
 	known  *linkpb.Family
 	asking bool
 	next   time.Time // when the token is to be renewed
 }
 
-// FamilyOf is the login that a token goes back to, as nodes are told of it.
+// FamilyOf returns a token's family, which identifies the login that the token descends from, in the form that nodes expect.
 func FamilyOf(c token.Claims) *linkpb.Family {
 	f := &linkpb.Family{Number: c.Family, Name: c.Name, Turn: c.Turn, Token: c.ID, Checked: c.Checked}
 	if !c.Guest {
@@ -50,7 +50,7 @@ func LapsedFamily(c token.Claims) *linkpb.Family {
 	return &linkpb.Family{Number: c.Family, Lapsed: c.Player, Name: c.Name}
 }
 
-// opened takes in a login that the nodes have answered. The first login of a family gives it its number.
+// opened records a successful login. A new family takes the epoch of its first login as its number.
 func (f *family) opened(login *wirepb.LoginReply, now time.Time, after time.Duration) {
 	if f.known.GetNumber() == 0 {
 		f.known = &linkpb.Family{Number: login.Epoch, EndsUnix: login.EndsUnix, Name: login.Name}
@@ -61,7 +61,7 @@ func (f *family) opened(login *wirepb.LoginReply, now time.Time, after time.Dura
 	f.next = now.Add(after)
 }
 
-// due reports whether to ask for a new token now, and records that this is being done.
+// due reports whether it is time to renew the token, and if so marks the renewal as in flight.
 func (f *family) due(now time.Time) bool {
 	if f.asking || now.Before(f.next) {
 		return false
@@ -70,14 +70,14 @@ func (f *family) due(now time.Time) bool {
 	return true
 }
 
-// renewAfter is RenewAfter, or for some sessions up to a sixteenth less: those that began together, because a gateway
-// had started, need not all ask together.
+// renewAfter returns RenewAfter minus a per-session jitter of up to a sixteenth, so that sessions that began together,
+// as after a gateway start, do not all renew together.
 func (s *session) renewAfter() time.Duration {
 	after := s.hub.cfg.RenewAfter
 	return after - after/16/256*time.Duration(s.id%256)
 }
 
-// renew gets the client a new token from any node. One with a cookie is told to renew that.
+// renew requests a new token for the client from any node. A client that logged in by cookie is told to renew the cookie.
 func (s *session) renew() {
 	s.mu.Lock()
 	if s.token != "" {
@@ -101,7 +101,7 @@ func (s *session) renewed(r *linkpb.Response) {
 	}
 	if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Token == "" {
 		s.family.asking = false
-		s.family.next = now.Add(s.hub.cfg.RenewAfter / 256) // some minutes: there are hours left
+		s.family.next = now.Add(s.hub.cfg.RenewAfter / 256) // retry in a few minutes; the token has hours left
 		return
 	}
 	s.renewedLocked(m.Token, now)
@@ -114,11 +114,11 @@ func (s *session) renewedLocked(text string, now time.Time) {
 	s.noteLocked(&wirepb.Notice{Body: &wirepb.Notice_Renewed{Renewed: &wirepb.Renewed{Token: text}}}, now)
 }
 
-// revoked are the logins that this gateway has heard to be ended before their time.
+// revoked is this gateway's copy of the list of revoked logins.
 type revoked struct {
 	mu     sync.Mutex // nothing else is locked under it
 	list   token.Revocations
-	heard  uint64 // the highest number that the coordinator has told
+	heard  uint64 // the highest revocation number received from the coordinator
 	asking bool
 	next   time.Time
 }
@@ -137,7 +137,7 @@ func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RUnlock()
 	v := &h.revoked
 	v.mu.Lock()
-	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // otherwise an operator or a restore may undo what the next login meets
+	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // otherwise a stale entry could refuse the next login
 	if idle || v.asking || now.Before(v.next) {
 		v.mu.Unlock()
 		return
@@ -147,12 +147,12 @@ func (h *Hub) askRevoked(now time.Time) {
 	v.mu.Unlock()
 	payload, err := proto.Marshal(&linkpb.Revoked{After: heard})
 	if err != nil {
-		panic(err) // numbers do not fail
+		panic(err) // it holds only a number
 	}
 	h.up.Call(&linkpb.Request{Method: link.MethodRevoked, Payload: payload}, wirepb.Scope_CLUSTER, h.hearRevoked)
 }
 
-// hearRevoked takes in which logins have been ended, and ends their sessions here.
+// hearRevoked applies the coordinator's answer to a poll, and closes the local sessions of revoked logins.
 func (h *Hub) hearRevoked(r *linkpb.Response) {
 	now := h.cfg.Now()
 	m := &linkpb.RevokedReply{}
@@ -190,7 +190,7 @@ func (h *Hub) hearRevoked(r *linkpb.Response) {
 	}
 }
 
-// endIfRevoked sends the client away if its login has been ended.
+// endIfRevoked disconnects the client if its login has been revoked.
 func (s *session) endIfRevoked() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

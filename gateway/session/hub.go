@@ -26,7 +26,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Upstream brings calls to the nodes; gateway/upstream implements it.
+// Upstream sends calls to the nodes; gateway/upstream implements it.
 type Upstream interface {
 	// Call calls done with the answer exactly once, from any goroutine, perhaps before it returns.
 	// Callers of both methods must not hold a lock that the done of any call takes.
@@ -47,7 +47,7 @@ func (h *Hub) withdraw(s *session) {
 	}
 }
 
-// Config is how the sessions of a gateway behave. A zero field means its default.
+// Config configures the sessions of a gateway. A zero field means its default.
 type Config struct {
 	// Gateway is the name that Welcome carries.
 	Gateway string
@@ -55,35 +55,35 @@ type Config struct {
 	Verifier Verifier
 	// VerifyWorkers is the number of goroutines of Run that verify tokens. Default: none, the goroutine that reads a login verifies it.
 	VerifyWorkers int
-	// Keys are the ids of the keys that it accepts, which nodes are told; see token.Signer.Once. Default: they are told of none.
+	// Keys returns the ids of the signing keys that Verifier accepts. They are reported to the nodes; see token.Signer.Once.
+	// Default: none are reported.
 	Keys func() []string
 	// Limits of one client.
 	Limits wire.Limits
-	// MaxOutbound bounds the bytes pending for a client, apart from large views; beyond it the
-	// client gets Bye TOO_SLOW. Default 256 KiB.
+	// MaxOutbound limits the bytes pending for a client, apart from large views. Beyond it the client gets Bye TOO_SLOW.
+	// Default 256 KiB.
 	MaxOutbound int
-	// Attaches bounds those of one client, and how often it watches a table: each may cost a whole hand of events. Beyond it
-	// they are refused with TOO_OFTEN. Default 2 a second, 16 at once.
+	// Attaches limits the rate of a client's attach and watch calls, each of which may cost a whole hand of events. Excess
+	// calls get TOO_OFTEN. Default 2 per second, burst 16.
 	Attaches limit.Rate
-	// Hints bounds the questions of one client for hints, each of which costs a node the thinking of a bot. Beyond it they are refused
-	// with TOO_OFTEN. Default 2 a second, 8 at once.
+	// Hints limits the rate of a client's hint requests, each of which runs a bot on a node. Excess calls get TOO_OFTEN.
+	// Default 2 per second, burst 8.
 	Hints limit.Rate
-	// Calls bounds the calls of one client, all of which cost a node something; any more get TOO_OFTEN.
-	// Default 20 a second, 100 at once.
+	// Calls limits the rate of all calls of a client. Excess calls get TOO_OFTEN. Default 20 per second, burst 100.
 	Calls limit.Rate
-	// Frames bounds everything that one client sends; any more end in Bye TOO_OFTEN. Default 50 a
-	// second, 200 at once.
+	// Frames limits the rate of all frames from a client. Exceeding it causes Bye TOO_OFTEN. Default 50 per second, burst 200.
 	Frames limit.Rate
 	// RenewAfter is the age of a client's token at which it gets a new one. Default half of token.Lifetime.
 	RenewAfter time.Duration
 	// SweepEvery is how often deadlines, heartbeats and tickets are checked. Default 250 ms.
 	SweepEvery time.Duration
-	// Loops drive the connections that have a descriptor of their own. Default: each has a goroutine, as all others have.
+	// Loops drive the connections that have their own file descriptor. Default: every connection gets a goroutine.
 	Loops *engine.Loops
-	// Framer makes the Framer of a session that another process has served so far, from the state that its own gave (MarshalBinary).
-	// Default: only those with length-prefixed frames can be taken over.
+	// Framer rebuilds the Framer of a session that is adopted in a hot restart, from the state that its MarshalBinary returned.
+	// Default: only sessions with length-prefixed frames can be adopted.
 	Framer func(state []byte) (wire.Framer, error)
-	// Nodes are told who is here, and tell these what concerns them beside tables and queues. Default: nobody is told anything.
+	// Nodes receive reports of the connected players, and return the notices that concern neither tables nor queues.
+	// Default: no reports and no such notices.
 	Nodes Nodes
 	// Drained reports whether the gateway is out of service, so that it refuses new clients. May be nil.
 	Drained func() bool
@@ -91,11 +91,11 @@ type Config struct {
 	Now func() time.Time
 	// Rand makes the session ids of this process unique. Default: crypto/rand.
 	Rand io.Reader
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
-// Verifier tells whose session a token continues, or, late, who may log in again by one that has expired.
+// Verifier checks a session token and returns its claims. VerifyLate also accepts an expired token whose family is still valid.
 type Verifier interface {
 	Verify(text string, now time.Time) (token.Claims, error)
 	VerifyLate(text string, now time.Time) (token.Claims, error)
@@ -144,36 +144,36 @@ func (c Config) withDefaults() (Config, error) {
 	return c, nil
 }
 
-// Visitor is where a client comes from, and what it shares with others there; *front.Visit is one.
+// Visitor holds the limits that a client shares with others from the same address; *front.Visit implements it.
 type Visitor interface {
-	// Trusted reports whether the client has no limits of its own: neither Config.Calls nor Frames.
+	// Trusted reports whether the client is exempt from Config.Calls and Config.Frames.
 	Trusted() bool
-	// Login and Resume report whether one may log in from there now, the latter before anybody has
-	// looked at the token. Resumed tells what the token was.
+	// Login and Resume report whether the address may log in or resume now. Resume is called before the token is verified,
+	// and Resumed reports whether the token was valid.
 	Login() bool
 	Resume() bool
 	Resumed(good bool)
-	// Hold takes memory for so many bytes more of an unfinished frame, or gives them back. False =
-	// there is none.
+	// Hold reserves more memory for an incomplete frame, or releases some if bytes is negative. It returns false if no memory
+	// is available.
 	Hold(bytes int) bool
 	// Leave means that the connection is closed. It is called once, and nothing else after it.
 	Leave()
 }
 
-// Via is how a client speaks. The zero value stands for length-prefixed frames and a client that keeps its own token.
+// Via describes a client's transport. The zero value means length-prefixed frames and a client that keeps its own token.
 type Via struct {
-	// Framer is the connection's own.
+	// Framer must not be shared with another connection.
 	Framer wire.Framer
-	// Token is what the cookie of an HTTP upgrade proved. It stands for the empty token of auth.resume and auth.return,
-	// no other login is possible on this connection, and the client is told no token: neither this one nor a later one.
+	// Token is the token from the cookie of an HTTP upgrade. It replaces the empty token of auth.resume and auth.return.
+	// No other login is possible on this connection, and the client is never sent a token, not even a renewed one.
 	Token string
-	// Input is what has been read of the connection already. The session keeps it.
+	// Input holds bytes that were already read from the connection. The session takes ownership of it.
 	Input []byte
 	// Client is the client's address, where the connection comes from a proxy. Default: the connection's remote address.
 	Client net.Addr
 }
 
-// anybody comes from where nobody counts.
+// anybody is a Visitor without per-address limits.
 type anybody struct{}
 
 func (anybody) Trusted() bool { return false }
@@ -183,7 +183,7 @@ func (anybody) Resumed(bool)  {}
 func (anybody) Hold(int) bool { return true }
 func (anybody) Leave()        {}
 
-// rates are what may change while the Hub runs: Config.Calls and Config.Frames.
+// rates holds Config.Calls and Config.Frames, which may change while the Hub runs.
 type rates struct{ calls, frames limit.Rate }
 
 // SetRates changes Config.Calls and Config.Frames for all clients; a zero Rate means the default.
@@ -217,9 +217,9 @@ type Hub struct {
 	maintenance atomic.Int64 // see maintain
 	schedule    schedule
 	topics      topics
-	sent        atomic.Int64            // how many Drain or Divert may have sent away
+	sent        atomic.Int64            // clients that Drain or Divert may have disconnected
 	diverting   atomic.Bool             // see Divert
-	leavers     atomic.Pointer[Leavers] // nil = nobody is to leave
+	leavers     atomic.Pointer[Leavers] // nil = no handover is in progress
 	stands      stands
 	started     witness.Journal
 
@@ -232,8 +232,8 @@ type Hub struct {
 	players  map[game.PlayerID]*session // the newest session of each player, by epoch
 	lobby    map[*session]bool          // the sessions that follow the lobby's chat
 	open     [len(schemes)]int          // sessions by transport
-	stepped  bool                       // in a simulation: everything happens in the order of the ids
-	leaving  time.Time                  // when everybody will be sent away; zero = that is not planned
+	stepped  bool                       // in a simulation: sessions are visited in the order of their ids
+	leaving  time.Time                  // the disconnect time that Warn has announced, or zero
 	draining bool
 	moving   map[*session]time.Time // the deadlines of Shed, which owns the entries; nil = no drain
 	gone     []*linkpb.Holder       // clients with a ticket, or in a room, that have left since the last sweep
@@ -276,7 +276,7 @@ func NewHub(cfg Config, up Upstream) (*Hub, error) {
 	return h, nil
 }
 
-// Run watches heartbeats, deadlines and tickets until ctx ends. Call Drain then.
+// Run checks heartbeats, deadlines and tickets until ctx ends. Call Drain afterwards.
 func (h *Hub) Run(ctx context.Context) {
 	var hearing sync.WaitGroup
 	defer hearing.Wait()
@@ -321,8 +321,8 @@ func (h *Hub) sweep(last, now time.Time) {
 	h.askTables()
 }
 
-// Serve handles one client connection and closes it; then it calls from.Leave. It may return before, if Config.Loops drive
-// the connection. If from is nil, nobody counts what comes from there.
+// Serve handles one client connection, closes it, and then calls from.Leave. It may return earlier if Config.Loops drive
+// the connection. If from is nil, no per-address limits apply.
 func (h *Hub) Serve(conn net.Conn, from Visitor, via Via) {
 	boundSocket(conn)
 	if via.Client == nil {
@@ -336,7 +336,7 @@ func (h *Hub) Serve(conn net.Conn, from Visitor, via Via) {
 	s.from.Leave()
 }
 
-// admit lets the session in or sends it a Bye.
+// admit registers the session, or refuses it with a Bye.
 func (h *Hub) admit(s *session) {
 	if refusal := h.enter(s); refusal != wirepb.Code_OK {
 		s.bye(refusal, "try again later")
@@ -403,11 +403,11 @@ func (h *Hub) leave(s *session) {
 	h.removeLocked(s, player)
 }
 
-// ending reports whether this gateway is sending its clients to others; mu is held.
+// ending reports whether this gateway is sending its clients to other gateways. The caller holds mu.
 func (h *Hub) ending() bool { return h.draining || !h.leaving.IsZero() || h.moving != nil }
 
-// claim records that the player's session s has the epoch, and returns the same player's session
-// with a lower one, which is superseded.
+// claim registers s as the player's session with this epoch. If the player has another session here, it returns the one
+// with the lower epoch, which is superseded and may be s itself.
 func (h *Hub) claim(s *session, player game.PlayerID, epoch uint64) (superseded *session) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -422,7 +422,7 @@ func (h *Hub) claim(s *session, player game.PlayerID, epoch uint64) (superseded 
 	return old
 }
 
-// Push takes a node's message to one session. One without a session is a linkpb.StartedMatch.
+// Push delivers a node's message to one session. A push without a session carries a linkpb.StartedMatch.
 func (h *Hub) Push(p *linkpb.Push) {
 	if p.Session == 0 && p.Kind == 0 && len(p.Payload) > 0 {
 		h.started.Add(p.Payload)
@@ -448,8 +448,8 @@ func (h *Hub) Led(group game.GroupID) {
 	h.reattachAll(group)
 }
 
-// Waiting tells the clients at the group's tables that nobody runs them at the moment. Each is told that
-// it is over once its table is heard again.
+// Waiting notifies the clients at the group's tables that the group has no leader. Each gets a second notice when its
+// table responds again.
 func (h *Hub) Waiting(group game.GroupID) {
 	for _, s := range h.all() {
 		s.wait(group)
@@ -460,8 +460,8 @@ func (h *Hub) Waiting(group game.GroupID) {
 // longer than the transfer.
 const movingAtOnce = 128
 
-// Moving tells the clients at the group's tables that these pass to another node. Clients beyond movingAtOnce get the notice with
-// their next message.
+// Moving notifies the clients at the group's tables that the tables are moving to another node. Clients beyond movingAtOnce
+// get the notice with their next message.
 func (h *Hub) Moving(group game.GroupID) {
 	now, told := h.cfg.Now(), 0
 	for _, s := range h.all() {
@@ -478,8 +478,8 @@ func (h *Hub) Members() {
 	}
 }
 
-// unguessable is a nonce that only who reads it can answer. It is never one of those that measure the lag,
-// which count up.
+// unguessable returns a random nonce, which a client can only echo if it has read it. The top bit keeps it distinct from
+// the nonces of lag measurements, which count up.
 func (h *Hub) unguessable() uint64 {
 	h.nonces.Lock()
 	defer h.nonces.Unlock()
@@ -505,7 +505,8 @@ func (h *Hub) all() []*session {
 	return all
 }
 
-// returnsOver is the time over which those come back whom a gateway has sent away when it ended: 5000 a second at most, because each takes an entry of the coordinator's log.
+// returnsOver returns the period over which to spread the reconnects of this many disconnected clients. The rate is at most
+// 5000 per second, because each reconnect is written to the coordinator's log.
 func returnsOver(clients int64) time.Duration {
 	return max(500*time.Millisecond, time.Duration(clients)*200*time.Microsecond)
 }

@@ -15,15 +15,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ImageVersion is that of the images that this build makes, and the newest that it reads. Whoever adds something that an older build must
-// not overlook raises it, and keeps reading what there was (see testdata).
+// ImageVersion is the version of the serialized sessions (images) that this build writes, and the newest that it reads.
+// Raise it when adding something that an older build must not ignore, and keep reading the older versions (see testdata).
 const ImageVersion = 1
 
-// busyLocked reports whether a call of the client's is open. What the gateway has asked by itself need not be waited for: whoever takes
-// the session over asks again.
+// busyLocked reports whether the client has a call in flight. The gateway's own calls do not delay a handover, because the
+// next process repeats them.
 func (s *session) busyLocked() bool { return s.caller != nil && s.calls > 0 }
 
-// imageLocked is the session as it stands. Whoever calls it reads the input, and no call is open.
+// imageLocked serializes the session. The caller must be the session's reader, and no client call may be in flight.
 func (s *session) imageLocked(now time.Time) (*imagepb.Session, error) {
 	m := &imagepb.Session{
 		Version: ImageVersion, Id: s.id, Token: s.token, Origin: s.origin, Greeted: s.state != fresh, Frames: int64(s.frames.Left(now)),
@@ -86,13 +86,13 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 	if c.family.known != nil {
 		m.Family = proto.CloneOf(c.family.known)
 	}
-	if !c.family.asking { // else whoever has the session now has to ask again
+	if !c.family.asking { // otherwise the next process must renew at once
 		m.Renew = int64(max(0, c.family.next.Sub(now)))
 	}
 	return m
 }
 
-// adopted is the session of an image, without a connection.
+// adopted rebuilds a session from its image, without a connection.
 func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session, error) {
 	if m.GetVersion() < 1 || m.Version > ImageVersion || m.Id == 0 {
 		return nil, fmt.Errorf("session: an image of version %d: this build reads 1 to %d", m.GetVersion(), ImageVersion)
@@ -118,7 +118,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 		if s.begun = before(m.Begun); s.begun == 0 {
 			s.begun = 1
 		}
-		s.input().kept = true // so that the first whole frame stops that clock: the input may hold some that have waited behind a call
+		s.input().kept = true // so the next complete frame clears s.begun; the input may hold frames that waited behind a call
 	}
 	if len(m.Output) > 0 {
 		s.out.buf = &m.Output
@@ -140,7 +140,7 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 		stream: stream{
 			table: game.TableID(m.Stream.GetTable()), last: m.Stream.GetLast(), rewind: m.Stream.GetRewind(), waiting: m.Stream.GetWaiting(),
 			released: m.Stream.GetReleased(), correspondence: m.Stream.GetCorrespondence(),
-			wanted: m.Stream.GetTable() != 0, // what was pushed meanwhile went to nobody
+			wanted: m.Stream.GetTable() != 0, // pushes during the handover were dropped
 		},
 		binding: binding{ticket: m.Binding.GetTicket(), newest: m.Binding.GetNewest(), told: game.TableID(m.Binding.GetTold()), news: m.Binding.GetNews()},
 		room:    membership{m.Room, m.RoomRevision},
@@ -163,8 +163,8 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 	s.lobby.Store(m.Lobby)
 }
 
-// Adopt goes on with a session that another process, or this one, has given up (see Leavers). The connection is this process's own from
-// now on, unless there is an error: then from.Leave is not called either. It takes Config.Loops.
+// Adopt continues a session that another process, or this one, has released (see Leavers). On success the Hub owns fd.
+// On error the caller keeps fd, and from.Leave is not called. Adopt requires Config.Loops.
 func (h *Hub) Adopt(fd int, from Visitor, m *imagepb.Session) error {
 	if h.cfg.Loops == nil {
 		return fmt.Errorf("session: without loops: %w", errors.ErrUnsupported)
@@ -179,7 +179,7 @@ func (h *Hub) Adopt(fd int, from Visitor, m *imagepb.Session) error {
 		return err
 	}
 	if seen := m.GetCaller().GetWatching(); seen != nil {
-		h.watchOn(viewer{s, seen}) // first: he may have said meanwhile that he leaves, or has left altogether
+		h.watchOn(viewer{s, seen}) // before any input is handled: the client may have sent an unwatch or disconnected
 	}
 	s.proceed()
 	if c.Watch() != nil {
@@ -188,7 +188,7 @@ func (h *Hub) Adopt(fd int, from Visitor, m *imagepb.Session) error {
 	return nil
 }
 
-// readmit lets a session in that has an id.
+// readmit registers a session that already has an id.
 func (h *Hub) readmit(s *session) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -200,7 +200,7 @@ func (h *Hub) readmit(s *session) error {
 	return nil
 }
 
-// proceed does what has to be done before anything new comes from the client.
+// proceed restarts an adopted session. It must run before new input is read from the client.
 func (s *session) proceed() {
 	if s.state == open {
 		h := s.hub
@@ -212,7 +212,7 @@ func (s *session) proceed() {
 		if older := h.claim(s, s.player, s.epoch.Load()); older != nil {
 			older.bye(wirepb.Code_SUPERSEDED, superseded)
 		}
-		s.endIfRevoked() // this process may have heard of it before
+		s.endIfRevoked() // this process may already have received the revocation
 	}
 	s.goAway()
 	s.mu.Lock()
@@ -221,6 +221,6 @@ func (s *session) proceed() {
 	}
 	s.unlock()
 	s.reattach()
-	s.handle() // what was read and not handled
+	s.handle() // input that the previous process read but did not handle
 	s.pause()
 }

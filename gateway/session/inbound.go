@@ -14,20 +14,20 @@ import (
 // readBuffer is the size of a pooled input buffer, many times that of a usual call.
 const readBuffer = 2 << 10
 
-// inbound is what has been read of a client's input and not been handled. It does no I/O: whoever drives the session reads
-// into room. Of a frame whose rest is missing it keeps what has come, whatever the header announces.
+// inbound buffers a client's input that has been read but not handled. It does no I/O: the session's driver reads into
+// room. The memory for an incomplete frame follows the bytes received, not the length that the header announces.
 type inbound struct {
 	buffers *sync.Pool // of *[]byte with readBuffer bytes
 	owner   keeper
 
-	pooled *[]byte // backs buf; nil if buf outgrew it, or keeps the beginning of a frame
+	pooled *[]byte // backs buf; nil if buf outgrew it, or is a copy of an incomplete frame
 	buf    []byte  // buf[r:w] is read but not handled; nil while empty
 	r, w   int
-	need   int  // how long buf[r:w] has to become at least; 0 = not known
-	kept   bool // owner was told of it
+	need   int  // minimum length that buf[r:w] must reach; 0 = unknown
+	kept   bool // the incomplete frame has been reported to owner
 }
 
-// keeper takes in how many bytes of an unfinished frame are kept from now on; false = there is no room.
+// keeper accounts for the memory of an incomplete frame. keep sets the total in bytes, and returns false if that is too much.
 type keeper interface{ keep(bytes int) bool }
 
 // next returns the next frame, valid until the following call. After wire.ErrPartial more has to be read.
@@ -44,8 +44,8 @@ func (in *inbound) next(framer wire.Framer, longest int) (wire.Frame, error) {
 	return f, nil
 }
 
-// room is where to read more into: at most as much again as there is of a frame, or a pooled buffer. Tell read how much it
-// was.
+// room returns the space for the next read. The buffer is a pooled one, or grows to at most twice the bytes received of the
+// current frame. Pass the number of bytes read to read.
 func (in *inbound) room() []byte {
 	if in.r == in.w && in.pooled != nil {
 		in.r, in.w = 0, 0
@@ -55,10 +55,10 @@ func (in *inbound) room() []byte {
 	}
 	had, pooled := in.buf[in.r:in.w], in.pooled
 	switch {
-	case in.r > 0 && pooled != nil: // behind other frames
+	case in.r > 0 && pooled != nil: // move the rest to the front
 		in.r, in.w = 0, copy(in.buf, had)
 		return in.buf[in.w:]
-	case len(had) < readBuffer: // packed, or none
+	case len(had) < readBuffer: // nothing buffered, or a short copy made by pause
 		in.pooled = in.buffers.Get().(*[]byte)
 		in.buf = *in.pooled
 	default:
@@ -77,8 +77,8 @@ func (in *inbound) room() []byte {
 
 func (in *inbound) read(n int) { in.w += n }
 
-// pause means that nothing more of a frame is there for now, so nothing more is kept than has come. It reports false if there
-// is no room even for that.
+// pause is called when a frame is incomplete and no more input is available. It shrinks the buffer to fit the bytes
+// received, and returns false if the owner has no memory even for those.
 func (in *inbound) pause() bool {
 	if in.pooled != nil || 2*(in.w-in.r) < len(in.buf) {
 		had := bytes.Clone(in.buf[in.r:in.w])
@@ -95,7 +95,7 @@ func (in *inbound) keeps() bool {
 	return in.owner.keep(len(in.buf))
 }
 
-// whole means that no beginning of a frame waits for its rest any more.
+// whole releases the memory reserved for an incomplete frame.
 func (in *inbound) whole() {
 	if in.kept {
 		in.kept = false
@@ -115,7 +115,7 @@ func (in *inbound) release() {
 	in.pooled, in.buf, in.r, in.w, in.need = nil, nil, 0, 0, 0
 }
 
-// input is where to read into.
+// input returns the session's input buffer, taking one from the pool if needed.
 func (s *session) input() *inbound {
 	if s.in == nil {
 		s.in = s.hub.inbounds.Get().(*inbound)
@@ -124,7 +124,7 @@ func (s *session) input() *inbound {
 	return s.in
 }
 
-// emptied means that nothing has to be kept.
+// emptied returns the input buffer to the pool and discards its contents.
 func (s *session) emptied() {
 	if s.in != nil {
 		s.in.release()
@@ -134,7 +134,8 @@ func (s *session) emptied() {
 	}
 }
 
-// handle takes the frames that have been read. Once the session is over it drops them. They wait while it is about to leave.
+// handle processes the buffered frames. It drops them if the session is closing, and leaves them buffered while a handover
+// waits for a call in flight.
 func (s *session) handle() {
 	for s.in != nil {
 		closing, waits := s.isOver()
@@ -161,7 +162,7 @@ func (s *session) handle() {
 	s.emptied()
 }
 
-// longest is how many bytes a message may have.
+// longest returns the maximum frame size in bytes, which depends on whether the client has logged in.
 func (s *session) longest() int {
 	if s.epoch.Load() == 0 {
 		return s.hub.cfg.Limits.MaxEarlyFrame
@@ -169,7 +170,7 @@ func (s *session) longest() int {
 	return s.hub.cfg.Limits.MaxFrame
 }
 
-// pause means that nothing more is there to be read for now.
+// pause is called when no more input is available. It releases or shrinks the input buffer.
 func (s *session) pause() {
 	switch {
 	case s.in == nil:
@@ -180,7 +181,7 @@ func (s *session) pause() {
 	}
 }
 
-// full ends the session because nothing more of an unfinished frame may be kept.
+// full closes the session because there is no memory for its incomplete frame.
 func (s *session) full() {
 	s.bye(wirepb.Code_SERVER_FULL, "too much memory is held by incomplete messages")
 	s.emptied()

@@ -5,22 +5,18 @@ import "time"
 const (
 	// lagSamples is how many round trips are remembered.
 	lagSamples = 4
-	// lagFirst is the least time between two measurements until lagSamples are there, lagEvery after
-	// that.
+	// lagFirst is the minimum interval between measurements until there are lagSamples of them; lagEvery applies after that.
 	lagFirst = 2 * time.Second
 	lagEvery = 10 * time.Second
-	// lagStep is what a lag is rounded to, and maxLag the longest that a table is told, in
-	// milliseconds.
+	// A lag is rounded to lagStep and capped at maxLag before it is sent to a table. Both are in milliseconds.
 	lagStep = 10
 	maxLag  = 500
 )
 
-// lag measures the round trip to a client by Pings that go beside what is sent anyway. It believes
-// the shortest of the last few, so that one slow answer counts for nothing. It is pure; the zero
-// value knows nothing, and a resume begins with one.
+// lag measures the round-trip time to a client with Pings that accompany other output. It uses the minimum of the last few
+// samples, so one slow Pong has no effect. It does no I/O. The zero value has no samples, and a resumed session starts so.
 //
-// An answer counts if it is the first one to the Ping that is out. Whoever answers late on purpose
-// has a slow line for as long as he does it with every Ping, and never more than maxLag.
+// Only the first Pong to the outstanding Ping counts. A client that fakes lag must delay every Pong, and gains at most maxLag.
 type lag struct {
 	asked    uint64 // nonce of the newest Ping; 0 = none yet
 	out      bool   // it is unanswered, so no other is sent
@@ -29,7 +25,7 @@ type lag struct {
 	measured uint64 // round trips so far
 }
 
-// ask reports whether to send a Ping now, and its nonce, which is never that of a heartbeat, 0.
+// ask reports whether to send a Ping now, and its nonce. The nonce is never 0, which heartbeats use.
 func (l *lag) ask(now time.Time) (nonce uint64, ok bool) {
 	pause := lagEvery
 	if l.measured < lagSamples {
@@ -43,7 +39,7 @@ func (l *lag) ask(now time.Time) (nonce uint64, ok bool) {
 	return l.asked, true
 }
 
-// answered takes a Pong, and reports whether it was asked for.
+// answered records a Pong, and reports whether it answers the outstanding Ping.
 func (l *lag) answered(nonce uint64, now time.Time) bool {
 	if !l.out || nonce != l.asked {
 		return false
@@ -57,7 +53,7 @@ func (l *lag) answered(nonce uint64, now time.Time) bool {
 // last is the newest round trip; there must be one.
 func (l *lag) last() time.Duration { return l.trips[(l.measured-1)%lagSamples] }
 
-// ms is the round trip in milliseconds as a table is told it; 0 = not known, or next to nothing.
+// ms returns the lag in milliseconds to send to a table; 0 = unknown or negligible.
 func (l *lag) ms() uint32 {
 	if l.measured == 0 {
 		return 0

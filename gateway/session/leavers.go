@@ -13,35 +13,35 @@ import (
 	"teahouse/pkg/game"
 )
 
-// staysFor is for how long a session is waited for that was asked to leave. Then it is served on, and asked again later.
+// staysFor is how long a handover waits for a busy session. After that the session is served normally and retried later.
 const staysFor = 500 * time.Millisecond
 
-// gather is for how long those who have left wait for others, so that they go together.
+// gather is how long released sessions wait for others, so that they are handed over in one batch.
 const gather = 2 * time.Millisecond
 
-// Departure is a session that nobody serves any more. Whoever has it either closes FD and calls From.Leave, or calls Hub.Adopt.
+// Departure is a session that has been removed from its Hub. Its owner must either close FD and call From.Leave, or call Hub.Adopt.
 type Departure struct {
 	FD    int
 	Image *imagepb.Session
 	From  Visitor
 }
 
-// Leavers takes sessions out of a Hub, one after the other, each at a moment at which no call of its client's is open. Only those can leave
-// that are on Config.Loops, and not over TLS.
+// Leavers removes sessions from a Hub for a hot restart, each at a moment when its client has no call in flight. Only
+// sessions on Config.Loops and without TLS can be handed over.
 type Leavers struct {
 	hub   *Hub
-	queue []*session // still to be asked; owned by who calls Next
-	tried []*session // the same, for the next time
-	again time.Time  // when that is: they are served until then
+	queue []*session // not yet asked to leave; owned by the caller of Next
+	tried []*session // were busy and will be retried; same owner
+	again time.Time  // when to retry them; they are served until then
 
 	mu    sync.Mutex             // nothing else is locked under it
-	asked map[*session]time.Time // when
+	asked map[*session]time.Time // when each was asked to leave
 	left  []Departure
 	more  chan struct{}
 }
 
-// Leavers begins to take the sessions out that there are now, those first that hold a ticket or are in a room: whoever serves them next has
-// to say soon that they are here. There is one at a time; call Stop.
+// Leavers starts removing the current sessions. Those with a ticket or in a room go first, because the next process must
+// report their presence soon. Only one Leavers may be active at a time; call Stop when done.
 func (h *Hub) Leavers() *Leavers {
 	l := &Leavers{hub: h, asked: make(map[*session]time.Time), more: make(chan struct{}, 1)}
 	waiting := make(map[*session]bool)
@@ -65,20 +65,20 @@ func (h *Hub) Leavers() *Leavers {
 	return l
 }
 
-// Next returns some that have left, at most most. It waits for them; none means that nobody is left who could, or that ctx has ended. Who
-// has a call open for long is asked again after all others.
+// Next waits for sessions to leave and returns up to most of them. It returns none when no eligible session remains or ctx
+// has ended. A session with a long call in flight is retried after all others.
 func (l *Leavers) Next(ctx context.Context, most int) []Departure {
 	tick := time.NewTicker(staysFor / 10)
 	defer tick.Stop()
 	l.ask(most)
-	var enough <-chan time.Time // nil = nobody has left yet
+	var enough <-chan time.Time // nil = no session has left yet
 	for over := false; ctx.Err() == nil; {
 		waits, left := l.take(most, over)
 		switch {
 		case len(left) > 0:
 			return left
 		case waits > 0:
-		case len(l.queue) > 0: // all whom it has asked had ended
+		case len(l.queue) > 0: // all sessions asked so far had closed
 			l.ask(most)
 			continue
 		case len(l.tried) == 0:
@@ -102,7 +102,7 @@ func (l *Leavers) Next(ctx context.Context, most int) []Departure {
 	return nil
 }
 
-// take returns those who have left, once nobody else is waited for or that is over, and how many still are.
+// take returns the number of sessions still awaited. If that is 0, or over is set, it also returns up to most that have left.
 func (l *Leavers) take(most int, over bool) (waits int, left []Departure) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -119,7 +119,7 @@ func (l *Leavers) some() bool {
 	return len(l.left) > 0
 }
 
-// ask asks so many that there are most on their way.
+// ask asks queued sessions to leave, until most are leaving or have left.
 func (l *Leavers) ask(most int) {
 	l.mu.Lock()
 	room := most - len(l.asked) - len(l.left)
@@ -137,7 +137,7 @@ func (l *Leavers) ask(most int) {
 	}
 }
 
-// impatient lets those be served on who have been waited for too long.
+// impatient resumes normal service for sessions that have been busy for staysFor, and queues them for a retry.
 func (l *Leavers) impatient(now time.Time) {
 	l.mu.Lock()
 	var late []*session
@@ -148,21 +148,21 @@ func (l *Leavers) impatient(now time.Time) {
 	}
 	l.mu.Unlock()
 	for _, s := range late {
-		if s.setLeaves(false) { // else it leaves right now, or ends
+		if s.setLeaves(false) { // otherwise it is leaving or closing right now
 			l.forget(s)
 			l.tried, l.again = append(l.tried, s), now.Add(staysFor)
 		}
 	}
 }
 
-// Stop has all who have not left served on, and returns those whom Next has not.
+// Stop cancels the handover of the remaining sessions, and returns the departures that Next has not returned.
 func (l *Leavers) Stop() []Departure {
 	l.mu.Lock()
 	asked := slices.Collect(maps.Keys(l.asked))
 	l.mu.Unlock()
 	for _, s := range asked {
 		if !s.setLeaves(false) && s.hasLeft() {
-			for l.awaits(s) { // it is on its way into left
+			for l.awaits(s) { // it is about to be added to l.left
 				<-l.more
 			}
 		}
@@ -196,7 +196,7 @@ func (l *Leavers) wake() {
 	}
 }
 
-// setLeaves asks the session to leave, or to stay. It reports false if it has left or ended.
+// setLeaves asks the session to leave, or to stay. It returns false if the session has already left or is closing.
 func (s *session) setLeaves(leaves bool) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -214,14 +214,15 @@ func (s *session) hasLeft() bool {
 	return s.left
 }
 
-// departs lets the session leave if it is asked to and can now. It runs in place of Input: what the client has sent meanwhile stays where it is.
+// departs removes the session from its Hub if it has been asked to leave and is not busy. It runs instead of a read, so new
+// input stays in the socket for the next process.
 func (s *session) departs(c engine.Conn) bool {
 	if s.hub.leavers.Load() == nil {
 		return false
 	}
 	watching := s.hub.watching(s)
 	s.mu.Lock()
-	l := s.hub.leavers.Load() // who has asked: before it stops, it takes that back
+	l := s.hub.leavers.Load() // not nil while s.leaves is set: Stop cancels its requests first
 	if !s.leaves || s.out.closing || s.busyLocked() {
 		s.mu.Unlock()
 		return false
@@ -237,7 +238,7 @@ func (s *session) departs(c engine.Conn) bool {
 		l.forget(s)
 		return false
 	}
-	fd := c.Release() // under the lock, because whoever sees that nothing more will be said ends what is sent
+	fd := c.Release() // under the lock: otherwise a writer could see closing and shut down the socket
 	s.dropLocked()
 	s.out.closing, s.left = true, true
 	player := s.player
@@ -252,7 +253,7 @@ func (s *session) departs(c engine.Conn) bool {
 	return true
 }
 
-// departed forgets a session without telling anybody: its client has not gone.
+// departed removes a session without notifying the nodes, because its client is still connected.
 func (h *Hub) departed(s *session, player game.PlayerID) {
 	if h.cfg.Nodes != nil && player != 0 {
 		h.topics.mu.Lock()

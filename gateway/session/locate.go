@@ -67,8 +67,8 @@ func (h *Hub) locate(name, tried game.TableID, r *linkpb.Response, done func(whe
 // maxHops bounds how often one call follows a match.
 const maxHops = 3
 
-// matchAnswered handles an answer that the method lists in Handling.locate_after, after so many hops. name is the table as the client has named it, and
-// from is the last event of an attach.
+// matchAnswered handles an answer that the method lists in Handling.locate_after. hops counts the redirects so far, name is
+// the table as the client has named it, and from is the last event of an attach.
 func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.TableID, from uint64, r *linkpb.Response, hops int) {
 	s.hub.locate(name, game.TableID(c.Table), r, func(at whereabouts) {
 		continues := from > 0 || c.Method == wirepb.MethodTableMove
@@ -83,7 +83,7 @@ func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.T
 			again := proto.CloneOf(req)
 			again.Table = c.Table
 			s.hub.up.Call(again, wirepb.Scope_TABLE, func(r *linkpb.Response) {
-				if at.resumable && wire.NoEffect(r.Code) { // it says nothing of an attempt at the old table
+				if at.resumable && wire.NoEffect(r.Code) { // the attempt at the old table may still have had an effect
 					r = notLocated()
 				}
 				s.matchAnswered(c, again, name, from, r, hops+1)

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// byCookie is the detail for a client that asks for another login than its cookie's.
+// byCookie is the error detail for a connection with a cookie that attempts any other login.
 const byCookie = "this connection has the login of its cookie: resume with an empty token"
 
 // byToken reports whether a method logs in by a token.
@@ -108,7 +108,7 @@ func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.
 	return nil
 }
 
-// strangerLocked means that the log-in in flight was refused. Its time does not count against the client.
+// strangerLocked resets the session after a refused login. The time spent on it does not count toward the login deadline.
 func (s *session) strangerLocked(now time.Time) {
 	s.state = greeted
 	s.came += s.hub.moment(now) - s.asked
@@ -140,10 +140,10 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 	s.binding.news = login.Ticket != 0
 	s.room = membership{code: login.Room}
 	if login.Table != 0 {
-		s.measureLocked(now) // answered before the attach, so that this tells the lag already
+		s.measureLocked(now) // the Pong precedes the attach, so the attach already carries the lag
 	}
 	s.mu.Unlock()
 	older := s.hub.claim(s, game.PlayerID(login.Player), login.Epoch)
-	s.endIfRevoked() // only now: the news may have come while the login was on its way
+	s.endIfRevoked() // after claim: a revocation may have arrived while the login was in flight
 	return older, r
 }

@@ -7,7 +7,7 @@ import (
 	"teahouse/gateway/engine"
 )
 
-// loop lets a loop drive the session. It reports false if the connection cannot be driven so; then it is as it was.
+// loop hands the session to an event loop. If the connection does not support that, it returns false and leaves conn unchanged.
 func (s *session) loop(loops *engine.Loops, conn net.Conn) bool {
 	c, err := loops.Take(conn, s)
 	if err != nil {
@@ -15,7 +15,7 @@ func (s *session) loop(loops *engine.Loops, conn net.Conn) bool {
 	}
 	s.line = c
 	s.hub.admit(s)
-	s.handle() // what was read before
+	s.handle() // Via.Input
 	s.pause()
 	if c.Watch() != nil {
 		s.gone(c)
@@ -31,7 +31,7 @@ func (s *session) Input(c engine.Conn) {
 	n, err := c.Read(s.input().room())
 	switch {
 	case errors.Is(err, engine.ErrNothing):
-		s.handle() // it may have waited, see Leavers
+		s.handle() // frames may have been held back by a handover; see Leavers
 	case err != nil:
 		s.unread(err)
 		s.gone(c)

@@ -7,8 +7,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maintain takes in from when on the cluster makes no new tables, by Unix time in ms, 0 = that is not planned. Everybody here is told what is
-// new.
+// maintain sets the time from which the cluster creates no new tables (Unix ms; 0 = no maintenance is planned). If the time
+// has changed, it notifies all logged-in clients.
 func (h *Hub) maintain(from int64) {
 	if h.maintenance.Swap(from) == from {
 		return
@@ -23,10 +23,11 @@ func (h *Hub) maintain(from int64) {
 	}
 }
 
-// Maintenance is what clients here know of it, as Unix time in ms.
+// Maintenance returns the start of maintenance as announced to clients, in Unix ms, or 0 if none is planned.
 func (h *Hub) Maintenance() int64 { return h.maintenance.Load() }
 
-// Maintained says what the clients know already whom another process has served so far.
+// Maintained sets the maintenance time without notifying clients. A hot restart calls it, because the old process has already
+// notified them.
 func (h *Hub) Maintained(from int64) { h.maintenance.Store(from) }
 
 func (s *session) maintenanceLocked(from int64, now time.Time) {

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/origin"
 )
 
-// Origin returns the origin.Of a client's address, or 0 if it has none.
+// Origin returns origin.Of for a client's IP address, or 0 if addr has no IP address.
 func Origin(addr net.Addr) uint64 {
 	if addr == nil {
 		return 0

@@ -11,32 +11,32 @@ import (
 const (
 	// keepWriteBuffer is the largest output buffer that is returned to the pool.
 	keepWriteBuffer = 64 << 10
-	// usualPayload is the largest payload in bytes of a call, and of a message that gets no room beyond MaxOutbound.
+	// usualPayload is the maximum payload of a call, in bytes. An outgoing message that is larger gets room beyond MaxOutbound.
 	usualPayload = 64 << 10
-	// linger bounds the farewell: writing what is pending, then reading until the client closes,
-	// because closing with unread input would destroy the Bye in transit.
+	// linger limits a graceful close: writing the pending output, then reading until the client closes. Closing with unread
+	// input would reset the connection and destroy the Bye in transit.
 	linger = time.Second
 )
 
-// line is the connection as a session uses it, however it is driven. No method blocks: they are called under the session's
-// lock, which what they cause has to wait for.
+// line is a session's view of its connection, whichever driver serves it. Its methods are called under the session's lock.
+// They must not block, because the work that they trigger needs that lock.
 type line interface {
-	// Wake means that there is output, or that there will be no more: see nextLocked.
+	// Wake signals that there is output, or that the session is closing; see nextLocked.
 	Wake()
-	// Linger ends the connection after a while.
+	// Linger closes the connection after the duration.
 	Linger(time.Duration)
-	// Abort ends it now.
+	// Abort closes it now.
 	Abort()
 }
 
-// outbound is what is pending for a client, guarded by the session's lock.
+// outbound holds a client's pending output. The session's lock guards it.
 type outbound struct {
 	buf     *[]byte // encoded messages; nil = none
-	begun   *[]byte // those before, which are being written; nil = none
+	begun   *[]byte // earlier messages, which are being written; nil = none
 	said    moment  // when something was last added
 	sent    int32   // bytes of begun that are written
 	extra   int32   // bytes that large messages may take beyond MaxOutbound, until all is written
-	skipped uint8   // large views since the last write
+	skipped uint8   // large views skipped since the last write
 	lazy    bool    // the message being added causes no write
 	closing bool    // nothing more will be added
 }
@@ -61,7 +61,7 @@ func (o *outbound) admit(bytes int) {
 	}
 }
 
-// sayLocked queues what more appends. A client that is too slow to take it gets a Bye instead.
+// sayLocked queues the bytes that more appends. If that would exceed the client's output limit, it sends Bye TOO_SLOW instead.
 func (s *session) sayLocked(now time.Time, more func([]byte) ([]byte, error)) {
 	most := s.hub.cfg.MaxOutbound
 	if s.out.extra > 0 {
@@ -72,7 +72,7 @@ func (s *session) sayLocked(now time.Time, more func([]byte) ([]byte, error)) {
 	}
 }
 
-// queueLocked reports false if more would be pending than most.
+// queueLocked queues the bytes that more appends. It returns false if more fails or the pending output would exceed most bytes.
 func (s *session) queueLocked(now time.Time, most int, more func([]byte) ([]byte, error)) bool {
 	o := &s.out
 	if o.buf == nil {
@@ -93,8 +93,7 @@ func (s *session) queueLocked(now time.Time, most int, more func([]byte) ([]byte
 	return true
 }
 
-// endLocked adds the last message, if any; behind it the connection is closed. With drop, pending output is discarded
-// first.
+// endLocked queues the Bye, if any, and closes the connection after it. With drop, pending output is discarded first.
 func (s *session) endLocked(bye *wirepb.Bye, drop bool, now time.Time) {
 	if s.out.closing {
 		return
@@ -113,7 +112,7 @@ func (s *session) endLocked(bye *wirepb.Bye, drop bool, now time.Time) {
 	s.line.Wake()
 }
 
-// nextLocked is what to write now. Nothing means that the sending side is to be closed if the session is closing.
+// nextLocked returns the bytes to write next. If there are none and the session is closing, the driver must close the sending side.
 func (s *session) nextLocked() []byte {
 	o := &s.out
 	if o.begun == nil {
@@ -125,7 +124,7 @@ func (s *session) nextLocked() []byte {
 	return (*o.begun)[o.sent:]
 }
 
-// wroteLocked takes in how much of that was written.
+// wroteLocked records that n of the bytes from nextLocked were written.
 func (s *session) wroteLocked(n int) {
 	o := &s.out
 	s.hub.stats.writes.Add(1)

@@ -1,14 +1,14 @@
 package session
 
-// What a gateway does for players outside of their sessions, as over HTTP.
+// These methods serve requests that have no session, such as those of the HTTP API.
 
-// Ended reports whether this gateway has heard that a login was ended before its time.
+// Ended reports whether this gateway knows that a login has been revoked.
 func (h *Hub) Ended(player, family uint64) bool { return h.revoked.reason(player, family) != "" }
 
 // RevocationReason is token.Revocations.Reason for the revocations that this gateway knows.
 func (h *Hub) RevocationReason(player, family uint64) string { return h.revoked.reason(player, family) }
 
-// Number is an id that no session has, so that nodes can tell callers apart. Pushes to it are dropped.
+// Number returns an unused session id, so that nodes can distinguish callers. Pushes to it are dropped.
 func (h *Hub) Number() uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxTold bounds the sessions that one call tells of.
+// maxTold limits the sessions in each list of one presence report.
 const maxTold = 1000
 
 // holder is a session whose client holds a ticket, or is in a room.
@@ -28,16 +28,16 @@ func (h holder) message() *linkpb.Holder {
 
 func (s *session) holdsLocked() holder { return holder{s, s.binding.ticket, s.room} }
 
-// goneLocked notes that a client with a ticket, or in a room, has closed its connection; the next sweep tells it. If this gateway is
-// about to end, its clients have not gone but go elsewhere. mu is held.
+// goneLocked records, for the next sweep to report, that a client with a ticket or in a room has disconnected. It records
+// nothing while the gateway shuts down or drains, because those clients reconnect elsewhere. The caller holds mu.
 func (h *Hub) goneLocked(held holder) {
 	if held.anything() && !h.ending() {
 		h.gone = append(h.gone, held.message())
 	}
 }
 
-// tellPresent tells the coordinator which clients with a ticket, or in a room, are here, and which have gone: who is not told of for a
-// while loses his ticket. The answer names the tickets of which there is news.
+// tellPresent reports to the coordinator which clients with a ticket or in a room are connected, and which have disconnected.
+// A client that goes unreported for a while loses its ticket. The answer lists the tickets that have changed.
 func (h *Hub) tellPresent(here []holder) {
 	h.mu.Lock()
 	gone := h.gone
@@ -65,7 +65,7 @@ func (h *Hub) tellPresent(here []holder) {
 
 func (h *Hub) presenceTold(told []holder, r *linkpb.Response) {
 	reply := &linkpb.PresentReply{}
-	unknown := r.Code == wirepb.Code_UNKNOWN_METHOD // the node speaks an older version, and learns it by readings
+	unknown := r.Code == wirepb.Code_UNKNOWN_METHOD // an older node, which infers presence from binding reads
 	failed := r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil
 	for _, t := range told {
 		if slices.Contains(reply.Rooms, t.session.epoch.Load()) {

@@ -12,7 +12,7 @@ import (
 
 const canReadRaw = true
 
-// readRaw reads what is there without blocking; EAGAIN means nothing is.
+// readRaw reads without blocking. It returns EAGAIN if no input is available.
 func readRaw(fd uintptr, buf []byte) (n int, err error) {
 	for {
 		n, err = syscall.Read(int(fd), buf)
@@ -22,10 +22,11 @@ func readRaw(fd uintptr, buf []byte) (n int, err error) {
 	}
 }
 
-// socketBuffer is what the kernel may keep for a client, beside Config.MaxOutbound. Left alone it grows to megabytes for one who does not read.
+// socketBuffer is the kernel's send buffer for a client, in addition to Config.MaxOutbound. By default that buffer grows to
+// megabytes for a client that does not read.
 const socketBuffer = 64 << 10
 
-// boundSocket sets that, if there is a socket. It is not the listener's setting, because downloads over HTTP need more.
+// boundSocket applies socketBuffer if conn is a socket. It is not set on the listener, because HTTP downloads need more.
 func boundSocket(conn net.Conn) {
 	if layered, is := conn.(engine.Layered); is {
 		conn = layered.Beneath()

@@ -1,23 +1,23 @@
 package session
 
 const (
-	// askReader is how many answers are sent before the client has to prove that it reads them.
+	// askReader is the number of replies after which the client must prove that it reads them.
 	askReader = 32
-	// maxUnread is how many answers may be without that proof; who has more gets no more calls made. It is
-	// far beyond what a client that reads can have on the way: Limits.MaxCalls.
+	// maxUnread is the number of unconfirmed replies at which the client's calls are refused. It is far above
+	// Limits.MaxCalls, the most replies that can be in transit to a client that reads.
 	maxUnread = 128
 )
 
-// reading tells whether a client reads the answers to its calls. What it acknowledges to the network proves
-// nothing: megabytes fit into the buffers between. So a Ping goes behind some of the answers, with a nonce that
-// only who reads it can send back. It is pure; the zero value trusts.
+// reading detects a client that does not read the replies to its calls. TCP acknowledgements prove nothing, because the
+// buffers in between hold megabytes. So some replies are followed by a Ping with a nonce, which the client can only echo
+// after reading them. It does no I/O, and the zero value is ready to use.
 type reading struct {
-	unread int    // answers that may not have been read
-	before int    // of these, how many went before the Ping that is out
-	nonce  uint64 // of that Ping; 0 = none is out
+	unread int    // replies that may not have been read
+	before int    // how many of them preceded the outstanding Ping
+	nonce  uint64 // of that Ping; 0 = none is outstanding
 }
 
-// answered counts an answer, and reports whether to send a Ping behind it.
+// answered counts a reply, and reports whether to send a Ping after it.
 func (r *reading) answered() (ask bool) {
 	r.unread++
 	return r.nonce == 0 && r.unread >= askReader
@@ -25,7 +25,7 @@ func (r *reading) answered() (ask bool) {
 
 func (r *reading) ask(nonce uint64) { r.nonce, r.before = nonce, r.unread }
 
-// pong takes the answer to any Ping.
+// pong handles any Pong, and ignores those with another nonce.
 func (r *reading) pong(nonce uint64) {
 	if r.nonce != 0 && nonce == r.nonce {
 		r.unread -= r.before
@@ -33,5 +33,5 @@ func (r *reading) pong(nonce uint64) {
 	}
 }
 
-// behind reports whether too much is unread.
+// behind reports whether too many replies are unread.
 func (r *reading) behind() bool { return r.unread >= maxUnread }

@@ -16,7 +16,7 @@ import (
 // maxReattached bounds the sessions in one call, and so the time for which a leader's next entry waits.
 const maxReattached = 512
 
-// listed is a session as a bulk reattach names it.
+// listed pairs a session with its entry in a bulk reattach.
 type listed struct {
 	session *session
 	*linkpb.Reattach_Session
@@ -74,8 +74,8 @@ func (s *session) led(group game.GroupID) *linkpb.Reattach_Session {
 	return nil
 }
 
-// confirmed takes the session's part of the answer: the next event that the leader will push, or 0. The link has delivered the leader's
-// earlier pushes before it.
+// confirmed applies the session's part of the answer: the number of the next event that the leader will push, or 0. The link
+// has already delivered the leader's earlier pushes.
 func (s *session) confirmed(table game.TableID, next uint64, now time.Time) {
 	s.mu.Lock()
 	switch {
@@ -87,7 +87,7 @@ func (s *session) confirmed(table game.TableID, next uint64, now time.Time) {
 	}
 	gone, elsewhere := s.out.closing && !s.left, s.stream.table != table
 	s.unlock()
-	if gone { // the leader may have kept the attachment without hearing of the session's end
+	if gone { // the leader may have kept the attachment without learning that the session closed
 		s.tellGone(table)
 	} else if elsewhere && next != 0 {
 		s.tellDetached(table)

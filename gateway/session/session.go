@@ -20,55 +20,56 @@ import (
 type state uint8
 
 const (
-	fresh     state = iota // nothing said yet
+	fresh     state = iota // no Hello yet
 	greeted                // Hello and Welcome exchanged
 	loggingIn              // a login is in flight
 	open                   // logged in
 )
 
-// session is one client connection. Who reads calls handle and pause, and who writes nextLocked and wroteLocked: goroutines
-// (blocking), loops (looped) or a simulation (Steps).
+// session is one client connection. Its driver calls handle and pause to read, and nextLocked and wroteLocked to write.
+// The drivers are goroutines (blocking.go), event loops (looped.go) and simulations (Steps).
 type session struct {
 	// immutable
 	hub        *Hub
 	line       line
 	framer     wire.Framer
 	from       Visitor
-	record     *access.Conn  // of from; nil = it keeps none
-	origin     uint64        // of the client; 0 = it does not count
-	token      string        // proved by a cookie, and told to nobody; empty = the client has its own
-	id         uint64        // 0 = never let in
+	record     *access.Conn  // the access record of from; nil = it has none
+	origin     uint64        // the client's network (see Origin); 0 = trusted or unknown
+	token      string        // from a cookie, never sent to the client; empty = the client has its own
+	id         uint64        // 0 = never admitted
 	epoch      atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
-	lobby      atomic.Bool   // the client follows the lobby's words
+	lobby      atomic.Bool   // the client follows the lobby's chat
 	deltas     bool          // Hello.view_deltas; guarded by mu
 	secure     bool          // over TLS
 	openTables bool          // Hello.open_tables; guarded by mu
 	tableMoves bool          // Hello.table_moves, or the client has asked for a move; guarded by mu
-	bucket     atomic.Int64  // of the schedule; 0 = in none
+	bucket     atomic.Int64  // its bucket in the schedule; 0 = none
 
-	watches atomic.Uint64 // the table at which the client watches; 0 = none. Changed under Hub.stands.mu
+	watches atomic.Uint64 // the table that the client watches as a spectator; 0 = none. Changed under Hub.stands.mu
 
-	in     *inbound     // owned by who reads; nil = nothing is there
-	frames limit.Bucket // the same
+	in     *inbound     // owned by the reader; nil = no buffered input
+	frames limit.Bucket // owned by the reader
 
 	mu     sync.Mutex // never held while calling the Upstream
 	out    outbound
 	state  state
-	warned bool   // GoingAway was said
-	leaves bool   // another process is to take it over, see Leavers
-	left   bool   // it has left for that
-	kept   int32  // bytes of the frame of which the rest is missing
-	heard  moment // when the last whole frame arrived, or the connection
-	came   moment // when the connection arrived, and later by the time that log-ins were in flight
-	begun  moment // when that frame began; 0 = there is none
+	warned bool   // GoingAway has been sent
+	leaves bool   // asked to leave for another process; see Leavers
+	left   bool   // released for a handover
+	kept   int32  // bytes reserved for an incomplete frame
+	heard  moment // when the last complete frame arrived; at first, when the client connected
+	came   moment // when the client connected, plus the time spent on refused logins
+	begun  moment // when the incomplete frame began; 0 = there is none
 	pinged moment // when the first Ping after the last Pong was sent; 0 = none was
 	player game.PlayerID
 	*caller
 }
 
-// caller is what there is of a client once it has made a call; before that it is nil, and most strangers stay so.
+// caller is the state of a client that has made a call. It is allocated on the first call, which most unauthenticated
+// connections never make.
 type caller struct {
-	asked      moment // when the log-in in flight began
+	asked      moment // when the login in flight began
 	calls      int    // the client's own unanswered calls
 	stream     stream
 	deferred   *deferral // nil = none
@@ -83,18 +84,18 @@ type caller struct {
 	reading    reading
 	lag        lag
 	family     family
-	told       linkpb.Doing // what nodes have been told that the client does
+	told       linkpb.Doing // the client's activity as last reported to the nodes
 }
 
-// moment is a time since the hub was made, and takes a third of the room of a time.Time. 0 = never.
+// moment is a time relative to the hub's creation, a third of the size of a time.Time. 0 = never.
 type moment time.Duration
 
 func (h *Hub) moment(now time.Time) moment { return 1 + moment(now.Sub(h.made)) }
 
-// later moves a moment by a pause, though not beyond now.
+// later advances m by the length of a pause, but not beyond now.
 func (m *moment) later(paused time.Duration, now moment) { *m += min(moment(paused), now-*m) }
 
-// since is how long ago it was.
+// since returns the time from m to now.
 func (m moment) since(now moment) time.Duration { return time.Duration(now - m) }
 
 func newSession(h *Hub, from Visitor, via Via, addr net.Addr) *session {
@@ -119,7 +120,7 @@ func newSession(h *Hub, from Visitor, via Via, addr net.Addr) *session {
 	return s
 }
 
-// frame takes one frame. Each counts, whatever is in it.
+// frame handles one frame. Every kind of frame counts toward the rate limit.
 func (s *session) frame(f wire.Frame) {
 	s.hub.stats.framesIn.Add(1)
 	s.hub.stats.bytesIn.Add(uint64(f.Len))
@@ -135,7 +136,7 @@ func (s *session) frame(f wire.Frame) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.state != fresh {
-		s.heard = s.hub.moment(now) // a stranger has to say Hello
+		s.heard = s.hub.moment(now) // before Hello, control frames must not extend the deadline
 	}
 	if f.Body != nil {
 		s.sayLocked(now, func(buf []byte) ([]byte, error) { return append(buf, f.Body...), nil })
@@ -146,7 +147,7 @@ func (s *session) frame(f wire.Frame) {
 	}
 }
 
-// message takes one message. This is where untrusted bytes become an Envelope.
+// message handles one message. This is where untrusted bytes become an Envelope.
 func (s *session) message(body []byte, now time.Time) {
 	e, err := s.framer.Parse(body)
 	if err != nil {
@@ -216,7 +217,7 @@ func (s *session) hello(h *wirepb.Hello, now time.Time) {
 	s.goAwayLocked(now)
 }
 
-// goAway tells the client that it will be sent away, if that is planned.
+// goAway sends GoingAway if the gateway is shutting down.
 func (s *session) goAway() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -236,7 +237,7 @@ func (s *session) warnLocked(at, now time.Time) {
 	s.sendLocked(&wirepb.Envelope{Body: &wirepb.Envelope_GoingAway{GoingAway: &wirepb.GoingAway{InMs: in}}}, now)
 }
 
-// keep takes in how many bytes of an unfinished frame are kept from now on. False = there is no room.
+// keep sets the number of bytes reserved for an incomplete frame. It returns false if the memory is not available.
 func (s *session) keep(bytes int) bool {
 	s.mu.Lock()
 	defer s.unlock()
@@ -253,7 +254,7 @@ func (s *session) keep(bytes int) bool {
 	return true
 }
 
-// pong takes the answer to a Ping; one to a heartbeat is only a sign of life.
+// pong handles a Pong. The answer to a heartbeat only shows that the client is alive.
 func (s *session) pong(p *wirepb.Pong, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -268,15 +269,15 @@ func (s *session) pong(p *wirepb.Pong, now time.Time) {
 	}
 }
 
-// measureLocked sends a Ping if it is time to measure the lag, before something that is sent anyway
-// to a client that sits at a table or is told of one.
+// measureLocked sends a Ping if a lag measurement is due. It is called just before other output to a client that sits at
+// a table or is being notified of one, so that both share a write.
 func (s *session) measureLocked(now time.Time) {
 	if nonce, ok := s.lag.ask(now); ok {
 		s.pingLocked(nonce, now)
 	}
 }
 
-// frameRoom is more than any message to a client needs besides its payload and texts.
+// frameRoom is an upper limit on the bytes that a message to a client needs besides its payload and strings.
 const frameRoom = 64
 
 // fits reports whether a message with n bytes of payload and text stays within the limit that
@@ -301,7 +302,7 @@ func (s *session) pushLocked(p wire.Push, now time.Time) {
 	s.sayLocked(now, func(buf []byte) ([]byte, error) { return s.framer.AppendPush(buf, p) })
 }
 
-// ago is the wall clock's time so many milliseconds before now, as clients are told it.
+// ago returns the Unix time in ms that lies age ms before now.
 func ago(now time.Time, age uint64) uint64 {
 	ms := uint64(max(0, now.UnixMilli()))
 	return ms - min(age, ms)
@@ -339,14 +340,14 @@ func (s *session) isClosing() bool {
 	return s.out.closing
 }
 
-// isOver reports whether nothing of the client's is handled any more, or not for now.
+// isOver reports whether input must be dropped (closing), or held back while a handover waits for a call (waits).
 func (s *session) isOver() (closing, waits bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.out.closing, s.leaves && s.busyLocked()
 }
 
-// closed runs once the connection is gone; it tells the table.
+// closed runs once the connection is gone, and notifies the table.
 func (s *session) closed() (player game.PlayerID, held holder) {
 	s.mu.Lock()
 	if !s.out.closing { // the caller closes the connection
@@ -375,8 +376,8 @@ func (s *session) tellGone(table game.TableID) {
 	})
 }
 
-// sweep checks this session's deadlines, which dueLocked must know. Time for which this process was paused does not count as the
-// client's silence. It returns what the client holds if it is time to tell that it is here.
+// sweep checks this session's deadlines; dueLocked must list the same ones. Time for which this process was paused does not
+// count toward the client's timeouts. It returns the client's ticket and room if a presence report is due.
 func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 	limits := s.hub.cfg.Limits
 	s.mu.Lock()
@@ -407,7 +408,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 	if s.state == open && s.binding.due(now, s.room.code != 0) {
 		held = s.holdsLocked()
 	}
-	read := held.ticket != 0 && s.binding.news // how far it has come
+	read := held.ticket != 0 && s.binding.news // the client still needs the ticket's Progress
 	renew := s.state == open && s.family.due(now)
 	s.unlock()
 	if renew {
@@ -421,15 +422,15 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 	return held
 }
 
-// quiet is how long this session is silent before it sends a Ping: up to a quarter less than a heartbeat, so that many who came at
-// the same moment, as after a gateway's end, do not get theirs in one moment for ever.
+// quiet returns how long this session may send nothing before it sends a Ping: the heartbeat interval minus a per-session
+// jitter of up to a quarter. Otherwise clients that connected together, as after a gateway failure, would stay synchronized.
 func (s *session) quiet() time.Duration {
 	heartbeat := s.hub.cfg.Limits.Heartbeat
 	share := s.id * 0x9e3779b97f4a7c15 >> 56 // of 256
 	return heartbeat - heartbeat/4*time.Duration(share)/256
 }
 
-// push takes a node's message to this session.
+// push handles a node's message to this session.
 func (s *session) push(p *linkpb.Push) {
 	now := s.hub.cfg.Now()
 	s.mu.Lock()
@@ -484,7 +485,7 @@ func (s *session) push(p *linkpb.Push) {
 	s.reattach()
 }
 
-// noticeLocked reports whether a hint is news to the client.
+// noticeLocked applies a node's notice to the session, and reports whether to forward it to the client.
 func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 	n := &wirepb.Notice{}
 	if err := proto.Unmarshal(p.Payload, n); err != nil {

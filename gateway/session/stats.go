@@ -29,40 +29,40 @@ const byeCodes = int(wirepb.Code_LOGGED_OUT) + 1
 // Stats counts what happened to the clients of a gateway.
 type Stats struct {
 	Sessions      int    // now
-	Accepted      uint64 // connections let in
+	Accepted      uint64 // connections admitted
 	Cut           uint64 // connections that ended inside a frame
 	FramesIn      uint64
 	FramesOut     uint64
-	InBytes       uint64 // of the frames, without TLS
+	InBytes       uint64 // frame bytes, without TLS overhead
 	OutBytes      uint64
 	Writes        uint64 // system calls that carried FramesOut
 	Pings         uint64 `help:"Pings received from clients. Each is answered with a Pong."`
 	Heartbeats    uint64 `help:"Pings sent to clients because nothing else was sent to them."`
 	Calls         uint64 // handed to nodes
 	Refused       uint64 // calls answered by the gateway itself
-	TooOften      uint64 // of these, attaches beyond Config.Attaches
-	CallsTooOften uint64 // of these, calls beyond Config.Calls or the rate limit of challenges
-	HintsTooOften uint64 // of these, questions for hints beyond Config.Hints
-	Unread        uint64 // of these, calls of clients that do not read their answers
+	TooOften      uint64 // of Refused, attaches beyond Config.Attaches
+	CallsTooOften uint64 // of Refused, calls beyond Config.Calls or the rate limit of challenges
+	HintsTooOften uint64 // of Refused, hint requests beyond Config.Hints
+	Unread        uint64 // of Refused, calls of clients that do not read their replies
 	Pushes        uint64 // forwarded
-	PushesDropped uint64 // for no session here, or of another stream or epoch
+	PushesDropped uint64 // not forwarded, as for an unknown session, or another stream or epoch
 	Repeats       uint64 // pushes that had been forwarded before
 	Gaps          uint64 // pushes that came after a missing one
 	Reattaches    uint64 // attaches by the gateway itself
 	BindingsRead  uint64
-	Presences     uint64 // calls that told which clients with a ticket are here
+	Presences     uint64 // presence reports sent to the coordinator
 	MatchesTold   uint64
-	Notices       uint64                 // of what concerns no table and no queue
-	RoundTrips    uint64                 // to clients at tables, measured
-	Waits         uint64                 // times that a client was told that nobody runs its table
-	Renewed       uint64                 // tokens that clients got in place of theirs
-	Revoked       uint64                 // logins that this gateway has heard to be ended before their time
-	Departed      uint64                 // sessions that were given up to another process
-	Adopted       uint64                 // the same, taken over
-	Unseen        uint64                 // times that a client who watches a table read too slowly to be told
+	Notices       uint64                 // notices about neither the client's own table nor a queue
+	RoundTrips    uint64                 // lag measurements of clients at tables
+	Waits         uint64                 // notices that a client's table has no leader
+	Renewed       uint64                 // tokens renewed
+	Revoked       uint64                 // revocations received from the coordinator
+	Departed      uint64                 // sessions released for a hot restart
+	Adopted       uint64                 // sessions taken over in a hot restart
+	Unseen        uint64                 // updates that a spectator missed because it read too slowly
 	Byes          map[wirepb.Code]uint64 `metric:"label=code"`      // by reason
 	Connections   map[string]int         `metric:"label=transport"` // Sessions by the scheme of their URL
-	Lag           latency.Snapshot       // how long the RoundTrips took
+	Lag           latency.Snapshot       // durations of the RoundTrips
 }
 
 // Stats may be called at any time.

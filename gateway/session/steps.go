@@ -7,14 +7,14 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// Steps is a client connection that is driven by hand instead of by Serve, for simulations that
-// decide themselves when anything happens. Nothing of it runs by itself; Config.Now is its clock.
+// Steps is a client connection that the caller drives step by step instead of through Serve, for simulations that control
+// all timing. It starts no goroutine, and Config.Now is its clock.
 type Steps struct {
 	s       *session
 	writers []func()
 }
 
-// Steps lets a client in. Output is written to conn, within Flush.
+// Steps admits a client. Its output is written to conn during Flush.
 func (h *Hub) Steps(conn net.Conn) *Steps {
 	h.mu.Lock()
 	h.stepped = true
@@ -25,14 +25,14 @@ func (h *Hub) Steps(conn net.Conn) *Steps {
 	return st
 }
 
-// Frame takes the body of one frame from the client.
+// Frame handles the body of one frame from the client.
 func (st *Steps) Frame(body []byte) {
 	if !st.s.isClosing() {
 		st.s.frame(wire.Frame{Body: body})
 	}
 }
 
-// Flush writes pending output. Call it after whatever may have produced some.
+// Flush writes pending output. Call it after anything that may have produced output.
 func (st *Steps) Flush() {
 	for len(st.writers) > 0 {
 		write := st.writers[0]
@@ -48,6 +48,5 @@ func (st *Steps) Close() {
 	st.Flush()
 }
 
-// Sweep checks deadlines, heartbeats and tickets once, as Run does periodically; last is when that
-// was done before.
+// Sweep checks deadlines, heartbeats and tickets once, as Run does periodically. last is the time of the previous sweep.
 func (h *Hub) Sweep(last time.Time) { h.sweep(last, h.cfg.Now()) }

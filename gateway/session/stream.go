@@ -6,8 +6,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// stream decides which of a table's pushes a client gets: exactly the next event, each once. It is
-// pure; the zero value is attached to no table.
+// stream decides which of a table's pushes a client gets: the events in order, each once. It does no I/O. The zero value is
+// attached to no table.
 type stream struct {
 	table   game.TableID // 0 = none
 	last    uint64       // number of the last event or snapshot forwarded
@@ -15,7 +15,7 @@ type stream struct {
 	open    int          // attaches in flight, the client's and ours
 	opening game.TableID // the client's last attach, answered or not, unless it has detached since
 	wanted  bool         // attach again once none is in flight
-	waiting bool         // the client was told that nobody runs the table
+	waiting bool         // the client has been notified that the table has no leader
 	// released means that the table has released the player, who may still be looking at the result.
 	released bool
 	// correspondence means that the table is a correspondence match, at which the player does not count as playing.
@@ -32,7 +32,7 @@ const (
 	forward                // the next one
 )
 
-// push judges an event or a snapshot.
+// push returns the verdict on an event or a snapshot, and updates the stream's position.
 func (s *stream) push(kind wirepb.Push_Kind, table game.TableID, number uint64) verdict {
 	switch {
 	case table != s.table || table == 0:
@@ -56,8 +56,8 @@ func (s *stream) push(kind wirepb.Push_Kind, table game.TableID, number uint64) 
 	return forward
 }
 
-// led records that the group has a new leader, or the old one on a new link. An attach in flight
-// does not make up for it: the previous leader may be the one that answers.
+// led records that the group has a new leader, or the same leader on a new link. An attach in flight is not enough, because
+// the previous leader may be the one that answers it.
 func (s *stream) led(group game.GroupID) {
 	if planted.Is(planted.NoReattach) {
 		return
@@ -70,7 +70,7 @@ func (s *stream) led(group game.GroupID) {
 // steady reports whether the stream follows its table and has no attach in flight or due.
 func (s *stream) steady() bool { return s.table != 0 && s.open == 0 && !s.wanted && !s.rewind }
 
-// wait reports whether to tell the client that nobody runs its table, if it is one of the group's.
+// wait reports whether to send Waiting: the table belongs to the group, and the client has not been notified yet.
 func (s *stream) wait(group game.GroupID) bool {
 	if !s.of(group) || s.waiting {
 		return false
@@ -79,14 +79,14 @@ func (s *stream) wait(group game.GroupID) bool {
 	return true
 }
 
-// hear reports whether the client has to be told that its table is heard again.
+// hear records that the table responds, and reports whether the client must be notified that its wait is over.
 func (s *stream) hear() bool {
 	was := s.waiting
 	s.waiting = false
 	return was
 }
 
-// of reports whether the stream is that of a table of the group.
+// of reports whether the stream's table belongs to the group.
 func (s *stream) of(group game.GroupID) bool { return s.table != 0 && s.table.Shard() == group }
 
 // begin records that the client's attach is in flight.
@@ -98,8 +98,7 @@ func (s *stream) begin(table game.TableID) {
 // due reports whether the stream has to attach again, and can.
 func (s *stream) due() bool { return s.wanted && s.open == 0 && s.table != 0 }
 
-// take reports whether to attach again now and after which event, and records that this is in
-// flight.
+// take reports whether to reattach now and after which event, and if so counts the attach as in flight.
 func (s *stream) take() (table game.TableID, last uint64, ok bool) {
 	if !s.due() {
 		return 0, 0, false
@@ -109,9 +108,8 @@ func (s *stream) take() (table game.TableID, last uint64, ok bool) {
 	return s.table, s.last, true
 }
 
-// attached takes the answer to an attach after event last. Own means that the stream, not the
-// client, asked. Ended reports that the stream is over and the client does not know; heard, that
-// somebody runs the table again although the client was told otherwise.
+// attached applies the answer to an attach after event last. own means that the gateway sent the attach, not the client.
+// The results say which notice the client needs: ended, that the stream is over; heard, that its wait for a leader is over.
 func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb.Code) (ended, heard bool) {
 	s.open--
 	if own && table != s.table {
@@ -127,7 +125,7 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 		}
 		s.rewind = code == wirepb.Code_RESUME_INVALID
 	case !own:
-		// The client knows; its previous stream, if any, goes on.
+		// The client gets the error, and its previous stream, if any, continues.
 	case unsettled(code):
 		s.wanted = true // the sweep tries again
 	default:
@@ -149,7 +147,7 @@ func (s *stream) abandoned(before, asked game.TableID) game.TableID {
 	return 0
 }
 
-// detach takes the client's table.detach, which also cancels its attach in flight. It reports whether the stream followed the table.
+// detach applies the client's table.detach, which also cancels its attach in flight. It reports whether the stream followed the table.
 func (s *stream) detach(table game.TableID) (followed bool) {
 	followed = table == s.table
 	if s.end(table); s.opening == table {

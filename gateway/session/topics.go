@@ -23,27 +23,30 @@ const (
 	topicLobby = "lobby"
 )
 
-// Nodes are those that the gateway has links to.
+// Nodes gives access to the nodes that the gateway has links to.
 type Nodes interface {
-	// Homes returns what finds a player's home now, and the nodes there are. The number rises when that may have changed.
+	// Homes returns a function that maps a player to its home node, the list of nodes, and a number that rises whenever
+	// either may have changed.
 	Homes() (home func(game.PlayerID) string, nodes []string, number uint64)
-	// Ask has one node answer a request. done is called from any goroutine, not before Ask returns, and must not wait.
+	// Ask sends a request to one node. done is called from any goroutine, not before Ask returns, and must not block.
 	Ask(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error
 }
 
-// topics is what this gateway's clients hear beside their tables: each node is told who is here, and answers when there is something to hear.
+// topics delivers the notices that do not come from tables. The gateway long-polls each node: the call reports the connected
+// players, and the node answers when it has notices for them.
 type topics struct {
-	asks   sync.Mutex // held from the making of a node's call until it is sent, because nodes count them; mu is taken under it
+	asks   sync.Mutex // held from building a call until it is sent, because nodes count the calls; taken before mu
 	mu     sync.Mutex // sessions' locks are taken under it
 	book   *topic.Book
-	number uint64   // of the homes
-	nodes  []string // there are
-	heard  []heard  // answers that nobody has taken yet, two a node at most
+	number uint64   // the last number from Nodes.Homes
+	nodes  []string // the last list from Nodes.Homes
+	heard  []heard  // answers that hear has not processed, at most two per node
 	more   chan struct{}
-	missed map[game.PlayerID]bool // who is yet to be told that he may have missed something
+	missed map[game.PlayerID]bool // players that still need the notice Missed
 }
 
-// missedAtOnce is how many are told so with each sweep. After a restart, or when a node has died, it is news for thousands, and each reads several things again.
+// missedAtOnce limits the Missed notices per sweep. After a restart or a node failure thousands of players need one, and each
+// client responds with several calls.
 const missedAtOnce = 250
 
 // heard is a node's answer.
@@ -57,7 +60,7 @@ func newTopics(random func() uint64) topics {
 	return topics{book: topic.NewBook(random), more: make(chan struct{}, 1), missed: make(map[game.PlayerID]bool)}
 }
 
-// doingLocked is what the player's friends are told that the client does.
+// doingLocked returns the client's activity as the player's friends see it.
 func (s *session) doingLocked() linkpb.Doing {
 	switch {
 	case s.state != open || s.out.closing:
@@ -70,7 +73,7 @@ func (s *session) doingLocked() linkpb.Doing {
 	return linkpb.Doing_IDLE
 }
 
-// changed returns what the client does, if that is news since the last time.
+// changed returns the client's activity, and whether it has changed since the last report.
 func (s *session) changed() (player game.PlayerID, doing linkpb.Doing, news bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -78,7 +81,7 @@ func (s *session) changed() (player game.PlayerID, doing linkpb.Doing, news bool
 		return 0, 0, false
 	}
 	doing = s.doingLocked()
-	news = doing != s.told && doing != linkpb.Doing_AWAY // Hub.leave tells who has gone
+	news = doing != s.told && doing != linkpb.Doing_AWAY // Hub.leave reports disconnects
 	if news {
 		s.told = doing
 	}
@@ -147,7 +150,7 @@ func (h *Hub) tellNodes(due []*session) {
 	h.tellMissed()
 }
 
-// noFollower means that a session has ended.
+// noFollower records in the topic book that a session has closed.
 func (h *Hub) noFollower(player game.PlayerID, epoch uint64) {
 	if h.cfg.Nodes == nil || player == 0 {
 		return
@@ -157,7 +160,7 @@ func (h *Hub) noFollower(player game.PlayerID, epoch uint64) {
 	h.topics.book.Gone(player, epoch)
 }
 
-// askNode sends the call that a node is to get now, if there is one.
+// askNode sends the node's next call, if one is due.
 func (h *Hub) askNode(node string) { h.topics.ask(h.cfg.Nodes, node) }
 
 func (t *topics) ask(nodes Nodes, node string) {
@@ -191,7 +194,7 @@ func (t *topics) ask(nodes Nodes, node string) {
 	}
 }
 
-// answered keeps an answer for hear, because it comes on the goroutine that reads the link, behind which play waits.
+// answered queues an answer for hear. It runs on the goroutine that reads the link, where slow work would delay game traffic.
 func (t *topics) answered(a heard) {
 	t.mu.Lock()
 	t.heard = append(t.heard, a)
@@ -202,8 +205,8 @@ func (t *topics) answered(a heard) {
 	}
 }
 
-// hear tells the clients what nodes say until ctx ends. A node is asked again once all have been told, so who talks faster than clients can be told
-// waits at the node, where it is bounded.
+// hear delivers the nodes' notices to clients until ctx ends. A node is polled again only after its last answer has been
+// delivered, so a backlog builds up on the node, which limits it.
 func (h *Hub) hear(ctx context.Context) {
 	t := &h.topics
 	for {
@@ -218,7 +221,7 @@ func (h *Hub) hear(ctx context.Context) {
 		t.mu.Unlock()
 		for _, a := range answers {
 			m := new(linkpb.FollowReply)
-			old := a.r.GetCode() == wirepb.Code_UNKNOWN_METHOD // an older version: it has forgotten nobody, and nobody misses what it does not say
+			old := a.r.GetCode() == wirepb.Code_UNKNOWN_METHOD // an older node without topics: no state is lost, and nothing is missed
 			if !old && (a.r == nil || a.r.Code != wirepb.Code_OK || proto.Unmarshal(a.r.Payload, m) != nil) {
 				m = &linkpb.FollowReply{Anew: true}
 			}
@@ -226,7 +229,7 @@ func (h *Hub) hear(ctx context.Context) {
 			t.mu.Lock()
 			t.book.Answered(a.node, a.run, m.Anew)
 			t.mu.Unlock()
-			if !m.Anew && !old { // else the next sweep asks: the node may be gone
+			if !m.Anew && !old { // otherwise the next sweep polls: the node may be gone
 				h.askNode(a.node)
 			}
 		}
@@ -260,7 +263,7 @@ func (h *Hub) tell(all []*linkpb.Told) {
 	}
 }
 
-// tellMissed tells some players that there may have been more to hear than they did.
+// tellMissed sends Missed to up to missedAtOnce players that may have lost notices.
 func (h *Hub) tellMissed() {
 	told := new(linkpb.Told)
 	h.topics.mu.Lock()

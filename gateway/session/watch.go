@@ -17,22 +17,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// stands are where clients watch tables at which they have no seat. A table's node is asked once for all of them, and whoever comes later is shown
-// what is known here.
+// stands holds the spectators of all tables. The gateway polls each table once for all of its spectators, and serves later
+// arrivals from the cached hand.
 type stands struct {
 	mu     sync.Mutex // sessions' locks are taken under it
 	tables map[game.TableID]*stand
-	heard  []watched // answers that nobody has taken yet, one a table
+	heard  []watched // answers that show has not processed, one per table
 	more   chan struct{}
 }
 
 type stand struct {
 	id      game.TableID       // as the clients name it
 	table   game.TableID       // differs from id if that is a match that has moved
-	seen    *wirepb.WatchReply // all of the newest hand; nil = nothing yet
+	seen    *wirepb.WatchReply // the whole latest hand; nil = no answer yet
 	clients map[*session]bool
-	first   []waiter // who waits for the first answer
-	back    []viewer // the same, but they have seen something already
+	first   []waiter // watch calls that wait for the first answer
+	back    []viewer // spectators adopted in a hot restart that wait for it
 	asking  bool
 }
 
@@ -87,13 +87,13 @@ func (h *Hub) answerWatch(st *stand, to waiter) {
 	to.s.notePages(h.cfg.Now(), notices(all[1:]))
 }
 
-// viewer is a client whom another process has served until now.
+// viewer is a spectator that was adopted in a hot restart.
 type viewer struct {
 	s    *session
 	seen *imagepb.Watching
 }
 
-// watching is what a client has seen of the table that it watches; nil = it watches none.
+// watching returns a spectator's position in the table that it watches, or nil if the client watches none.
 func (h *Hub) watching(s *session) *imagepb.Watching {
 	id := s.watches.Load()
 	if id == 0 {
@@ -108,7 +108,7 @@ func (h *Hub) watching(s *session) *imagepb.Watching {
 	return m
 }
 
-// watchOn goes on for a client whom another process has served until now.
+// watchOn resumes the updates for a spectator that was adopted in a hot restart.
 func (h *Hub) watchOn(v viewer) {
 	w := &h.stands
 	w.mu.Lock()
@@ -124,7 +124,8 @@ func (h *Hub) watchOn(v viewer) {
 	h.askTable(st)
 }
 
-// returned takes in the first answer, for those who have seen the table before. While there is none, the next sweep asks again.
+// returned applies the table's first answer to its adopted spectators. After any other error than TABLE_GONE they keep
+// waiting, and the next sweep polls again.
 func (h *Hub) returned(st *stand, code wirepb.Code) {
 	if code != wirepb.Code_OK && code != wirepb.Code_TABLE_GONE {
 		return
@@ -134,7 +135,7 @@ func (h *Hub) returned(st *stand, code wirepb.Code) {
 		case !st.clients[v.s]:
 		case st.seen != nil:
 			h.catchUp(st, v)
-		default: // its last moments went with a node
+		default: // the table is gone, and its last events were lost with a node
 			h.stands.leaveLocked(v.s)
 			h.tellWatchers([]*session{v.s}, &wirepb.Watched{Table: uint64(st.id), Hand: v.seen.Hand, From: v.seen.Items, Over: true})
 		}
@@ -142,7 +143,7 @@ func (h *Hub) returned(st *stand, code wirepb.Code) {
 	st.back = nil
 }
 
-// catchUp shows a client what it has not seen yet. The stands' lock is held, so what comes next is told behind it.
+// catchUp sends a spectator the items that it has not seen. The caller holds the stands' lock, so later updates follow them.
 func (h *Hub) catchUp(st *stand, v viewer) {
 	all := st.seen.Watched
 	news := proto.CloneOf(all)
@@ -164,7 +165,7 @@ func (w *stands) standLocked(id game.TableID) *stand {
 	return st
 }
 
-// noWatcher means that a session has ended.
+// noWatcher removes a closed or departed session from the spectators.
 func (h *Hub) noWatcher(s *session) {
 	if s.watches.Load() == 0 {
 		return
@@ -186,7 +187,7 @@ func (w *stands) leaveLocked(s *session) {
 	}
 }
 
-// askTables asks for the tables for which no call is open, because one has failed.
+// askTables polls the tables that have no poll in flight because the last one failed.
 func (h *Hub) askTables() {
 	h.stands.mu.Lock()
 	all := slices.Collect(maps.Values(h.stands.tables))
@@ -196,7 +197,7 @@ func (h *Hub) askTables() {
 	}
 }
 
-// askTable asks for what comes next, unless that has been done.
+// askTable polls for the table's next update, unless a poll is in flight.
 func (h *Hub) askTable(st *stand) {
 	w := &h.stands
 	w.mu.Lock()
@@ -210,7 +211,7 @@ func (h *Hub) askTable(st *stand) {
 	w.mu.Unlock()
 	payload, err := proto.Marshal(ask)
 	if err != nil {
-		panic(err) // numbers do not fail
+		panic(err) // it holds only numbers
 	}
 	req := &linkpb.Request{Method: link.MethodWatch, Table: uint64(table), Payload: payload}
 	h.up.Call(req, wirepb.Scope_TABLE, func(r *linkpb.Response) {
@@ -218,7 +219,7 @@ func (h *Hub) askTable(st *stand) {
 	})
 }
 
-// answered keeps an answer for show, because it comes on the goroutine that reads the link, behind which play waits.
+// answered queues an answer for show. It runs on the goroutine that reads the link, where slow work would delay game traffic.
 func (w *stands) answered(a watched) {
 	w.mu.Lock()
 	w.heard = append(w.heard, a)
@@ -229,7 +230,7 @@ func (w *stands) answered(a watched) {
 	}
 }
 
-// show tells those who watch what nodes say until ctx ends.
+// show delivers the tables' updates to spectators until ctx ends.
 func (h *Hub) show(ctx context.Context) {
 	w := &h.stands
 	for {
@@ -291,12 +292,12 @@ func (h *Hub) showOne(st *stand, r *linkpb.Response) {
 	if len(news.Items) > 0 || len(news.Said) > 0 || news.Over {
 		h.tellWatchers(clients, news)
 	}
-	if r.Code == wirepb.Code_OK { // else the next sweep asks
+	if r.Code == wirepb.Code_OK { // otherwise the next sweep polls
 		h.askTable(st)
 	}
 }
 
-// learn takes in an answer that is not the first one, and returns what clients have not been shown of it.
+// learn applies an answer after the first to the cached hand, and returns the part that is new to the spectators.
 func (st *stand) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 	seen := st.seen.Watched
 	if code == wirepb.Code_OK {
@@ -305,13 +306,13 @@ func (st *stand) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 		seen.Said = seen.Said[max(0, len(seen.Said)-chat.CircleLines):]
 	}
 	switch news := m.Watched; {
-	case code == wirepb.Code_TABLE_GONE: // its last moments went with a node
+	case code == wirepb.Code_TABLE_GONE: // its last events were lost with a node
 		seen.Over = true
 		return &wirepb.Watched{Table: seen.Table, Hand: seen.Hand, From: uint32(len(seen.Items)), Over: true}
 	case code != wirepb.Code_OK:
 	case news.Hand != seen.Hand:
 		st.seen = proto.CloneOf(m)
-		st.seen.Watched.Said = seen.Said // also what was said before the hand
+		st.seen.Watched.Said = seen.Said // keep the chat from before this hand
 		return news
 	case int(news.From) == len(seen.Items):
 		seen.Items, seen.Over = append(seen.Items, news.Items...), news.Over
@@ -321,7 +322,7 @@ func (st *stand) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 	return &wirepb.Watched{}
 }
 
-// lastSaid is the number of the last line of those who watch.
+// lastSaid returns the number of the last spectator chat message, or 0.
 func lastSaid(m *wirepb.Watched) uint64 {
 	if said := m.GetSaid(); len(said) > 0 {
 		return said[len(said)-1].Number
@@ -342,8 +343,8 @@ func (h *Hub) tellWatchers(clients []*session, news *wirepb.Watched) {
 	}
 }
 
-// behind reports whether a notice of this size would leave the client less than half of its room. One that is larger
-// than usual brings room of its own.
+// behind reports whether a notice of more bytes would fill over half of the client's MaxOutbound. A notice above
+// usualPayload is not counted, because it gets extra room.
 func (s *session) behind(more int) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
