@@ -8,13 +8,13 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// own is what the dashboard shows of this gateway.
+// own returns this gateway's figures for the dashboard.
 func (e *Edge) own() dashboard.Own {
 	clients, calls := e.hub.Stats(), e.up.Stats()
 	return dashboard.Own{Clients: clients.Sessions, Most: e.most, Calls: clients.Calls, Resent: calls.Resent, Unknown: calls.Expired, Took: calls.Took}
 }
 
-// settings are those of this gateway, without secrets.
+// settings returns this gateway's settings as JSON, without secrets.
 func (e *Edge) settings() []byte {
 	for _, f := range e.report(context.Background()) {
 		if strings.HasSuffix(f.Name, "/settings.json") {
@@ -24,7 +24,7 @@ func (e *Edge) settings() []byte {
 	return []byte("{}")
 }
 
-// note has the audit log say what was done to processes for show.
+// note returns a function that writes an operator's action, such as a demo action of the dashboard, to the audit log.
 func (e *Edge) note(links *operator.Links) func(context.Context, string) {
 	return func(ctx context.Context, done string) {
 		if err := links.Note(ctx, done); err != nil {

@@ -28,20 +28,20 @@ import (
 type Config struct {
 	// Listen is the host:port for clients. Default 127.0.0.1:7700.
 	Listen string
-	// Listener is open already, in place of Listen. May be nil.
+	// Listener is an open listener to use instead of Listen. May be nil.
 	Listener net.Listener
 	// ReusePort lets several gateways of this host share the address (SO_REUSEPORT).
 	ReusePort bool
 
-	// Engine is how the clients' connections are driven: EngineEpoll or EngineStd. Default: the former, where there is epoll.
+	// Engine selects how client connections are driven: EngineEpoll or EngineStd. Default: EngineEpoll where available.
 	Engine string
 
-	// TLS are the certificates for clients who speak it. Default: nobody does.
+	// TLS holds the certificates for clients. Default: no TLS.
 	TLS *certs.Keeper
-	// TLSOnly refuses clients who speak in the clear.
+	// TLSOnly refuses clear-text clients.
 	TLSOnly bool
-	// Proxies are the networks of proxies that begin connections with a header of the PROXY protocol, version 1 or 2, which
-	// tells whose they are.
+	// Proxies are the networks of proxies that begin each connection with a PROXY protocol header, version 1 or 2, which
+	// names the client's address.
 	Proxies []netip.Prefix
 	// TrustedProxies are the networks of HTTP proxies whose forwarding headers name each request's client and scheme.
 	TrustedProxies []netip.Prefix
@@ -50,28 +50,28 @@ type Config struct {
 	// HTTPIdleTimeout is how long an HTTP connection may wait for its next request. Default 15 s.
 	HTTPIdleTimeout time.Duration
 
-	// Transport reaches the nodes, and says which gateway of which cluster this is. Required.
+	// Transport connects to the nodes. Its certificate names this gateway and its cluster. Required.
 	Transport *peer.Transport
 	// Registry lists the nodes. Required; Run does not close it.
 	Registry registry.Registry
 	// Verifier checks session tokens. Required.
 	Verifier *token.Verifier
 
-	// MaxConns bounds the clients; more get Bye SERVER_FULL. It is never more than open files allow beside
-	// what the gateway itself needs. Default 50,000.
+	// MaxConns limits the client connections; more get Bye SERVER_FULL. It is lowered to fit the limit on open files, after
+	// the gateway's own needs. Default 50,000.
 	MaxConns int
-	// Addresses are the limits of all clients of one address.
+	// Addresses are the limits that all clients of one address share.
 	Addresses limit.Limits
-	// Trust are the addresses without limits, for themselves and for their clients, such as proxies.
+	// Trust lists the networks that are exempt from per-address and per-client limits, such as proxies.
 	Trust []netip.Prefix
-	// Origins are pages of other hosts that may use this gateway as its own page does, such as https://play.example.
+	// Origins lists other web origins, such as https://play.example, whose pages may use this gateway like its own page.
 	Origins []string
 	// Web is a directory with an index.html that is served instead of the built-in client.
 	Web string
-	// MaxUnread bounds the bytes of messages that have begun and not ended, of all clients. Default 64 MiB.
+	// MaxUnread limits the bytes buffered for incomplete messages of all clients. Default 64 MiB.
 	MaxUnread int
-	// Limits of one client, and how many calls it may make and how much it may send at all. Defaults are
-	// those of session.Config, but frames hold the largest view (budget.Frame).
+	// Limits, Calls and Frames are the limits of one client, as in session.Config. The defaults are the same, except that
+	// a frame can hold the largest view (budget.Frame).
 	Limits        wire.Limits
 	Calls, Frames limit.Rate
 	// MaxOutbound bounds the bytes pending for a slow client; beyond it the client gets Bye
@@ -80,59 +80,60 @@ type Config struct {
 	// MaxParked bounds the calls that wait for a leader; beyond it a call is answered with
 	// NOT_SENT. Default 10,000.
 	MaxParked int
-	// FlushWindow is that of the links, see link.Config.
+	// FlushWindow applies to the links to the nodes; see link.Config.
 	FlushWindow time.Duration
 	// CallTimeout is how long a call may take, including waiting. After that it is answered with
 	// NOT_SENT if no node has seen it, else with OUTCOME_UNKNOWN. Default 10 s.
 	CallTimeout time.Duration
-	// DrainDelay is for how long new clients are still taken when it is to end: load balancers need time to read that it is not ready
-	// any more. Default: not at all.
+	// DrainDelay is how long new clients are still accepted at shutdown, so that load balancers have time to see that the
+	// gateway is no longer ready. Default: no delay.
 	DrainDelay time.Duration
-	// Drain is for how long Run serves its clients when it is to end, after it has told them so
-	// (GoingAway), until they have gone to other gateways. Default 10 s; below zero = not at all.
+	// Drain is how long Run keeps serving clients at shutdown, after sending them GoingAway, while they move to other
+	// gateways. Default 10 s; negative = disconnect them at once.
 	Drain time.Duration
-	// Hurry, once closed, ends that time: nobody waits for it any more. Default: never.
+	// Hurry, once closed, cuts DrainDelay and Drain short. Default: never.
 	Hurry <-chan struct{}
 
-	// Reload asks for the certificates for clients to be read again now, and not only when that is noticed. Default: nobody does.
+	// Reload triggers an immediate reload of the certificates for clients, which are otherwise polled for changes. May be nil.
 	Reload <-chan struct{}
-	// Adjusted brings other values of Addresses, Trust, Calls and Frames. Default: they stay.
+	// Adjusted delivers new values of Addresses, Trust, Calls and Frames. May be nil.
 	Adjusted <-chan Bounds
-	// Restart asks for a new process of the program on disk, which takes this one's place with its clients. Default: nobody does.
+	// Restart triggers a hot restart: a new process of the program on disk takes over this one's clients. May be nil.
 	Restart <-chan struct{}
-	// Before is the process whose place this one takes. Default: there is none.
+	// Before is the process that this one replaces in a hot restart. Default: none.
 	Before *handover.Before
-	// Program is where the next process's program is. Default, also if it returns "": where this one's was.
+	// Program returns the path of the next process's executable. Default, or if it returns "": the path of this one's.
 	Program func() string
-	// Args and Setup are what the next process is started with. Default: what this one was.
+	// Args and Setup are passed to the next process. Args defaults to this process's arguments.
 	Args  []string
 	Setup []byte
-	// Succeeded is called with the id of the process that has taken this one's place, for who watches it. May be nil.
+	// Succeeded is called with the PID of the gateway's new main process after a hot restart, for a supervisor. May be nil.
 	Succeeded func(pid int)
-	// Notify gets what a service manager wants to know, in the words of sd_notify(3). Default: nobody does.
+	// Notify receives state changes for a service manager, in the format of sd_notify(3). May be nil.
 	Notify func(state string)
-	// Step is called at each step of a restart, in both processes, for tests that end them there. May be nil.
+	// Step is called at each step of a hot restart, in both processes, so that tests can kill them there. May be nil.
 	Step func(name string)
 
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
-	// LogFile is where Logger writes, and KeyFiles hold what must not be seen: for operators who ask what is wrong.
+	// LogFile is where Logger writes, and KeyFiles are the files with secrets. Support bundles include the log and must not
+	// reveal the secrets.
 	LogFile  string
 	KeyFiles []string
 	// AccessLog is the file that gets a line for each connection, in LogFormat; "-" = standard output. Default: none.
 	AccessLog, LogFormat string
-	// Status is where Status is shown, and to whom. Default: nowhere.
+	// Status configures the status endpoint and its access control. Default: off.
 	Status status.Config
-	// Traces says where calls are traced to, and how many. Default: none.
+	// Traces configures where traces are sent, and what share of calls is traced. Default: off.
 	Traces tracing.Config
-	// Admin is where operators ask, and by which certificate. Default: nowhere.
+	// Admin configures the admin API. Default: off.
 	Admin Admin
 	// Ready, if set, is called once with the bound addresses, "client" and perhaps "status" and "admin", when
 	// clients are accepted.
 	Ready func(addresses map[string]string)
 }
 
-// Bounds are what of a Config may change while a gateway runs.
+// Bounds holds the limits of a Config that may change while the gateway runs.
 type Bounds struct {
 	Addresses     limit.Limits
 	Trust         []netip.Prefix
@@ -145,18 +146,18 @@ type Admin struct {
 	Names             []string
 	// Transport has an operator's certificate; the gateway uses it for nothing else.
 	Transport *peer.Transport
-	// Play is where people play, for a link; "" = there is none. Demo is for clusters that are there to be tried out; nil = this is none.
+	// Play is the URL of the web client, for a link on the dashboard; "" = none. Demo is set only in demo clusters.
 	Play string
 	Demo dashboard.Demo `json:"-"`
 }
 
-// What Config.Engine may be.
+// Values of Config.Engine.
 const (
-	EngineEpoll = "epoll" // loops without a goroutine for each client; Linux only
-	EngineStd   = "std"   // the standard library, a goroutine for each
+	EngineEpoll = "epoll" // event loops, without a goroutine per client; Linux only
+	EngineStd   = "std"   // the standard library, with a goroutine per client
 )
 
-// maxDrain bounds Config.Drain: nobody waits for longer for a process to end.
+// maxDrain is the upper limit of Config.Drain and Config.DrainDelay.
 const maxDrain = time.Hour
 
 func (c Config) withDefaults() (Config, error) {

@@ -4,8 +4,8 @@
 //	cfg := edge.Config{Registry: reg, Transport: transport, Verifier: verifier}
 //	err := edge.Run(ctx, cfg) // until ctx ends
 //
-// A gateway keeps no state that matters: a client may come back through any other. This is the only
-// package of the gateway that chooses technologies. Only gateway/main.go and deploy import it.
+// A gateway keeps no durable state, so a client may reconnect through any other. This is the only package of the gateway
+// that chooses concrete technologies. Only gateway/main.go and deploy import it.
 package edge
 
 import (
@@ -62,15 +62,15 @@ type Edge struct {
 	up     *upstream.Upstream
 	tracer *tracing.Tracer // nil = off
 	ln     net.Listener
-	// asksFor is the address of the settings for which ln was opened; empty = whoever started this process opened it.
+	// asksFor is the configured address for which ln was opened; empty = the listener was supplied from outside.
 	asksFor string
 	page    *status.Page     // nil = none
 	ops     *admin.Server    // nil = none
-	board   *dashboard.Board // what ops shows live
+	board   *dashboard.Board // the dashboard, which ops serves
 	links   *operator.Links  // through which ops calls the nodes
 
-	most  int                 // clients, also of those whom another process passes on
-	asked chan chan<- outcome // for restarts
+	most  int                 // hard limit on connections, including those inherited in a hot restart
+	asked chan chan<- outcome // restart requests from the admin API
 
 	access    *access.Recorder
 	successor *successor // nil = none; owned by Run
@@ -84,7 +84,7 @@ type Edge struct {
 // Stats counts what a gateway does.
 type Stats struct {
 	Door    front.Stats
-	Loops   engine.Stats // none of them = each client has a goroutine
+	Loops   engine.Stats // all zero = each client has a goroutine
 	HTTP    httpapi.Stats
 	Clients session.Stats
 	Nodes   upstream.Stats
@@ -93,19 +93,19 @@ type Stats struct {
 	Access    access.Stats
 }
 
-// Status is what a gateway reports at /status. It shows no player.
+// Status is what a gateway reports at /status. It holds no player data.
 type Status struct {
 	Gateway string         `json:"gateway"`
 	Process status.Process `json:"process" metric:"-"`
-	Page    status.Stats   `json:"page"`            // who comes to the status page
-	Admin   *status.Stats  `json:"admin,omitempty"` // who comes to the operators' address
+	Page    status.Stats   `json:"page"`            // requests to the status endpoint
+	Admin   *status.Stats  `json:"admin,omitempty"` // requests to the admin API
 	Stats
 	// Registry has the registry's health and counts its ignored entries.
 	Registry signed.Stats   `json:"registry"`
 	Traces   *tracing.Stats `json:"traces,omitempty"`
 	Peers    []link.Contact `json:"peers"`          // the nodes that links are kept to
 	TLS      *certs.Status  `json:"tls,omitempty"`  // for clients
-	Insecure bool           `json:"insecure_peers"` // no process proves to another who it is (--insecure-peers)
+	Insecure bool           `json:"insecure_peers"` // peers are not authenticated (--insecure-peers)
 
 	Upstream []upstream.NodeStats `json:"upstream"`
 	Drained  bool                 `json:"drained" help:"1 while the gateway refuses new clients because an operator has drained it."`
@@ -113,7 +113,7 @@ type Status struct {
 	PublicCertificateUntil time.Time `json:"public_certificate_until,omitzero" help:"When the first of the gateway's TLS certificates for clients expires, in Unix seconds."`
 }
 
-// Run is New and Edge.Run.
+// Run calls New and then Edge.Run.
 func Run(ctx context.Context, cfg Config) error {
 	e, err := New(ctx, cfg)
 	if err != nil {
@@ -179,15 +179,15 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	if e.page, err = status.Open(ctx, cfg.Status); err != nil {
 		return nil, fmt.Errorf("edge: %w", err)
 	}
-	// Sessions call upstream and upstream pushes to sessions, so one of them gets the other late;
-	// neither runs before both exist.
+	// Sessions call the upstream and the upstream pushes to sessions, so one side must be wired late. Neither runs before
+	// both exist.
 	late := &lateUpstream{}
 	e.gate = admission.New(late)
 	gated := gatedUpstream{late, e.gate}
 	if e.loop, err = loops(cfg.Engine); err != nil {
 		return nil, err
 	}
-	who := e.name // clients who are to leave one look for another
+	who := e.name // a successor's name must differ, because clients that are told to leave look for another name
 	if cfg.Before != nil {
 		who = fmt.Sprintf("%s/%x", e.name, cfg.Transport.Run())
 	}
@@ -270,7 +270,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	return e, nil
 }
 
-// loops are what drives the clients' connections; nil = a goroutine for each.
+// loops returns the event loops for an engine kind, or nil if each client gets a goroutine.
 func loops(kind string) (*engine.Loops, error) {
 	if kind == EngineStd {
 		return nil, nil
@@ -316,7 +316,7 @@ func (e *Edge) status() any {
 	return s
 }
 
-// report is what the gateway adds to what nodes tell operators.
+// report returns the gateway's files for a support bundle.
 func (e *Edge) report(context.Context) []bundle.File {
 	return bundle.Process{
 		Name: e.name, Version: process.Version(), Settings: e.cfg, Status: e.status(), LogFile: e.cfg.LogFile, KeyFiles: e.cfg.KeyFiles,
@@ -331,7 +331,7 @@ func (e *Edge) linkedAddresses() map[string]string {
 	return addresses
 }
 
-// pages are the files of the browser client, and what an authority asks for that checks a domain.
+// pages serves the web client's files and ACME HTTP-01 challenges.
 func (e *Edge) pages(files http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if said := e.cfg.TLS.Answer(r); said != nil {
@@ -343,7 +343,7 @@ func (e *Edge) pages(files http.Handler) http.Handler {
 	})
 }
 
-// adjust follows what an operator changes.
+// adjust applies the limits from Config.Adjusted until ctx ends.
 func (e *Edge) adjust(ctx context.Context) {
 	for {
 		select {

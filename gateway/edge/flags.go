@@ -34,7 +34,7 @@ type Flags struct {
 	tls               certs.Config
 	tlsCerts, tlsKeys []string
 	adminCert         string
-	adjusted          chan Bounds // of Adjust; the newest waits to be read
+	adjusted          chan Bounds // from Adjust; holds only the newest value
 }
 
 // Add adds the flags to f.
@@ -66,7 +66,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.addLimits(fs)
 }
 
-// addTLS adds what may stand before a client's own bytes.
+// addTLS adds the flags for TLS and proxies.
 func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringArrayVar(&f.tlsCerts, "tls-cert", nil, "`FILE` with a certificate chain for client TLS; repeat with --tls-key to serve several names; reloaded when it changes")
 	fs.StringArrayVar(&f.tlsKeys, "tls-key", nil, "`FILE` with the private key of a --tls-cert, in the same order, mode 0600")
@@ -86,7 +86,7 @@ func (f *Flags) addTLS(fs *pflag.FlagSet) {
 	fs.StringVar(&f.cfg.ForwardedHeader, "forwarded-header", "", "`HEADER` that the trusted proxies write: x-forwarded-for or forwarded; the other is ignored (default: x-forwarded-for if a request has it, else forwarded)")
 }
 
-// keeper reads the certificates for clients; nil = there are none.
+// keeper loads the certificates for clients. It returns nil if none are configured.
 func (f *Flags) keeper(logger *slog.Logger) (*certs.Keeper, error) {
 	if len(f.tlsCerts) != len(f.tlsKeys) {
 		return nil, fmt.Errorf("edge: got %d --tls-cert and %d --tls-key: each certificate needs one key", len(f.tlsCerts), len(f.tlsKeys))
@@ -112,7 +112,7 @@ func (f *Flags) keeper(logger *slog.Logger) (*certs.Keeper, error) {
 	return certs.Load(cfg)
 }
 
-// addLimits adds what a stranger may take.
+// addLimits adds the flags that limit clients and addresses.
 func (f *Flags) addLimits(fs *pflag.FlagSet) {
 	cfg, limits := &f.cfg, &f.cfg.Limits
 	fs.IntVar(&cfg.MaxConns, "max-conns", 0, "maximum number of client connections; lowered to fit the open-file limit (default 50000)")
@@ -139,7 +139,7 @@ func (f *Flags) addLimits(fs *pflag.FlagSet) {
 	fs.IntVar(&cfg.MaxUnread, "max-unread", 0, "maximum `BYTES` buffered for incomplete messages, handshakes and HTTP requests of all clients (default 64 MiB)")
 }
 
-// Adjust follows what of the settings may change while the gateway runs, and returns the names of those flags.
+// Adjust applies the settings that may change while the gateway runs, and returns the names of their flags.
 func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 	var next Flags
 	all := pflag.NewFlagSet("", pflag.ContinueOnError)
@@ -157,14 +157,14 @@ func (f *Flags) Adjust(now *pflag.FlagSet) ([]string, error) {
 		}
 	}
 	select {
-	case <-f.adjusted: // nobody has read that yet
+	case <-f.adjusted: // discard an unread value
 	default:
 	}
 	f.adjusted <- Bounds{Addresses: next.cfg.Addresses, Trust: next.cfg.Trust, Calls: next.cfg.Calls, Frames: next.cfg.Frames}
 	return live, nil
 }
 
-// operator is who asks the cluster for what operators want; nil = nobody.
+// operator returns the transport through which the admin API calls the nodes, or nil if that API is off.
 func (f *Flags) operator(logger *slog.Logger) (*peer.Transport, error) {
 	if (f.adminCert == "") != (f.cfg.Admin.Listen == "") {
 		return nil, errors.New("edge: --admin HOST:PORT and --admin-cert DIR must be given together")
@@ -240,13 +240,12 @@ func (t *networks) GetSlice() []string {
 	return strings.Split(t.String(), ",")
 }
 
-// OldFlags tells what flags of earlier releases are called now.
+// OldFlags maps the flag names of earlier releases to their replacements.
 func OldFlags() map[string]string {
 	return map[string]string{"secret-file": "certs", "name": "certs", "token-key": "token-public-file"}
 }
 
-// Config is what the flags say, once they are parsed. Closing what it returns closes the
-// registry's client; do that after Run.
+// Config builds the configuration from the parsed flags. The Closer closes the registry client; call it after Run.
 func (f *Flags) Config(logger *slog.Logger) (Config, io.Closer, error) {
 	before, err := handover.Inherited()
 	if err != nil {
@@ -265,7 +264,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	case f.drain < 0:
 		return cfg, nil, fmt.Errorf("edge: --drain is %v, but must not be negative", f.drain)
 	case f.drain == 0:
-		cfg.Drain = -1 // for Config, 0 is its default
+		cfg.Drain = -1 // in Config, 0 selects the default
 	default:
 		cfg.Drain = f.drain
 	}

@@ -18,8 +18,8 @@ func listen(ctx context.Context, addr string, reusePort bool) (net.Listener, err
 	return lc.Listen(ctx, "tcp", addr)
 }
 
-// boundUnread has connections cut whose client has taken nothing for so long, though he may still send. It is for sockets of
-// systemd and of an earlier process, too.
+// boundUnread makes the kernel close connections whose client has accepted no data for the given time, even if it still
+// sends. It also applies to listeners inherited from systemd or from an earlier process.
 func boundUnread(ln net.Listener, unread time.Duration) error {
 	tcp, ok := ln.(*net.TCPListener)
 	if !ok {
@@ -31,7 +31,7 @@ func boundUnread(ln net.Listener, unread time.Duration) error {
 	}
 	err = control(c, func(fd int) error { return cutUnread(fd, unread) })
 	if errors.Is(err, syscall.ENOPROTOOPT) || errors.Is(err, errors.ErrUnsupported) {
-		return nil // multipath TCP has no such option: there only the bound on a session's output holds
+		return nil // multipath TCP lacks the option, so only the limit on a session's output applies
 	}
 	return err
 }

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// What the listening sockets are for.
+// Names of the listening sockets.
 const (
 	forClients   = "client"
 	forStatus    = "status"
@@ -26,15 +26,15 @@ const (
 )
 
 const (
-	// readyWithin is how long a new process may take until it could serve.
+	// readyWithin is how long a new process may take to become ready.
 	readyWithin = 30 * time.Second
-	// passWithin bounds the time in which clients are passed on. Who always has a call open has to come by himself.
+	// passWithin limits one pass of handing clients over. A client that always has a call in flight must reconnect instead.
 	passWithin = 15 * time.Second
-	// atOnce is how many clients are on their way at the same time: nobody serves them then, so they are few.
+	// atOnce is how many clients are in transit at a time. It is small, because neither process serves them meanwhile.
 	atOnce = handover.MaxGroup
 )
 
-// pages are the addresses beside that of the clients.
+// pages runs the status endpoint, the admin API and the dashboard.
 type pages struct {
 	e       *Edge
 	ctx     context.Context
@@ -73,7 +73,7 @@ func (p *pages) close() {
 	p.serving.Wait()
 }
 
-// listeners are all of this process.
+// listeners returns all listening sockets of this process, by name.
 func (e *Edge) listeners() map[string]handover.Listener {
 	all := map[string]handover.Listener{forClients: {Listener: e.ln, Asked: e.asksFor}}
 	if e.page != nil {
@@ -93,15 +93,15 @@ func (e *Edge) addresses() map[string]string {
 	return all
 }
 
-// restarts has another process take this one's place whenever that is asked for, until one has. One that fails leaves everything as it was. It closes
-// done once there will be none.
+// restarts performs a hot restart on each request, until one succeeds, and sends the new process to done. After a failed
+// restart this process keeps serving, unless its listener is already closed. done is closed on return.
 func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed chan<- error) {
 	defer close(done)
 	alone := make(chan struct{})
 	if e.cfg.Before == nil {
 		close(alone)
 	} else {
-		go func() { // ends with that process
+		go func() { // ends when the previous process exits
 			history := e.cfg.Before.History()
 			e.cfg.Before.Wait()
 			close(alone)
@@ -109,7 +109,7 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 		}()
 	}
 	for {
-		answer := make(chan<- outcome, 1) // nobody waits for it
+		answer := make(chan<- outcome, 1) // a request from Config.Restart has no reader
 		select {
 		case <-ctx.Done():
 			return
@@ -152,7 +152,7 @@ func (e *Edge) notifyFailedRestart(err error) {
 	e.cfg.Notify(fmt.Sprintf("READY=1\nSTATUS=the reload at %s failed: %q", time.Now().Format("2006-01-02 15:04:05.000"), err))
 }
 
-// outcome is that of a restart.
+// outcome is the result of a hot restart.
 type outcome struct {
 	pid int
 	err error
@@ -174,10 +174,10 @@ func (e *Edge) restartNow(ctx context.Context) (pid int, err error) {
 	}
 }
 
-// errClosed means that the new process has failed after this one had closed its door.
+// errClosed means that the new process failed after this one had closed its listener.
 var errClosed = errors.New("edge: the listener is closed and the new process has failed")
 
-// errEnding means that the gateway was asked to end when the new process had clients already, who are to hear of it.
+// errEnding means that shutdown began when the new process already had clients, so it must shut down gracefully too.
 var errEnding = errors.New("edge: the gateway is shutting down")
 
 func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
@@ -212,7 +212,7 @@ func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 		return nil, err
 	}
 	e.cfg.Step("old open")
-	passes := ready.Image >= session.ImageVersion // else all clients have to come by themselves
+	passes := ready.Image >= session.ImageVersion // otherwise all clients must reconnect
 	if passes {
 		if err := e.passAll(ctx, next); err != nil {
 			return nil, err
@@ -220,7 +220,7 @@ func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 	}
 	e.ln.Close()
 	e.cfg.Step("old closed")
-	if passes { // those who have come meanwhile
+	if passes { // clients that connected during the first pass
 		if err := e.passAll(ctx, next); err != nil {
 			return nil, errors.Join(errClosed, err)
 		}
@@ -231,7 +231,7 @@ func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 	return next, nil
 }
 
-// passAll passes all clients on who can be.
+// passAll hands over every client that can be handed over.
 func (e *Edge) passAll(ctx context.Context, next *handover.Next) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, passWithin)
 	defer cancel()
@@ -252,14 +252,14 @@ func (e *Edge) passAll(ctx context.Context, next *handover.Next) (err error) {
 			e.takeBack(d)
 		}
 	}
-	if errors.Is(err, handover.ErrFull) { // who stays is told to go, and has time for it
+	if errors.Is(err, handover.ErrFull) { // the remaining clients are drained gracefully
 		e.cfg.Logger.Warn("hot restart could not hand over all connections; the remaining clients must reconnect", "stay", e.hub.Len(), "err", err)
 		return nil
 	}
 	return err
 }
 
-// pass passes a group on, or takes it back.
+// pass hands a batch of clients to the new process, or resumes serving them if that fails.
 func (e *Edge) pass(next *handover.Next, group []session.Departure) error {
 	clients := make([]handover.Client, len(group))
 	for i, d := range group {
@@ -285,9 +285,9 @@ func (e *Edge) pass(next *handover.Next, group []session.Departure) error {
 
 func (e *Edge) takeBack(d session.Departure) { e.adopt(d.FD, d.From.(*front.Visit), d.Image) }
 
-// succeeded ends the hand-over, once this process has left the registry: the next one registers then.
+// succeeded completes the handover. Call it after this process has left the registry, because the new one then registers.
 func (e *Edge) succeeded(next *handover.Next) error {
-	e.tell(next.PID()) // first, because nobody else would if this process died now
+	e.tell(next.PID()) // first: if this process died after Done, neither would notify the supervisor
 	e.cfg.Step("old told")
 	err := next.Done()
 	e.cfg.Step("old done")
@@ -314,7 +314,7 @@ func (e *Edge) ready(ctx context.Context) error {
 	return e.cfg.Before.Ready(m)
 }
 
-// takeOver serves the clients that the process before this one passes on, until there are no more.
+// takeOver adopts the clients that the previous process hands over, until there are no more.
 func (e *Edge) takeOver() {
 	e.cfg.Step("new open")
 	e.cfg.Before.Room = func() int { return e.most - e.door.Stats().Conns }

@@ -16,21 +16,21 @@ import (
 	"teahouse/registry"
 )
 
-// Run serves clients until ctx ends. Then, after Config.DrainDelay, it takes no new ones, leaves the registry, tells those that
-// it has that it is going away, and serves them for Config.Drain, or until all have gone. A Bye to who
-// is left ends it. The error is nil if ctx ended it.
+// Run serves clients until ctx ends, and then shuts down gracefully. After Config.DrainDelay it stops accepting clients,
+// leaves the registry, and sends GoingAway. It serves the connected clients for Config.Drain or until all have left, and
+// disconnects the rest with a Bye. The error is nil if ctx caused the shutdown.
 //
-// It also ends once another process has taken this one's place, see Config.Restart.
+// Run also returns after a hot restart; see Config.Restart.
 func (e *Edge) Run(ctx context.Context) (err error) {
 	defer func() { e.cfg.Before.Failed(err) }()
 	defer e.closeRecorder()
 	defer e.tracer.Close()
 	ctx, finish := context.WithCancel(ctx)
 	defer finish()
-	// Handshakes and requests of HTTP go on until shut.
+	// TLS handshakes and HTTP requests continue until shut.
 	taking, shut := context.WithCancel(context.WithoutCancel(ctx))
 	defer shut()
-	// Clients are served until the farewell is over, so beyond ctx.
+	// Clients are served until the drain is over, which is after ctx ends.
 	inner, stop := context.WithCancel(context.WithoutCancel(ctx))
 	defer stop()
 	var background sync.WaitGroup
@@ -60,10 +60,10 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	}
 	pages := e.newPages(inner, failed)
 	defer pages.close()
-	if e.cfg.Before == nil { // else that process still answers
+	if e.cfg.Before == nil { // otherwise the previous process still serves them
 		pages.open()
 	}
-	// Whoever is let in before the cluster has started could do nothing. He waits in the listener's backlog.
+	// Clients can do nothing before the cluster has started, so they wait in the listener's backlog.
 	select {
 	case <-e.up.Begun():
 	case err := <-failed:
@@ -78,13 +78,13 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	reporting, stopReporting := context.WithCancelCause(inner)
 	defer stopReporting(nil)
 	background.Go(func() { load.Report(reporting, e.up, e.currentLoad, e.advise) })
-	vacant := make(chan struct{}) // nobody is let in any more, and all have gone
+	vacant := make(chan struct{}) // closed once the listener is closed and all clients have left
 	background.Go(func() {
 		defer close(vacant)
 		e.door.Run(taking)
 	})
 	if e.cfg.TLS != nil {
-		background.Go(func() { e.cfg.TLS.Order(ctx) }) // an authority asks at the door
+		background.Go(func() { e.cfg.TLS.Order(ctx) }) // the CA validates through the client listener
 	}
 	if e.cfg.Before != nil {
 		e.takeOver()
@@ -106,7 +106,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		Stalled:  func(g game.GroupID) bool { return e.up.Routes().Stalled(g) },
 		Instance: registry.Instance{ID: e.name, Name: e.name, Role: registry.RoleGateway, Meta: map[string]string{"clients": e.Addr()}},
 	})
-	var next *handover.Next // nil = this gateway ends
+	var next *handover.Next // nil = shutdown rather than hot restart
 	if err == nil {
 		restarted := make(chan *handover.Next, 1)
 		background.Go(func() { e.restarts(ctx, restarted, failed) })
@@ -119,7 +119,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		case <-ctx.Done():
 		}
 		if err == nil && ctx.Err() != nil {
-			too := next // who has taken this process's place just then is to end with it
+			too := next // a process that has just taken over must shut down too
 			next = nil
 			background.Go(func() {
 				if too == nil {
@@ -136,15 +136,14 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 		}
 		finish()
 	} else if ctx.Err() != nil && errors.Is(err, ctx.Err()) {
-		err = nil // it was to end before the registry had answered
+		err = nil // shutdown began before the registry had answered
 	}
 	if next == nil {
 		e.cfg.Notify("STOPPING=1")
 	} else {
 		e.successor = &successor{next, e.access.Stats()}
 	}
-	// Network first: no new clients, then the farewell, and the links last, because they carry the
-	// news of who has left to the tables.
+	// First stop accepting clients, then drain them. Close the links last, because they tell the tables which clients have left.
 	if next == nil && !e.cfg.ReusePort && e.door.Watched() {
 		e.checksOnly.Store(true)
 		background.Go(func() { e.closeWhenVacant(taking) })
@@ -186,7 +185,7 @@ func (e *Edge) closeWhenVacant(ctx context.Context) {
 	}
 }
 
-// delay waits for load balancers, which send clients here until they have read that this gateway leaves. An error is one of failed.
+// delay waits for Config.DrainDelay, so that load balancers notice the shutdown. It returns early with any error from failed.
 func (e *Edge) delay(ctx context.Context, failed <-chan error) error {
 	timer := time.NewTimer(e.cfg.DrainDelay)
 	defer timer.Stop()
@@ -209,10 +208,10 @@ func closed(c <-chan struct{}) bool {
 	}
 }
 
-// farewell bounds the last words to clients, and to the registry.
+// farewell is the time limit for the final Byes to clients, and for leaving the registry.
 const farewell = 2 * time.Second
 
-// deregister leaves the registry. If that is away, the gateway has still ended in order.
+// deregister leaves the registry. An unreachable registry does not make the shutdown fail.
 func (e *Edge) deregister(ctx context.Context, r registry.Registration) {
 	if r == nil {
 		return
@@ -224,8 +223,8 @@ func (e *Edge) deregister(ctx context.Context, r registry.Registration) {
 	}
 }
 
-// goAway serves whoever was let in until he has gone elsewhere, for at most Config.Drain: also who is in the midst of a handshake, or of a request
-// of HTTP. An error is one of failed, and ends it.
+// goAway sends GoingAway and serves the admitted connections until all have left, for at most Config.Drain. That includes
+// those in a TLS handshake or an HTTP request. It returns early with any error from failed.
 func (e *Edge) goAway(vacant <-chan struct{}, failed <-chan error) (err error) {
 	began, clients := time.Now(), e.door.Stats().Conns
 	e.hub.Warn(e.cfg.Drain)

@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// cutUnread is inherited by the connections of a listener.
+// cutUnread sets TCP_USER_TIMEOUT. A listener's connections inherit it.
 func cutUnread(fd int, after time.Duration) error {
 	return unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(after.Milliseconds()))
 }

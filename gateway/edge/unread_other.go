@@ -4,5 +4,5 @@ package edge
 
 import "time"
 
-// cutUnread does nothing: here a deaf client is cut once too much waits for him.
+// cutUnread does nothing on this platform. A client that does not read is disconnected once its pending output exceeds the limit.
 func cutUnread(int, time.Duration) error { return nil }

@@ -13,13 +13,13 @@ import (
 	"teahouse/pkg/rawio"
 )
 
-// What a conn's state says.
+// Bits of conn.state.
 const (
-	isWoken uint32 = 1 << iota // Output is to be called
-	inTurn                     // it is called at the end of Input
+	isWoken uint32 = 1 << iota // a call of Output is due
+	inTurn                     // Input is running, and a due Output will follow it
 )
 
-// conn is small: it is what an idle connection costs here.
+// conn must stay small, because it is all that an idle connection costs in this package.
 type conn struct {
 	// immutable
 	loop   *loop
@@ -28,10 +28,10 @@ type conn struct {
 	place, tag uint32 // set by Watch; guarded by loop.mu
 	state      atomic.Uint32
 
-	mu   sync.Mutex // held for as long as a call to the system takes that does not block
-	fd   int32      // -1 = closed, which only the loop does, so it may read it without mu
-	full bool       // waits for room to write
-	seen bool       // the loop watches it
+	mu   sync.Mutex // held only across non-blocking system calls
+	fd   int32      // -1 = closed; only the loop closes it, so the loop may read it without mu
+	full bool       // waiting for the socket to become writable
+	seen bool       // registered with epoll
 }
 
 func (c *conn) Watch() error {
@@ -70,7 +70,7 @@ func (c *conn) begin() error {
 	return nil
 }
 
-// control tells the system what to watch for. mu is held.
+// control registers the events to watch with epoll. The caller holds mu.
 func (c *conn) control(op int) error {
 	e := unix.EpollEvent{Events: unix.EPOLLIN, Fd: int32(c.place), Pad: int32(c.tag)}
 	if c.full {
@@ -79,13 +79,13 @@ func (c *conn) control(op int) error {
 	return unix.EpollCtl(c.loop.fd, op, int(c.fd), &e)
 }
 
-// turn handles what a loop was told of the connection.
+// turn handles the epoll events of the connection.
 func (c *conn) turn(events uint32) {
 	if events&unix.EPOLLOUT != 0 {
 		c.roomy()
 		c.client.Output(c)
 	}
-	if events&^uint32(unix.EPOLLOUT) == 0 || c.fd < 0 { // it may have had two turns at once, and ended in the first
+	if events&^uint32(unix.EPOLLOUT) == 0 || c.fd < 0 { // an earlier turn in the same iteration may have closed it
 		return
 	}
 	c.state.Or(inTurn)
@@ -95,19 +95,19 @@ func (c *conn) turn(events uint32) {
 	}
 }
 
-// roomy means that more can be written.
+// roomy records that the socket is writable again.
 func (c *conn) roomy() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.fd >= 0 && c.full {
 		c.full = false
-		c.control(unix.EPOLL_CTL_MOD) // what is watched can be changed
+		c.control(unix.EPOLL_CTL_MOD) // cannot fail for a registered descriptor
 	}
 }
 
 func (c *conn) Wake() {
 	if c.state.Or(isWoken) != 0 {
-		return // it has been woken, or is in its turn
+		return // already woken, or Input is running
 	}
 	l := c.loop
 	l.mu.Lock()
@@ -170,7 +170,7 @@ func (c *conn) shut(how int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.fd >= 0 {
-		unix.Shutdown(int(c.fd), how) // fails if the client was faster, which the loop hears anyway
+		unix.Shutdown(int(c.fd), how) // fails if the client closed first, which the loop sees anyway
 	}
 }
 
@@ -182,7 +182,7 @@ func (c *conn) Turn() {
 	defer l.mu.Unlock()
 	l.turns = append(l.turns, c)
 	if len(l.turns) == 1 && !l.done {
-		l.epoll.SetReadDeadline(time.Unix(1, 0)) // wakes the loop, which takes it back
+		l.epoll.SetReadDeadline(time.Unix(1, 0)) // wakes the loop, which clears the deadline
 	}
 }
 
@@ -202,7 +202,7 @@ func (c *conn) Release() int {
 		return -1
 	}
 	if c.seen {
-		// The system would go on telling of it if another process still had the descriptor.
+		// Closing is not enough: epoll keeps reporting events while another process has the descriptor.
 		unix.EpollCtl(l.fd, unix.EPOLL_CTL_DEL, int(c.fd), nil)
 		l.table[c.place] = nil
 		l.free = append(l.free, c.place)

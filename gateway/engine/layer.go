@@ -9,35 +9,35 @@ import (
 	"sync"
 )
 
-// Layered is a connection that makes its bytes of those of another one, as TLS does after its handshake. It has to bear a Read
-// beneath it that fails with a timeout in the midst of a record; crypto/tls does.
+// Layered is a connection that runs on top of another, as TLS does after its handshake. It must tolerate a Read of the
+// underlying connection that times out in the middle of a record, as crypto/tls does.
 type Layered interface {
 	net.Conn
 	CloseWrite() error
-	// Beneath is the other connection.
+	// Beneath returns the underlying connection.
 	Beneath() net.Conn
-	// Over puts something else in its place for good, which never blocks.
+	// Over permanently replaces the underlying connection with one that never blocks.
 	Over(io.ReadWriter)
 }
 
-// Portable reports whether another process could go on with the connection's descriptor alone.
+// Portable reports whether another process could continue the connection from its descriptor alone.
 func Portable(c Conn) bool {
 	_, layered := c.(*layer)
 	return !layered
 }
 
 const (
-	// maxRecord is how much is given to the layer at once, and so about what is kept of it if the socket is full.
+	// maxRecord limits one write to the Layered connection, and so roughly what is buffered when the socket is full.
 	maxRecord = 16 << 10
-	// maxRead bounds the work of one turn, also where none of it is for the client.
+	// maxRead limits the bytes read from the socket per turn, including records that carry no application data.
 	maxRead = 4 << 10
-	// maxUnsent ends a connection whose client has the layer itself say more and more, and reads none of it.
+	// maxUnsent limits the buffered output. It closes a connection whose client provokes TLS responses and never reads them.
 	maxUnsent = 2 * maxRecord
 )
 
 var errUnsent = errors.New("engine: the client is not reading")
 
-// layer stands between a connection on a loop, whose Client it is, and the client of a Layered one, whose Conn it is.
+// layer adapts a Layered connection to a loop. It is the Client of the raw connection, and the Conn that the real Client sees.
 type layer struct {
 	Conn
 	top    Layered
@@ -45,18 +45,18 @@ type layer struct {
 
 	// owned by the loop
 	mayRead bool  // the socket has not been read in this turn
-	behind  bool  // the last turn may have left something in top
-	failed  error // of top, which does not repeat all of them
+	behind  bool  // top may still hold input from the last turn
+	failed  error // top's read error, kept because top does not repeat every error
 
 	mu     sync.Mutex
-	unsent []byte // what top has written, and the socket has not taken
+	unsent []byte // written by top, and not yet accepted by the socket
 	broken error  // of the first flush that failed; the kernel reports a socket's error only once
 }
 
 func (l *layer) Watch() error {
 	err := l.Conn.Watch()
 	if err == nil {
-		l.Turn() // for what came with the handshake's end
+		l.Turn() // top may have buffered input with the end of the handshake
 	}
 	return err
 }
@@ -69,8 +69,8 @@ func (l *layer) Output(Conn) {
 	}
 }
 
-// Read takes all that top has, since no event would tell of it. If that is more than fits, it asks for another turn, in which the
-// socket is left alone: so who sends without an end gets no more than his share.
+// Read drains top, because epoll does not report input that top has buffered. If p is too small, it schedules another turn,
+// which does not read the socket. So a client that sends continuously gets no more than its share.
 func (l *layer) Read(p []byte) (n int, err error) {
 	l.mayRead, err = !l.behind, l.failed
 	for n < len(p) && err == nil {
@@ -102,15 +102,15 @@ func (l *layer) Write(p []byte) (int, error) {
 	return l.top.Write(p[:min(len(p), maxRecord)])
 }
 
-// CloseWrite may have to be called again by the next Output, as a Write that was short.
+// CloseWrite must be called again by the next Output if unsent data remains, like a short Write.
 func (l *layer) CloseWrite() {
-	_ = l.top.CloseWrite() // if it cannot say so, the end of the socket does
+	_ = l.top.CloseWrite() // if close_notify cannot be sent, the socket's EOF has to do
 	if l.flush() {
 		l.Conn.CloseWrite()
 	}
 }
 
-// flush reports whether nothing is unsent. Otherwise Output will be called, or the connection has ended.
+// flush writes the unsent data, and reports whether none remains. If some does, Output will be called or the connection has ended.
 func (l *layer) flush() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -141,7 +141,7 @@ func (s *socket) Read(p []byte) (int, error) {
 	return 0, os.ErrDeadlineExceeded
 }
 
-// Write is never short: TLS cannot go on after that.
+// Write is never short, because TLS cannot continue after a short write. It buffers the rest.
 func (s *socket) Write(p []byte) (n int, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -21,17 +21,17 @@ import (
 // batch is how many events a loop takes at once.
 const batch = 128
 
-// flushInline is for how many connections of a loop Flush writes itself.
+// flushInline is the most connections per loop for which Flush writes on the caller's goroutine.
 const flushInline = 16
 
-// Loops share connections among them.
+// Loops is a set of event loops, over which connections are spread round-robin.
 type Loops struct {
 	all     []*loop
 	next    atomic.Uint32
 	holders atomic.Int32 // see Hold
 }
 
-// New makes n loops; 0 = as many as there are processors. They run once Run is called, which has to be done once.
+// New makes n loops; 0 = GOMAXPROCS. The caller must then call Run, exactly once.
 func New(n int) (*Loops, error) {
 	if n <= 0 {
 		n = runtime.GOMAXPROCS(0)
@@ -51,16 +51,16 @@ func New(n int) (*Loops, error) {
 	return l, nil
 }
 
-// Around has each loop call before and after when it reads several connections in one go, so that what they say can be passed on
-// together. It comes before Run.
+// Around makes each loop call before and after around a batch of several connections, so that their calls can be forwarded
+// together. Call it before Run.
 func (l *Loops) Around(before, after func()) {
 	for _, one := range l.all {
 		one.before, one.after = before, after
 	}
 }
 
-// Run drives the connections until ctx ends. Then it takes no more, aborts those that there are, and returns when their
-// clients have closed them.
+// Run drives the connections until ctx ends. It then refuses new connections, aborts the existing ones, and returns when
+// their Clients have closed them.
 func (l *Loops) Run(ctx context.Context) {
 	var running sync.WaitGroup
 	for _, one := range l.all {
@@ -69,8 +69,9 @@ func (l *Loops) Run(ctx context.Context) {
 	running.Wait()
 }
 
-// Take makes a connection one of a loop, and closes its descriptor. It has to have one of its own with nothing read ahead, or be Layered
-// over such a connection; else the error is errors.ErrUnsupported, and it stays as it was.
+// Take moves a connection to a loop: it duplicates the descriptor and closes the original. The connection must have its own
+// descriptor and no buffered input, or be Layered over such a connection. Otherwise Take returns errors.ErrUnsupported and
+// leaves the connection unchanged.
 func (l *Loops) Take(from net.Conn, client Client) (Conn, error) {
 	top, layered := from.(Layered)
 	if layered {
@@ -90,10 +91,11 @@ func (l *Loops) Take(from net.Conn, client Client) (Conn, error) {
 	return c, nil
 }
 
-// Hold means that many connections may be woken now, and that Flush follows without any wait between. Several may hold at once.
+// Hold starts a batch of Wake calls. The caller must call Flush without blocking in between. Several goroutines may hold at once.
 func (l *Loops) Hold() { l.holders.Add(1) }
 
-// Flush has all who were woken asked for their output. If they are few, the caller does it: that is over before another goroutine would run.
+// Flush ends a Hold and has Output called for all woken connections. If there are few, it makes the calls itself, which is
+// faster than waking another goroutine.
 func (l *Loops) Flush() {
 	l.holders.Add(-1)
 	for _, one := range l.all {
@@ -112,13 +114,13 @@ func (l *Loops) Flush() {
 	}
 }
 
-// Own is Take for a descriptor that is nobody else's and does not block.
+// Own is like Take, for a non-blocking descriptor whose ownership the caller gives up.
 func (l *Loops) Own(fd int, client Client) Conn {
 	one := l.all[int(l.next.Add(1))%len(l.all)]
 	return &conn{loop: one, client: client, fd: int32(fd)}
 }
 
-// descriptor is another one for the same socket, which Go's poller does not know.
+// descriptor returns a duplicate of the connection's descriptor, which is not registered with Go's poller.
 func descriptor(of net.Conn) (fd int, err error) {
 	c, ok := of.(syscall.Conn)
 	if !ok {
@@ -131,7 +133,7 @@ func descriptor(of net.Conn) (fd int, err error) {
 	var failed error
 	err = raw.Control(func(theirs uintptr) {
 		if fd, failed = unix.FcntlInt(theirs, unix.F_DUPFD_CLOEXEC, 0); failed == nil {
-			failed = unix.SetNonblock(fd, true) // as it is already, unless somebody has taken it from a File
+			failed = unix.SetNonblock(fd, true) // usually so already, but os.File.Fd makes a socket blocking
 		}
 	})
 	return fd, errors.Join(err, failed)
@@ -162,15 +164,15 @@ type loop struct {
 
 	waits, events atomic.Uint64
 
-	mu    sync.Mutex // nothing else is locked under it but a conn
-	table []*conn    // by place; nil = free
-	free  []uint32   // places
+	mu    sync.Mutex // only a conn's lock may be taken under it
+	table []*conn    // by conn.place; nil = free
+	free  []uint32   // free indexes of table
 	tag   uint32     // of the newest connection
 	open  int
-	woken []*conn // who has output, for the flusher
-	turns []*conn // who wants a turn
-	ended bool    // nobody new is watched
-	done  bool    // nobody is there any more, and no flusher
+	woken []*conn // connections with output, for the flusher
+	turns []*conn // connections that have called Turn
+	ended bool    // new connections are refused
+	done  bool    // all connections are closed, and the flusher is stopped
 }
 
 func newLoop() (*loop, error) {
@@ -178,13 +180,13 @@ func newLoop() (*loop, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := unix.SetNonblock(fd, true); err != nil { // else NewFile would not have it watched
+	if err := unix.SetNonblock(fd, true); err != nil { // NewFile registers only non-blocking descriptors with Go's poller
 		unix.Close(fd)
 		return nil, err
 	}
 	l := &loop{epoll: os.NewFile(uintptr(fd), "epoll"), fd: fd, flush: make(chan struct{}, 1)}
 	if l.raw, err = l.epoll.SyscallConn(); err == nil {
-		err = l.epoll.SetReadDeadline(time.Time{}) // an error = nobody watches it
+		err = l.epoll.SetReadDeadline(time.Time{}) // fails if Go's poller does not watch it
 	}
 	if err != nil {
 		l.epoll.Close()
@@ -211,7 +213,7 @@ func (l *loop) run(ctx context.Context) {
 		}
 		l.waits.Add(1)
 		if l.events.Add(uint64(n))%batch < uint64(n) {
-			runtime.Gosched() // a busy loop never waits, and the links need a processor too
+			runtime.Gosched() // a busy loop never blocks, and the links need CPU time too
 		}
 		l.find(events[:n], ready[:n])
 		l.serve(events[:n], ready[:n])
@@ -242,12 +244,12 @@ func (l *loop) wait(into []unix.EpollEvent) (n int, err error) {
 		}
 	})
 	if err == nil && failed != nil {
-		panic(fmt.Sprint("engine: epoll_wait: ", failed)) // there is no way for it to fail that is no bug here
+		panic(fmt.Sprint("engine: epoll_wait: ", failed)) // only a bug in this package can cause this
 	}
 	return n, err
 }
 
-// find finds whose the events are; nil = of somebody who has gone.
+// find looks up the connection of each event. It leaves nil for connections that have been closed.
 func (l *loop) find(events []unix.EpollEvent, whose []*conn) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -258,7 +260,7 @@ func (l *loop) find(events []unix.EpollEvent, whose []*conn) {
 	}
 }
 
-// wanted returns who wants a turn and is still here.
+// wanted returns the open connections that have called Turn.
 func (l *loop) wanted() []*conn {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -271,7 +273,7 @@ func (l *loop) wanted() []*conn {
 	return turns
 }
 
-// end lets the loop come to its end.
+// end starts the loop's shutdown by aborting all connections.
 func (l *loop) end() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -281,10 +283,10 @@ func (l *loop) end() {
 			c.Abort()
 		}
 	}
-	l.epoll.SetReadDeadline(time.Unix(1, 0)) // in case that nobody is there whose end would wake it
+	l.epoll.SetReadDeadline(time.Unix(1, 0)) // wakes the loop even if it has no connections
 }
 
-// over reports whether the loop has come to its end. While some are left after that, they are waited for.
+// over reports whether the loop has finished: end was called, and all connections are closed.
 func (l *loop) over() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -299,7 +301,7 @@ func (l *loop) over() bool {
 	return l.done
 }
 
-// flushes asks those for output who were woken outside of their turns.
+// flushes calls Output for the connections that were woken outside their turn.
 func (l *loop) flushes() {
 	var woken []*conn
 	for range l.flush {
@@ -327,5 +329,5 @@ func output(woken []*conn) {
 	}
 }
 
-// keepWoken is for how many connections the list of those with output is kept.
+// keepWoken is the largest capacity at which the list of woken connections is reused.
 const keepWoken = 1 << 10

@@ -8,7 +8,7 @@ import (
 	"net"
 )
 
-// Loops are there on Linux only.
+// Loops is implemented only on Linux.
 type Loops struct{}
 
 // New returns errors.ErrUnsupported.

@@ -14,16 +14,16 @@ import (
 
 // refusal is why a client is not served.
 type refusal struct {
-	bye     *wirepb.Bye          // nil = he knows
-	counter func(*Stats) *uint64 // nil = it is counted already
-	secured bool                 // he may come back over TLS
+	bye     *wirepb.Bye          // nil = nothing to send, as after a failed TLS handshake
+	counter func(*Stats) *uint64 // nil = already counted
+	secured bool                 // the client may retry over TLS
 
 	handshake access.Cause // why the TLS handshake failed, if bye is nil
 }
 
 func (r *refusal) Error() string { return r.bye.GetDetail() }
 
-// turnedAway is the refusal of a client whose address a proxy has told.
+// turnedAway means that the client address in a PROXY header is over its limits.
 type turnedAway limit.Refusal
 
 func (turnedAway) Error() string { return "turned away" }
@@ -35,7 +35,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		d.cfg.HTTP(conn, visit)
 		return
 	}
-	if proxy, ok := visit.Proxy(); err == nil && ok { // frames name no client, so the proxy's own address counts
+	if proxy, ok := visit.Proxy(); err == nil && ok { // frames carry no client address, so the proxy's counts
 		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
 			d.refuse(ctx, raw, visit, access.OfBye(bye), func(context.Context) { tell(conn, speaks, bye) })
@@ -68,7 +68,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	}
 }
 
-// meet is identify within some time, which is over too when the door closes.
+// meet runs identify with a timeout. It is also interrupted when ctx ends.
 func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time.Duration) (speaks protocol, conn net.Conn, err error) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
@@ -111,7 +111,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 		}
 		visit.secure, conn = true, s
 		switch s.ConnectionState().NegotiatedProtocol {
-		case wire.ALPN: // which nobody can be made to speak who thinks that it is something else
+		case wire.ALPN: // no sniffing: a browser cannot be tricked into negotiating this
 			speaks = isFrames
 		case alpnHTTP:
 			speaks = isHTTP
@@ -119,7 +119,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 			if speaks, conn, err = hear(s); err != nil {
 				return speaks, conn, err
 			}
-			s.first, conn = conn.(*ahead).first, s // nobody can peek into TLS
+			s.first, conn = conn.(*ahead).first, s // TLS cannot be peeked, so s keeps the bytes read
 		}
 	} else if d.cfg.TLSOnly && !visit.secure && (speaks == isFrames || speaks == isHTTP && !visit.relay.IsValid()) {
 		return speaks, conn, &refusal{
@@ -138,7 +138,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 
 const alpnHTTP = "http/1.1"
 
-// unwrap takes the header with which a proxy begins, and counts the connection for the address that this tells.
+// unwrap reads a connection's PROXY header, and applies the limits of the client address in it.
 func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, net.Conn, error) {
 	strange := func(what string) error {
 		return &refusal{bye: never(wirepb.Code_BAD_FRAME, what), counter: func(s *Stats) *uint64 { return &s.ProxiesRefused }}
@@ -151,7 +151,7 @@ func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, n
 	default:
 		return speaks, conn, strange("Connections from this address must begin with a header of the PROXY protocol (--proxy-from). For a proxy that sends X-Forwarded-For, use --trusted-proxy instead.")
 	}
-	visit.proxy = false // there is one header
+	visit.proxy = false // only one header is allowed
 	seen, err := read(conn)
 	if errors.Is(err, errProxyHeader) {
 		err = strange(err.Error())
@@ -171,7 +171,7 @@ func (d *Door) unwrap(speaks protocol, conn net.Conn, visit *Visit) (protocol, n
 	return unclear, conn, nil
 }
 
-// misunderstood says what is wrong with what the client speaks.
+// misunderstood returns the refusal for a protocol that this gateway does not serve.
 func misunderstood(speaks protocol) *refusal {
 	r := &refusal{counter: func(s *Stats) *uint64 { return &s.NotUnderstood }}
 	switch speaks {
@@ -182,11 +182,11 @@ func misunderstood(speaks protocol) *refusal {
 	case isProxy, isProxyV1:
 		r.bye = never(wirepb.Code_BAD_FRAME, "A PROXY protocol header is not taken from this address: add the proxy to --proxy-from.")
 		r.counter = func(s *Stats) *uint64 { return &s.ProxiesRefused }
-	default: // Whatever it is, as a length it is beyond all limits.
+	default: // Read as a frame length, these bytes exceed every limit.
 		r.bye = never(wirepb.Code_FRAME_TOO_LONG, "unknown protocol: expected a Teahouse frame, HTTP or TLS")
 	}
 	return r
 }
 
-// Secure reports whether nobody between the client and this gateway, or its proxy, can read along.
+// Secure reports whether the client uses TLS, to this gateway or to its proxy.
 func (v *Visit) Secure() bool { return v.secure }

@@ -3,22 +3,23 @@ package front
 import "fmt"
 
 const (
-	// inner is how many descriptors are kept for links, registry, status, database and logs.
+	// inner is the number of file descriptors reserved for links, registry, status, database and logs.
 	inner = 256
-	// usual is how many clients are let in at most if nobody says otherwise: their memory is bounded too.
+	// usual is the default limit on clients. It also limits their memory.
 	usual = 50_000
-	// minRoom is how many descriptors a gateway cannot do without: for itself, for who is told to go, and for some clients.
+	// minRoom is the fewest descriptors that a gateway needs: its own, those of refused connections, and a few for clients.
 	minRoom = inner + maxTold + 16
 )
 
-// Room says how many descriptors there are, and for how many clients.
+// Room holds the limit on open files, and the number of clients that it allows.
 type Room struct{ Descriptors, Clients int }
 
-// Most is for how many connections there are descriptors at all. Those whom another process passes on are let in beyond Clients, see Door.Readmit.
+// Most returns the number of descriptors available for connections. Connections inherited in a hot restart may exceed Clients
+// up to this number; see Door.Readmit.
 func (r Room) Most() int { return r.Descriptors - inner }
 
-// Descriptors raises this process's limit of open files as far as it may, and says for how many clients there is
-// room beside what the gateway itself needs; wanted, if above 0, is the most.
+// Descriptors raises this process's limit on open files as far as allowed, and computes how many clients fit beside the
+// gateway's own needs. wanted caps that number; 0 or less means the default of 50,000.
 func Descriptors(wanted int) (Room, error) {
 	limit, err := raise()
 	if err != nil {

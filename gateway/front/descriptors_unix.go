@@ -4,7 +4,7 @@ package front
 
 import "golang.org/x/sys/unix"
 
-// raise raises the soft limit to the hard one, and returns what is in force.
+// raise raises the soft limit on open files to the hard limit, and returns the limit in effect.
 func raise() (uint64, error) {
 	var l unix.Rlimit
 	if err := unix.Getrlimit(unix.RLIMIT_NOFILE, &l); err != nil {
@@ -12,7 +12,7 @@ func raise() (uint64, error) {
 	}
 	if l.Cur < l.Max {
 		higher := unix.Rlimit{Cur: l.Max, Max: l.Max}
-		if unix.Setrlimit(unix.RLIMIT_NOFILE, &higher) == nil { // some systems allow less than they say
+		if unix.Setrlimit(unix.RLIMIT_NOFILE, &higher) == nil { // some systems reject their own hard limit
 			l = higher
 		}
 	}

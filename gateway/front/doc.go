@@ -1,13 +1,12 @@
-// Package front is where clients come in: it accepts connections, refuses those that are too many before
-// anything is made for them, keeps file descriptors for what the gateway itself needs, and finds out what a client
-// speaks.
+// Package front is the gateway's listener and admission control. It accepts connections, refuses those over a limit before
+// any session state is allocated, reserves file descriptors for the gateway's own needs, and detects each client's protocol.
 //
 //	room, err := front.Descriptors(cfg.MaxConns) // how many clients may come
 //	door, err := front.New(front.Config{Listener: ln, MaxConns: room.Clients, Serve: serve, HTTP: web})
 //	err = door.Run(ctx)
 //
-// The first bytes of a connection decide who serves it, and he gets them too. Whoever speaks what nobody
-// here does is told so in his own protocol.
+// The first bytes of a connection select its handler, which can still read them. A client with an unsupported protocol gets
+// an error in that protocol where possible.
 //
 // Package limit sets the limits of an address. Up to 256 refused connections at a time get a response (refusing.go), and each
 // reason has a counter. Health checks are answered on that path too (health.go), so they succeed when clients hold every slot.

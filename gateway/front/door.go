@@ -23,26 +23,26 @@ import (
 const (
 	// maxTold limits the refused connections that are open for a response; see Door.refuse.
 	maxTold = 256
-	// acceptPause is the pause after an error of accept.
+	// acceptPause is the delay after a failed accept.
 	acceptPause = 20 * time.Millisecond
 )
 
 // Config configures a Door. Listener, MaxConns and Serve are required.
 type Config struct {
 	Listener net.Listener
-	// Serve serves a connection that begins with a frame, and closes it. Then Visit.Leave is to be called, perhaps long after
-	// Serve has returned.
+	// Serve serves a connection that begins with a frame, and closes it. It must then call Visit.Leave, which may be long
+	// after Serve has returned.
 	Serve func(net.Conn, *Visit)
-	// HTTP is the same for one that begins with a request of HTTP/1.1, of which nothing is taken. Default:
-	// the client is told that nobody speaks HTTP here.
+	// HTTP is like Serve, for a connection that begins with an HTTP/1.1 request. The request is still unread.
+	// Default: the client gets an error saying that HTTP is not served.
 	HTTP func(net.Conn, *Visit)
-	// TLS is what clients get who begin with that; what they speak inside is found out in the same way. Default: they
-	// get an alert.
+	// TLS is used for clients that begin with a TLS handshake. The protocol inside is then detected in the same way.
+	// Default: such clients get a TLS alert.
 	TLS *tls.Config
-	// TLSOnly refuses clients who speak in the clear, and sends browsers to https.
+	// TLSOnly refuses clear-text clients, and redirects browsers to HTTPS.
 	TLSOnly bool
-	// Authority returns what an authority is to read that asks in the clear whether a domain leads here, also with TLSOnly. nil = the request is
-	// of somebody else. Default: there are none.
+	// Authority returns the response to a CA's ACME HTTP-01 challenge, or nil for any other request. It lets challenges
+	// succeed in clear text despite TLSOnly. Default: there are no challenges.
 	Authority func(*http.Request) []byte
 	// Availability is the basis of health checks, which need no slot, and no TLS even with TLSOnly. Default: derived from Ready.
 	Availability func() availability.State
@@ -50,38 +50,38 @@ type Config struct {
 	Ready func() bool
 	// RoomElsewhere reports whether another gateway accepts clients. A full Door then asks clients to retry sooner. Default: never.
 	RoomElsewhere func() bool
-	// Proxies are the networks of proxies that begin each connection with a header of the PROXY protocol, version 1 or 2. The
-	// address in it is the one that counts for Limits and Trust. Nobody else may send one.
+	// Proxies are the networks of proxies that begin each connection with a PROXY protocol header, version 1 or 2. Limits
+	// and Trust apply to the address in the header. A header from any other peer is refused.
 	Proxies []netip.Prefix
 	// HTTPProxies are the networks of proxies that name the client of each HTTP request in a header. Limits, Trust and TLSOnly do not
 	// apply to their HTTP connections: HTTP must apply them to each request, see Visit.Assign.
 	HTTPProxies []netip.Prefix
-	// Handshake is how long a client may take until it is known what he speaks. Default 5 s.
+	// Handshake is the time limit for detecting a client's protocol, including any TLS handshake. Default 5 s.
 	Handshake time.Duration
-	// MaxConns bounds the connections that are served.
+	// MaxConns limits the connections that are served at once.
 	MaxConns int
-	// Limits bound each address.
+	// Limits apply to each client address.
 	Limits limit.Limits
-	// Trust are the addresses that have no limits but MaxConns and Memory: proxies, benches.
+	// Trust lists the networks to which only MaxConns and Memory apply, such as proxies and load generators.
 	Trust []netip.Prefix
-	// Memory is for how many bytes all may keep together of what they have not finished. Default 64 MiB.
+	// Memory limits the bytes held for incomplete frames, handshakes and requests of all clients together. Default 64 MiB.
 	Memory int
 	// Access gets every connection once, when it is closed. May be nil.
 	Access *access.Recorder
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
-// Door lets clients in.
+// Door accepts client connections and applies admission control.
 type Door struct {
 	// immutable
 	cfg Config
-	// places are for those who compute a TLS handshake: half of the processors, so that play goes on.
+	// places limits concurrent TLS handshake work to half of the cores, so that games keep running.
 	places places
 	window chan struct{}  // a token for each handshake that started a moment ago and is unfinished, see begin
-	inside sync.WaitGroup // visits, and goroutines
+	inside sync.WaitGroup // counts open visits and the Door's goroutines
 
 	refusals refusals
 	reserve  reserve
@@ -89,7 +89,7 @@ type Door struct {
 	mu           sync.Mutex
 	addresses    *limit.Addresses
 	trust        []netip.Prefix
-	courtesy     limit.Bucket // handshakes with those who are refused
+	courtesy     limit.Bucket // rate limit on TLS handshakes with refused clients
 	chosenLogins bool         // the operator has set Limits.Logins
 	stats        Stats
 	shared       sharedAddress
@@ -97,35 +97,35 @@ type Door struct {
 	proxyWarned  time.Time // see noteUnlistedProxy
 }
 
-// Stats counts who came, and why who was refused. An address is that of one home, see package limit.
+// Stats counts accepted connections, and refusals by reason. An address is an IPv4 address or an IPv6 /64; see package limit.
 type Stats struct {
 	Conns     int // now
 	MaxConns  int
-	Unread    int // bytes, now: of messages that have begun and not ended
-	Addresses int // now known: connected, or not yet at rest
+	Unread    int // bytes now held for incomplete messages
+	Addresses int // tracked now: connected, or with rate limits still refilling
 
 	Accepted        uint64
-	Taken           uint64 // from a process whose place this one has taken
-	Full            uint64 // refused: no seat was left, or the address had as many as were left
-	AddressFull     uint64 // refused: the address had as many connections as one may have
+	Taken           uint64 // inherited in a hot restart
+	Full            uint64 // refused: no slot was free, or the address already held its share
+	AddressFull     uint64 // refused: the address was at its connection limit
 	AddressTooOften uint64 // refused: the address connected too often
-	Untold          uint64 // of all refused, those who were not told why
-	Silent          uint64 // refused: it was not clear in time what they speak
-	NotUnderstood   uint64 // refused: they speak what nobody here does
-	ProxiesRefused  uint64 // refused: a header of the PROXY protocol from who may not send one, or none from who must
+	Untold          uint64 // refused connections that were closed without a response
+	Silent          uint64 // refused: the protocol was not detected in time
+	NotUnderstood   uint64 // refused: unsupported protocol
+	ProxiesRefused  uint64 // refused: a PROXY header was missing, malformed, or from an unlisted peer
 
-	Handshakes       uint64 // of TLS
-	HandshakesFailed uint64 // the same, but the client did not know enough or did not like the certificate
+	Handshakes       uint64 // completed TLS handshakes
+	HandshakesFailed uint64 // failed TLS handshakes, as with no common cipher or a rejected certificate
 	HandshakesShed   uint64 `help:"TLS handshakes rejected before any work because the gateway could not finish them in time."`
 
-	LoginsRefused   uint64 // log-ins beyond the rate of an address
-	ResumesRefused  uint64 // the same for log-ins by token
-	RequestsRefused uint64 // requests of HTTP beyond the rate of an address
-	UnreadRefused   uint64 // connections that ended because there was no room for the rest of a message
-	Forgotten       uint64 // addresses forgotten before they were at rest, because there were too many
+	LoginsRefused   uint64 // logins over the rate limit of an address
+	ResumesRefused  uint64 // resumes (logins by token) over that of an address
+	RequestsRefused uint64 // HTTP requests over that of an address
+	UnreadRefused   uint64 // times that memory for an incomplete message was refused
+	Forgotten       uint64 // addresses evicted before their rate limits had refilled, because too many were tracked
 }
 
-// New makes a Door that is still closed.
+// New returns a Door. It accepts connections once Run is called.
 func New(cfg Config) (*Door, error) {
 	chosen := cfg.Limits.Logins != (limit.Rate{})
 	var err error
@@ -163,7 +163,7 @@ func New(cfg Config) (*Door, error) {
 	}, nil
 }
 
-// SetLimits changes Config.Limits and Config.Trust for who comes from now on.
+// SetLimits changes Config.Limits and Config.Trust. Existing connections stay open and keep their trust.
 func (d *Door) SetLimits(l limit.Limits, trust []netip.Prefix) error {
 	chosen := l.Logins != (limit.Rate{})
 	l, err := l.WithDefaults()
@@ -177,7 +177,7 @@ func (d *Door) SetLimits(l limit.Limits, trust []netip.Prefix) error {
 	return nil
 }
 
-// Run accepts until ctx ends or the listener is closed, and waits until all connections are served.
+// Run accepts connections until ctx ends or the listener is closed, then waits until all of them have left.
 func (d *Door) Run(ctx context.Context) {
 	defer d.inside.Wait()
 	accepting, stop := context.WithCancel(ctx)
@@ -198,7 +198,7 @@ func (d *Door) Run(ctx context.Context) {
 			continue
 		case err != nil:
 			d.cfg.Logger.Error("accept failed", "err", err)
-			if !retry.Sleep(ctx, acceptPause) { // so as not to spin
+			if !retry.Sleep(ctx, acceptPause) { // avoid a busy loop
 				return
 			}
 			continue
@@ -234,7 +234,7 @@ func (d *Door) enter(from net.Addr) (*Visit, limit.Refusal) {
 	if !v.proxy {
 		return v, v.enterLocked(addr, now)
 	}
-	// It is not known yet for whom it comes, see comesFrom.
+	// The client's address is unknown until the PROXY header is read; see comesFrom.
 	var why limit.Refusal
 	if v.visit, why = d.addresses.EnterTrusted(); why != limit.Welcome {
 		d.stats.Full++
@@ -261,25 +261,24 @@ func (d *Door) Stats() Stats {
 	return s
 }
 
-// Visit is one connection that was let in, and what it may take of what its address shares. Its methods may be
-// called from any goroutine.
+// Visit is one admitted connection, with its share of its address's limits. Its methods may be called from any goroutine.
 type Visit struct {
 	door  *Door
-	visit *limit.Visit // guarded by Door.mu; nil = he is not let in, or has left
+	visit *limit.Visit // guarded by Door.mu; nil = the connection was refused
 
-	// Set before anybody else gets to see the Visit.
+	// These are set before other goroutines see the Visit.
 	// On the connection of an HTTP proxy, Assign changes trusted and secure for each request.
 	relay   netip.Addr // the peer, if it is one of Config.HTTPProxies
 	client  netip.Addr // as a proxy has reported it; guarded by Door.mu
 	trusted bool
-	proxy   bool // the connection comes from one of Config.Proxies, and has not told for whom yet
+	proxy   bool // the peer is one of Config.Proxies, and its header has not been read yet
 	secure  bool
 
 	refusing bool // Door.refuse records the connection, which outlives Leave
 	record   access.Conn
 }
 
-// enterLocked lets a client of this address in, unless there is a reason against it.
+// enterLocked admits a client from addr, or returns the reason for refusing it.
 func (v *Visit) enterLocked(addr netip.Addr, now time.Time) (why limit.Refusal) {
 	d := v.door
 	if among(d.cfg.HTTPProxies, addr) {
@@ -308,23 +307,23 @@ func (d *Door) countRefusalLocked(why limit.Refusal) {
 	}
 }
 
-// comesFrom counts a proxy's connection for the client's address.
+// comesFrom applies the limits of the client's address to a connection with a PROXY header.
 func (v *Visit) comesFrom(addr netip.Addr) limit.Refusal {
 	now := v.door.cfg.Now()
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
 	v.client = addr
 	if v.visit == nil {
-		return limit.Welcome // it is being refused already
+		return limit.Welcome // it is already being refused
 	}
 	v.visit.Leave(now)
 	return v.enterLocked(addr, now)
 }
 
-// Trusted reports whether the client has no limits of its own.
+// Trusted reports whether the client is in Config.Trust, and so exempt from per-address and per-client limits.
 func (v *Visit) Trusted() bool { return v.trusted }
 
-// Login reports whether the address may log in now, and takes that as done.
+// Login reports whether the address may log in now, and if so counts the login.
 func (v *Visit) Login() bool {
 	v.noteLogin()
 	return v.take((*limit.Visit).Login, func(s *Stats) *uint64 { return &s.LoginsRefused })
@@ -337,18 +336,18 @@ func (v *Visit) LoginsChosen() bool {
 	return v.door.chosenLogins
 }
 
-// Resume is Login for a token that nobody has looked at yet.
+// Resume is like Login, for a resume whose token has not been verified yet.
 func (v *Visit) Resume() bool {
 	v.noteLogin()
 	return v.take((*limit.Visit).Resume, func(s *Stats) *uint64 { return &s.ResumesRefused })
 }
 
-// Request is Login for a request of HTTP, whatever it asks for.
+// Request is like Login, for any HTTP request.
 func (v *Visit) Request() bool {
 	return v.take((*limit.Visit).Request, func(s *Stats) *uint64 { return &s.RequestsRefused })
 }
 
-// Known tells that the last Request was that of somebody with a key, and costs nothing.
+// Known refunds the last Request, because it was signed with a valid S3 key.
 func (v *Visit) Known() {
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
@@ -368,8 +367,8 @@ func (v *Visit) take(from func(*limit.Visit, time.Time) bool, refused func(*Stat
 	return false
 }
 
-// Resumed tells what the token was: a good one makes room for another new connection, a bad one counts as a
-// log-in.
+// Resumed reports whether the token of a resume was valid. A valid one refunds the connection to the address's rate of new
+// connections. An invalid one counts as a login.
 func (v *Visit) Resumed(good bool) {
 	now := v.door.cfg.Now()
 	v.door.mu.Lock()
@@ -381,7 +380,7 @@ func (v *Visit) Resumed(good bool) {
 	}
 }
 
-// Hold takes memory for so many bytes more, or gives them back. False = there is none.
+// Hold reserves more bytes of Config.Memory, or releases some if bytes is negative. It returns false if they are not available.
 func (v *Visit) Hold(bytes int) bool {
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
@@ -392,7 +391,7 @@ func (v *Visit) Hold(bytes int) bool {
 	return false
 }
 
-// Leave ends the visit. It is called once, when the connection is closed.
+// Leave releases the connection's slot and memory. Call it once, when the connection is closed.
 func (v *Visit) Leave() {
 	defer v.door.inside.Done()
 	if !v.refusing {

@@ -17,17 +17,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// telling bounds how long it takes to tell somebody that he is not served.
+// telling is the time limit for each step of refusing a connection: detecting its protocol, and sending the error.
 const telling = time.Second
 
-// Alerts of TLS: for who has nothing in common, and for who may come again.
+// TLS alerts, for a permanent and for a temporary refusal.
 const (
 	handshakeFailure = 40
 	internalError    = 80
 )
 
-// parting is a Bye in what the client speaks. While that is unclear there are no words for it: browsers connect ahead of
-// their requests, and would take any for the answer to the next one.
+// parting encodes a Bye in the client's protocol. It returns nil if the protocol is unknown: browsers connect ahead of their
+// requests, and would take any bytes for the response to the next one.
 func parting(p protocol, bye *wirepb.Bye) []byte {
 	switch p {
 	case unclear:
@@ -58,12 +58,12 @@ func parting(p protocol, bye *wirepb.Bye) []byte {
 	}
 	out, err := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: bye}})
 	if err != nil {
-		return nil // it has no place for an error
+		return nil // there is no other way to report it
 	}
 	return out
 }
 
-// tell says goodbye, if there is something to say, and closes.
+// tell sends the Bye, if there is one, and closes the connection.
 func tell(conn net.Conn, p protocol, bye *wirepb.Bye) {
 	conn.SetDeadline(time.Now().Add(telling))
 	var words []byte
@@ -73,7 +73,8 @@ func tell(conn net.Conn, p protocol, bye *wirepb.Bye) {
 	finish(conn, words)
 }
 
-// finish waits until the client closes, because closing with unread input would destroy the last words on their way.
+// finish writes words and waits for the client to close. Closing with unread input would reset the connection and destroy
+// the response in transit.
 func finish(conn net.Conn, words []byte) {
 	defer conn.Close()
 	if _, err := conn.Write(words); err != nil {
@@ -119,7 +120,8 @@ func plainText(method string, status int, body string) []byte {
 	return append(head, body...)
 }
 
-// refused says when to come again: where an address came too often, its neighbours' resumes make room soon.
+// refused returns the Bye for a refusal. The delay after TooOften is short, because valid resumes from the same address
+// soon refill its rate limit.
 func refused(why limit.Refusal) *wirepb.Bye {
 	switch why {
 	case limit.TooMany:
@@ -130,12 +132,12 @@ func refused(why limit.Refusal) *wirepb.Bye {
 	return later(wirepb.Code_SERVER_FULL, "try again later", time.Second)
 }
 
-// later sends a client away for some time, and not all of them for the same.
+// later returns a Bye that asks the client to reconnect after a random delay between wait and five times wait.
 func later(code wirepb.Code, detail string, wait time.Duration) *wirepb.Bye {
 	return &wirepb.Bye{Code: code, Detail: detail, Reconnect: true, AfterMs: uint32((wait + rand.N(4*wait)) / time.Millisecond)}
 }
 
-// never is the Bye for a mistake that would be the same the next time.
+// never returns a Bye for an error that reconnecting would not fix.
 func never(code wirepb.Code, detail string) *wirepb.Bye {
 	return &wirepb.Bye{Code: code, Detail: detail}
 }

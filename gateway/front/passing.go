@@ -2,21 +2,21 @@ package front
 
 import "net/netip"
 
-// Pass is what another process has to know of a visit that it goes on with.
+// Pass is the state of a Visit that the next process needs in a hot restart.
 type Pass struct {
-	Home            netip.Addr // that its limits count for; the zero Addr = it counts for none
+	Home            netip.Addr // the address whose limits apply; the zero Addr = none
 	Trusted, Secure bool
 }
 
-// Pass returns that of a visit that has not left.
+// Pass returns the visit's state. It must be called before Leave.
 func (v *Visit) Pass() Pass {
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
 	return Pass{Home: v.visit.Home(), Trusted: v.trusted, Secure: v.secure}
 }
 
-// Readmit lets a connection in that another process has let in. Its address pays nothing for it, and has the seat even if there is none left: to send somebody
-// away for a restart would be worse. Leave is to be called as for any other.
+// Readmit admits a connection that is inherited in a hot restart. It does not count against the address's rate limits, and
+// gets a slot even if none is free, so that a restart disconnects no client. Call Leave as for any other Visit.
 func (d *Door) Readmit(p Pass) *Visit {
 	d.inside.Add(1) // until Leave
 	v := &Visit{door: d, trusted: p.Trusted, secure: p.Secure}

@@ -13,23 +13,23 @@ import (
 
 const (
 	proxyHead = len(proxySignature) + 4 // bytes before the addresses
-	// maxProxy bounds a header: proxies may add what they know of a client's TLS.
+	// maxProxy limits a version 2 header, to which proxies may add details of the client's TLS.
 	maxProxy = 4 << 10
 	// maxProxyV1 is the longest header of version 1, with its CRLF.
 	maxProxyV1 = 107
 )
 
-// ends are the two ends of a client's connection, as a proxy has seen them. The zero value means those of the proxy's
-// own: it asks for itself, or it does not know.
+// ends holds the two addresses of a client's connection as a proxy saw them. The zero value means that the proxy's own
+// addresses apply: it connects on its own behalf, or does not know the client's.
 type ends struct {
 	from, to netip.AddrPort
-	secure   bool // the client speaks TLS with the proxy
+	secure   bool // the client uses TLS to the proxy
 }
 
 var errProxyHeader = errors.New("malformed PROXY protocol header")
 
-// parseProxy reads a header of the PROXY protocol, version 2, which begins b. If it is not all there, need is how
-// long b must be to go on.
+// parseProxy parses the PROXY protocol version 2 header at the start of b. If the header is incomplete, need is the length
+// that b must reach before the next attempt.
 func parseProxy(b []byte) (e ends, need int, err error) {
 	if len(b) < proxyHead {
 		return e, proxyHead, nil
@@ -44,14 +44,14 @@ func parseProxy(b []byte) (e ends, need int, err error) {
 		return e, 0, fmt.Errorf("%w: version and command %#x", errProxyHeader, command)
 	case need > maxProxy:
 		return e, 0, fmt.Errorf("%w: %d bytes, at most %d are read", errProxyHeader, need, maxProxy)
-	case len(b) < need || command == 0x20: // LOCAL: whatever follows does not count
+	case len(b) < need || command == 0x20: // LOCAL: the addresses are ignored
 		return e, need, nil
 	}
 	size := 0 // of an address
 	switch family {
 	case 0x11: // TCP over IPv4
 		size = 4
-	case 0x21: // the same over IPv6
+	case 0x21: // TCP over IPv6
 		size = 16
 	case 0x00, 0x31: // unspecified, or a local socket
 		return e, need, nil
@@ -71,7 +71,7 @@ func parseProxy(b []byte) (e ends, need int, err error) {
 	return e, need, nil
 }
 
-// overTLS looks for one thing in what follows the addresses: fields of a kind, two bytes of length, and a value each.
+// overTLS reports whether the TLV fields after the addresses (type, two bytes of length, value) say that the client uses TLS.
 func overTLS(fields []byte) bool {
 	const tls = 0x20
 	for len(fields) >= 3 {
@@ -88,7 +88,7 @@ func overTLS(fields []byte) bool {
 	return false
 }
 
-// readProxy takes a header from a connection, and nothing of what follows it.
+// readProxy reads a version 2 header from a connection, and no byte beyond it.
 func readProxy(conn io.Reader) (ends, error) {
 	b := make([]byte, 0, 64)
 	for {

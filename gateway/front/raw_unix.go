@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// peek waits for input and copies its beginning without taking it; 0 = there will be none.
+// peek waits for input and copies its first bytes without consuming them. n = 0 without an error means EOF.
 func peek(conn net.Conn, into []byte) (n int, err error) {
 	c, ok := conn.(syscall.Conn)
 	if !ok {
@@ -33,7 +33,7 @@ func peek(conn net.Conn, into []byte) (n int, err error) {
 	return max(n, 0), err
 }
 
-// writeNow writes what there is room for and does not wait for more, whatever the deadline.
+// writeNow writes as much as the socket accepts without blocking. It ignores the write deadline.
 func writeNow(conn net.Conn, p []byte) (n int, err error) {
 	c, ok := conn.(syscall.Conn)
 	if !ok {

@@ -6,23 +6,24 @@ import (
 	"time"
 )
 
-// maxIdleRecords is how many records without data may come in a minute.
+// maxIdleRecords is the number of TLS records without data that a client may send per minute.
 const maxIdleRecords = 3
 
 var errIdleRecords = errors.New("front: too many TLS records without data")
 
-// records bounds those records of a TLS connection that bring no data after its handshake: key updates, and messages that never
-// end. They cost time and memory, and no limit above TLS would see them. An honest client sends one in gigabytes.
+// records limits the TLS records that carry no application data after the handshake, such as key updates and handshake
+// messages that never end. They cost CPU and memory, and no limit above TLS sees them. A normal client sends one per
+// several gigabytes.
 type records struct {
-	head [5]byte // of the record that is arriving
-	got  int     // bytes of that record
-	idle int     // whole records since the last check, less the reads that returned data
+	head [5]byte // header of the record being received
+	got  int     // bytes received of that record
+	idle int     // complete records since the last check, minus the reads that returned data
 
-	lately int       // records without data
-	minute time.Time // since when
+	lately int       // records without data in the current minute
+	minute time.Time // when that minute began
 }
 
-// arrived takes in what was read beneath TLS.
+// arrived counts the records in bytes read from the underlying connection.
 func (r *records) arrived(p []byte) {
 	for len(p) > 0 {
 		if r.got < len(r.head) {
@@ -41,7 +42,7 @@ func (r *records) arrived(p []byte) {
 	}
 }
 
-// check is for when TLS asks for more: by then it has handled all whole records.
+// check enforces the limit. Call it when TLS reads more, because by then TLS has processed all complete records.
 func (r *records) check() error {
 	if r.idle > 0 {
 		if time.Since(r.minute) > time.Minute {

@@ -15,18 +15,18 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handshakeMemory is what an unfinished handshake may make this process keep, a record of the longest kind included.
+// handshakeMemory is the memory reserved for an unfinished TLS handshake, including one record of maximum size.
 const handshakeMemory = 32 << 10
 
 // minWindow is the smallest capacity of Door.window.
 const minWindow = 16
 
-// secured is a TLS connection that says goodbye without waiting: who closes may hold a lock that others need, and
-// crypto/tls would give a client that reads nothing five seconds.
+// secured is a TLS connection that closes without blocking. The caller of Close may hold a lock, and crypto/tls would wait
+// five seconds for a client that does not read.
 type secured struct {
 	*tls.Conn
 	below *below
-	first []byte // read already, to see what is spoken
+	first []byte // bytes already read for protocol detection
 }
 
 func (s *secured) Read(p []byte) (int, error) {
@@ -40,7 +40,7 @@ func (s *secured) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// Beneath and Over let a loop drive it, see engine.Layered.
+// Beneath and Over let an event loop drive the connection; see engine.Layered.
 func (s *secured) Beneath() net.Conn { return s.below.Conn }
 
 func (s *secured) Over(loop io.ReadWriter) { s.below.loop = loop }
@@ -60,14 +60,14 @@ func (s *secured) Close() error {
 // below is the connection under TLS.
 type below struct {
 	net.Conn
-	loop   io.ReadWriter // in place of Conn, which is closed then; nil = there is none
+	loop   io.ReadWriter // replaces Conn, which is then closed; nil = not on an event loop
 	ending atomic.Bool
 
-	records records // owned by who reads
-	flooded func()  // counts a connection that they end
+	records records // owned by the reader
+	flooded func()  // counts a connection that exceeds the limit of records
 
-	// During the handshake, and owned by it: a place among those who compute is only held while there is something
-	// to compute, so whoever lets it wait takes nothing from others. nil = the handshake is over.
+	// These belong to the handshake. It holds a CPU slot (a place) only while it computes, so a client that stalls delays
+	// no other. places is nil once the handshake is over.
 	places *places
 	stage  stage
 	late   [fresh]<-chan struct{} // by stage: closed when waiting for a place is pointless
@@ -81,7 +81,7 @@ func (b *below) give() {
 	}
 }
 
-// waiting does what may wait for the client, without a place.
+// waiting runs I/O that may block on the client. It gives up the place meanwhile, and then takes one again.
 func (b *below) waiting(do func([]byte) (int, error), p []byte) (int, error) {
 	b.give()
 	n, err := do(p)
@@ -97,7 +97,7 @@ func (b *below) Read(p []byte) (n int, err error) {
 		n, err = b.waiting(b.Conn.Read, p)
 	case b.records.check() != nil:
 		b.flooded()
-		return 0, errIdleRecords // which TLS remembers
+		return 0, errIdleRecords // crypto/tls keeps returning this error
 	case b.loop != nil:
 		n, err = b.loop.Read(p)
 	default:
@@ -107,7 +107,7 @@ func (b *below) Read(p []byte) (n int, err error) {
 	return n, err
 }
 
-// end lets nobody wait any more until something is written.
+// end interrupts blocked writes, and makes later ones non-blocking.
 func (b *below) end() {
 	b.ending.Store(true)
 	b.Conn.SetWriteDeadline(time.Unix(1, 0))
@@ -140,8 +140,8 @@ func (b *below) SetWriteDeadline(t time.Time) error {
 	return b.Conn.SetWriteDeadline(t)
 }
 
-// shake makes a TLS connection of one that begins with a TLS record. Until there is a place for it, its first bytes
-// wait in the kernel and it costs nothing.
+// shake performs the server side of a TLS handshake. Until the handshake gets a place, the client's first bytes stay in the
+// kernel and no buffer is allocated.
 func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured, error) {
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
@@ -168,7 +168,7 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 		if b.stage == greeting && !b.placed {
 			return nil, &refusal{counter: shed, handshake: access.Cause{Reason: access.Full, Detail: "too many TLS handshakes at once"}}
 		}
-		// Package tls has told the client why, if it was not the client who did not like something.
+		// crypto/tls has sent the client an alert, unless the client itself aborted the handshake.
 		return nil, &refusal{counter: func(s *Stats) *uint64 { return &s.HandshakesFailed }, handshake: handshakeCause(err)}
 	}
 	b.give()
@@ -201,7 +201,7 @@ func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 	}, true
 }
 
-// courtesy is how many a second who are refused anyway get a handshake, because only inside can they be told why.
+// courtesy limits the TLS handshakes per second with refused clients, which can only be sent the reason inside TLS.
 const courtesy = 50
 
 func (d *Door) mayShake(visit *Visit) bool {

@@ -8,28 +8,28 @@ import (
 	"syscall"
 )
 
-// protocol is what a client speaks, by its first bytes.
+// protocol is a client's protocol, as detected from its first bytes.
 type protocol int
 
 const (
 	unclear  protocol = iota // more bytes are needed
 	isFrames                 // the protocol of package wire
-	isTLS                    // TLS
+	isTLS                    // a TLS handshake
 	isHTTP
-	isProxy   // a header of the PROXY protocol, version 2
-	isProxyV1 // the same as text
+	isProxy   // a PROXY protocol header, version 2
+	isProxyV1 // a PROXY protocol header, version 1 (text)
 	isNonsense
 )
 
 const (
 	proxySignature   = "\r\n\r\n\x00\r\nQUIT\n"
 	proxyV1Signature = "PROXY "
-	// decisive is after how many bytes no protocol is unclear.
+	// decisive is the number of bytes that always suffice to detect the protocol.
 	decisive = len(proxySignature)
 )
 
-// sniff tells a protocol by its beginning. A frame begins with its length, which is below 16 MiB, a TLS record with
-// its kind and version, HTTP with the name of a method, whose letters are left to who speaks HTTP.
+// sniff detects a protocol from its first bytes. A frame begins with its length, which is below 16 MiB, so with a zero byte.
+// A TLS record begins with its type and version. Other text is taken for HTTP, and the HTTP server checks the method.
 func sniff(first []byte) protocol {
 	text := string(first[:min(len(first), decisive)])
 	switch {
@@ -51,14 +51,13 @@ func sniff(first []byte) protocol {
 	return isNonsense
 }
 
-// hear waits for a connection's first bytes, and returns what they begin and the connection from which
-// they are still to be read. Usually that is the same one: they were looked at and not taken, so that a session can
-// wait on it without a buffer.
+// hear waits for a connection's first bytes. It returns their protocol, and a connection from which they can still be read.
+// Usually that is conn itself, because the bytes were only peeked, so a session can wait on it without a buffer.
 func hear(conn net.Conn) (protocol, net.Conn, error) {
 	first := make([]byte, decisive)
 	n, err := peek(conn, first)
 	switch {
-	case errors.Is(err, errors.ErrUnsupported): // inside TLS, for one
+	case errors.Is(err, errors.ErrUnsupported): // for example inside TLS
 	case err != nil:
 		return unclear, conn, err
 	case n == 0:
@@ -72,7 +71,7 @@ func hear(conn net.Conn) (protocol, net.Conn, error) {
 		more, err := conn.Read(first[n:])
 		n += more
 		if p := sniff(first[:n]); p != unclear {
-			return p, &ahead{through{conn}, first[:n]}, nil // an error comes again with the next Read
+			return p, &ahead{through{conn}, first[:n]}, nil // the next Read returns any error again
 		}
 		if err != nil {
 			return unclear, conn, err
@@ -80,10 +79,10 @@ func hear(conn net.Conn) (protocol, net.Conn, error) {
 	}
 }
 
-// through is a connection in place of another one, which may still be waited on without a buffer.
+// through wraps a connection, and keeps its CloseWrite and SyscallConn so that it can still be waited on without a buffer.
 type through struct{ net.Conn }
 
-// CloseWrite ends what is sent, where the connection can do that.
+// CloseWrite closes the sending side, if the connection supports that.
 func (t through) CloseWrite() error { return closeWrite(t.Conn) }
 
 func (t through) SyscallConn() (syscall.RawConn, error) {
@@ -100,7 +99,7 @@ func closeWrite(c net.Conn) error {
 	return errors.ErrUnsupported
 }
 
-// ahead is a connection of which some bytes have been read already.
+// ahead is a connection whose first bytes were already read. Read returns them again.
 type ahead struct {
 	through
 	first []byte
@@ -117,7 +116,7 @@ func (a *ahead) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// SyscallConn is for when nothing is read ahead any more.
+// SyscallConn fails while bytes that were read ahead remain, because raw reads would skip them.
 func (a *ahead) SyscallConn() (syscall.RawConn, error) {
 	if len(a.first) > 0 {
 		return nil, errors.ErrUnsupported

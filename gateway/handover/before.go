@@ -11,29 +11,29 @@ import (
 	"teahouse/gateway/handover/handoverpb"
 )
 
-// Before is the process whose place this one takes. Its methods are called one at a time.
+// Before is the old process, as the new one sees it. Its methods must not be called concurrently.
 type Before struct {
 	*handoverpb.Begin
-	// Room says for how many clients there is still room. Default: for any number, as long as the system gives descriptors for them.
+	// Room returns how many more clients this process can take. Default: as many as it can get descriptors for.
 	Room func() int
 
 	from      channel
 	listeners map[string]Listener
-	alone     bool // it has ended
-	ends      bool // both are to end
+	alone     bool // the old process has died
+	ends      bool // both processes must shut down
 }
 
-// Inherited returns the process that has started this one to take its place; nil = there is none. It is called once.
+// Inherited returns the old process that started this one for a hot restart, or nil if there is none. Call it once.
 func Inherited() (*Before, error) {
 	if os.Getenv(variable) == "" {
 		return nil, nil
 	}
-	os.Unsetenv(variable) // what else this program starts is nobody's successor
+	os.Unsetenv(variable) // other children of this process must not inherit it
 	syscall.CloseOnExec(inheritedFD)
 	return From(os.NewFile(inheritedFD, "handover"))
 }
 
-// From is Inherited for a socket that is known; it closes it. For tests.
+// From is like Inherited for a given socket, which it closes. It is exported for tests.
 func From(socket *os.File) (*Before, error) {
 	from, err := open(socket)
 	if err != nil {
@@ -64,8 +64,8 @@ func From(socket *os.File) (*Before, error) {
 	return b, err
 }
 
-// Listener returns a listening socket, once. There is none if the process before had none of that name, or was asked for another address than
-// this one: then the settings have changed.
+// Listener returns the inherited listener with this name, once. It returns the zero value if the old process had none, or
+// was configured with another address than asked, which means that the settings have changed.
 func (b *Before) Listener(name, asked string) Listener {
 	if b == nil {
 		return Listener{}
@@ -78,7 +78,7 @@ func (b *Before) Listener(name, asked string) Listener {
 	return ln
 }
 
-// Close closes the listening sockets that nobody has asked for.
+// Close closes the inherited listeners that Listener has not returned.
 func (b *Before) Close() {
 	if b == nil {
 		return
@@ -88,14 +88,15 @@ func (b *Before) Close() {
 	}
 }
 
-// Failed says why this process will not take over. It does nothing if there is no process before, or no error.
+// Failed tells the old process why this one will not take over. It does nothing if b or err is nil.
 func (b *Before) Failed(err error) {
 	if b != nil && err != nil {
 		b.from.send(kindReady, &handoverpb.Ready{Failed: err.Error()})
 	}
 }
 
-// Ready says that this process could serve, and waits until it is to accept clients. If the other one has ended meanwhile, it is: whoever is left goes on.
+// Ready reports that this process can serve, and waits for permission to accept clients. It also returns nil if the old
+// process has died, because this one must then carry on.
 func (b *Before) Ready(m *handoverpb.Ready) error {
 	err := b.from.send(kindReady, m)
 	if err == nil {
@@ -115,13 +116,13 @@ func (b *Before) ended(err error) bool {
 	return b.alone
 }
 
-// Alone reports whether the other process has ended before it was done.
+// Alone reports whether the old process died before it completed the handover.
 func (b *Before) Alone() bool { return b.alone }
 
-// Ends reports whether the other process was told to end, and this one with it.
+// Ends reports whether the old process is shutting down, and has told this one to do the same.
 func (b *Before) Ends() bool { return b.ends }
 
-// Next waits for clients, who are this process's from now on. io.EOF = all have come who will.
+// Next waits for a batch of clients, which this process then owns. It returns io.EOF after the last batch.
 func (b *Before) Next() ([]Client, error) {
 	if b.alone {
 		return nil, io.EOF
@@ -134,7 +135,7 @@ func (b *Before) Next() ([]Client, error) {
 		fds = with
 		if k == kindGroup && (errors.Is(err, errFew) || err == nil && b.Room != nil && b.Room() < len(fds)) {
 			closeAll(fds)
-			b.from.send(kindFull, nil) // if nobody hears it, the next message does not come either
+			b.from.send(kindFull, nil) // if this fails, so does the next receive
 			continue
 		}
 		if err == nil && len(fds) != len(m.Clients) {
@@ -150,7 +151,7 @@ func (b *Before) Next() ([]Client, error) {
 		}
 		break
 	}
-	if err := b.from.send(kindHave, nil); err != nil && !b.ended(err) { // if it is dead, nobody else has them
+	if err := b.from.send(kindHave, nil); err != nil && !b.ended(err) { // if the old process is dead, this one keeps the clients
 		closeAll(fds)
 		return nil, err
 	}
@@ -172,7 +173,7 @@ func (b *Before) History() *handoverpb.History {
 	return m
 }
 
-// Wait waits until the other process has ended.
+// Wait waits until the old process has exited.
 func (b *Before) Wait() {
 	io.Copy(io.Discard, b.from)
 	b.from.Close()

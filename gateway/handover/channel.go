@@ -12,31 +12,31 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// kind says what a message is.
+// kind is the type of a message.
 type kind byte
 
 const (
 	kindBegin   kind = iota + 1 // Begin
 	kindReady                   // Ready
-	kindOpen                    // the new process accepts, too
+	kindOpen                    // the new process may accept clients too
 	kindGroup                   // Group
-	kindHave                    // the group has come, and is the new process's
-	kindDone                    // everybody has come who could
-	kindEnd                     // the gateway ends: what has come is to be sent away
-	kindFull                    // there is no room for the group: it stays the old process's
+	kindHave                    // the batch has arrived, and belongs to the new process
+	kindDone                    // the handover is complete
+	kindEnd                     // the gateway is shutting down: the new process must drain its clients
+	kindFull                    // no room for the batch, which stays with the old process
 	kindHistory                 // History
 )
 
-// MaxGroup bounds the clients that are passed on at once: the system lets no more than 253 descriptors go with a message.
+// MaxGroup limits the clients in one batch. The kernel allows at most 253 descriptors per message.
 const MaxGroup = 128
 
-// maxBody bounds a message: a group of clients none of whom reads what he is sent.
+// maxBody limits a message. The worst case is a batch of clients whose output buffers are all full.
 const maxBody = 256 << 20
 
-// header is the kind, the length of what follows, and how many descriptors come with it.
+// header is the size of a message header: kind (1 byte), body length (4) and number of descriptors (2).
 const header = 7
 
-// channel carries messages with descriptors.
+// channel carries messages with file descriptors between the two processes.
 type channel struct{ *net.UnixConn }
 
 func (c channel) send(k kind, m proto.Message, fds ...int) error {
@@ -63,10 +63,10 @@ func (c channel) send(k kind, m proto.Message, fds ...int) error {
 	return err
 }
 
-// errFew means that not all descriptors have come: this process has too many open files.
+// errFew means that some descriptors did not arrive, because this process has too many open files.
 var errFew = errors.New("handover: cannot receive all descriptors: too many open files")
 
-// receive waits for a message of one of the wanted kinds. The descriptors are the caller's, also with an error.
+// receive waits for a message of one of the wanted kinds. The caller owns the descriptors, even after an error.
 func (c channel) receive(m proto.Message, want ...kind) (k kind, fds []int, err error) {
 	head := make([]byte, header)
 	rights := make([]byte, syscall.CmsgSpace(4*(MaxGroup+8)))
@@ -125,7 +125,7 @@ func closeAll(fds []int) {
 	}
 }
 
-// open makes a channel of a socket.
+// open makes a channel from a Unix socket, and closes f.
 func open(f *os.File) (channel, error) {
 	defer f.Close()
 	c, err := net.FileConn(f)

@@ -1,28 +1,31 @@
-// Package handover lets a new process of a gateway take the place of the one that runs, with its listening sockets and its clients'
-// connections.
+// Package handover implements the hot restart of a gateway: a new process takes over the listening sockets and client
+// connections of the running one.
 //
 //	next, err := handover.Start(handover.Config{Begin: begin, Listeners: listeners}) // in the old process
 //	ready, err := next.Ready(ctx)
 //	err = next.Open()        // both accept from now on
-//	err = next.Pass(clients) // again and again
-//	err = next.Done()        // or next.End(): the gateway ends, whichever process it is
+//	err = next.Pass(clients) // once per batch
+//	err = next.Done()        // or next.End() to shut down both processes
 //	err = next.SendHistory(history)
 //
-//	before, err := handover.Inherited() // in the new one; nil = it takes nobody's place
+//	before, err := handover.Inherited() // in the new process; nil = not a hot restart
 //	err = before.Ready(ready)
-//	err = before.Opened()
-//	clients, err := before.Next()       // io.EOF = there are no more
+//	clients, err := before.Next() // io.EOF = there are no more
 //	history := before.History()
 //
-// # Who has a client
+// # Ownership of clients
 //
-// A group is the new process's from the moment at which it says that it has it. Until then it is the old one's, which takes it back if the new one fails, after it has ended
-// it and has looked once more for that word. If the old one dies in between, the new one keeps what it has. So at no moment do two processes read from one connection.
+// A batch of clients belongs to the new process from the moment that it acknowledges the batch. Until then the batch belongs
+// to the old process. If the new process fails, the old one kills it, checks once more for the acknowledgement, and only
+// then takes the batch back. If the old process dies, the new one keeps what it has received. So two processes never read
+// from the same connection.
 //
 // # The channel
 //
-// Both are connected by a pair of sockets that the new process inherits. It has no name, so nobody else can reach it, and nothing is left of it when a
-// process dies. It stands until the old process has ended: as long as it does, there is no next hand-over.
+// The processes are connected by a socket pair that the new one inherits. It has no name, so no other process can reach it
+// and nothing is left behind after a crash. It stays open until the old process exits, and no further handover starts
+// before that.
 //
-// The package knows no sessions, links or limits: gateway/edge brings these together. Only it, and what starts gateways, may import this one.
+// The package knows nothing of sessions, links or limits; gateway/edge connects them. Only that package, and code that starts
+// gateways, may import this one.
 package handover

@@ -16,16 +16,17 @@ import (
 	"teahouse/gateway/handover/handoverpb"
 )
 
-// inheritedFD is the descriptor of the channel in the new process, and variable tells it that there is one.
+// inheritedFD is the channel's descriptor in the new process, and variable is the environment variable that announces it.
 const (
 	inheritedFD = 3
 	variable    = "TEAHOUSE_HANDOVER"
 )
 
-// replies bounds the wait for a word about a group.
+// replies is the time limit for sending a message and, for a batch, receiving its acknowledgement.
 const replies = 5 * time.Second
 
-// Listener is a listening socket, and the address that the settings ask for; empty = they do not decide, as where systemd holds the socket.
+// Listener is a listening socket with its configured address. Asked is empty if the settings do not determine the address, as
+// with systemd socket activation.
 type Listener struct {
 	net.Listener
 	Asked string
@@ -34,25 +35,25 @@ type Listener struct {
 // Config says how to start the next process.
 type Config struct {
 	Begin *handoverpb.Begin // without Listeners
-	// Listeners are the listening sockets, by what they are for.
+	// Listeners are the listening sockets, by name.
 	Listeners map[string]Listener
-	// Program is a file. Default: the one that is on disk now under the name by which this process was started.
+	// Program is the path of the executable. Default: the file that os.Args[0] names now.
 	Program string
-	// Args are those behind the program's name.
+	// Args are the arguments after the program's name.
 	Args []string
 }
 
-// Next is the process that is to take this one's place. Its methods are called one at a time.
+// Next is the new process, as the old one sees it. Its methods must not be called concurrently.
 type Next struct {
 	cmd *exec.Cmd
 	to  channel
 }
 
-// Start starts it. It has the same environment, standard input and output.
+// Start starts the new process, with this one's environment and standard streams.
 func Start(cfg Config) (_ *Next, err error) {
 	path := cfg.Program
 	if path == "" {
-		if path, err = exec.LookPath(os.Args[0]); err != nil { // os.Executable would follow this build when it is moved, or a link is turned
+		if path, err = exec.LookPath(os.Args[0]); err != nil { // os.Executable would name the old build after a move or a symlink change
 			return nil, fmt.Errorf("handover: %w", err)
 		}
 	}
@@ -95,7 +96,7 @@ func Start(cfg Config) (_ *Next, err error) {
 	return n, nil
 }
 
-// duplicate returns another descriptor of a socket. os.File.Fd would make it a blocking one, also for this process.
+// duplicate duplicates a socket's descriptor. os.File.Fd would switch the socket to blocking mode, also for this process.
 func duplicate(c syscall.Conn) (fd int, err error) {
 	raw, err := c.SyscallConn()
 	if err != nil {
@@ -105,7 +106,7 @@ func duplicate(c syscall.Conn) (fd int, err error) {
 	return fd, errors.Join(failed, err)
 }
 
-// sockets are a pair that no other child of this process inherits.
+// sockets returns a socket pair that other children of this process do not inherit.
 func sockets() (pair [2]int, err error) {
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
@@ -116,10 +117,10 @@ func sockets() (pair [2]int, err error) {
 	return pair, err
 }
 
-// PID is the process's.
+// PID returns the new process's id.
 func (n *Next) PID() int { return n.cmd.Process.Pid }
 
-// Ready waits until the process could serve. The error says why it will not.
+// Ready waits until the new process can serve, or returns the reason why it cannot.
 func (n *Next) Ready(ctx context.Context) (*handoverpb.Ready, error) {
 	defer context.AfterFunc(ctx, func() { n.to.SetReadDeadline(time.Unix(1, 0)) })()
 	m := new(handoverpb.Ready)
@@ -136,20 +137,20 @@ func (n *Next) Ready(ctx context.Context) (*handoverpb.Ready, error) {
 	return m, nil
 }
 
-// Open lets it accept new clients.
+// Open lets the new process accept clients.
 func (n *Next) Open() error { return n.to.send(kindOpen, nil) }
 
-// Client is one that is passed on.
+// Client is a connection that is handed over, with its session state.
 type Client struct {
 	*handoverpb.Client
 	FD int
 }
 
-// ErrFull means that there is no room for clients in the other process, which lives: those stay who have not been passed on.
+// ErrFull means that the new process is alive but has no room. The clients not yet handed over stay with the old one.
 var ErrFull = errors.New("handover: the new process is at its connection limit")
 
-// Pass passes clients on, at most MaxGroup. After an error they are still this process's, and the other one is dead, but for ErrFull. It may also die with them: then there is an error
-// the next time.
+// Pass hands over at most MaxGroup clients. After an error they still belong to this process, and the new one is dead unless
+// the error is ErrFull. If the new process dies just after acknowledging them, only the next call fails.
 func (n *Next) Pass(clients []Client) error {
 	m := &handoverpb.Group{}
 	var fds []int
@@ -161,9 +162,9 @@ func (n *Next) Pass(clients []Client) error {
 	if err == nil {
 		err = n.has()
 	}
-	if err != nil && !errors.Is(err, ErrFull) { // it is ended before anybody takes them back
+	if err != nil && !errors.Is(err, ErrFull) { // kill it before the clients are taken back
 		n.kill()
-		if n.to.SetDeadline(time.Now().Add(replies)); !errors.Is(err, os.ErrDeadlineExceeded) || n.has() != nil { // else it had them just then
+		if n.to.SetDeadline(time.Now().Add(replies)); !errors.Is(err, os.ErrDeadlineExceeded) || n.has() != nil { // otherwise it acknowledged just in time
 			return fmt.Errorf("handover: the new process has failed: %w", err)
 		}
 		err = nil
@@ -171,7 +172,7 @@ func (n *Next) Pass(clients []Client) error {
 	return cmp.Or(err, n.to.SetDeadline(time.Time{}))
 }
 
-// has waits for the word that a group is the other process's.
+// has waits for the acknowledgement of a batch.
 func (n *Next) has() error {
 	k, strange, err := n.to.receive(nil, kindHave, kindFull)
 	closeAll(strange)
@@ -181,7 +182,7 @@ func (n *Next) has() error {
 	return err
 }
 
-// Done says that everybody has been passed on who could. The channel stays open until this process has ended.
+// Done tells the new process that the handover is complete. The channel stays open until this process exits.
 func (n *Next) Done() error {
 	n.to.SetDeadline(time.Now().Add(replies))
 	return n.to.send(kindDone, nil)
@@ -193,8 +194,8 @@ func (n *Next) SendHistory(m *handoverpb.History) error {
 	return n.to.send(kindHistory, m)
 }
 
-// End tells the process to end, as this one was told to, and returns once it has. It is no signal, because whoever sends those may have sent one to both,
-// and the second one ends a process at once.
+// End tells the new process to shut down, and waits until it has exited. It sends a message rather than a signal, because the
+// supervisor may have signalled both processes, and a second signal ends a process at once.
 func (n *Next) End() {
 	n.to.SetDeadline(time.Now().Add(replies))
 	if n.to.send(kindEnd, nil) != nil {
@@ -204,7 +205,7 @@ func (n *Next) End() {
 	n.to.Close()
 }
 
-// Kill ends the process, and returns once it is dead.
+// Kill kills the new process and waits until it has exited.
 func (n *Next) Kill() {
 	n.kill()
 	n.to.Close()

@@ -8,27 +8,27 @@ import (
 )
 
 const (
-	// waitAfter is how long a group is without a leader before players are told. A failover is usually
-	// over by then, and is no news.
+	// waitAfter is how long a group may be leaderless before its players are notified. A failover usually takes less, and
+	// needs no notice.
 	waitAfter = 300 * time.Millisecond
-	// unledEvery is how often the nodes are told of such a group, from then on.
+	// unledEvery is how often such a group is reported to the nodes after that.
 	unledEvery = time.Second
-	// longestSweep is how much of the time between two sweeps counts: if it is more, this process did
-	// not run, and what was announced meanwhile is still unread.
+	// longestSweep caps the time that counts between two sweeps. A longer gap means that this process was paused, and
+	// announcements from that time are still unread.
 	longestSweep = 250 * time.Millisecond
 )
 
-// absences notes which groups have no known leader, and what was told of it. It is pure.
+// absences tracks which groups have no known leader, and what has been reported about them. It does no I/O.
 type absences struct {
 	groups map[game.GroupID]absence // without a leader at the last sweep
-	moved  map[game.GroupID]uint64  // the last term whose leader has said that it gives the group away
+	moved  map[game.GroupID]uint64  // the last term in which the leader announced a leadership transfer
 	swept  time.Time                // the last sweep
 }
 
 type absence struct {
 	lasts time.Duration // since the first sweep that found it
-	told  bool          // to players
-	next  time.Duration // when the nodes are to be told
+	told  bool          // players have been notified
+	next  time.Duration // the value of lasts at which to report to the nodes again
 }
 
 func newAbsences() *absences {
@@ -38,7 +38,7 @@ func newAbsences() *absences {
 // led records that the group has a leader.
 func (a *absences) led(group game.GroupID) { delete(a.groups, group) }
 
-// moving reports whether it is news that the leader of the term gives the group away.
+// moving records that the leader of the term is transferring leadership. It returns true only the first time.
 func (a *absences) moving(group game.GroupID, term uint64) bool {
 	if a.moved[group] >= term {
 		return false
@@ -47,7 +47,7 @@ func (a *absences) moving(group game.GroupID, term uint64) bool {
 	return true
 }
 
-// sweep returns the shards of which it has become news that nobody leads them, and the groups that the nodes are to be asked about now.
+// sweep returns the leaderless shards whose players must now be notified, and the leaderless groups to report to the nodes now.
 func (a *absences) sweep(now time.Time, s *route.Snapshot) (news, ask []game.GroupID) {
 	step := min(now.Sub(a.swept), longestSweep)
 	a.swept = now
@@ -64,7 +64,7 @@ func (a *absences) sweep(now time.Time, s *route.Snapshot) (news, ask []game.Gro
 		if was.lasts >= max(waitAfter, was.next) {
 			was.next = was.lasts + unledEvery
 			ask = append(ask, group)
-			if !was.told && group != game.Coordinator && leader.Term != 0 { // else nobody has led it yet, and nobody sits there
+			if !was.told && group != game.Coordinator && leader.Term != 0 { // a shard that never had a leader has no players
 				was.told = true
 				news = append(news, group)
 			}

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// Calls that find their link full wait for it in a backlog, in order, and count as parked. That is how a full link stops those who
-// fill it: a client may have only so many calls unanswered, and when parking gets crowded, the greedy are refused first. His
-// connection is still read, so he does not take the gateway for dead.
+// Calls that find their link full wait in a per-node backlog, in order, and count as parked. This provides backpressure: a
+// client may have only a limited number of calls in flight, and when parking space runs low, clients with many parked calls
+// are refused first. Their connections are still read, so they do not take the gateway for dead.
 
 // hold puts a call at the end of a node's backlog.
 func (d *Dispatcher) hold(node string, c *call) {
@@ -21,13 +21,13 @@ func (d *Dispatcher) hold(node string, c *call) {
 
 func (c *call) heldFor(node string) bool { return c.held && c.node == node }
 
-// overtakes reports whether others wait for the node's link before the call.
+// overtakes reports whether other calls wait for the node's link ahead of c.
 func (d *Dispatcher) overtakes(node string, c *call) bool {
 	backlog := d.backlogs[node]
 	return len(backlog) > 0 && backlog[0] != c && !c.relayed
 }
 
-// release sends of a node's backlog what there is room for.
+// release sends calls from a node's backlog until the link is full.
 func (d *Dispatcher) release(node string) {
 	for len(d.backlogs[node]) > 0 {
 		c := d.backlogs[node][0]
@@ -43,7 +43,7 @@ func (d *Dispatcher) release(node string) {
 	delete(d.backlogs, node)
 }
 
-// releaseAll is for links that have room although they have answered nothing, and for those that are gone.
+// releaseAll retries every backlog. It covers links that gained room without delivering an answer, and links that are gone.
 func (d *Dispatcher) releaseAll() {
 	for _, node := range slices.Sorted(maps.Keys(d.backlogs)) {
 		d.release(node)

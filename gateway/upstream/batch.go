@@ -8,10 +8,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// All loops and all links meet at Upstream.mu. So it is taken once for the calls of a loop's turn, and once for the answers that a
-// link has read in a row.
+// All event loops and links contend for Upstream.mu. So it is taken once for all calls of a loop iteration, and once for all
+// answers that a link has read in a row.
 
-// inbox has the calls that the Dispatcher has not seen yet, in their order. They are no more than one turn of each loop reads.
+// inbox holds, in order, the calls that the Dispatcher has not seen yet: at most those of one iteration of each loop.
 type inbox struct {
 	mu      sync.Mutex // taken after Upstream.mu, and held for a few instructions
 	holders int
@@ -25,7 +25,7 @@ type heldCall struct {
 	done  func(*linkpb.Response)
 }
 
-// add reports whether a Flush will come for the call.
+// add queues a call, and reports whether a pending Flush will dispatch it.
 func (in *inbox) add(c heldCall) bool {
 	in.mu.Lock()
 	defer in.mu.Unlock()
@@ -33,14 +33,14 @@ func (in *inbox) add(c heldCall) bool {
 	return in.holders > 0
 }
 
-// Hold means that several calls may come now, and that Flush follows without any wait between. Several may hold at once.
+// Hold starts a batch of calls. The caller must call Flush without blocking in between. Several goroutines may hold at once.
 func (u *Upstream) Hold() {
 	u.inbox.mu.Lock()
 	defer u.inbox.mu.Unlock()
 	u.inbox.holders++
 }
 
-// Flush sends all calls that were held, also those of others.
+// Flush ends a Hold and sends all held calls, including those of other goroutines.
 func (u *Upstream) Flush() {
 	u.inbox.mu.Lock()
 	u.inbox.holders--
@@ -69,13 +69,13 @@ type heldAnswer struct {
 	done     func(*linkpb.Response, error)
 }
 
-// answersOf returns those of a link that the Dispatcher has not seen yet. They belong to the link's reader.
+// answersOf returns a link's answers that the Dispatcher has not seen yet. Only the link's reader may use them.
 func (u *Upstream) answersOf(conn *link.Conn) *[]heldAnswer {
 	held, _ := u.answers.Load(conn)
 	return held.(*[]heldAnswer)
 }
 
-// deliver passes a link's answers on. It comes before whatever else the link has read behind them.
+// deliver passes a link's held answers to the Dispatcher. Call it before handling any later message of that link, to keep the order.
 func (u *Upstream) deliver(conn *link.Conn) {
 	held := u.answersOf(conn)
 	if len(*held) == 0 {

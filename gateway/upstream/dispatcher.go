@@ -46,14 +46,14 @@ type Links interface {
 type Conn interface {
 	// Go sends a request. done must not be called before Go returns.
 	Go(req *linkpb.Request, done func(*linkpb.Response, error)) (id uint64, err error)
-	// Forget means that the answer to a request is no longer of interest.
+	// Forget abandons a request, so that its answer is ignored.
 	Forget(id uint64) bool
 }
 
 type finished struct {
 	done  func(*linkpb.Response)
 	resp  *linkpb.Response
-	began time.Time // zero = with another call
+	began time.Time // zero = the call shared another call's answer
 }
 
 // NewDispatcher makes a Dispatcher that knows no node. maxParked and timeout are as in Config.
@@ -64,7 +64,7 @@ func NewDispatcher(links Links, maxParked int, timeout time.Duration) *Dispatche
 	}
 }
 
-// Call brings req to the node that executes it; see Upstream.Call.
+// Call sends req to the node that executes it; see Upstream.Call.
 func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	c := &call{req: req, scope: scope, done: done, deadline: now.Add(d.timeout), relayed: req.Method == link.MethodPresent}
 	if d.share(now, c) {
@@ -90,7 +90,7 @@ func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope
 	d.send(c)
 }
 
-// Leader is the node that runs a table, as far as known.
+// Leader returns the node that leads a table's shard, or "" if it is unknown.
 func (d *Dispatcher) Leader(table game.TableID) string { return d.snapshot.Leader(table.Shard()).Node }
 
 // Missing says which groups' leaders are not known or not linked.
@@ -98,27 +98,26 @@ func (d *Dispatcher) Missing() []string {
 	return d.snapshot.Missing(func(node string) bool { return d.links.Conn(node) != nil })
 }
 
-// MayBeMember reports whether a node is in the member list; without a list everyone may be.
+// MayBeMember reports whether a node is in the member list. It returns true while there is no list.
 func (d *Dispatcher) MayBeMember(node string) bool { return d.snapshot.MayBeMember(node) }
 
 // LinkUp is called for a new link.
 func (d *Dispatcher) LinkUp() { d.resendParked() }
 
-// LinkDown clears the routes to the node and sends calls for players' homes to the next one on the
-// ring. The link's calls have already been ended.
+// LinkDown clears the routes to the node, and sends parked calls for players' home nodes to the next node on the hash ring.
+// The link's calls in flight have already failed.
 func (d *Dispatcher) LinkDown(node string) {
 	d.snapshot, _ = d.snapshot.Down(node)
 	d.resendParked()
 }
 
-// resendParked tries the parked calls for players' homes again.
+// resendParked retries the parked calls for players' home nodes.
 func (d *Dispatcher) resendParked() {
 	d.resend(func(c *call) bool { return c.scope == wirepb.Scope_SESSION && c.parked })
 }
 
-// Announced takes in an announcement and sends the group's calls to a new leader: the parked ones,
-// and those in flight to other nodes, which may never answer. It reports true if the group got a
-// leader other than the one known before.
+// Announced applies a node's announcement. If the group has a new leader, it returns true and sends that leader the group's
+// calls: the parked ones, and those in flight to other nodes, which may never answer.
 func (d *Dispatcher) Announced(node string, a *linkpb.Announce) (led bool) {
 	group := game.GroupID(a.Group)
 	next, changed := d.snapshot.Announced(node, a)
@@ -134,14 +133,14 @@ func (d *Dispatcher) Announced(node string, a *linkpb.Announce) (led bool) {
 	return true
 }
 
-// Moving takes in that a group's leader is about to give it away. It reports true once for each leader.
+// Moving records that a shard's leader is about to transfer leadership. It returns true once per term.
 func (d *Dispatcher) Moving(node string, a *linkpb.Announce) bool {
 	group := game.GroupID(a.Group)
 	return group != game.Coordinator && d.snapshot.Leader(group) == link.Route{Node: node, Term: a.Term} && d.absences.moving(group, a.Term)
 }
 
-// Waiting returns the shards that have been without a known leader for waitAfter, each once until it
-// has had one. It tells the nodes too: one that leads may be cut off from this gateway only. Call it at regular intervals.
+// Waiting returns the shards that have had no known leader for waitAfter, each once per outage. It also reports leaderless
+// groups to the nodes, because a leader may be cut off from this gateway only. Call it at regular intervals.
 func (d *Dispatcher) Waiting(now time.Time) []game.GroupID {
 	news, ask := d.absences.sweep(now, d.snapshot)
 	if len(ask) > 0 {
@@ -150,7 +149,7 @@ func (d *Dispatcher) Waiting(now time.Time) []game.GroupID {
 	return news
 }
 
-// unled tells all nodes that can be reached of groups without a known leader.
+// unled reports groups without a known leader to all linked nodes.
 func (d *Dispatcher) unled(groups []game.GroupID) {
 	m := new(linkpb.Unled)
 	for _, group := range groups {
@@ -158,17 +157,17 @@ func (d *Dispatcher) unled(groups []game.GroupID) {
 	}
 	payload, err := proto.Marshal(m)
 	if err != nil {
-		return // numbers can be written
+		return // cannot happen: it holds only numbers
 	}
 	for _, name := range d.snapshot.Names() {
 		if conn := d.links.Conn(name); conn != nil {
-			// A full or broken link needs no other care: it is said again.
+			// Errors are ignored, because the report is repeated.
 			_, _ = conn.Go(&linkpb.Request{Method: link.MethodUnled, Payload: payload}, func(*linkpb.Response, error) {})
 		}
 	}
 }
 
-// Members takes in a member list. ended are the shards that have ended with it. It returns an error if the list is unusable.
+// Members applies a member list. ended lists the shards that it closes or removes. It returns an error if the list is unusable.
 func (d *Dispatcher) Members(list *linkpb.Members) (changed bool, ended []game.GroupID, err error) {
 	before := d.snapshot
 	d.snapshot, changed, err = before.WithMembers(list)
@@ -187,7 +186,7 @@ func (d *Dispatcher) Members(list *linkpb.Members) (changed bool, ended []game.G
 	return true, ended, nil
 }
 
-// Expire gives up calls that have been open for too long.
+// Expire fails the calls whose deadline has passed, and retries the backlogs.
 func (d *Dispatcher) Expire(now time.Time) {
 	for c := range d.open.expired(now) {
 		d.stats.Expired++
@@ -196,7 +195,7 @@ func (d *Dispatcher) Expire(now time.Time) {
 	d.releaseAll()
 }
 
-// End gives up all calls, future ones too.
+// End fails all open and future calls.
 func (d *Dispatcher) End() {
 	d.ended = true
 	for c := range d.open.all() {
@@ -216,7 +215,7 @@ func (d *Dispatcher) Answer() func() {
 	}
 }
 
-// Observe tells how long the calls took that Answer would answer.
+// Observe adds the durations of the finished calls to took. Call it before Answer.
 func (d *Dispatcher) Observe(took *latency.Histogram, clock func() time.Time) {
 	if len(d.finished) == 0 {
 		return
@@ -239,7 +238,7 @@ func (d *Dispatcher) Stats() Stats {
 // send sends the call by the current snapshot, or parks it.
 func (d *Dispatcher) send(c *call) {
 	reachable := func(node string) bool { return d.links.Conn(node) != nil }
-	home := cmp.Or(c.req.Player, c.req.Session) // who has not logged in yet may go anywhere, and not all to the same
+	home := cmp.Or(c.req.Player, c.req.Session) // before login, the session id spreads clients over the nodes
 	node, known := d.snapshot.Lookup(c.scope, game.TableID(c.req.Table), game.PlayerID(home), reachable)
 	if c.relayed && (!known || !reachable(node)) {
 		node, known = d.snapshot.Lookup(wirepb.Scope_SESSION, 0, 0, reachable)
@@ -306,7 +305,7 @@ func (d *Dispatcher) resend(match func(*call) bool) {
 // answered handles the outcome of one attempt: an answer or a broken link.
 func (d *Dispatcher) answered(c *call, attempt uint32, r *linkpb.Response, err error) {
 	if attempt != c.attempt || !d.open.has(c) {
-		return // sent again since, or given up
+		return // resent or abandoned in the meantime
 	}
 	d.endAttempt(c, nodeFailed(r, err))
 	c.inDoubt = c.inDoubt || err != nil || wire.SendAgain(r.Code)
@@ -335,7 +334,7 @@ func (d *Dispatcher) answered(c *call, attempt uint32, r *linkpb.Response, err e
 	case r.Code == wirepb.Code_NOT_LEADER || r.Code == wirepb.Code_MOVED:
 		d.giveUp(c, "the node's reply is invalid for this method")
 	case c.inDoubt && wire.NoEffect(r.Code):
-		d.giveUp(c, r.Detail) // says nothing about the earlier attempts
+		d.giveUp(c, r.Detail) // an earlier attempt may still have had an effect
 	default:
 		d.finish(c, r)
 	}
@@ -348,7 +347,7 @@ func (d *Dispatcher) park(c *call) {
 	}
 }
 
-// giveUp ends a call that got no answer.
+// giveUp fails a call with NOT_SENT, or with OUTCOME_UNKNOWN if an attempt may have had an effect.
 func (d *Dispatcher) giveUp(c *call, why string) {
 	code := wirepb.Code_NOT_SENT
 	if c.inFlight || c.inDoubt {
@@ -361,7 +360,7 @@ func (d *Dispatcher) giveUp(c *call, why string) {
 	d.finish(c, &linkpb.Response{Code: code, Detail: why})
 }
 
-// finish ends the call; Answer then answers it.
+// finish closes the call and queues its response for Answer.
 func (d *Dispatcher) finish(c *call, r *linkpb.Response) {
 	if d.open.remove(c) {
 		d.finished = append(d.finished, finished{c.done, r, c.deadline.Add(-d.timeout)})

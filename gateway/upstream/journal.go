@@ -26,18 +26,18 @@ const (
 	Left      = "left"
 )
 
-// Turn is something that has changed what a gateway can reach.
+// Turn is an event that changed what the gateway can reach: a lost or restored link, or a new leader.
 type Turn struct {
-	Number uint64 // counts them
+	Number uint64 // sequence number, from 1
 	At     time.Time
 	Kind   string
-	Node   string       // whose link it is, or who leads
-	Group  game.GroupID // of NewLead
+	Node   string       // the link's node, or the new leader
+	Group  game.GroupID // for NewLead
 	Term   uint64
-	// Gap is for how long this gateway knew no leader of the group, because the link to the last one was lost, or it had stepped down; 0 = it
-	// knew one until this one came, or there was none before.
+	// Gap is how long this gateway knew no leader of the group, after it lost the link to the previous leader or that one
+	// stepped down. It is 0 if the previous leader was known until now, or there was none.
 	Gap time.Duration
-	// Without are the groups whose leader was lost with a link.
+	// Without lists the groups whose leader became unreachable with a lost link.
 	Without []game.GroupID
 	// Planned means, with LinkLost, that the node had announced its shutdown.
 	Planned bool
@@ -47,7 +47,7 @@ type Turn struct {
 	Resent, Expired uint64
 }
 
-// mostTurns is how many of the newest are kept.
+// mostTurns is the number of recent turns that are kept.
 const mostTurns = 256
 
 // journal remembers the last turns. The zero value is ready.
@@ -156,7 +156,7 @@ func (j *journal) goneLocked(now time.Time, group game.GroupID) {
 	j.since[group] = now
 }
 
-// led notes that a group has another leader.
+// led records that a group has a new leader.
 func (j *journal) led(now time.Time, group game.GroupID, lead link.Route, s Stats) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -168,7 +168,7 @@ func (j *journal) led(now time.Time, group game.GroupID, lead link.Route, s Stat
 	j.noteLocked(t, s)
 }
 
-// Turns returns what has changed since the one with a number, oldest first; at most the last 256 are known.
+// Turns returns the events with a number above after, oldest first. Only the last 256 are kept.
 func (u *Upstream) Turns(after uint64) []Turn {
 	u.journal.mu.Lock()
 	defer u.journal.mu.Unlock()
@@ -176,14 +176,14 @@ func (u *Upstream) Turns(after uint64) []Turn {
 	return slices.Clone(u.journal.turns[i:])
 }
 
-// Lead is who leads a group, as far as the gateway knows.
+// Lead is a group's leader as the gateway knows it.
 type Lead struct {
 	Group game.GroupID
-	Node  string // "" = nobody is known
+	Node  string // "" = unknown
 	Term  uint64
 }
 
-// Leads returns all groups that a cluster has, by id.
+// Leads returns the leaders of all groups in use, ordered by group id.
 func (u *Upstream) Leads() (all []Lead) {
 	u.mu.Lock()
 	routes := u.dispatcher.snapshot

@@ -15,9 +15,9 @@ const listEvery = time.Second
 // lists lets all clients share the answers to one method, so that the coordinator is asked once a second, however many clients ask.
 type lists struct {
 	latest *linkpb.Response         // nil = none
-	asked  time.Time                // when latest was asked for, or open
-	open   *call                    // unanswered; nil = none
-	others []func(*linkpb.Response) // wait for the same answer
+	asked  time.Time                // when the call for latest or open was made
+	open   *call                    // the call in flight; nil = none
+	others []func(*linkpb.Response) // callers that wait for open's answer
 }
 
 // share answers a call from the answer to another one, or lets it wait for that. It reports false if the call must go on.

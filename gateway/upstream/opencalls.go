@@ -19,8 +19,8 @@ type call struct {
 	group    game.GroupID // for the scopes TABLE and CLUSTER
 	done     func(*linkpb.Response)
 	deadline time.Time
-	replay   *replayed // what others wait for, or will ask for; nil = it is nobody else's
-	relayed  bool      // any node takes it and passes it on; it never waits for a leader
+	replay   *replayed // the cache entry that its answer fills; nil = the call is not shared
+	relayed  bool      // any node accepts and forwards it; it never waits for a leader
 
 	// owned by openCalls
 	parked  bool
@@ -51,21 +51,21 @@ type openCalls struct {
 	parked      int
 	unknown     int
 	bytes       int
-	sessions    map[uint64]int // parked calls of each client
+	sessions    map[uint64]int // number of parked calls by session
 	everParked  uint64
 	refusedPark uint64
 }
 
-// parkedBytes is the average payload allowed per parked call, many times a usual one; a single call
-// may still be as long as a whole client frame.
+// parkedBytes is the average payload allowed per parked call, far more than a typical one. A single call may still be as
+// long as a whole client frame.
 const (
 	parkedBytes    = 1 << 10
 	minParkedBytes = 1 << 20
 )
 
-// lastParked is how many calls one client may have parked once half of the room is taken: its move and an attach. No
-// other of them is longer than parkedBytes, so a few hundred clients with all that they may call leave room for
-// everybody's move.
+// lastParked is how many calls one client may have parked once half of the parking space is used: a move and an attach.
+// From then on, a client's calls longer than parkedBytes are refused too. So a few hundred clients that make as many calls as
+// they may still leave room for every other player's move.
 const lastParked = 2
 
 func newOpenCalls(maxParked int) *openCalls {
@@ -79,14 +79,14 @@ func (o *openCalls) add(c *call) { c.place = o.calls.PushBack(c) }
 // has reports whether the call is still unanswered.
 func (o *openCalls) has(c *call) bool { return c.place != nil }
 
-// park records that the call waits for its executor; unknown means that no node has ever announced
-// its group. It reports false if there is no room.
+// park records that the call waits for a node. unknown means that no node has ever announced its group. It returns false
+// if there is no room.
 func (o *openCalls) park(c *call, unknown bool) bool {
 	if c.parked {
 		return true
 	}
 	size := len(c.req.GetPayload())
-	from := c.req.GetSession() // 0 = nobody's
+	from := c.req.GetSession() // 0 = the gateway's own call
 	if crowded := o.parked >= o.maxParked/2 || o.bytes+size > o.maxBytes/2; crowded && from != 0 && (o.sessions[from] >= lastParked || size > parkedBytes) {
 		o.refusedPark++
 		return false
@@ -139,7 +139,7 @@ func (o *openCalls) remove(c *call) bool {
 	return true
 }
 
-// all yields the open calls in order. The current one may be closed.
+// all yields the open calls in order. The caller may remove the current one.
 func (o *openCalls) all() iter.Seq[*call] {
 	return func(yield func(*call) bool) {
 		for e := o.calls.Front(); e != nil; {
@@ -152,7 +152,7 @@ func (o *openCalls) all() iter.Seq[*call] {
 	}
 }
 
-// expired yields the calls whose deadline has passed, in order. Each must be closed.
+// expired yields the calls whose deadline has passed, in order. The caller must remove each.
 func (o *openCalls) expired(now time.Time) iter.Seq[*call] {
 	return func(yield func(*call) bool) {
 		for c := range o.all() {

@@ -9,35 +9,35 @@ import (
 )
 
 const (
-	// replayFor is for how long an answer is given again. A finished hand never changes, but a link to it may be taken back.
+	// replayFor is how long an answer is cached. A finished hand never changes, but a share link to it may be revoked.
 	replayFor = time.Minute
-	// replayBytes bounds what is kept, also of questions that were refused; the oldest go first.
+	// replayBytes limits the cache, including the keys of refused requests. The oldest entries are evicted first.
 	replayBytes = 16 << 20
-	// answerBytes is what an answer takes beside its payload and its question.
+	// answerBytes is the overhead of an entry, beyond its payload and key.
 	answerBytes = 512
 )
 
-// replays lets all who watch the same part of a finished hand share one answer, so that however many do, a node is asked once a minute.
+// replays caches parts of finished hands, so that identical requests cost the nodes one call a minute.
 type replays struct {
 	known  map[string]*replayed
-	order  []*replayed // as they were asked for
-	bytes  int         // of all in order
-	parked int         // who waits for an answer that another one has asked for
+	order  []*replayed // oldest request first
+	bytes  int         // size of all entries in order
+	parked int         // callers that wait for another call's answer
 }
 
-// replayed is an answer, or the wait for one.
+// replayed is a cache entry, whose answer may still be pending.
 type replayed struct {
 	key    string
 	asked  time.Time
-	answer *linkpb.Response         // nil = not there yet
-	others []func(*linkpb.Response) // wait for it
+	answer *linkpb.Response         // nil = pending
+	others []func(*linkpb.Response) // callers that wait for it
 }
 
-// shareReplay answers a call from what others have asked for, or lets it wait for that. It reports false if the call must go on.
+// shareReplay answers a call from the cache, or makes it wait for an identical call. It returns false if the call must be sent.
 func (d *Dispatcher) shareReplay(now time.Time, c *call) bool {
 	p := &d.replays
 	p.forget(now)
-	// Whose hands they are the nodes decide, so nobody gets another player's answer. A link shows everybody the same.
+	// The nodes decide which hands a player may see, so entries are per player and login. A share link is the same for all.
 	key := c.req.Method + string(c.req.Payload)
 	if c.req.Method != wirepb.MethodArchiveShared {
 		key = string(binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64([]byte(c.req.Method), c.req.Player), c.req.Family.GetNumber())) + string(c.req.Payload)
@@ -49,7 +49,7 @@ func (d *Dispatcher) shareReplay(now time.Time, c *call) bool {
 			p.known = map[string]*replayed{}
 		}
 		p.known[key], p.order = c.replay, append(p.order, c.replay)
-		p.bytes += answerBytes + len(key) // a stranger decides how long a question is
+		p.bytes += answerBytes + len(key) // the client controls the length of the key
 		return false
 	case one.answer != nil:
 		d.finished = append(d.finished, finished{done: c.done, resp: one.answer})
@@ -64,7 +64,8 @@ func (d *Dispatcher) shareReplay(now time.Time, c *call) bool {
 	return true
 }
 
-// forget drops what is too old, and what there is no room for. Whoever still waits is answered all the same: the call has its own hold.
+// forget evicts entries that are too old or exceed replayBytes. Waiting callers still get their answer, because the call in
+// flight keeps a pointer to its entry.
 func (p *replays) forget(now time.Time) {
 	for len(p.order) > 0 && (p.bytes > replayBytes || now.Sub(p.order[0].asked) >= replayFor) {
 		p.drop(p.order[0])
@@ -74,7 +75,7 @@ func (p *replays) forget(now time.Time) {
 	}
 }
 
-// drop takes an answer out of what is known; its place in the order stays.
+// drop removes an entry from known. It stays in order until forget reaches it.
 func (p *replays) drop(one *replayed) {
 	if p.known[one.key] != one {
 		return
@@ -85,7 +86,7 @@ func (p *replays) drop(one *replayed) {
 	}
 }
 
-// answered returns whom else to answer when a call has ended.
+// answered stores the answer if c fills a cache entry, and returns the other callers that wait for it.
 func (p *replays) answered(c *call, r *linkpb.Response) (all []finished) {
 	one := c.replay
 	if one == nil {

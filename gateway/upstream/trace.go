@@ -6,7 +6,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// traced begins the trace of a call, if it is one of those that are traced: from here until its answer is on its way to the client.
+// traced starts a trace if the call is sampled, and returns a done that ends the span once the answer is queued for the client.
 func (u *Upstream) traced(req *linkpb.Request, done func(*linkpb.Response)) func(*linkpb.Response) {
 	span := u.cfg.Tracer.Begin(req.Method)
 	if span == nil {
@@ -23,13 +23,13 @@ func (u *Upstream) traced(req *linkpb.Request, done func(*linkpb.Response)) func
 	}
 }
 
-// attempt is one time that a call was sent.
+// attempt identifies one transmission of a call.
 type attempt struct {
 	conn *link.Conn
 	id   uint64
 }
 
-// trace sends a traced call. Each attempt is a step of its own, so one sees which node did not answer, and who did.
+// trace sends a traced call. Each attempt gets its own span, so the trace shows which nodes failed and which one answered.
 func (c locked) trace(req *linkpb.Request, done func(*linkpb.Response, error)) (id uint64, err error) {
 	from := req.Trace
 	span := c.u.cfg.Tracer.Ask(from, "send to "+c.Peer().Name)
@@ -53,7 +53,7 @@ func (c locked) trace(req *linkpb.Request, done func(*linkpb.Response, error)) (
 	return id, nil
 }
 
-// Forget ends the attempt's step too.
+// Forget abandons the request and ends the attempt's span.
 func (c locked) Forget(id uint64) bool {
 	if which := (attempt{c.Conn, id}); c.u.attempts[which] != nil {
 		c.u.attempts[which].Text("error", "abandoned: the leader changed or the call timed out").End("")

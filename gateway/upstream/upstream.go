@@ -27,21 +27,21 @@ type Config struct {
 	Link link.Config
 	// Registry proposes the nodes. Required.
 	Registry registry.Registry
-	// MaxParked bounds the calls that wait for their executor; beyond it a call is answered with
-	// NOT_SENT, or with OUTCOME_UNKNOWN if an earlier attempt may have had its effect. Calls to
-	// groups that nobody has ever announced get a tenth of it, and one client gets two places of the last half; all payloads together get 1 KiB per
-	// call, but at least 1 MiB. Default 10,000.
+	// MaxParked limits the calls that wait for a node. Beyond it a call gets NOT_SENT, or OUTCOME_UNKNOWN if an earlier
+	// attempt may have had an effect. Calls to groups that no node has ever announced may use a tenth of it. Once half is
+	// used, a client may have only two calls parked. All payloads together may use 1 KiB times MaxParked, but at least
+	// 1 MiB. Default 10,000.
 	MaxParked int
 	// Timeout is how long a call may stay open. After that it is answered with NOT_SENT if it has
 	// had no effect, else with OUTCOME_UNKNOWN. Default 10 s.
 	Timeout time.Duration
-	// Filled and Drained are as in link.Handler; nil = nobody asks.
+	// Filled and Drained are as in link.Handler. Set both or neither.
 	Filled, Drained func()
 	// Request answers the requests of nodes, as in link.Handler. Default: UNKNOWN_METHOD.
 	Request func(*link.Conn, *linkpb.Request)
 	// Tracer begins the traces of calls; nil = none.
 	Tracer *tracing.Tracer
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
@@ -82,7 +82,7 @@ type Sink interface {
 	Led(group game.GroupID)
 	// Waiting means that the group has been without a known leader for a while. Led will follow.
 	Waiting(group game.GroupID)
-	// Moving means that the group's leader is about to give it to another node, as planned.
+	// Moving means that the group's leader is about to transfer leadership to another node.
 	Moving(group game.GroupID)
 	// Members means that a new member list is in force.
 	Members()
@@ -103,14 +103,14 @@ type Upstream struct {
 	inbox   inbox
 	answers sync.Map // see answersOf
 
-	news sync.Mutex // taken before mu; who leads is told in the order in which it is found out
+	news sync.Mutex // taken before mu; keeps the Sink's notifications about leaders in order
 
 	mu         sync.Mutex
 	dispatcher *Dispatcher               // guarded by mu
 	shown      map[string]string         // guarded by mu; link addresses by node, as the registry shows them
-	unlisted   map[string]string         // guarded by mu; the last addresses of nodes that it no longer shows
-	known      map[string]string         // guarded by mu; shown, plus the members that it lacks
-	changes    uint64                    // guarded by mu; of members and links
+	unlisted   map[string]string         // guarded by mu; the last addresses of nodes that the registry no longer lists
+	known      map[string]string         // guarded by mu; shown, plus the members that the registry lacks
+	changes    uint64                    // guarded by mu; counts changes of members and links
 	lost       uint64                    // guarded by mu; links that have ended
 	attempts   map[attempt]*tracing.Span // guarded by mu; of traced calls, until they are answered or forgotten
 }
@@ -118,7 +118,7 @@ type Upstream struct {
 // Stats counts what happened to calls.
 type Stats struct {
 	Calls       uint64 // started
-	Shared      uint64 // beside them, queue.list and replays answered with what others had asked for
+	Shared      uint64 // queue.list and replay calls answered from the cache; not in Calls
 	Sent        uint64 // attempts, including repeated ones
 	Resent      uint64 // attempts beyond a call's first
 	Open        int    // now
@@ -223,7 +223,7 @@ func (u *Upstream) Stats() Stats {
 	return s
 }
 
-// Contacts are the nodes that links are kept to.
+// Contacts returns the contact records of the nodes that the gateway keeps links to.
 func (u *Upstream) Contacts() []link.Contact {
 	u.mu.Lock()
 	names := slices.Collect(maps.Keys(u.known))
@@ -238,10 +238,10 @@ func (u *Upstream) Addresses() map[string]string {
 	return maps.Clone(u.known)
 }
 
-// Begun is closed at the first link to a node. Nodes take links once their cluster has started.
+// Begun is closed when the first link to a node is up. Nodes accept links only once their cluster has started.
 func (u *Upstream) Begun() <-chan struct{} { return u.begun }
 
-// Missing says what keeps calls from being executed at once; nothing means that every one can be.
+// Missing lists the reasons why some calls cannot be executed right now. It is empty if all can.
 func (u *Upstream) Missing() []string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -255,7 +255,7 @@ func (u *Upstream) Routes() *route.Snapshot {
 	return u.dispatcher.snapshot
 }
 
-// Unreached returns the groups without a leader that this gateway knows, in order. A broken link makes it forget those behind it.
+// Unreached returns, in order, the groups whose leader this gateway does not know. That includes leaders behind a broken link.
 func (u *Upstream) Unreached() (groups []game.GroupID) {
 	s := u.Routes()
 	for group := game.Coordinator; group <= s.Shards(); group++ {
@@ -266,10 +266,9 @@ func (u *Upstream) Unreached() (groups []game.GroupID) {
 	return groups
 }
 
-// Call brings req to the node that executes it. done is called exactly once, from any goroutine and
-// perhaps before Call returns; it must not block. The codes NOT_SENT and OUTCOME_UNKNOWN mean that
-// no answer came; NOT_LEADER and MOVED are never passed on. req belongs to the Upstream from now
-// on.
+// Call sends req to the node that executes it. done is called exactly once, from any goroutine and perhaps before Call
+// returns; it must not block. The codes NOT_SENT and OUTCOME_UNKNOWN mean that no answer came; NOT_LEADER and MOVED are
+// never passed on. The Upstream takes ownership of req.
 func (u *Upstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	if u.cfg.Tracer != nil {
 		done = u.traced(req, done)
@@ -282,7 +281,7 @@ func (u *Upstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*link
 // SessionClosed tells the leader of the session's table, if known, that the client is gone. If
 // unknown, the next leader waits for the seats to attach anyway.
 func (u *Upstream) SessionClosed(m *linkpb.SessionClosed) {
-	u.dispatch() // its last calls come first
+	u.dispatch() // send the session's held calls first
 	u.mu.Lock()
 	node := u.dispatcher.Leader(game.TableID(m.Table))
 	u.mu.Unlock()
@@ -293,7 +292,8 @@ func (u *Upstream) SessionClosed(m *linkpb.SessionClosed) {
 	}
 }
 
-// Homes returns what finds a player's home among the nodes that can be reached now, and these nodes. The number rises when that may have changed.
+// Homes returns a function that maps a player to its home node among the linked nodes, the names of those nodes, and a number
+// that rises whenever either may have changed.
 func (u *Upstream) Homes() (home func(game.PlayerID) string, nodes []string, number uint64) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -305,7 +305,7 @@ func (u *Upstream) Homes() (home func(game.PlayerID) string, nodes []string, num
 	return home, slices.Sorted(maps.Keys(linked)), u.changes
 }
 
-// Ask has one node answer a request, once. done is called on the goroutine that reads the link, so it must not wait.
+// Ask sends a request to one node, without retries. done is called on the goroutine that reads the link, so it must not block.
 func (u *Upstream) Ask(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error {
 	conn := u.pool.Conn(node)
 	if conn == nil {
@@ -389,7 +389,7 @@ func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 		u.cfg.Link.Transport.Revoke(link.Revoked(list))
 		u.sink.Members()
 	}
-	for _, group := range ended { // if a shard was lost, there are tables: who asks for them hears that they are gone
+	for _, group := range ended { // a lost shard may have had tables; reattaching tells their clients that they are gone
 		u.sink.Led(group)
 	}
 }
@@ -428,7 +428,7 @@ func (u *Upstream) unlock() {
 	answer()
 }
 
-// links are the pool's links, whose answers arrive on other goroutines.
+// links adapts the pool to the interface Links. Its answers arrive on other goroutines.
 type links struct{ u *Upstream }
 
 func (l links) Conn(node string) Conn {
