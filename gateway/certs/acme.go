@@ -26,7 +26,7 @@ import (
 	"teahouse/pkg/retry"
 )
 
-// How an authority finds out that a domain leads to this gateway: it asks at port 443 by TLS, or at port 80 by HTTP.
+// The ACME challenge types. The CA validates a domain by TLS on port 443, or by HTTP on port 80.
 const (
 	ByTLS  = "tls-alpn-01"
 	ByHTTP = "http-01"
@@ -34,40 +34,41 @@ const (
 
 const (
 	maxDomains = 100
-	orderAgain = time.Minute // after an error that the client of ACME has not waited for itself
+	orderAgain = time.Minute // delay after an error that certmagic does not retry itself
 	acmeALPN   = "acme-tls/1"
 )
 
-// ACME says for which domains an authority makes certificates (RFC 8555), which are renewed while the gateway runs. Domains and
-// Folder are required.
+// ACME configures the domains whose certificates are obtained from a CA (RFC 8555) and renewed while the gateway runs.
+// Domains and Folder are required.
 type ACME struct {
 	Domains []string
-	// Folder keeps certificates, keys and the account. Gateways that share it share them too, and one of them orders.
+	// Folder is the directory for certificates, keys and the account. Gateways that share it use the same certificates, and
+	// only one of them orders.
 	Folder string
-	// Email is told to the authority, which may write to it. Default: none.
+	// Email is the account's contact address. Default: none.
 	Email string
-	// Directory is the authority's URL. Default: Let's Encrypt's.
+	// Directory is the CA's directory URL. Default: that of Let's Encrypt.
 	Directory string
-	// Authorities is a file with those whom the authority's own certificate is from. Default: the system's.
+	// Authorities is a file with the root certificates that verify the CA's own TLS certificate. Default: the system's.
 	Authorities string
-	// Challenges are ByTLS, ByHTTP, or both. Default: what the clients' port is good for.
+	// Challenges are ByTLS, ByHTTP, or both. Default: ByTLS if the gateway listens on port 443, ByHTTP on port 80.
 	Challenges []string
-	// Every is how often it is looked which certificate is to be renewed. Default: 10 minutes.
+	// Every is the interval at which certificates are checked for renewal. Default: 10 minutes.
 	Every time.Duration
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
-// orders are the certificates that an authority makes.
+// orders obtains and renews certificates by ACME.
 type orders struct {
 	cfg     ACME
 	storage *storage
 	cache   *certmagic.Cache
 	magic   *certmagic.Config
 	issuer  *certmagic.ACMEIssuer
-	// answers answers strangers, without a line in the log for each.
+	// answers responds to challenge requests. It does not log, because any client can send one.
 	answers *certmagic.Config
-	quiet   *certmagic.ACMEIssuer // of answers
+	quiet   *certmagic.ACMEIssuer // the issuer of answers
 
 	now chan struct{} // see lookNow
 
@@ -121,7 +122,7 @@ func newOrders(cfg ACME) (*orders, error) {
 	})
 	o.storage = &storage{FileStorage: &certmagic.FileStorage{Path: cfg.Folder}}
 	template := certmagic.Config{
-		Storage: o.storage, OCSP: certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt has none any more
+		Storage: o.storage, OCSP: certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt has discontinued OCSP
 		OnEvent: o.happened, Logger: issuer.Logger,
 	}
 	o.magic = certmagic.New(o.cache, template)
@@ -138,7 +139,7 @@ func newOrders(cfg ACME) (*orders, error) {
 	return o, nil
 }
 
-// domainOf returns a domain as certificates have it, and says what is wrong with what is none.
+// domainOf returns a domain in the ASCII form that certificates use, or an error if text is not a single domain name.
 func domainOf(text string) (string, error) {
 	name, err := idna.Lookup.ToASCII(text)
 	switch _, noIP := netip.ParseAddr(text); {
@@ -150,7 +151,7 @@ func domainOf(text string) (string, error) {
 	return name, nil
 }
 
-// reached says where clients come in, before anything is ordered.
+// reached selects the challenge types for the gateway's listen address. Call it before any order.
 func (o *orders) reached(at net.Addr) error {
 	tcp, ok := at.(*net.TCPAddr)
 	if !ok {
@@ -170,7 +171,7 @@ func (o *orders) reached(at net.Addr) error {
 	}
 	o.issuer.DisableTLSALPNChallenge = !slices.Contains(challenges, ByTLS)
 	o.issuer.DisableHTTPChallenge = !slices.Contains(challenges, ByHTTP)
-	// The client of ACME would open the port if it could. It finds it taken, by this gateway.
+	// certmagic tries to listen on the challenge port. Pointed at the gateway's own port, it finds that in use and continues.
 	if !tcp.IP.IsUnspecified() {
 		o.issuer.ListenHost = tcp.IP.String()
 	}
@@ -178,7 +179,7 @@ func (o *orders) reached(at net.Addr) error {
 	return nil
 }
 
-// run orders what is missing, and renews, until ctx ends.
+// run orders the missing certificates and renews the others until ctx ends.
 func (o *orders) run(ctx context.Context) {
 	var ordering sync.WaitGroup
 	defer ordering.Wait()
@@ -187,7 +188,7 @@ func (o *orders) run(ctx context.Context) {
 			ordering.Go(func() { o.order(ctx, name) })
 		}
 	}
-	for ctx.Err() == nil { // the cache does it too, now and then
+	for ctx.Err() == nil { // the cache also renews periodically
 		if err := o.cache.RenewManagedCertificates(ctx); err != nil {
 			o.cfg.Logger.Error("certificate renewal failed", "err", err)
 		}
@@ -198,11 +199,11 @@ func (o *orders) run(ctx context.Context) {
 	}
 }
 
-// lookNow asks run to look at once what is to be renewed.
+// lookNow makes run check for due renewals at once.
 func (o *orders) lookNow() {
 	select {
 	case o.now <- struct{}{}:
-	default: // it is to look already
+	default: // a check is already pending
 	}
 }
 
@@ -210,7 +211,7 @@ func (o *orders) order(ctx context.Context, name string) {
 	removed := false
 	for {
 		o.cfg.Logger.Info("requesting a certificate", "domain", name, "authority", o.issuer.CA)
-		err := o.magic.ObtainCertAsync(ctx, name) // nothing if the folder has it; else again and again, ever more rarely
+		err := o.magic.ObtainCertAsync(ctx, name) // does nothing if it is stored; otherwise retries with backoff
 		if err == nil {
 			_, err = o.magic.CacheManagedCertificate(ctx, name)
 		}
@@ -221,7 +222,8 @@ func (o *orders) order(ctx context.Context, name string) {
 			return
 		}
 		if found := new(fs.PathError); !removed && o.kept(ctx, name) && !errors.As(err, &found) {
-			// It was written when the power went, or the disk was full, and nothing would ever be ordered in its place. Once is enough: authorities count.
+			// The stored files are corrupt, as after a power failure or a full disk, and would prevent any new order. Remove
+			// them only once, because CAs limit the rate of orders.
 			removed = true
 			o.cfg.Logger.Error("removing an invalid stored certificate", "domain", name, "err", err)
 			if o.magic.Storage.Delete(ctx, certmagic.StorageKeys.CertsSitePrefix(o.issuer.IssuerKey(), name)) == nil {
@@ -236,12 +238,12 @@ func (o *orders) order(ctx context.Context, name string) {
 	}
 }
 
-// kept reports whether the folder has something for a domain.
+// kept reports whether a certificate file is stored for the domain.
 func (o *orders) kept(ctx context.Context, name string) bool {
 	return o.magic.Storage.Exists(ctx, certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), name))
 }
 
-// happened follows what becomes of orders.
+// happened receives certmagic's events, and records the outcome of orders.
 func (o *orders) happened(_ context.Context, event string, data map[string]any) error {
 	name, _ := data["identifier"].(string)
 	switch event {
@@ -254,7 +256,7 @@ func (o *orders) happened(_ context.Context, event string, data map[string]any) 
 	return nil
 }
 
-// mended forgets what was wrong: there is a new certificate, perhaps because another gateway has got it.
+// mended clears the errors of domains that have a new certificate, which another gateway may have obtained.
 func (o *orders) mended(names ...string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -269,20 +271,20 @@ func (o *orders) failed(name string, err error) {
 	o.faults[name] = fmt.Sprintf("%s: %v", name, err)
 }
 
-// troubles are why domains have no new certificate.
+// troubles returns the last error of each domain whose certificate could not be obtained.
 func (o *orders) troubles() []string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return slices.Sorted(maps.Values(o.faults))
 }
 
-// made is a certificate that is in force, and where it is kept.
+// made is a certificate in use, with the path of its file.
 type made struct {
 	file string
 	cert tls.Certificate
 }
 
-// all are the certificates that there are now, one for a domain.
+// all returns the latest certificate of each domain that has one.
 func (o *orders) all() (all []made) {
 	for _, name := range o.cfg.Domains {
 		var best *certmagic.Certificate

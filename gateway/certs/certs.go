@@ -1,20 +1,20 @@
-// Package certs keeps what clients know a gateway by: its certificates, and the keys of the tickets with which
-// they come back without a whole handshake.
+// Package certs manages a gateway's TLS certificates for clients, and the session ticket keys with which clients resume
+// without a full handshake.
 //
 //	keeper, err := certs.Load(certs.Config{Pairs: []certs.Pair{{Cert: "tls.crt", Key: "tls.key"}}})
-//	go keeper.Follow(ctx, logger, nil)                // files that change are read again
+//	go keeper.Follow(ctx, logger, nil) // reloads files that change
 //	conn := tls.Server(conn, keeper.TLS())
 //
-// New files that cannot be used are reported, in the log and by Status, and the old ones stay in force. Links are
-// followed, because certbot and Kubernetes deliver files that way; what they lead to must be closed to others.
+// If new files cannot be used, the error appears in the log and in Status, and the old ones stay in use. Symbolic links are
+// followed, because certbot and Kubernetes deliver files that way. A key file that they lead to must be closed to other users.
 //
-// With Config.ACME an authority makes certificates for domains, and new ones in time. It asks at the clients' own port whether a
-// domain leads here, see Keeper.Reached and Keeper.Answer. Strangers who ask for other names cause nothing.
+// With Config.ACME, certificates are obtained from a CA and renewed in time. The CA validates a domain through the client
+// port; see Keeper.Reached and Keeper.Answer. A client that asks for any other name triggers no order.
 //
-// For a cluster on one's own machine, Local makes an authority and a certificate; AddTicketKey makes keys.
+// For a cluster on a developer's machine, Local creates a CA and a certificate. AddTicketKey creates session ticket keys.
 //
-// It has nothing to do with the certificates by which processes of a cluster know each other, see package peer. Only
-// gateway/edge and deploy may import it.
+// The certificates with which the cluster's processes authenticate each other are a separate matter; see package peer. Only
+// gateway/edge and deploy may import this package.
 package certs
 
 import (
@@ -44,26 +44,26 @@ const (
 	warnEvery = 24 * time.Hour
 )
 
-// Pair are the files of a certificate with its chain and of its key, both PEM.
+// Pair names the PEM files of a certificate chain and of its private key.
 type Pair struct{ Cert, Key string }
 
-// Config names files. Pairs or domains in ACME are required.
+// Config names the files to load. It needs Pairs or ACME.Domains.
 type Config struct {
-	// Pairs have one certificate each. A client gets the first one that is good for the name that he asks for and that he
-	// can check, else the first one of all.
+	// Pairs hold one certificate each. A client gets the first that matches the requested name and that it supports, or else
+	// the first of all.
 	Pairs []Pair
-	// Tickets has the keys of session tickets, see AddTicketKey. Gateways with the same keys take each other's
-	// tickets. Default: keys of this process's own.
+	// Tickets is the file with session ticket keys; see AddTicketKey. Gateways with the same keys accept each other's tickets.
+	// Default: keys private to this process.
 	Tickets string
-	// Clients has the authorities, as PEM, of clients who have certificates; Required refuses others. Default: nobody
-	// is asked.
+	// Clients is a PEM file with the CAs that verify client certificates. Required refuses clients without one. Default: no
+	// client certificate is requested.
 	Clients  string
 	Required bool
 	// ACME adds certificates for domains. Default: none.
 	ACME ACME
 }
 
-// Keeper has what the files say. Its methods may be called from any goroutine.
+// Keeper holds the current TLS configuration. Its methods may be called from any goroutine.
 type Keeper struct {
 	cfg  Config
 	tls  *tls.Config
@@ -74,22 +74,22 @@ type Keeper struct {
 
 	// guarded by mu
 	pairs   []tls.Certificate
-	made    []made // by acme
+	made    []made // obtained by ACME
 	tickets [][32]byte
 	clients *x509.CertPool
-	warned  time.Time // when the log was told last that a certificate ends soon
+	warned  time.Time // when the last expiry warning was logged
 }
 
-// source is something that is read from files.
+// source is a group of files that are loaded together.
 type source struct {
 	files []string
-	read  func() error // takes it in if it is good
-	seen  string       // what the files looked like at the last look
-	used  string       // the same when they were read
+	read  func() error // loads the files, and changes nothing on an error
+	seen  string       // their stampOf at the last check
+	used  string       // their stampOf when they were last read
 	fault string       // why they cannot be used
 }
 
-// Load reads all files. With Config.ACME, Follow has to run once.
+// Load reads all files. With Config.ACME, the caller must run Follow once, which stops the renewal goroutine on return.
 func Load(cfg Config) (*Keeper, error) {
 	if len(cfg.Pairs) == 0 && len(cfg.ACME.Domains) == 0 {
 		return nil, errors.New("certs: no certificate")
@@ -151,7 +151,7 @@ func Load(cfg Config) (*Keeper, error) {
 	return k, nil
 }
 
-// Reached says at which address clients come in. The error says why no authority could check a domain there.
+// Reached sets the address on which clients connect. It returns an error if a CA could not validate a domain there.
 func (k *Keeper) Reached(at net.Addr) error {
 	if k.acme == nil {
 		return nil
@@ -162,14 +162,14 @@ func (k *Keeper) Reached(at net.Addr) error {
 	return nil
 }
 
-// Order orders certificates that are missing, until ctx ends. Clients must be let in by then.
+// Order obtains the missing ACME certificates and renews them until ctx ends. The gateway must already accept connections.
 func (k *Keeper) Order(ctx context.Context) {
 	if k.acme != nil {
 		k.acme.run(ctx)
 	}
 }
 
-// Answer is what an authority wants to read that asks over HTTP in the clear; nil = the request is of somebody else.
+// Answer returns the response to a CA's HTTP-01 challenge, or nil for any other request.
 func (k *Keeper) Answer(r *http.Request) []byte {
 	if k == nil || k.acme == nil {
 		return nil
@@ -181,10 +181,10 @@ func (k *Keeper) add(read func() error, files ...string) {
 	k.from = append(k.from, &source{files: files, read: read})
 }
 
-// TLS is for tls.Server. Each handshake has what is in force then.
+// TLS returns the configuration for tls.Server. Each handshake uses the certificates and keys that are current at that time.
 func (k *Keeper) TLS() *tls.Config { return k.tls }
 
-// build is never changed once it is in use.
+// build returns a new configuration, because one that is in use must not be modified.
 func (k *Keeper) build() *tls.Config {
 	cfg := &tls.Config{
 		MinVersion:   tls.VersionTLS12,
@@ -201,13 +201,13 @@ func (k *Keeper) build() *tls.Config {
 	if k.cfg.Required {
 		cfg.ClientAuth = tls.RequireAndVerifyClientCert
 	}
-	if len(k.tickets) > 0 { // else those of k.tls, which changes them by itself
+	if len(k.tickets) > 0 { // otherwise those of k.tls, which rotates them itself
 		cfg.SetSessionTicketKeys(k.tickets)
 	}
 	return cfg
 }
 
-// Follow reads files again that have changed, until ctx ends: after some seconds, or at once when a value comes from now, which may be nil.
+// Follow reloads changed files until ctx ends: within a few seconds, or at once when it receives from now, which may be nil.
 func (k *Keeper) Follow(ctx context.Context, log *slog.Logger, now <-chan struct{}) {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -222,7 +222,7 @@ func (k *Keeper) Follow(ctx context.Context, log *slog.Logger, now <-chan struct
 			if k.acme != nil {
 				k.acme.lookNow()
 			}
-			k.look(log, time.Now()) // whoever asks has finished writing, so two looks will do at once
+			k.look(log, time.Now()) // the files are complete by now, so the second look follows at once
 		case <-ctx.Done():
 			return
 		}
@@ -235,7 +235,7 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 	changed := false
 	for _, s := range k.from {
 		stamp := stampOf(s.files)
-		settled := stamp == s.seen // they may be replaced one after the other
+		settled := stamp == s.seen // wait until unchanged for two looks: they may be replaced one by one
 		s.seen = stamp
 		if !settled || stamp == s.used && s.fault == "" {
 			continue
@@ -276,7 +276,7 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 	}
 }
 
-// inForce are all certificates. The caller holds mu.
+// inForce returns all certificates in use. The caller holds mu.
 func (k *Keeper) inForce() (all []made) {
 	for i, c := range k.pairs {
 		all = append(all, made{k.cfg.Pairs[i].Cert, c})
@@ -284,14 +284,14 @@ func (k *Keeper) inForce() (all []made) {
 	return append(all, k.made...)
 }
 
-// Status is what an operator should know.
+// Status describes the certificates for operators.
 type Status struct {
 	Certificates []Certificate `json:"certificates"`
-	TicketKeys   int           `json:"ticket_keys"` // 0 = this process has its own
-	Faults       []string      `json:"faults"`      // why new files are not in force, or domains have no new certificate
+	TicketKeys   int           `json:"ticket_keys"` // 0 = the keys are private to this process
+	Faults       []string      `json:"faults"`      // why new files were rejected, or domains have no new certificate
 }
 
-// Certificate is one that is in force.
+// Certificate describes a certificate in use.
 type Certificate struct {
 	File  string    `json:"file"`
 	Names []string  `json:"names"`
@@ -352,7 +352,7 @@ func readAuthorities(file string) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// read follows links to a file that the given function opens.
+// read resolves symbolic links, and reads the file with open.
 func read(file string, open func(string, int64) ([]byte, error)) ([]byte, error) {
 	file, err := filepath.EvalSymlinks(file)
 	if err != nil {
@@ -361,7 +361,7 @@ func read(file string, open func(string, int64) ([]byte, error)) ([]byte, error)
 	return open(file, maxFile)
 }
 
-// stampOf changes when a file is replaced, written, or closed to others.
+// stampOf returns a string that changes when a file's modification time, size or permissions change.
 func stampOf(files []string) (stamp string) {
 	for _, file := range files {
 		info, err := os.Stat(file)

@@ -28,7 +28,7 @@ const (
 	renewBefore   = 30 * 24 * time.Hour
 )
 
-// private are the only networks that a local authority can vouch for, so that whoever trusts it risks nothing elsewhere.
+// private returns the only networks for which a local CA may issue certificates, so that trusting it is no risk elsewhere.
 func private() (all []*net.IPNet) {
 	for _, n := range []string{"127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "169.254.0.0/16", "::1/128", "fc00::/7", "fe80::/10"} {
 		_, network, _ := net.ParseCIDR(n) // never fails
@@ -37,15 +37,15 @@ func private() (all []*net.IPNet) {
 	return all
 }
 
-// LocalPair are the files in dir that Local makes, and LocalAuthority the one that clients have to trust.
+// LocalPair returns the files that Local creates in dir. LocalAuthority returns the CA certificate that clients must trust.
 func LocalPair(dir string) Pair {
 	return Pair{Cert: filepath.Join(dir, "tls.crt"), Key: filepath.Join(dir, "tls.key")}
 }
 func LocalAuthority(dir string) string { return filepath.Join(dir, "authority.crt") }
 
-// Local makes an authority in dir, if there is none, and a certificate for a gateway that listens on the given host of this
-// machine, if there is none that is good for a while. The authority can vouch for localhost, names in .local, and private
-// addresses, and for nothing else.
+// Local creates a CA in dir if there is none. It then issues a certificate for a gateway that listens on host, unless the
+// existing one fits and is valid for another 30 days. Name constraints limit the CA to localhost, names in .local and private
+// addresses.
 func Local(dir, host string) error {
 	err := keyfile.Folder(dir)
 	var names []string
@@ -92,7 +92,7 @@ func makeLocal(dir string, names []string) error {
 	return durable.Replace(pair.Cert, cert, 0o644)
 }
 
-// localAuthority returns the one in dir, or a new one.
+// localAuthority loads the CA in dir, or creates one.
 func localAuthority(dir string) (*x509.Certificate, *ecdsa.PrivateKey, error) {
 	files := Pair{Cert: LocalAuthority(dir), Key: filepath.Join(dir, "authority.key")}
 	pair, err := readPair(files)
@@ -122,7 +122,7 @@ func localAuthority(dir string) (*x509.Certificate, *ecdsa.PrivateKey, error) {
 	return pair.Leaf, key, nil
 }
 
-// issue makes a certificate and its key, as PEM. Without a parent it signs itself.
+// issue creates a certificate and its key, as PEM. Without a parent the certificate is self-signed.
 func issue(want, parent *x509.Certificate, by *ecdsa.PrivateKey) (cert, key []byte, err error) {
 	fresh, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -131,7 +131,7 @@ func issue(want, parent *x509.Certificate, by *ecdsa.PrivateKey) (cert, key []by
 	if parent == nil {
 		parent, by = want, fresh
 	}
-	want.NotBefore = time.Now().Add(-time.Hour) // clocks differ
+	want.NotBefore = time.Now().Add(-time.Hour) // allow for clock skew
 	want.BasicConstraintsValid = true
 	der, err := x509.CreateCertificate(rand.Reader, want, parent, fresh.Public(), by)
 	if err != nil {
@@ -144,7 +144,7 @@ func issue(want, parent *x509.Certificate, by *ecdsa.PrivateKey) (cert, key []by
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret}), nil
 }
 
-// localNames is how clients may call this machine if a gateway listens on the host.
+// localNames returns the names and addresses by which clients may reach a gateway that listens on host.
 func localNames(host string) ([]string, error) {
 	names := []string{"localhost", "127.0.0.1", "::1"}
 	if name, err := os.Hostname(); err == nil {
@@ -156,7 +156,7 @@ func localNames(host string) ([]string, error) {
 	at, err := netip.ParseAddr(host)
 	switch {
 	case err != nil && host != "":
-		return names, nil // a name, which has led to an address of this machine
+		return names, nil // a host name, which resolves to this machine
 	case err != nil || at.IsUnspecified():
 		all, err := net.InterfaceAddrs()
 		if err != nil {

@@ -15,17 +15,16 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// keptTickets is how many keys AddTicketKey leaves in a file, and maxTickets how many there may be.
+// keptTickets is the number of keys that AddTicketKey leaves in a file, and maxTickets the most that a file may have.
 const (
 	keptTickets = 3
 	maxTickets  = 16
 )
 
-// AddTicketKey makes a file with a key of session tickets, or adds one to it and forgets all but the last three.
+// AddTicketKey adds a new session ticket key to a file, which it creates if needed, and keeps only the last three keys.
 //
-// Each line is a key, 32 random bytes in base64, as openssl rand -base64 32 writes them. New tickets are made with the last
-// one, and all of them are accepted. Whoever has a key can read what clients sent who came back by a ticket of TLS 1.2,
-// so it should not be used for longer than some days.
+// Each line is a key: 32 random bytes in base64, as written by openssl rand -base64 32. New tickets use the last key, and all
+// keys are accepted. A leaked key decrypts TLS 1.2 connections that used its tickets, so rotate the keys every few days.
 func AddTicketKey(file string) error {
 	keys, err := readTickets(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -9,7 +9,7 @@ import (
 	"go.uber.org/zap/zapcore"
 )
 
-// errorsOnly passes errors on from certmagic, which knows no other logger, and drops all else that it says.
+// errorsOnly is a zap core for certmagic, which supports no other logger. It passes errors to slog and drops everything else.
 type errorsOnly struct {
 	log  *slog.Logger
 	with []zapcore.Field
@@ -33,7 +33,7 @@ func (c errorsOnly) Write(e zapcore.Entry, f []zapcore.Field) error {
 	all := zapcore.NewMapObjectEncoder()
 	for _, f := range append(slices.Clip(c.with), f...) {
 		if err, ok := f.Interface.(error); ok && strings.Contains(err.Error(), context.Canceled.Error()) {
-			return nil // this process ends, and the next one goes on; not all of these errors are wrapped
+			return nil // shutdown; the next process retries. Not all of these errors are wrapped
 		}
 		f.AddTo(all)
 	}

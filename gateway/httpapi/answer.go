@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// description is what deploy/protocol writes of the API, OpenAPI 3.1.
+// description is the API's OpenAPI 3.1 document, which deploy/protocol generates.
 //
 //go:embed openapi.json
 var description []byte
@@ -30,23 +30,23 @@ type ask struct {
 	from *client
 	id   string
 
-	// The client, as the connection or a trusted proxy shows it.
+	// The client, according to the connection or a trusted proxy.
 	addr  net.Addr
 	https bool
-	host  string // that it asked the proxy for; empty = not reported
+	host  string // the Host that the client sent to the proxy; empty = not reported
 
-	broken bool // half of an answer was sent, and must not look like all
+	broken bool // the response was cut short, and must not look complete
 }
 
-// route is what a path is good for, by verb; HEAD is as GET.
+// route holds the handlers of one path by HTTP method. HEAD uses the handler of GET.
 type route map[string]func(*ask)
 
 const prefix, socketPath = "/api/", "/ws"
 
-// anyClip stands for the path of each clip.
+// anyClip is the route of all individual clips.
 const anyClip = game.ClipsPath + "ID"
 
-// newRoutes lists all paths but those of the page.
+// newRoutes returns all routes except those of the web client.
 func (s *Server) newRoutes() map[string]route {
 	all := map[string]route{
 		"/livez":               {"GET": func(a *ask) { a.text(http.StatusOK, "live\n") }},
@@ -69,7 +69,7 @@ func (s *Server) newRoutes() map[string]route {
 	return all
 }
 
-// answer takes one request. This is where untrusted bytes become calls.
+// answer handles one request. This is where untrusted bytes become calls.
 func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	a := &ask{w: &counted{ResponseWriter: w, answers: &s.stats}, r: r, from: r.Context().Value(clientKey{}).(*client), id: rand.Text()}
 	a.addr, a.https = a.from.RemoteAddr(), a.from.secure
@@ -80,11 +80,11 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	a.from.noteRequest()
 	a.secure()
 	if r.ContentLength != 0 {
-		// Else who announces a body and sends none of it holds the connection for ever.
+		// Otherwise a client that announces a body and never sends it would hold the connection forever.
 		http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
 	}
 	if len(r.TransferEncoding) > 0 {
-		// A proxy may see another end of a chunked body, so whatever follows it must not be read as a request.
+		// A proxy may disagree about where a chunked body ends, so whatever follows it must not be read as a request.
 		w.Header().Set("Connection", "close")
 	}
 	if s.cfg.Drained != nil && s.cfg.Drained() {
@@ -121,7 +121,7 @@ func (s *Server) serve(a *ask) {
 	switch {
 	case !a.from.from.Request():
 		a.from.record.End(access.Cause{Reason: access.RateLimited, Detail: "too many requests from this address"})
-		a.last() // who goes on has to connect again, which costs him more than us
+		a.last() // the client must reconnect, which costs it more than the gateway
 		a.w.Header().Set("Retry-After", "1")
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many requests from this address: wait a moment")
 		return
@@ -182,7 +182,7 @@ func hasBody(r *http.Request) bool {
 	return err != io.EOF
 }
 
-// secure sets the headers that all answers have. Scripts and styles come from files only, and connect to this host only.
+// secure sets the security headers of every response. Scripts and styles may come only from files, and connect only to this host.
 func (a *ask) secure() {
 	h := a.w.Header()
 	h.Set("X-Request-Id", a.id)
@@ -191,13 +191,13 @@ func (a *ask) secure() {
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	connect := "'self'"
-	if host := a.r.Host; plainHost(host) { // for browsers to which 'self' has no WebSocket
+	if host := a.r.Host; plainHost(host) { // for browsers in which 'self' excludes WebSockets
 		connect += " ws://" + host + " wss://" + host
 	}
 	h.Set("Content-Security-Policy", "default-src 'self'; connect-src "+connect+"; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; object-src 'none'")
 }
 
-// plainHost reports whether a host can stand in a policy: net/http lets through what would end an entry there.
+// plainHost reports whether a host is safe inside a Content-Security-Policy. net/http accepts characters that would end a directive.
 func plainHost(host string) bool {
 	return host != "" && !strings.ContainsFunc(host, func(r rune) bool {
 		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune(".-:[]", r))
@@ -205,7 +205,7 @@ func plainHost(host string) bool {
 }
 
 func (s *Server) ready(a *ask) {
-	if len(s.cfg.Missing()) > 0 { // what, the status page tells its operator
+	if len(s.cfg.Missing()) > 0 { // only the status endpoint shows the reasons
 		a.text(http.StatusServiceUnavailable, "not ready\n")
 		return
 	}
@@ -219,7 +219,7 @@ func (s *Server) version(a *ask) {
 		Oldest   int    `json:"oldest_protocol"`
 	}{s.cfg.Version, wire.Version, wire.MinVersion})
 	if err != nil {
-		panic(err) // a text and numbers do not fail
+		panic(err) // it holds only a string and numbers
 	}
 	a.json(http.StatusOK, body)
 }
@@ -237,7 +237,7 @@ func (a *ask) write(status int, kind string, body []byte) {
 	a.w.Write(body)
 }
 
-// last ends the connection behind the answer. net/http waits for the rest of a body first, and must not wait long.
+// last closes the connection after this response. net/http first drains the request body, so last limits the time for that.
 func (a *ask) last() {
 	a.w.Header().Set("Connection", "close")
 	http.NewResponseController(a.w).SetReadDeadline(time.Now().Add(grace))
@@ -256,7 +256,7 @@ func (a *ask) allow(verbs route) {
 	a.problem(http.StatusMethodNotAllowed, "method not allowed: use "+strings.Join(all, " or "))
 }
 
-// counted is a response that counts its status.
+// counted is a ResponseWriter that counts responses by status.
 type counted struct {
 	http.ResponseWriter
 	answers *counters
@@ -278,7 +278,7 @@ func (c *counted) Write(p []byte) (int, error) {
 	return c.ResponseWriter.Write(p)
 }
 
-// ReadFrom keeps files from being copied through a buffer of io.Copy.
+// ReadFrom lets io.Copy use the underlying writer's ReadFrom instead of allocating a buffer.
 func (c *counted) ReadFrom(r io.Reader) (int64, error) {
 	if !c.said {
 		c.WriteHeader(http.StatusOK)

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// explainer is an optional ability of Config.Logins.
+// explainer is an optional interface of Config.Logins.
 type explainer interface {
 	RevocationReason(player, family uint64) string
 }

@@ -23,14 +23,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// method is the handler of one of the protocol's methods.
+// method returns the handler for one of the protocol's methods.
 func (s *Server) method(m wire.Method) func(*ask) {
 	request, reply := messageType(m.HTTP.Request), messageType(m.HTTP.Response)
 	return func(a *ask) {
 		large := m.Name == wirepb.MethodArchiveUpload || m.Name == wire.MethodApp && (a.r.ContentLength < 0 || a.r.ContentLength > maxBody)
 		req := &linkpb.Request{Method: m.Name, Session: a.from.id}
 		most := int64(maxBody)
-		if large { // read only from a player, and only a few at once
+		if large { // authenticate before reading, and allow only a few at once
 			if !s.known(a, m, req) {
 				a.last()
 				return
@@ -106,7 +106,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 	}
 }
 
-// known notes who asks, or refuses him.
+// known authenticates the request and adds the player to req. Otherwise it sends the refusal and returns false.
 func (s *Server) known(a *ask, m wire.Method, req *linkpb.Request) bool {
 	verify := s.reader
 	if m.HTTP.Verb != http.MethodGet {
@@ -121,7 +121,7 @@ func (s *Server) known(a *ask, m wire.Method, req *linkpb.Request) bool {
 	return true
 }
 
-// messageType is that of a message of the protocol, which this binary was built with.
+// messageType returns the type of a protocol message. All of them are compiled into the binary.
 func messageType(d protoreflect.MessageDescriptor) protoreflect.MessageType {
 	t, err := protoregistry.GlobalTypes.FindMessageByName(d.FullName())
 	if err != nil {
@@ -130,7 +130,7 @@ func messageType(d protoreflect.MessageDescriptor) protoreflect.MessageType {
 	return t
 }
 
-// call asks the nodes, and reads the answer into out, or returns the refusal.
+// call sends req to the nodes and decodes the answer into out, or returns the refusal.
 func (s *Server) call(a *ask, req *linkpb.Request, scope wirepb.Scope, out proto.Message) (refusal *linkpb.Response) {
 	answered := make(chan *linkpb.Response, 1)
 	method := req.Method
@@ -153,8 +153,8 @@ func (s *Server) call(a *ask, req *linkpb.Request, scope wirepb.Scope, out proto
 	return r
 }
 
-// binary is what a client accepts that reads messages as they are on a socket. The page does: to read JSON by their
-// definitions takes code that it would have to load first.
+// binary is the media type with which a client asks for protobuf responses. The web client does, because decoding ProtoJSON
+// would make it load more code.
 const binary = "application/protobuf"
 
 // reply answers with a message.
@@ -185,7 +185,7 @@ var (
 	errLong = errors.New("the body is too long")
 )
 
-// read takes the request's message from its query or its body, which has so many bytes at most.
+// read decodes the request's message from the query, or for a POST from the body, which may have up to most bytes.
 func (a *ask) read(to proto.Message, most int64) error {
 	if a.r.Method != http.MethodPost {
 		return fromQuery(a.r.URL.RawQuery, to)
@@ -203,7 +203,7 @@ func (a *ask) read(to proto.Message, most int64) error {
 	if int64(len(body)) > most {
 		return errLong
 	}
-	// What is asked for now may take longer than the body did.
+	// Clear the read deadline, because the call may take longer than the body was allowed to.
 	if err := http.NewResponseController(a.w).SetReadDeadline(time.Time{}); err != nil {
 		return err
 	}
@@ -216,7 +216,8 @@ func (a *ask) read(to proto.Message, most int64) error {
 	return protojson.Unmarshal(body, to)
 }
 
-// fromQuery reads fields by their JSON names. They are numbers and texts, which ProtoJSON accepts as strings, or true and false.
+// fromQuery decodes a query whose parameters are the JSON names of fields. Values are passed as strings, which ProtoJSON also
+// accepts for numbers, except for true and false in bool fields.
 func fromQuery(query string, to proto.Message) error {
 	values, err := url.ParseQuery(query)
 	if err != nil {

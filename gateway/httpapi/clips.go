@@ -10,11 +10,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// clip passes a player's request for clips on to the nodes, and says who he is. Guests may watch; they cost nothing to make, so they get no room of their own.
+// clip forwards a request for clips to the nodes, with the authenticated player's id. Guests may watch but not upload, because
+// anyone can create guests at no cost.
 func (s *Server) clip(a *ask) {
 	a.sandbox()
 	refuse := func(code wirepb.Code, detail string) {
-		a.last() // a film may be on its way
+		a.last() // the client may still be uploading a video
 		a.refuse(code, detail)
 	}
 	verify := s.cfg.Verifier.Verify

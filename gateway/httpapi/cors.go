@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// invite lets a page of Config.Origins read the answer, and reports whether it is one.
+// invite reports whether the request comes from one of Config.Origins, and if so adds the CORS headers.
 func (s *Server) invite(a *ask) bool {
 	if len(s.cfg.Origins) == 0 {
 		return false
@@ -23,7 +23,7 @@ func (s *Server) invite(a *ask) bool {
 	return true
 }
 
-// preflight answers what browsers ask before such a page may send JSON or a token.
+// preflight answers the CORS preflight that a browser sends before a request with JSON or a token.
 func (a *ask) preflight(verbs route) {
 	h := a.w.Header()
 	h.Set("Access-Control-Allow-Methods", strings.Join(slices.Sorted(maps.Keys(verbs)), ", "))

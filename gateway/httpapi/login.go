@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Cookies that hold the token of a page's session. A browser takes the first one only from the host itself, over TLS.
+// Names of the cookie that holds a browser's session token. Browsers accept the first only from the host itself, over TLS.
 const (
 	secureCookie = "__Host-teahouse"
 	plainCookie  = "teahouse"
@@ -39,7 +39,7 @@ func (a *ask) bearer(prefix string) string {
 	return ""
 }
 
-// shown returns the token that comes with a request, "" = none: a bearer's, or that of a cookie. Other credentials, such as a Basic
+// shown returns the request's token, from a bearer header or else the cookie, or "". Other credentials, such as a Basic
 // password or a single sign-on token, belong to a proxy and are ignored.
 func (a *ask) shown() string {
 	if text := a.bearer(tokenPrefix); text != "" {
@@ -56,7 +56,7 @@ func (a *ask) fromPage() bool {
 	return a.r.Header.Get("Origin") != "" || a.r.Header.Get("Sec-Fetch-Site") != ""
 }
 
-// cookie is the name of the one that the client's browser has for this gateway.
+// cookie returns the name of the session cookie for this request's scheme.
 func (a *ask) cookie() string {
 	if a.https {
 		return secureCookie
@@ -67,7 +67,7 @@ func (a *ask) cookie() string {
 // guestCookieS is the lifetime of a guest's cookie, the longest that browsers allow. A correspondence match can outlast token.GuestAbsence.
 const guestCookieS = 400 * 24 * 3600
 
-// keep gives the page its token, or takes it away if there is none. It reports whether the token is a guest's.
+// keep stores a token in the session cookie, or deletes the cookie if text is empty. It reports whether the token is a guest's.
 func (s *Server) keep(a *ask, text string) (guest bool) {
 	c := &http.Cookie{
 		Name: a.cookie(), Value: text, Path: "/", Secure: a.https, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: -1,
@@ -88,7 +88,7 @@ func (s *Server) keep(a *ask, text string) (guest bool) {
 	return guest
 }
 
-// judge says whose a token is, or refuses it.
+// judge verifies the request's token and returns its claims, or a refusal.
 func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
 	text := a.shown()
 	if text == "" && !a.fromPage() { // pages use the cookie, so any other bearer token is a proxy's
@@ -118,7 +118,7 @@ func (s *Server) check(verify func(string, time.Time) (token.Claims, error), tex
 	return verify(text, s.cfg.Now())
 }
 
-// reader verifies what methods that only read are called with: an access token, or a session's.
+// reader verifies the token of a read-only method, which may be an access token or a session token.
 func (s *Server) reader(text string, now time.Time) (token.Claims, error) {
 	claims, err := s.cfg.Verifier.VerifyAccess(text, now)
 	if errors.Is(err, token.ErrForeign) {
@@ -164,7 +164,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 	s.reply(a, &wirepb.HttpLogin{Player: login.Player, Name: login.Name, Guest: login.EndsUnix == 0})
 }
 
-// resume renews the token. The player's session, if he has one, goes on.
+// resume renews the token. The player's session, if there is one, continues.
 func (s *Server) resume(a *ask) {
 	visit := a.from.from
 	if !visit.Resume() {
@@ -172,7 +172,7 @@ func (s *Server) resume(a *ask) {
 		return
 	}
 	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
-	if good := refusal == nil; !good || !a.from.resumed { // one connection makes room for one
+	if good := refusal == nil; !good || !a.from.resumed { // refund the connection only once
 		visit.Resumed(good)
 		a.from.resumed = a.from.resumed || good
 	}
@@ -202,7 +202,7 @@ func (s *Server) resume(a *ask) {
 	s.reply(a, out)
 }
 
-// logout ends the login, whichever connections it has.
+// logout revokes the login, on all of its connections.
 func (s *Server) logout(a *ask) {
 	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
 	if refusal != nil {

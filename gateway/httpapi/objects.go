@@ -8,13 +8,13 @@ import (
 	"teahouse/pkg/passage"
 )
 
-// forObjects begins the paths of other projects' objects.
+// forObjects is the path prefix of the S3 endpoint.
 const forObjects = "/objects/"
 
-// forwardRoom is what a request costs while it is passed on, in bytes.
+// forwardRoom is the memory that a request reserves while it is forwarded to a node, in bytes.
 const forwardRoom = 2 * passage.Copied
 
-// sandbox is secure for what somebody has put there: it is nobody's page, and no script of this one.
+// sandbox sets the security headers for uploaded content, which must not run scripts or act as a page of this origin.
 func (a *ask) sandbox() {
 	a.secure()
 	a.w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox")
@@ -68,7 +68,8 @@ func (a *ask) continueEmpty() {
 	}
 }
 
-// object passes a request for an object on to the nodes, which know the keys. What it has taken of its address is given back once they have let it in.
+// object forwards an S3 request to the nodes, which hold the access keys. If they accept its signature, the request is refunded
+// to the address's rate limit.
 func (s *Server) object(a *ask) {
 	h := a.w.Header()
 	a.continueEmpty()
@@ -103,7 +104,7 @@ func (s *Server) object(a *ask) {
 		Answered: func(status int) {
 			a.sandbox()
 			if chunked {
-				h.Set("Connection", "close") // a proxy before the gateway may have seen another end of the body
+				h.Set("Connection", "close") // a proxy in front of the gateway may disagree about where the body ends
 			}
 			// Nodes answer a preflight without checking a key.
 			if a.r.Method != http.MethodOptions && status != http.StatusForbidden && status != http.StatusBadRequest && status < http.StatusInternalServerError {
@@ -119,14 +120,14 @@ func (s *Server) object(a *ask) {
 	}.Serve(s3Writer{a.w}, a.r)
 }
 
-// fault refuses a request as S3 has it.
+// fault refuses a request with an error in S3's XML format.
 func (a *ask) fault(status int, code, detail string) {
 	text, err := xml.Marshal(struct {
 		XMLName                  xml.Name `xml:"Error"`
 		Code, Message, RequestId string
 	}{Code: code, Message: detail, RequestId: a.id})
 	if err != nil {
-		panic(err) // texts do not fail
+		panic(err) // it holds only strings
 	}
 	a.write(status, "application/xml", text)
 }

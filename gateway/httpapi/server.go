@@ -23,26 +23,26 @@ import (
 )
 
 const (
-	// connRoom is what an open connection costs about, in bytes.
+	// connRoom is the approximate memory of an open connection, in bytes.
 	connRoom = 16 << 10
-	// usualHeader is how much of a request's header connRoom covers. A connection takes the rest from its address when it needs it.
+	// usualHeader is how much of a request's header connRoom covers. A longer header reserves more from the address's quota.
 	usualHeader = 12 << 10
-	// maxHeader and maxBody bound a request; net/http adds some to the former. nginx passes up to 32 KiB of headers by default, and
-	// single sign-on cookies come close to that.
+	// maxHeader and maxBody limit a request; net/http adds some slack to the former. nginx passes up to 32 KiB of headers by
+	// default, and single sign-on cookies come close to that.
 	maxHeader = 32 << 10
 	maxBody   = 4 << 10
 	// maxIDToken limits the body of auth.oidc. ID tokens that list groups or roles exceed maxBody.
 	maxIDToken = 16 << 10
-	// maxFile is that of a body with a recorded hand, and maxFiles how many of these are read and answered at once.
+	// maxFile limits a body with a recorded hand. maxFiles limits how many large requests are in progress at once.
 	maxFile  = 56 << 10
 	maxFiles = 64
-	// patience is how long a client may take to ask, or to read an answer of the API.
+	// patience is how long a client may take to send a header or a body, or to read an API response.
 	patience = 5 * time.Second
-	// download is how long it may take to read a file.
+	// download is how long a client may take to read a file.
 	download = time.Minute
 	// idle is the default of Config.IdleTimeout.
 	idle = 15 * time.Second
-	// grace is how long answers under way may take when Run ends.
+	// grace is how long responses in progress may take when Run ends, and how long a refused client's input is drained.
 	grace = time.Second
 )
 
@@ -51,13 +51,13 @@ type Config struct {
 	Upstream Upstream
 	Logins   Logins
 	Verifier Verifier
-	// Socket serves a WebSocket, closes it and calls Visitor.Leave, perhaps long after it has returned. Required.
+	// Socket serves a WebSocket and closes it. It must then call Visitor.Leave, which may be long after it has returned. Required.
 	Socket func(net.Conn, Visitor, session.Via)
-	// Objects asks the nodes for other projects' objects, and for clips. Default: nobody does.
+	// Objects forwards requests for S3 objects and clips to the nodes. Default: such requests are refused.
 	Objects http.RoundTripper
-	// Page is the browser client, for every path that is not the API's. Default: there is none.
+	// Page serves the web client, on every path outside the API. Default: no web client.
 	Page http.Handler
-	// Origins are pages elsewhere that may change something here and open sockets, such as https://play.example.
+	// Origins lists other web origins, such as https://play.example, whose pages may make changes and open WebSockets.
 	Origins []string
 	// Proxies are the networks of trusted HTTP proxies, the same as front.Config.HTTPProxies. Default: forwarding headers are ignored.
 	Proxies []netip.Prefix
@@ -67,49 +67,49 @@ type Config struct {
 	TLSOnly bool
 	// IdleTimeout is how long a connection may wait for its next request. Default: 15 s.
 	IdleTimeout time.Duration
-	// Missing says what keeps calls from being executed; nothing = ready. Default: always nothing.
+	// Missing lists the reasons why the gateway is not ready; empty = ready. Default: always ready.
 	Missing func() []string
 	// Drained reports whether the gateway is out of service, so that it keeps no connection alive. May be nil.
 	Drained func() bool
-	// Version says what this binary is.
+	// Version is the build that /version reports.
 	Version string
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
-// Upstream brings calls to the nodes; gateway/upstream implements it.
+// Upstream sends calls to the nodes; gateway/upstream implements it.
 type Upstream interface {
 	Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response))
 }
 
-// Logins is what the gateway's sessions know of logins; *session.Hub is one.
+// Logins provides the gateway's revocation list and session ids; *session.Hub implements it.
 type Logins interface {
-	// Ended reports whether a login is known to have been ended before its time.
+	// Ended reports whether a login is known to be revoked.
 	Ended(player, family uint64) bool
-	// Number is one that no session has, so that nodes can tell callers apart.
+	// Number returns an unused session id, so that nodes can distinguish callers.
 	Number() uint64
 }
 
-// Verifier tells whose a token is.
+// Verifier checks session tokens and access tokens.
 type Verifier interface {
 	session.Verifier
 	VerifyAccess(text string, now time.Time) (token.Claims, error)
 }
 
-// Visitor is where a client comes from, and what it shares with others there; *front.Visit is one.
+// Visitor holds the limits that a client shares with others from the same address; *front.Visit implements it.
 type Visitor interface {
 	session.Visitor
-	// Secure reports whether the client speaks TLS.
+	// Secure reports whether the client uses TLS.
 	Secure() bool
-	// Request reports whether the address may ask for something now, and takes that as done.
+	// Request reports whether the address may make a request now, and if so counts it.
 	Request() bool
-	// Known gives back what the last Request has taken: it was that of somebody with a key.
+	// Known refunds the last Request, because it was signed with a valid S3 key.
 	Known()
 }
 
-// Server answers requests on connections that others accept.
+// Server serves HTTP on the connections that are passed to Serve.
 type Server struct {
 	// immutable
 	cfg     Config
@@ -119,8 +119,8 @@ type Server struct {
 	close   func() // closes closed, once
 	foreign *http.CrossOriginProtection
 	routes  map[string]route
-	files   chan struct{} // has one for each file on its way
-	checks  chan struct{} // has one for each token that is being verified
+	files   chan struct{} // semaphore for large requests in progress
+	checks  chan struct{} // semaphore for token verifications
 
 	warned  struct{ origin, proxy, header throttle }
 	stats   counters
@@ -156,18 +156,18 @@ func New(cfg Config) (*Server, error) {
 	s.http = &http.Server{
 		Handler:           http.HandlerFunc(s.answer),
 		ReadHeaderTimeout: patience, WriteTimeout: download, IdleTimeout: cmp.Or(cfg.IdleTimeout, idle),
-		MaxHeaderBytes: maxHeader, // no ReadTimeout: it would end what waits for a node; bodies have their own
+		MaxHeaderBytes: maxHeader, // no ReadTimeout, which would cancel calls that wait for a node; bodies get their own deadline
 		ConnState:      noteState,
 		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
 			return context.WithValue(ctx, clientKey{}, c)
 		},
-		// net/http reports here what clients do wrong; anybody could fill a log with it.
+		// net/http logs client errors here, so any client could flood the log.
 		ErrorLog: log.New(io.Discard, "", 0),
 	}
 	return s, nil
 }
 
-// Run answers until ctx ends. Then connections without a request are closed at once, and the others after a second.
+// Run serves until ctx ends. It then closes idle connections at once, and the others within a second.
 func (s *Server) Run(ctx context.Context) {
 	quiet := make(chan struct{})
 	context.AfterFunc(ctx, func() {
@@ -178,12 +178,12 @@ func (s *Server) Run(ctx context.Context) {
 			s.http.Close()
 		}
 	})
-	s.http.Serve(listener{s}) // ends only by the above
+	s.http.Serve(listener{s}) // returns only after the Shutdown above
 	<-quiet
 }
 
-// Part closes the connections that wait for their next request, and lets each other one end with its answer. So clients come anew, to
-// whoever listens then, and none loses what is under way.
+// Part closes idle connections, and makes each other one close after its response. Clients thus reconnect to whichever
+// process listens by then, and no request in progress is lost.
 func (s *Server) Part() {
 	s.parting.Store(true)
 	s.http.SetKeepAlivesEnabled(false)
@@ -208,20 +208,20 @@ func (l listener) Addr() net.Addr { return &net.TCPAddr{} }
 type client struct {
 	net.Conn
 	from   Visitor
-	record *access.Conn  // of from; nil = it keeps none
+	record *access.Conn  // the access record of from; nil = it has none
 	secure bool          // over TLS
-	id     uint64        // for the nodes
-	over   chan struct{} // closed when net/http has done with it
+	id     uint64        // the session id that nodes see
+	over   chan struct{} // closed when net/http is done with the connection
 	end    func()        // closes over, once
 
-	answering atomic.Bool  // a request's header is complete and its answer is not
+	answering atomic.Bool  // a request's header has been read, and its response is not complete
 	header    atomic.Int64 // bytes read while not answering, since the last request
 	grown     atomic.Bool  // longHeaderRoom is held
 	outcome   outcome
 
-	// Owned by the request that is being answered; one follows the other.
-	resumed bool   // a good token has been counted
-	then    func() // what goes on with the connection, once over
+	// Owned by the current request. Requests on a connection run one at a time.
+	resumed bool   // a valid resume has already refunded the connection
+	then    func() // continues the connection as a WebSocket, once over is closed
 }
 
 type clientKey struct{}
@@ -247,13 +247,13 @@ func (c *client) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Close is called by net/http, unless the connection goes on as something else.
+// Close is called by net/http, unless the connection is hijacked.
 func (c *client) Close() error {
 	defer c.end()
 	return c.Conn.Close()
 }
 
-// CloseWrite lets net/http say its last word to somebody who still sends.
+// CloseWrite lets net/http deliver its last response to a client that is still sending.
 func (c *client) CloseWrite() error {
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
 		return half.CloseWrite()
@@ -261,7 +261,7 @@ func (c *client) CloseWrite() error {
 	return errors.ErrUnsupported
 }
 
-// Serve answers the client until the connection ends, and calls from.Leave. If it becomes a socket, Config.Socket does that.
+// Serve serves HTTP until the connection ends, and then calls from.Leave. After an upgrade, Config.Socket takes over both duties.
 func (s *Server) Serve(conn net.Conn, from Visitor) {
 	s.stats.accepted.Add(1)
 	if !from.Hold(connRoom) {
@@ -289,14 +289,14 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 		from.Hold(-longHeaderRoom)
 	}
 	if c.then != nil {
-		c.then() // here, because this goroutine has not grown as that of net/http has
+		c.then() // on this goroutine, whose stack has not grown like that of net/http's
 		return
 	}
 	c.record.End(s.cause(c))
 	from.Leave()
 }
 
-// sendAway tells somebody without reading what he wants that there is no room.
+// sendAway responds with 503 without parsing the request, and closes the connection.
 func sendAway(conn net.Conn) {
 	defer conn.Close()
 	conn.SetDeadline(time.Now().Add(grace))
@@ -304,7 +304,7 @@ func sendAway(conn net.Conn) {
 		return
 	}
 	if half, ok := conn.(interface{ CloseWrite() error }); ok && half.CloseWrite() == nil {
-		io.CopyN(io.Discard, conn, 64<<10) // else what is unread would destroy the answer on its way
+		io.CopyN(io.Discard, conn, 64<<10) // closing with unread input would destroy the response in transit
 	}
 }
 
@@ -314,14 +314,14 @@ type counters struct {
 	answers                                    [600]atomic.Uint64
 }
 
-// Stats counts who came by HTTP, and what became of it.
+// Stats counts HTTP connections, requests and responses.
 type Stats struct {
-	Conns    int    // now, without those that have become sockets
+	Conns    int    // now, without WebSockets
 	Accepted uint64 // connections
-	Full     uint64 // of these, sent away because there was no room
+	Full     uint64 // of Accepted, refused for lack of memory
 	Requests uint64
-	Foreign  uint64         // refused because a page elsewhere had sent them
-	Sockets  uint64         // that have become a socket
+	Foreign  uint64         // cross-origin requests refused
+	Sockets  uint64         // upgrades to WebSocket
 	Answers  map[int]uint64 `metric:"label=status"` // by status
 }
 

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/token"
 )
 
-// socket turns the connection into a WebSocket, on which the protocol is spoken from then on.
+// socket upgrades the connection to a WebSocket, which then carries the client protocol.
 func (s *Server) socket(a *ask) {
 	h := a.r.Header
 	protocol, accept := websocket.Choose(h.Values("Sec-WebSocket-Protocol")), websocket.Accept(h.Get("Sec-WebSocket-Key"))
@@ -44,11 +44,11 @@ func (s *Server) socket(a *ask) {
 			a.problem(http.StatusBadRequest, "the cookie holds no token")
 			return
 		}
-		via.Token = strings.Clone(c.Value) // the session checks it when it resumes; the header need not stay for it
+		via.Token = strings.Clone(c.Value) // the session verifies it on resume; the clone lets the header be freed
 	}
 	conn, read, err := http.NewResponseController(a.w).Hijack()
 	if err != nil {
-		panic(err) // net/http can do this with every connection of HTTP/1.1
+		panic(err) // net/http can hijack every HTTP/1.1 connection
 	}
 	if early, _ := read.Reader.Peek(read.Reader.Buffered()); len(early) > 0 {
 		via.Input = bytes.Clone(early)
@@ -68,7 +68,7 @@ func (s *Server) socket(a *ask) {
 	c.end()
 }
 
-// names reports whether a header's list has the name.
+// names reports whether a comma-separated header contains name, ignoring case.
 func names(h http.Header, header, name string) bool {
 	for _, line := range h.Values(header) {
 		for one := range strings.SplitSeq(line, ",") {

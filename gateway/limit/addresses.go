@@ -6,20 +6,20 @@ import (
 	"time"
 )
 
-// Limits bound an address: an IPv4 address, or the /64 of an IPv6 one, which is what a home gets. A zero field
-// means its default.
+// Limits apply to each address, which means an IPv4 address or an IPv6 /64 (what one household gets). A zero field means
+// its default.
 type Limits struct {
-	Conns  int  // connections at once; default 1,024
-	New    Rate // connections; default 50 a second, 500 at once
-	Logins Rate // default 20 a second, 200 at once
-	// Resumes are log-ins by a token. One with a good signature also gives back what its connection took of New,
-	// so that all may return at once whose gateway has died. Default 50 a second, 1,024 at once.
+	Conns  int  // concurrent connections; default 1,024
+	New    Rate // new connections; default 50 per second, burst 500
+	Logins Rate // default 20 per second, burst 200
+	// Resumes limits logins by token. A valid token also refunds its connection to New, so that all clients of a failed
+	// gateway can reconnect at once. Default 50 per second, burst 1,024.
 	Resumes Rate
-	// Requests are those of HTTP. Default 100 a second, 1,000 at once.
+	// Requests limits HTTP requests. Default 100 per second, burst 1,000.
 	Requests Rate
 }
 
-// WithDefaults fills in zero fields and refuses what cannot work.
+// WithDefaults fills in zero fields, and returns an error for invalid limits.
 func (l Limits) WithDefaults() (Limits, error) {
 	if l.Conns == 0 {
 		l.Conns = 1024
@@ -36,38 +36,38 @@ func (l Limits) WithDefaults() (Limits, error) {
 	return l, nil
 }
 
-// Refusal is why a connection is not let in.
+// Refusal is the reason why a connection is refused, or Welcome.
 type Refusal int
 
 const (
-	Welcome  Refusal = iota // it is let in
-	Full                    // no seat is left, or this address has as many as are left
+	Welcome  Refusal = iota // admitted
+	Full                    // no slot is free, or this address already holds its share of them
 	TooMany                 // the address has Limits.Conns connections
 	TooOften                // the address connects more often than Limits.New
-	Refusals                // how many reasons there are
+	Refusals                // the number of values
 )
 
-// maxResting bounds the addresses without a connection that are remembered for what they have used up.
+// maxResting limits the addresses without a connection whose rate limits are remembered.
 const maxResting = 1 << 16
 
-// Addresses are all who are connected, or were a moment ago.
+// Addresses tracks the connection slots, memory and rate limits of current and recent client addresses.
 //
-// Whoever has an IPv6 network of his own has any number of homes in it, so networks count too: a /48 gets as
-// much as 16 homes, a /32 as much as 256, and neither more than four fifths of the seats. An address at rest is
-// forgotten once it has used up nothing, or, of more than 65,536, the one that left first.
+// The owner of an IPv6 network has any number of /64s, so wider networks are limited too: a /48 gets the limits of 16
+// addresses, a /32 those of 256, and neither gets more than four fifths of the slots. An address without connections is
+// forgotten once its rate limits have refilled. Beyond 65,536 such addresses, the one that left first is forgotten early.
 type Addresses struct {
 	limits  Limits
-	seats   int // for everybody
-	memory  int // bytes, for everybody
+	seats   int // connection slots, in total
+	memory  int // bytes, in total
 	used    int
 	held    int
 	known   map[netip.Prefix]*address
-	resting list.List // of *address without connections, the one that left first in front
+	resting list.List // of *address without connections, longest idle first
 
 	forgotten uint64
 }
 
-// address is a home, or a network of them.
+// address holds the usage of one address, or of a wider IPv6 network.
 type address struct {
 	home
 	conns, held          int
@@ -76,22 +76,22 @@ type address struct {
 	rest                 *list.Element // nil = connected
 }
 
-// NewAddresses makes an empty one. The limits have their defaults.
+// NewAddresses returns an empty Addresses with this many connection slots and bytes of memory. l must come from WithDefaults.
 func NewAddresses(l Limits, seats, memory int) *Addresses {
 	return &Addresses{limits: l, seats: seats, memory: memory, known: map[netip.Prefix]*address{}}
 }
 
-// SetLimits changes what holds from now on. Who has more by now keeps it. The limits have their defaults.
+// SetLimits changes the limits. Existing connections stay even if they exceed them. l must come from WithDefaults.
 func (a *Addresses) SetLimits(l Limits) { a.limits = l }
 
-// Visit is one connection that was let in.
+// Visit is one admitted connection.
 type Visit struct {
 	all  *Addresses
-	from []*address // from the home to the widest network; none = nobody looks where it comes from
+	from []*address // from the address to its widest network; empty = no per-address limits apply
 	held int
 }
 
-// home is what an address counts for: itself, or a network of so many homes.
+// home is a prefix to which limits apply: one address, or a network that gets the limits of times addresses.
 type home struct {
 	name  netip.Prefix
 	times int
@@ -109,7 +109,7 @@ func homes(addr netip.Addr) []home {
 	return all
 }
 
-// Enter lets a connection in, or says why not; then it uses up nothing.
+// Enter admits a connection, or returns the reason for refusing it. A refusal consumes nothing.
 func (a *Addresses) Enter(addr netip.Addr, now time.Time) (*Visit, Refusal) {
 	a.forget(now)
 	all := homes(addr)
@@ -124,20 +124,20 @@ func (a *Addresses) Enter(addr netip.Addr, now time.Time) (*Visit, Refusal) {
 	return v, Welcome
 }
 
-// connect takes a new connection from the address's rate.
+// connect counts a new connection against the address's rate limit.
 func (v *Visit) connect(now time.Time) {
 	for _, from := range v.from {
 		from.new.Take(v.all.limits.New.times(from.times), now)
 	}
 }
 
-// Assign counts a visit that has no address, that of a proxy, for a client's address until Release. It counts against Limits.New
-// only if isNew. A refusal uses up nothing.
+// Assign makes a proxy's visit, which has no address, count for a client's address until Release. It counts against
+// Limits.New only if isNew. A refusal consumes nothing.
 func (v *Visit) Assign(addr netip.Addr, isNew bool, now time.Time) Refusal {
 	a := v.all
 	a.forget(now)
 	all := homes(addr)
-	if why := a.judge(all, isNew, a.seats-a.used+1, now); why != Welcome { // the visit's own seat is free for it
+	if why := a.judge(all, isNew, a.seats-a.used+1, now); why != Welcome { // the visit's own slot counts as free
 		return why
 	}
 	v.bind(all)
@@ -147,7 +147,7 @@ func (v *Visit) Assign(addr netip.Addr, isNew bool, now time.Time) Refusal {
 	return Welcome
 }
 
-// Release detaches the visit from its address. It keeps its seat and its memory.
+// Release detaches the visit from its address. It keeps its slot and its memory.
 func (v *Visit) Release(now time.Time) {
 	for _, from := range v.from {
 		from.held -= v.held
@@ -159,10 +159,10 @@ func (v *Visit) Release(now time.Time) {
 	v.all.forget(now)
 }
 
-// Readmit lets a connection in that another process has let in already, whatever the address has used up.
+// Readmit admits a connection that is inherited in a hot restart, regardless of any limit.
 func (a *Addresses) Readmit(addr netip.Addr) *Visit { return a.seat(homes(addr)) }
 
-// Home is the address that the visit counts for; the zero Addr = nobody looks where it comes from.
+// Home returns the address whose limits apply to the visit (for IPv6, the start of its /64), or the zero Addr if none do.
 func (v *Visit) Home() netip.Addr {
 	if len(v.from) == 0 {
 		return netip.Addr{}
@@ -210,8 +210,8 @@ func (a *Addresses) judge(all []home, isNew bool, seatsLeft int, now time.Time) 
 	return Welcome
 }
 
-// share is how much one may have of something of which so much is left. Of all that there is that is half for
-// a home, and four fifths for a network.
+// share returns the most that f may hold of a resource of which left is still free. That comes to half of what other
+// addresses leave for a single address, and four fifths for a network.
 func (f *address) share(left int) int {
 	if f.times > 1 {
 		left *= 4
@@ -219,7 +219,7 @@ func (f *address) share(left int) int {
 	return left
 }
 
-// EnterTrusted lets a connection in that only a seat is asked of.
+// EnterTrusted admits a connection without per-address limits. It needs only a free slot.
 func (a *Addresses) EnterTrusted() (*Visit, Refusal) {
 	if a.used >= a.seats {
 		return nil, Full
@@ -227,20 +227,20 @@ func (a *Addresses) EnterTrusted() (*Visit, Refusal) {
 	return a.ReadmitTrusted(), Welcome
 }
 
-// ReadmitTrusted is Readmit for one that only a seat is asked of.
+// ReadmitTrusted is Readmit for a connection without per-address limits.
 func (a *Addresses) ReadmitTrusted() *Visit {
 	a.used++
 	return &Visit{all: a}
 }
 
-// Leave ends the visit.
+// Leave releases the visit's slot and memory.
 func (v *Visit) Leave(now time.Time) {
 	v.Hold(-v.held)
 	v.all.used--
 	v.Release(now)
 }
 
-// forget drops who has used up nothing any more, a few at a time, and who is one too many.
+// forget removes a few idle addresses: those whose rate limits have refilled, and those beyond maxResting.
 func (a *Addresses) forget(now time.Time) {
 	for range 4 {
 		front := a.resting.Front()
@@ -260,29 +260,29 @@ func (a *Addresses) forget(now time.Time) {
 	}
 }
 
-// Login takes a log-in that is no resume, or a resume that was none.
+// Login counts a login, or a resume with an invalid token. It returns false if the rate limit is exceeded.
 func (v *Visit) Login(now time.Time) bool {
 	return v.take(now, v.all.limits.Logins, func(a *address) *Bucket { return &a.logins })
 }
 
-// Resume takes a resume, before anybody looks at its token.
+// Resume is like Login, for a resume whose token has not been verified yet.
 func (v *Visit) Resume(now time.Time) bool {
 	return v.take(now, v.all.limits.Resumes, func(a *address) *Bucket { return &a.resumes })
 }
 
-// Request takes a request of HTTP.
+// Request is like Login, for an HTTP request.
 func (v *Visit) Request(now time.Time) bool {
 	return v.take(now, v.all.limits.Requests, func(a *address) *Bucket { return &a.requests })
 }
 
-// Known gives back what a request has taken, because it was signed with a key.
+// Known refunds a Request, because it was signed with a valid S3 key.
 func (v *Visit) Known() {
 	for _, from := range v.from {
 		from.requests.back(v.all.limits.Requests.times(from.times))
 	}
 }
 
-// Resumed means that the token was good.
+// Resumed refunds the connection to Limits.New, because its token was valid.
 func (v *Visit) Resumed() {
 	for _, from := range v.from {
 		from.new.back(v.all.limits.New.times(from.times))
@@ -301,7 +301,7 @@ func (v *Visit) take(now time.Time, r Rate, of func(*address) *Bucket) bool {
 	return true
 }
 
-// Hold takes so many bytes more, or gives them back. If it reports false it has taken none.
+// Hold reserves more bytes of memory, or releases some if bytes is negative. If it returns false, it has reserved none.
 func (v *Visit) Hold(bytes int) bool {
 	a := v.all
 	if bytes > 0 {
@@ -323,12 +323,12 @@ func (v *Visit) Hold(bytes int) bool {
 	return true
 }
 
-// Usage is what is used up, and how many addresses had to be forgotten too early.
+// Usage describes the resources in use.
 type Usage struct {
 	Conns     int    // now
 	Held      int    // bytes, now
 	Known     int    // addresses and networks, now
-	Forgotten uint64 // of these, before they had rested
+	Forgotten uint64 // total evicted before their rate limits had refilled
 }
 
 func (a *Addresses) Usage() Usage {

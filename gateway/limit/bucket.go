@@ -1,14 +1,13 @@
-// Package limit bounds what one stranger may take of what many share.
+// Package limit implements the gateway's rate limits and per-address quotas.
 //
 //	ok := bucket.Take(limit.Rate{PerSecond: 50, Burst: 200}, now)
 //	visit, why := addresses.Enter(addr, now) // a connection
 //
-// A Bucket bounds how often something happens, Addresses what comes from one home: how many connections,
-// how many new ones, how many log-ins, how much memory. Nobody gets more than half of what is left of
-// anything, so a few who take all that they can leave something to everybody else, and no one is ever sent
-// away for another one.
+// A Bucket limits how often something happens. Addresses limits what one client address may use: connections, new
+// connections, logins and memory. No address gets more than half of what the others leave, so a few greedy clients cannot
+// take everything, and no client is ever disconnected to make room for another.
 //
-// It is pure: its owner has the clock and, where several goroutines ask, the lock. Only packages of the
+// The package is pure: the caller supplies the time, and the lock if several goroutines share a value. Only packages of the
 // gateway may import it.
 package limit
 
@@ -19,16 +18,15 @@ import (
 	"time"
 )
 
-// Rate is how often something may happen: Burst times at once, and PerSecond in the long run. It is a flag's
-// value, "50:500".
+// Rate is a rate limit: Burst events at once, and PerSecond on average. It implements pflag.Value, written like "50:500".
 type Rate struct{ PerSecond, Burst int }
 
 func (r Rate) every() time.Duration { return time.Second / time.Duration(max(r.PerSecond, 1)) }
 
-// times is the rate of so many together.
+// times returns the rate multiplied by n.
 func (r Rate) times(n int) Rate { return Rate{r.PerSecond * n, r.Burst * n} }
 
-// Or is the rate, or what stands for none.
+// Or returns r, or usual if r is zero.
 func (r Rate) Or(usual Rate) Rate {
 	if r == (Rate{}) {
 		return usual
@@ -36,10 +34,10 @@ func (r Rate) Or(usual Rate) Rate {
 	return r
 }
 
-// maxRate keeps every within what a time can tell apart.
+// maxRate keeps the interval between two events well above the resolution of time.Duration.
 const maxRate = 1_000_000
 
-// Check says what is wrong with a rate.
+// Check returns an error if the rate is out of range.
 func (r Rate) Check() error {
 	if r.PerSecond < 1 || r.PerSecond > maxRate || r.Burst < 1 || r.Burst > maxRate {
 		return fmt.Errorf("invalid rate %s: use RATE:BURST with numbers from 1 to %d, such as 50:500", r, maxRate)
@@ -66,15 +64,15 @@ func (r *Rate) Set(text string) error {
 	return r.Check()
 }
 
-// Type is what a flag's help calls the value.
+// Type returns the placeholder that flag help shows for the value.
 func (*Rate) Type() string { return "RATE:BURST" }
 
-// Bucket remembers how much of a Rate is used up. The zero value is a fresh one.
+// Bucket is a token bucket for a Rate. The zero value is full.
 type Bucket struct {
-	until time.Time // when all that was taken will be back
+	until time.Time // when the bucket will be full again
 }
 
-// Take uses up one, if any is left. What is refused uses up nothing.
+// Take takes one token and returns true, or returns false and changes nothing if the bucket is empty.
 func (b *Bucket) Take(r Rate, now time.Time) bool {
 	if !b.has(r, now) {
 		return false
@@ -90,14 +88,14 @@ func (b *Bucket) has(r Rate, now time.Time) bool {
 	return b.until.Sub(now) <= r.every()*time.Duration(r.Burst-1)
 }
 
-// back returns one that was taken.
+// back refunds one token.
 func (b *Bucket) back(r Rate) { b.until = b.until.Add(-r.every()) }
 
-// rested reports whether nothing is used up.
+// rested reports whether the bucket is full.
 func (b *Bucket) rested(now time.Time) bool { return !b.until.After(now) }
 
-// Left is for how long something will be used up yet, and Used a Bucket of which that is so: together they bring it to another process.
+// Left returns the time until the bucket is full again. Left and Used carry a Bucket to another process.
 func (b Bucket) Left(now time.Time) time.Duration { return max(0, b.until.Sub(now)) }
 
-// Used is the counterpart of Left.
+// Used returns a Bucket that will be full again after left.
 func Used(left time.Duration, now time.Time) Bucket { return Bucket{now.Add(left)} }

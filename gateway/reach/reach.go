@@ -1,11 +1,11 @@
-// Package reach sends the clients of a gateway that is cut off from leaders to one that is not. Each gateway says in its entry of
-// the registry which groups it does not reach, and reads what the others say:
+// Package reach redirects the clients of a gateway that is cut off from some leaders to a gateway that is not. Each gateway
+// publishes in its registry entry which groups it cannot reach, and reads the entries of the others:
 //
 //	entry, err := reach.Register(ctx, reach.Config{Registry: reg, Instance: self, Unreached: up.Unreached, Divert: hub.Divert})
 //	defer entry.Close(ctx)
 //
-// Where no gateway reaches a group, its players stay and wait. A gateway that has lost the registry too goes by what it read last: its
-// own line is the likely fault. Nothing is relayed here. Only gateway/edge imports it.
+// If no gateway reaches a group, its players stay and wait. A gateway that has also lost the registry uses the entries that
+// it read last, because its own network is the likely fault. No traffic is relayed. Only gateway/edge imports this package.
 package reach
 
 import (
@@ -21,16 +21,18 @@ import (
 	"teahouse/registry"
 )
 
-// Time is counted in looks, so what this process did not run does not count.
+// Delays are counted in checks (looks) rather than in wall time, so a pause of this process does not count.
 const (
 	lookEvery = 500 * time.Millisecond
-	// tellAfter spares the registry the usual elections.
+	// tellAfter is the number of looks before a group is published as unreachable, so that ordinary elections cause no write.
 	tellAfter = 3
-	// divertAfter leaves the lead time to pass to a node that this gateway reaches, and other gateways time to say that they lack it too.
+	// divertAfter is the number of looks before clients are diverted. It leaves time for leadership to move to a node that
+	// this gateway reaches, and for other gateways to publish that they cannot reach the group either.
 	divertAfter = 10
 )
 
-// The entry's word: the groups, separated by commas, or one of these two. An entry without it promises nothing.
+// The value of metaKey in an entry (its "word") is a comma-separated list of the unreachable groups, or none, or all.
+// A gateway whose entry lacks the key is not assumed to reach any group.
 const (
 	metaKey   = "unreached"
 	none, all = "none", "all"
@@ -49,7 +51,8 @@ type Config struct {
 	// Stalled reports whether the cluster knows that a group has no leader. That overrules the entries of other gateways, which
 	// outlive a dead gateway and do not change while the registry is down.
 	Stalled func(game.GroupID) bool
-	// Divert is told again and again whose clients are better off elsewhere, and whether all who come anew are.
+	// Divert is called twice a second with the groups whose clients should move to another gateway, and whether new clients
+	// should be refused.
 	Divert func(groups []game.GroupID, newcomers bool)
 	// Meta returns further pairs for this gateway's entry. It is called twice a second, and each change is a write to the registry.
 	Meta func() map[string]string
@@ -58,13 +61,13 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Register is registry.Registry.Register for a gateway, which then watches the others until its entry is closed.
+// Register registers a gateway, like registry.Registry.Register, and watches the other gateways until the entry is closed.
 func Register(ctx context.Context, cfg Config) (registry.Registration, error) {
 	life, stop := context.WithCancel(context.WithoutCancel(ctx))
 	e := &entry{cfg: cfg, stop: stop, done: make(chan struct{}), lacks: streaks{}}
 	snapshots, err := cfg.Registry.Watch(life, registry.RoleGateway)
 	if err == nil {
-		for _, g := range cfg.Unreached() { // no election: it has never reached them
+		for _, g := range cfg.Unreached() { // never reached yet, so do not wait for an election
 			e.lacks[g] = tellAfter
 		}
 		err = e.tell(ctx, e.lacks.atLeast(tellAfter))
@@ -77,7 +80,7 @@ func Register(ctx context.Context, cfg Config) (registry.Registration, error) {
 	return e, nil
 }
 
-// entry belongs to run until done is closed.
+// entry is a gateway's registration. The goroutine of run owns it until done is closed.
 type entry struct {
 	cfg  Config
 	stop context.CancelFunc
@@ -86,8 +89,8 @@ type entry struct {
 	registration registry.Registration
 	told         map[string]string
 	peers        []registry.Instance // the other gateways
-	others       []string            // the words of those that take clients
-	lacks, alone streaks             // groups that this gateway does not reach; those of them that another one does
+	others       []string            // the metaKey values of those that accept clients
+	lacks, alone streaks             // groups that this gateway does not reach; those of them that another gateway reaches
 }
 
 func (e *entry) Close(ctx context.Context) error {
@@ -140,9 +143,9 @@ func (e *entry) look(ctx context.Context) {
 	}
 	e.cfg.Divert(diverted, slices.ContainsFunc(e.others, func(word string) bool { return e.surpassedBy(word, diverted) }))
 
-	first, cancel := context.WithTimeout(ctx, lookEvery) // further attempts are the registry's own
+	first, cancel := context.WithTimeout(ctx, lookEvery) // the registry retries by itself after that
 	defer cancel()
-	_ = e.tell(first, e.lacks.atLeast(tellAfter)) // it is the same instance as before, so the registry is closed, or the next look tells it
+	_ = e.tell(first, e.lacks.atLeast(tellAfter)) // on an error, either the registry is closed or the next look retries
 }
 
 // surpassedBy reports whether the gateway with this entry reaches a diverted group, and every group that this gateway reaches.
@@ -157,7 +160,7 @@ func (e *entry) surpassedBy(word string, diverted []game.GroupID) bool {
 	})
 }
 
-// tell writes the entry, if it has changed.
+// tell writes this gateway's registry entry, if it has changed.
 func (e *entry) tell(ctx context.Context, unreached []game.GroupID) error {
 	i := e.cfg.Instance
 	i.Meta = map[string]string{metaKey: word(unreached)}
@@ -194,7 +197,7 @@ func reaches(word string, g game.GroupID) bool {
 	return word != "" && word != all && !slices.Contains(strings.Split(word, ","), strconv.Itoa(int(g)))
 }
 
-// streaks count at how many looks in a row something held for a group.
+// streaks counts, for each group, the consecutive looks at which a condition held.
 type streaks map[game.GroupID]int
 
 func (s streaks) next(groups []game.GroupID) streaks {

@@ -19,22 +19,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Snapshot says which node executes what. The zero value knows no node. No method changes it.
+// Snapshot maps calls to the nodes that execute them. The zero value knows no node. It is immutable.
 type Snapshot struct {
 	leaders link.Leaders
 	number  uint64     // of the member list; 0 = none yet
-	members *ring.Ring // of that list, without those that are being emptied; nil = none yet
+	members *ring.Ring // hash ring of the members, without nodes that are being drained; nil = no list yet
 	names   []string   // all nodes in the list
 	shards  uint32     // highest shard id in the list
-	closed  []uint32   // shards that have ended, sorted
-	opening []uint32   // shards without tables, which nobody need lead yet
+	closed  []uint32   // shards that have been closed, sorted
+	opening []uint32   // new shards, which have no tables and need no leader yet
 	stalled []uint32   // shards in which the coordinator finds no leader
 	drained []*linkpb.DrainedGateway
 }
 
-// Lookup returns the node that executes a call of the scope; ok is false while it is unknown. Table
-// is used for scope TABLE, player and reachable for scope SESSION: a member that cannot be reached
-// is skipped at once, because what its services know is in the database.
+// Lookup returns the node that executes a call of the scope; ok is false while it is unknown. Scope TABLE uses table. Scope
+// SESSION uses player and reachable: an unreachable member is skipped at once, because the state of its services is in the
+// database.
 func (s *Snapshot) Lookup(
 	scope wirepb.Scope, table game.TableID, player game.PlayerID, reachable func(node string) bool,
 ) (node string, ok bool) {
@@ -51,23 +51,22 @@ func (s *Snapshot) Lookup(
 	return node, node != ""
 }
 
-// Unheard reports whether a table's shard is beyond the highest one in the member list: its id is
-// made up, or the list is old. It is no use waiting for its leader.
+// Unheard reports whether a table's shard is above the highest one in the member list. Either the id is invented or the list
+// is stale, so there is no point in waiting for a leader.
 func (s *Snapshot) Unheard(table game.TableID) bool {
 	return s.members != nil && table.Shard() > game.GroupID(s.shards)
 }
 
-// Over reports whether a table's shard has ended, and so has every table in it.
+// Over reports whether a table's shard has been closed, which ends all of its tables.
 func (s *Snapshot) Over(table game.TableID) bool {
 	_, closed := slices.BinarySearch(s.closed, uint32(table.Shard()))
 	return closed
 }
 
-// Leader is what is known about the group's leader.
+// Leader returns what is known about the group's leader.
 func (s *Snapshot) Leader(group game.GroupID) link.Route { return s.leaders.Of(uint32(group)) }
 
-// Missing says why some call would find no way; nothing means that every group's leader is known
-// and reachable.
+// Missing lists the reasons why some calls cannot be routed. It is empty if every group's leader is known and reachable.
 func (s *Snapshot) Missing(reachable func(node string) bool) (reasons []string) {
 	if s.members == nil {
 		return []string{"no member list yet"}
@@ -84,7 +83,7 @@ func (s *Snapshot) Missing(reachable func(node string) bool) (reasons []string) 
 	return reasons
 }
 
-// Needs reports whether a group has tables, or could have, so that somebody must lead it.
+// Needs reports whether a group needs a leader, because it has tables or could have some.
 func (s *Snapshot) Needs(group game.GroupID) bool {
 	return !slices.Contains(s.closed, uint32(group)) && !slices.Contains(s.opening, uint32(group))
 }
@@ -103,7 +102,7 @@ func (s *Snapshot) Drain(gateway string) *linkpb.DrainedGateway {
 	return nil
 }
 
-// Names lists the members; nobody may change it.
+// Names lists the members. The caller must not modify the slice.
 func (s *Snapshot) Names() []string { return s.names }
 
 // Shards is the highest shard id in the member list; 0 = no list yet.
@@ -112,7 +111,7 @@ func (s *Snapshot) Shards() game.GroupID { return game.GroupID(s.shards) }
 // Members is the number of the member list in force; 0 = none yet.
 func (s *Snapshot) Members() uint64 { return s.number }
 
-// MayBeMember reports whether a node is in the member list; without a list everyone may be.
+// MayBeMember reports whether a node is in the member list. It returns true while there is no list.
 func (s *Snapshot) MayBeMember(node string) bool {
 	return s.members == nil || slices.Contains(s.names, node)
 }
@@ -129,7 +128,7 @@ func (s *Snapshot) Refused(group game.GroupID, used link.Route) (_ *Snapshot, ch
 	return s.with(leaders, changed)
 }
 
-// Down returns the snapshot after the link to node was lost: it leads nothing that we can reach.
+// Down returns the snapshot after the link to node was lost. The groups that it led have no known leader then.
 func (s *Snapshot) Down(node string) (_ *Snapshot, changed bool) {
 	leaders, changed := s.leaders.Down(node)
 	return s.with(leaders, changed)

@@ -1,11 +1,12 @@
-// Package topic keeps, for one gateway, what each node has been told of the players there, and what it has yet to be told.
+// Package topic tracks, for one gateway, what each node has been told about the connected players and what is still to be sent.
 //
 //	b := topic.NewBook(random)
 //	b.Set(7, epoch, linkpb.Doing_IDLE)
 //	b.Homes(home)                 // when nodes, or links to them, have changed
-//	m, missed := b.Next("node-1") // send it, tell the missed so, and call Answered with what comes back
+//	m, missed := b.Next("node-1") // send m, notify the players in missed, and pass the reply to Answered
 //
-// It is pure, but for the random numbers that it is given: no clock, no network, no lock. gateway/session drives it; node/topic is the other end.
+// The package is pure, apart from the random source that it is given: no clock, network or lock. gateway/session drives it,
+// and node/topic is the other end.
 package topic
 
 import (
@@ -15,10 +16,10 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// maxFollowers bounds those in one call; the others come with the next one.
+// maxFollowers limits the players in one call. The rest go in the next.
 const maxFollowers = 10_000
 
-// Book begins with no player and no node.
+// Book holds the connected players, and the state of the reports to each node.
 type Book struct {
 	random  func() uint64
 	home    func(game.PlayerID) string
@@ -30,23 +31,24 @@ type Book struct {
 type player struct {
 	epoch uint64
 	doing linkpb.Doing
-	home  string // "" = none can be reached
-	known bool   // some node has been told of him
-	// behind means that he may have missed something since. He is told so once a node knows of him again: what he reads then lacks nothing.
+	home  string // the player's home node; "" = none is reachable
+	known bool   // the player has been reported to some node
+	// behind means that the player may have missed notices. It is notified only once a node knows of it again, so that
+	// nothing is lost between its reload and the next notice.
 	behind bool
 }
 
-// node is what one node has been told.
+// node is the state of the reports to one node.
 type node struct {
-	run     uint64 // 0 = nothing yet
+	run     uint64 // random id of the current series of calls; 0 = none yet
 	number  uint64
 	open    int // calls without an answer
 	topics  []string
-	changed map[game.PlayerID]bool // who has to be told, once more or for the first time
-	gone    []*linkpb.Follower     // who has to be told to have gone
+	changed map[game.PlayerID]bool // players to report, for the first time or again
+	gone    []*linkpb.Follower     // players to report as gone
 }
 
-// NewBook makes an empty Book; random names the runs.
+// NewBook returns an empty Book. random generates the ids of runs, which are the series of calls to a node.
 func NewBook(random func() uint64) *Book {
 	return &Book{
 		random: random, home: func(game.PlayerID) string { return "" },
@@ -54,10 +56,10 @@ func NewBook(random func() uint64) *Book {
 	}
 }
 
-// Topics are all that somebody here follows.
+// Topics sets the topics that this gateway's clients follow.
 func (b *Book) Topics(topics []string) { b.topics = topics }
 
-// Set says what a player does who is connected here. Of two sessions the newer one counts.
+// Set records the activity of a connected player. Of two sessions, the one with the higher epoch counts.
 func (b *Book) Set(id game.PlayerID, epoch uint64, doing linkpb.Doing) {
 	p := b.players[id]
 	if p == nil {
@@ -71,7 +73,7 @@ func (b *Book) Set(id game.PlayerID, epoch uint64, doing linkpb.Doing) {
 	b.tell(id, p)
 }
 
-// Gone says that a player's session has ended.
+// Gone records that a player's session has closed.
 func (b *Book) Gone(id game.PlayerID, epoch uint64) {
 	p := b.players[id]
 	if p == nil || p.epoch != epoch {
@@ -81,14 +83,14 @@ func (b *Book) Gone(id game.PlayerID, epoch uint64) {
 	b.away(id, p, false)
 }
 
-// Behind says that a player is connected here whom another process has served until now: he may have missed something since.
+// Behind records a player that was adopted in a hot restart, and so may have missed notices.
 func (b *Book) Behind(id game.PlayerID, epoch uint64) {
 	if p := b.players[id]; p == nil || p.epoch < epoch {
 		b.players[id] = &player{epoch: epoch, home: b.home(id), behind: true}
 	}
 }
 
-// Forsake is Gone without a word to the nodes: another process serves the player from now on.
+// Forsake is like Gone but does not notify the nodes, because another process now serves the player.
 func (b *Book) Forsake(id game.PlayerID, epoch uint64) {
 	p := b.players[id]
 	if p == nil || p.epoch != epoch {
@@ -100,7 +102,7 @@ func (b *Book) Forsake(id game.PlayerID, epoch uint64) {
 	}
 }
 
-// Homes takes in a new way to find a player's home.
+// Homes sets the function that maps a player to its home node, and moves the players whose home has changed.
 func (b *Book) Homes(home func(game.PlayerID) string) {
 	b.home = home
 	for id, p := range b.players {
@@ -138,8 +140,8 @@ func (b *Book) node(name string) *node {
 	return n
 }
 
-// Next returns the call that a node that can be reached is to get now; nil = none. Once it is sent, those who are missed are to be told that
-// they may have missed something.
+// Next returns the call to send to a reachable node now, or nil. Once it is sent, the caller must notify the players in missed
+// that they may have missed notices.
 func (b *Book) Next(name string) (_ *linkpb.Follow, missed []game.PlayerID) {
 	n := b.node(name)
 	if n.run == 0 {
@@ -167,8 +169,8 @@ func (b *Book) Next(name string) (_ *linkpb.Follow, missed []game.PlayerID) {
 	return m, missed
 }
 
-// Answered takes in that the answer to a call of a run has come. If anew is set, or the call has failed, the node knows nothing any more: it is
-// told of everybody again.
+// Answered records the answer to a call of a run. Set anew if the node has lost its state or the call has failed. All of that
+// node's players are then reported again.
 func (b *Book) Answered(name string, run uint64, anew bool) {
 	n := b.nodes[name]
 	if n == nil || n.run != run {
@@ -186,7 +188,7 @@ func (b *Book) Answered(name string, run uint64, anew bool) {
 	}
 }
 
-// Forget drops what there is of nodes that are no members any more.
+// Forget drops the state of nodes that are no longer members.
 func (b *Book) Forget(member func(name string) bool) {
 	for name := range b.nodes {
 		if !member(name) {

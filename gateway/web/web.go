@@ -1,9 +1,10 @@
-// Package web is the browser client as the gateway serves it: the files of dist, built from src and committed.
+// Package web serves the browser client: the files in dist, which are built from src and committed.
 //
 //	mux.Handle("/", web.Handler())
 //
-// It knows no service and no socket; the client finds those at the address that it came from. Package
-// gateway/httpapi imports it. The manual's page internals/clients.md says how to build and change the client.
+// The package knows nothing of the API or the WebSocket; the client finds both at the address from which it was loaded.
+// gateway/edge passes the handlers to the HTTP servers. The manual's page internals/clients.md says how to build and change
+// the client.
 package web
 
 import (
@@ -34,14 +35,14 @@ var encodings = []string{"br", "gzip"}
 // compressedTypes lists the extensions of formats that gzip cannot shrink.
 var compressedTypes = []string{".png", ".webp", ".woff2"}
 
-// types are what the client consists of. The machine's own table of types decides nothing.
+// types maps the client's file extensions to media types, so that the machine's own MIME table has no influence.
 var types = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".svg": "image/svg+xml", ".png": "image/png", ".ico": "image/x-icon", ".webp": "image/webp", ".json": "application/json",
 	".webmanifest": "application/manifest+json", ".txt": "text/plain; charset=utf-8", ".woff2": "font/woff2",
 }
 
-// file is one file in all its encodings; "" is without any.
+// file is one file with its variants by encoding; "" is the uncompressed one.
 type file struct {
 	kind, cache string
 	variants    map[string]variant
@@ -52,10 +53,10 @@ type variant struct {
 	data func() []byte
 }
 
-// Handler serves the client. What has no file extension is a page of it, whose address the client reads itself.
+// Handler serves the client. An unknown path without a file extension gets index.html, and the client routes it.
 func Handler() http.Handler { return built(dist, "dist") }
 
-// Dashboard serves the operators' page.
+// Dashboard serves the operator dashboard's files.
 func Dashboard() http.Handler { return built(dashboard, "dashboard/dist") }
 
 func built(files embed.FS, dir string) http.Handler {
@@ -66,7 +67,7 @@ func built(files embed.FS, dir string) http.Handler {
 			return h
 		}
 	}
-	panic(err) // what is compiled in cannot be wrong at one start and right at the next
+	panic(err) // the files are embedded, so this is a build error
 }
 
 func handler(root fs.FS) (http.Handler, error) {
@@ -80,7 +81,7 @@ func handler(root fs.FS) (http.Handler, error) {
 			return fmt.Errorf("web: %s is of no known type", name)
 		}
 		f := file{kind: kind, cache: "no-cache", variants: map[string]variant{}}
-		if strings.HasPrefix(name, "assets/") { // its name has a hash of its content
+		if strings.HasPrefix(name, "assets/") { // its name contains a hash of its content
 			f.cache = "public, max-age=31536000, immutable"
 		}
 		data, err := fs.ReadFile(root, name)
@@ -159,7 +160,7 @@ func (f file) serve(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// accepts reports whether an encoding is named and not refused. A "*" asks for none in particular.
+// accepts reports whether Accept-Encoding names the encoding with a weight above 0. It ignores "*".
 func accepts(headers []string, encoding string) bool {
 	for _, h := range headers {
 		for one := range strings.SplitSeq(h, ",") {
@@ -174,7 +175,7 @@ func accepts(headers []string, encoding string) bool {
 	return false
 }
 
-// known reports whether a client has this version already. Proxies that compress mark a tag as weak.
+// known reports whether If-None-Match matches etag. Weak tags match too, because compressing proxies weaken them.
 func known(headers []string, etag string) bool {
 	for _, h := range headers {
 		for one := range strings.SplitSeq(h, ",") {

@@ -15,19 +15,19 @@ import (
 
 // framer is the wire.Framer of one connection.
 type framer struct {
-	data opcode // of all messages
+	data opcode // the opcode of all data messages
 
-	// Owned by whoever calls Next. Of a message in fragments, the input begins with what has come of it.
+	// Owned by the caller of Next. During a fragmented message, the input begins with the payload received so far.
 	begun bool
-	have  int // bytes
-	valid int // of these, checked to be UTF-8
+	have  int // bytes of that payload
+	valid int // how many of them are known to be valid UTF-8
 
 	calls jsonCalls // unused in the binary subprotocol
 
-	fault atomic.Uint32 // the status to close with, if the client broke the rules of WebSocket; 0 = it did not
+	fault atomic.Uint32 // the close status after a WebSocket protocol violation; 0 = none
 }
 
-// New makes the Framer of a connection that speaks the subprotocol, one that Choose has returned.
+// New returns the Framer for a connection with a subprotocol that Choose has returned.
 func New(protocol string) wire.Framer {
 	if protocol == JSON {
 		return &framer{data: text}
@@ -40,7 +40,7 @@ func (f *framer) Next(buf []byte, longest int) (wire.Frame, error) {
 	if err != nil && h.len == 0 {
 		return wire.Frame{}, err
 	}
-	// Two bytes are enough for most faults: whoever makes one hears of it though nothing follows.
+	// Most violations show in the first two bytes, so report them without waiting for the rest.
 	if fault := f.check(h); fault != nil {
 		return wire.Frame{}, fault
 	}
@@ -62,7 +62,7 @@ func (f *framer) Next(buf []byte, longest int) (wire.Frame, error) {
 	return f.part(h, buf[:end])
 }
 
-// check finds what is wrong with a frame by its first two bytes.
+// check validates the first two bytes of a frame.
 func (f *framer) check(h header) error {
 	switch {
 	case h.odd:
@@ -95,9 +95,9 @@ func (op opcode) String() string {
 	return map[opcode]string{text: "text", binaryData: "binary"}[op]
 }
 
-// part takes a frame of a message at the end of buf; the message's other frames are before it.
+// part handles the data frame at the end of buf. The payload of the message's earlier fragments precedes it.
 func (f *framer) part(h header, buf []byte) (wire.Frame, error) {
-	copy(buf[h.len:], buf[:f.have]) // over the header, so that all parts lie side by side
+	copy(buf[h.len:], buf[:f.have]) // overwrite the header, so that the payloads are contiguous
 	message := buf[h.len:len(buf):len(buf)]
 	if f.data == text {
 		valid, ok := validUTF8(message, f.valid, h.final)
@@ -114,8 +114,8 @@ func (f *framer) part(h header, buf []byte) (wire.Frame, error) {
 	return wire.Frame{Len: len(buf), Body: message}, nil
 }
 
-// validUTF8 checks b from a position on, and reports up to where it need not be checked again. Unless b is the whole text,
-// its last character may be incomplete.
+// validUTF8 validates b[from:], and returns the offset from which the next check must start. Unless b is the whole text, its
+// last character may be incomplete.
 func validUTF8(b []byte, from int, whole bool) (valid int, ok bool) {
 	valid = len(b)
 	if !whole {
@@ -131,7 +131,7 @@ func validUTF8(b []byte, from int, whole bool) (valid int, ok bool) {
 	return valid, utf8.Valid(b[from:valid])
 }
 
-// control takes a control frame at the end of buf, behind what has come of a message.
+// control handles the control frame at the end of buf, which may follow fragments of a message.
 func (f *framer) control(op opcode, payload, buf []byte) (wire.Frame, error) {
 	frame := wire.Frame{Len: len(buf) - f.have, Kind: wire.Control, More: f.begun}
 	switch op {
@@ -148,7 +148,7 @@ func (f *framer) control(op opcode, payload, buf []byte) (wire.Frame, error) {
 		frame.Kind = wire.Last
 		frame.Body = append(appendHeader(nil, closing, len(status)), status...)
 	}
-	copy(buf[frame.Len:], buf[:f.have]) // over the frame
+	copy(buf[frame.Len:], buf[:f.have]) // move the fragments over the control frame
 	return frame, nil
 }
 
@@ -194,7 +194,7 @@ func (f *framer) AppendReply(dst []byte, r wire.Reply) ([]byte, error) {
 	return r.Append(appendHeader(dst, binaryData, r.Size())), nil
 }
 
-// AppendEnd closes with a status, and the name of the Bye's code as the reason.
+// AppendEnd appends a close frame, with the name of the Bye's code as the reason.
 func (f *framer) AppendEnd(dst []byte, bye *wirepb.Bye) []byte {
 	status := uint16(f.fault.Load())
 	if status == 0 {
@@ -205,7 +205,7 @@ func (f *framer) AppendEnd(dst []byte, bye *wirepb.Bye) []byte {
 	return append(dst, reason...)
 }
 
-// refuse makes the error that ends the connection.
+// refuse records the close status, and returns the error that ends the connection.
 func (f *framer) refuse(status uint16, code wirepb.Code, format string, args ...any) error {
 	f.fault.Store(uint32(status))
 	return game.Errorf(code, format, args...)

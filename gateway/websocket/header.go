@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// opcode is what a frame is.
+// opcode is the type of a frame.
 type opcode byte
 
 const (
@@ -37,14 +37,14 @@ type header struct {
 	op     opcode
 	final  bool
 	masked bool
-	odd    bool // it has reserved bits
-	long   bool // its size does not fit into the second byte
+	odd    bool // a reserved bit is set
+	long   bool // the frame has an extended payload length
 	size   uint64
 	mask   [4]byte
 }
 
-// readHeader reads the header at the start of b. While it is incomplete it returns wire.ErrPartial and, once there are two
-// bytes, all that these say.
+// readHeader parses the header at the start of b. If it is incomplete, readHeader returns wire.ErrPartial, along with the
+// fields from the first two bytes if those are present.
 func readHeader(b []byte) (h header, err error) {
 	if len(b) < 2 {
 		return h, wire.ErrPartial
@@ -91,7 +91,7 @@ func unmask(b []byte, mask [4]byte) {
 	}
 }
 
-// appendHeader begins a frame of the server's: it is final and has no mask.
+// appendHeader appends the header of a server frame, which is always final and unmasked.
 func appendHeader(dst []byte, op opcode, size int) []byte {
 	dst = append(dst, final|byte(op))
 	switch {

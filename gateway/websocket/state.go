@@ -7,8 +7,7 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// MarshalBinary returns where the connection stands, so that Restore can go on from there in another process. Call it between two
-// calls of Next.
+// MarshalBinary returns the framer's state, from which Restore continues in another process. Call it between calls of Next.
 func (f *framer) MarshalBinary() ([]byte, error) {
 	b := []byte{byte(f.data), 0}
 	if f.begun {
@@ -20,7 +19,7 @@ func (f *framer) MarshalBinary() ([]byte, error) {
 
 var errState = errors.New("websocket: not the state of a connection")
 
-// Restore makes the Framer of a connection that another one has served so far, from its MarshalBinary.
+// Restore rebuilds a Framer from the state that MarshalBinary returned.
 func Restore(state []byte) (wire.Framer, error) {
 	if len(state) < 2 || state[1] > 1 || opcode(state[0]) != text && opcode(state[0]) != binaryData {
 		return nil, errState
@@ -40,5 +39,5 @@ func Restore(state []byte) (wire.Framer, error) {
 	return f, nil
 }
 
-// maxRestored is beyond any message that a gateway may allow.
+// maxRestored is a sanity limit, larger than any message that a gateway can allow.
 const maxRestored = 1 << 30

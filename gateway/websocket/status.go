@@ -2,7 +2,7 @@ package websocket
 
 import "teahouse/pkg/wire/wirepb"
 
-// The statuses of a close frame that are sent here; RFC 6455, section 7.4, and the registry of IANA.
+// The close statuses that the gateway sends; see RFC 6455, section 7.4, and the IANA registry.
 const (
 	goingAway       = 1001
 	protocolError   = 1002
@@ -15,7 +15,7 @@ const (
 	private = 4000
 )
 
-// statusOf is the status that tells a Bye's code. Who has none with the same meaning gets private + the code.
+// statusOf returns the close status for a Bye's code. A code without a standard equivalent maps to 4000 plus the code.
 func statusOf(code wirepb.Code) uint16 {
 	switch code {
 	case wirepb.Code_SHUTTING_DOWN:
@@ -32,7 +32,7 @@ func statusOf(code wirepb.Code) uint16 {
 	return private + uint16(code)
 }
 
-// mayBeSent reports whether a client may close with this status. Some only say what never crossed the wire.
+// mayBeSent reports whether a client may close with this status. Some are reserved and must never appear in a frame.
 func mayBeSent(status uint16) bool {
 	switch {
 	case status == 1004, status == 1005, status == 1006:

@@ -6,13 +6,13 @@ import (
 	"strings"
 )
 
-// The subprotocols. In the first one a binary message is an Envelope, in the second one a text message is its JSON.
+// The subprotocols. With Protobuf, each binary message is an Envelope. With JSON, each text message is an Envelope in JSON.
 const (
 	Protobuf = "teahouse.v1"
 	JSON     = "teahouse.v1.json"
 )
 
-// Accept is the Sec-WebSocket-Accept that answers a Sec-WebSocket-Key, or "" if that is none.
+// Accept returns the Sec-WebSocket-Accept value for a Sec-WebSocket-Key, or "" if the key is malformed.
 func Accept(key string) string {
 	if nonce, err := base64.StdEncoding.DecodeString(key); err != nil || len(nonce) != 16 {
 		return ""
@@ -21,8 +21,7 @@ func Accept(key string) string {
 	return base64.StdEncoding.EncodeToString(sum[:])
 }
 
-// Choose picks the first subprotocol that is spoken here from the Sec-WebSocket-Protocol headers of a request; "" = there
-// is none.
+// Choose returns the first supported subprotocol in a request's Sec-WebSocket-Protocol headers, or "" if there is none.
 func Choose(headers []string) string {
 	for _, h := range headers {
 		for offer := range strings.SplitSeq(h, ",") {

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// entry is a connection as the log and the history have it.
+// entry is the record of a connection in the access log and the history.
 type entry struct {
 	Cause
 	Session

@@ -38,10 +38,10 @@ type Journal struct {
 	bytes   int
 
 	generation uint64    // the newest that the coordinator has named
-	unreported int       // so many of the first entries have yet to be reported to it
+	unreported int       // this many of the oldest entries have yet to be reported to that generation
 	suspected  bool      // there may be a newer generation
 	calling    bool      // a report is in flight
-	retry      time.Time // of a report that has failed
+	retry      time.Time // when to retry a failed report
 }
 
 // Add remembers an encoded linkpb.StartedMatch.
