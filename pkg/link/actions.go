@@ -100,7 +100,7 @@ func drainGatewayAction(m *linkpb.DrainGateway) string {
 
 func nodesAction(m *linkpb.Nodes) string { return option(!m.DryRun, NodesChange(m)) }
 
-// NodesChange says what is to be changed of the nodes, as the command is written; "" = nothing.
+// NodesChange describes the requested change to the nodes as the operator's command, or returns "" if there is none.
 func NodesChange(m *linkpb.Nodes) string {
 	switch {
 	case m.Successor != "":

@@ -12,10 +12,11 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// TopicKey and a key's id is a topic on which nothing is ever said. Gateways follow those of the keys whose session tokens they accept.
+// TopicKey plus a key's id is a topic that carries no notices. A gateway follows it to show that it accepts session tokens
+// signed with that key.
 const TopicKey = "key "
 
-// Revoked are the serial numbers of the certificates that a member list revokes, for peer.Transport.Revoke.
+// Revoked returns the serial numbers of the certificates that a member list revokes, for peer.Transport.Revoke.
 func Revoked(m *linkpb.Members) (serials []string) {
 	for _, c := range m.GetRevoked() {
 		serials = append(serials, c.GetSerial())
@@ -23,43 +24,42 @@ func Revoked(m *linkpb.Members) (serials []string) {
 	return serials
 }
 
-// nodePace is how much slower the keep-alive between two nodes is. No player waits for their
-// silence to be noticed: Raft watches its own connections, a killed process breaks the link at
-// once, and nodes repeat their calls. Each ping costs an idle node some 20 µs.
+// nodePace is the factor by which heartbeats between two nodes are slower. No player waits for that timeout: Raft monitors its
+// own connections, a killed process breaks the link at once, and nodes retry their calls. Each ping costs an idle node about 20 µs.
 const nodePace = 4
 
-// operatorPace is how many times DeadAfter a link to or from an operator may be silent. He has no second way on which it would go faster, may be far
-// away, and is most needed when nodes are short of time.
+// operatorPace multiplies DeadAfter on a link to or from an operator. An operator has no faster route to fail over to, may be
+// far away, and is needed most when the nodes are overloaded.
 const operatorPace = 10
 
 // gatewayPace is how many times DeadAfter a node waits for a silent gateway. No failover waits for that, whereas closing the link of
 // a gateway that is only short of CPU fails its open calls and makes it ask for new leaders.
 const gatewayPace = 10
 
-// Config.FlushWindow by default, and the longest that makes sense.
+// The default and the maximum of Config.FlushWindow.
 const DefaultFlushWindow, MaxFlushWindow = 200 * time.Microsecond, 10 * time.Millisecond
 
-// stalledPace is how many times DeadAfter a peer may take to read the answers that keep its requests from being read.
+// stalledPace multiplies DeadAfter while this end has stopped reading requests because the peer is not reading its answers.
 const stalledPace = 10
 
 // minFrame is the smallest MaxFrame that all frames without a payload fit in.
 const minFrame = 4 << 10
 
-// Config sets the bounds of a link. A zero field means its default.
+// Config sets the timeouts and limits of a link. A zero field means its default.
 type Config struct {
-	// Transport makes the connections, and proves who is at both ends. Required.
+	// Transport opens the connections and authenticates both ends. Required.
 	Transport *peer.Transport
 
-	// Versions are those of the protocol that this end speaks; the highest one that both
-	// ends speak is chosen, and without one the link is refused. Default versions.Link.
+	// Versions are the protocol versions that this end supports. The highest common one is chosen, and without one the
+	// link is refused. Default versions.Link.
 	Versions versions.Range
 
-	// PingEvery is how often a link checks for silence; every second check sends a ping. Default 50 ms. Between two nodes,
-	// this and DeadAfter are nodePace times as long.
+	// PingEvery is how often a link checks that the peer is alive; every second check sends a ping. Default 50 ms. Between
+	// two nodes, this and DeadAfter are nodePace times as long.
 	PingEvery time.Duration
-	// DeadAfter is the silence after which the peer is considered dead; at least twice PingEvery.
-	// Time for which this process itself was paused does not count. Default 300 ms, which an operator's link has operatorPace times.
-	// A node waits gatewayPace times as long for a gateway.
+	// DeadAfter is the heartbeat timeout, after which a silent peer is considered dead; at least twice PingEvery. Time for
+	// which this process itself was paused does not count. Default 300 ms. It is multiplied by operatorPace on an operator's
+	// link, and by gatewayPace when a node waits for a gateway.
 	DeadAfter time.Duration
 
 	// FlushWindow is how long a write waits for more frames while the link is busy with small ones and the process is short of CPU.
@@ -78,9 +78,9 @@ type Config struct {
 	// 16,384.
 	MaxCalls int
 
-	// Contacts is told of all links, for a status page. May be nil.
+	// Contacts records all links, for the status endpoint. May be nil.
 	Contacts *Contacts
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
@@ -118,5 +118,5 @@ func setDefault[T comparable](field *T, value T) {
 	}
 }
 
-// protocol is how links are called in the handshake.
+// protocol identifies links in the handshake of package peer.
 func (c Config) protocol() peer.Protocol { return peer.Protocol{Name: "link", Versions: c.Versions} }

@@ -30,7 +30,8 @@ type Handler struct {
 	Members       func(*Conn, *linkpb.Members)
 	SessionClosed func(*Conn, *linkpb.SessionClosed)
 	Down          func(*Conn, error) // why the link ended; its open calls have already failed
-	// Filled and Drained, both or neither, stand around the frames that one read has brought, so that what they cause can be flushed together.
+	// Filled and Drained are called before and after the frames of one read, so that their effects can be flushed together.
+	// Set both or neither.
 	Filled  func()
 	Drained func(*Conn)
 }
@@ -44,13 +45,13 @@ type Conn struct {
 	peer    peer.Peer
 	handler Handler
 	dialed  bool         // by this end
-	born    time.Time    // when the handshake was over
+	born    time.Time    // when the handshake completed
 	in      *wire.Reader // owned by read
-	filled  bool         // the same: Handler.Drained is due
+	filled  bool         // owned by read; a call of Handler.Drained is due
 	out     *queue
 	calls   *calls
 
-	received atomic.Uint64 // reads that returned data, and writes while nothing is read
+	received atomic.Uint64 // reads that returned data, plus writes that succeeded while reading was stalled
 	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
 	overdue  atomic.Bool          // see Overdue
@@ -73,8 +74,8 @@ type Stats struct {
 	Ignored uint64 // frames that were dropped: no handler, unknown kind, late response
 }
 
-// Dial connects to addr, where the target must answer. The link works when Dial returns, and is closed by Close,
-// not by ctx. For errors see peer.Transport.Dial.
+// Dial connects to addr, where the target must answer. The link is usable when Dial returns, and is closed by Close, not by
+// ctx. For errors see peer.Transport.Dial.
 func Dial(ctx context.Context, cfg Config, addr string, want peer.Target, h Handler) (*Conn, error) {
 	cfg, err := cfg.WithDefaults()
 	if err != nil {
@@ -90,7 +91,7 @@ func Dial(ctx context.Context, cfg Config, addr string, want peer.Target, h Hand
 	return c, nil
 }
 
-// newConn makes a link that is not started yet. cfg has its defaults.
+// newConn makes a link that is not started yet. cfg must come from WithDefaults.
 func newConn(cfg Config, nc *peer.Conn, h Handler) *Conn {
 	c := &Conn{
 		cfg: cfg, nc: nc, peer: nc.Peer, handler: h, born: time.Now(),
@@ -136,9 +137,9 @@ func (c *Conn) pinged(p *linkpb.Ping) {
 // Peer identifies the other end.
 func (c *Conn) Peer() peer.Peer { return c.peer }
 
-// Heard is when anything was last received from the peer, pings included. Reads take no time of
-// the clock: the keep-alive notes at its next tick, or at the link's end, that there were some. So
-// it is late by at most Config.PingEvery, between two nodes by four times that.
+// Heard returns when anything was last received from the peer, including pings. Reads do not consult the clock: the keep-alive
+// notes them at its next tick, or when the link ends. So the result is late by up to Config.PingEvery, or four times that
+// between two nodes.
 func (c *Conn) Heard() time.Time { return c.born.Add(time.Duration(c.heard.Load())) }
 
 // Overdue reports whether the peer has been silent for Config.DeadAfter. Links that wait longer than that are still open then.
@@ -153,7 +154,7 @@ func (c *Conn) Stopping() bool { return c.stopping.Load() }
 // Done is closed when the link has ended, its calls have failed and its Handler has been called.
 func (c *Conn) Done() <-chan struct{} { return c.done }
 
-// Err is why the link ended, nil while it works.
+// Err returns why the link ended, or nil while it is open.
 func (c *Conn) Err() error {
 	select {
 	case <-c.closing:
@@ -250,8 +251,8 @@ func (c *Conn) write() {
 		case <-c.closing:
 			return
 		}
-		// Let other senders go first: under load this makes one system call out of thirty, and
-		// it costs an idle process nothing.
+		// Let other senders run first. Under load this merges about thirty system calls into one, and it costs an idle
+		// process nothing.
 		runtime.Gosched()
 		w.length = time.Duration(c.window.Load())
 		now := time.Since(c.born)
@@ -267,14 +268,14 @@ func (c *Conn) write() {
 				return
 			}
 			if _, stalled := c.out.pending(); stalled {
-				c.received.Add(1) // that the peer reads is all that can be heard of it now
+				c.received.Add(1) // while this end does not read, a successful write is the only sign of life
 			}
 		}
 	}
 }
 
-// keepAlive pings and watches for silence. It is separate from write, which may be stuck in a
-// system call when the peer is stuck.
+// keepAlive sends pings and enforces the heartbeat timeout. It is separate from write, which blocks in a system call if the
+// peer hangs.
 func (c *Conn) keepAlive() {
 	every, deadAfter := c.cfg.PingEvery, c.cfg.DeadAfter
 	switch own, other := c.cfg.Transport.Self().Role, c.peer.Role; {
@@ -297,7 +298,7 @@ func (c *Conn) keepAlive() {
 		}
 		now := time.Now()
 		sender.deadAfter = deadAfter
-		if _, stalled := c.out.pending(); stalled { // this end does not read, so the peer cannot be heard
+		if _, stalled := c.out.pending(); stalled { // this end is not reading, so it cannot receive pings
 			sender.deadAfter *= stalledPace
 		} else if sender.silence > every && rawio.Readable(c.nc.Conn) { // the peer has sent something, and the reader is waiting for a CPU
 			sender.silence = 0
@@ -315,7 +316,7 @@ func (c *Conn) keepAlive() {
 	}
 }
 
-// hear counts the reads that have returned data, and notes the time if there were fewer before.
+// hear returns the count in received, and updates Heard if that differs from before.
 func (c *Conn) hear(now time.Time, before uint64) uint64 {
 	received := c.received.Load()
 	if received != before {
@@ -324,7 +325,7 @@ func (c *Conn) hear(now time.Time, before uint64) uint64 {
 	return received
 }
 
-// quiet measures a peer's silence, less what this process did not run.
+// quiet measures how long a peer has been silent, excluding pauses of this process.
 type quiet struct {
 	every, deadAfter time.Duration
 	last             time.Time // of the last tick
@@ -332,9 +333,8 @@ type quiet struct {
 	silence          time.Duration
 }
 
-// silent takes a tick and reports whether the peer is to be called dead. A late tick means that
-// this process was paused: what the peer sent meanwhile is still unread, so it cannot be called
-// silent.
+// silent handles a tick and reports whether the peer has timed out. A late tick means that this process was paused. The peer's
+// messages from that time are still unread, so the delay counts as two ticks at most.
 func (q *quiet) silent(now time.Time, received uint64) bool {
 	step := min(now.Sub(q.last), 2*q.every)
 	q.last = now
@@ -346,7 +346,7 @@ func (q *quiet) silent(now time.Time, received uint64) bool {
 	return q.silence >= q.deadAfter
 }
 
-// read passes the peer's frames to the handler until the link ends, then ends the rest of it.
+// read passes the peer's frames to the handler until the link ends. It then fails the open calls and calls Handler.Down.
 func (c *Conn) read() {
 	defer close(c.done)
 	if c.cfg.Contacts != nil {
@@ -367,7 +367,7 @@ func (c *Conn) read() {
 	c.drained()
 	broken := c.err
 	if !errors.Is(broken, ErrBroken) {
-		broken = fmt.Errorf("%w: %v", ErrBroken, c.err) // as a text: ErrClosed would say that nothing was sent
+		broken = fmt.Errorf("%w: %v", ErrBroken, c.err) // %v, not %w: a wrapped ErrClosed would mean that nothing was sent
 	}
 	c.calls.fail(broken)
 	c.writers.Wait()
@@ -386,7 +386,7 @@ func readError(err error) error {
 	return fmt.Errorf("%w: %w", ErrBroken, err)
 }
 
-// source is what a link reads from. It is asked for more only when all whole frames have been handled.
+// source is the reader beneath a link's frames. It is read only after all complete frames have been handled.
 type source struct{ *Conn }
 
 func (s source) Read(p []byte) (int, error) {

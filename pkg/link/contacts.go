@@ -9,43 +9,42 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Bounds of what is remembered of peers without a link.
+// Limits on remembering peers that have no link.
 const (
-	forgetAfter = 10 * time.Minute // a lost gateway
-	maxLost     = 256              // per role; beyond it the one that was heard last the longest ago is forgotten
+	forgetAfter = 10 * time.Minute // for a lost gateway
+	maxLost     = 256              // per role; beyond it the longest-silent peer is forgotten
 )
 
-// Contact is what a process knows of a peer, as its status page shows it.
+// Contact describes a peer for the status endpoint.
 type Contact struct {
 	Name string `json:"name" metric:"label=peer"`
 	Role string `json:"role" metric:"label=role"`
-	// Linked says that calls can be sent now: to a node over this process's own link to it, from
-	// a gateway over its link to here.
+	// Linked reports whether calls can be sent now: to a node over a link that this process dialed, or from a gateway over
+	// a link that the gateway dialed.
 	Linked bool `json:"linked"`
-	// SinceMS are the milliseconds since anything was received from the peer, over any link, pings
-	// included; -1 = never. It may be too small by what Conn.Heard is late.
+	// SinceMS is the time in ms since anything was received from the peer on any link, including pings; -1 = never. It may be
+	// too small by the delay of Conn.Heard.
 	SinceMS int64 `json:"since_contact_ms"`
 }
 
-// Contacts remembers when peers were last heard; Config.Contacts has them filled in. It is safe
-// for concurrent use. The zero value is ready.
+// Contacts records when each peer was last heard from. Links update it if it is set in Config.Contacts. It is safe for
+// concurrent use. The zero value is ready.
 type Contacts struct {
 	mu    sync.Mutex
 	peers map[process]*contact
 }
 
-// process tells a gateway from a node with the same name.
+// process identifies a peer. A gateway and a node may have the same name.
 type process struct{ role, name string }
 
 // contact is guarded by Contacts.mu.
 type contact struct {
-	links []*Conn   // that stand
-	heard time.Time // over links that have ended
+	links []*Conn   // open links
+	heard time.Time // last contact on links that have ended
 }
 
-// List describes the nodes that are named and the peers that are linked; of those that are not
-// linked any more, the gateways that were heard in the last ten minutes. Nodes come first, in the
-// order of their names.
+// List describes the named nodes, all linked peers, and the unlinked gateways that were heard from in the last ten minutes.
+// Nodes come first, in the order of their names.
 func (c *Contacts) List(nodes []string) []Contact {
 	now := time.Now()
 	c.mu.Lock()
@@ -85,8 +84,8 @@ func (c *Contacts) GatewayLevels() map[string]uint32 {
 	return levels
 }
 
-// Another reports whether a process that runs on the given server, but is not the given one (peer.Peer.Run), was heard within
-// the given time over a link that stands.
+// Another reports whether a process with this Raft server id, other than the one with this run (peer.Peer.Run), has an open
+// link and was heard from within the given time.
 func (c *Contacts) Another(server string, run uint64, within time.Duration) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -100,7 +99,7 @@ func (c *Contacts) Another(server string, run uint64, within time.Duration) bool
 	return false
 }
 
-// last needs Contacts.mu.
+// last returns the time of the latest contact. The caller holds Contacts.mu.
 func (p *contact) last() time.Time {
 	last := p.heard
 	for _, l := range p.links {
@@ -137,7 +136,7 @@ func (c *Contacts) down(l *Conn) {
 	}
 }
 
-// boundLocked forgets whom nobody asks for any more; mu is held.
+// boundLocked applies forgetAfter and maxLost to the unlinked peers of a role. The caller holds mu.
 func (c *Contacts) boundLocked(role string) {
 	lost, oldest := 0, process{}
 	for who, p := range c.peers {

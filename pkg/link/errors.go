@@ -13,6 +13,6 @@ var (
 	ErrTooLong = errors.New("link: frame too long")
 	// ErrBroken ends the open calls of a link that has ended: their outcome is unknown.
 	ErrBroken = errors.New("link: broken")
-	// ErrSilent ends a link whose peer said nothing for DeadAfter.
+	// ErrSilent ends a link whose peer has sent nothing for DeadAfter.
 	ErrSilent = errors.New("link: heartbeat timeout")
 )

@@ -13,7 +13,7 @@ import (
 // readBuffer is the most that one read takes, unless a frame is longer.
 const readBuffer = 64 << 10
 
-// writePiece is the most that one write takes, so that a peer who reads slowly is told from one who does not.
+// writePiece limits one write, so that a peer that reads slowly can be distinguished from one that does not read.
 const writePiece = 64 << 10
 
 // Field numbers of linkpb.Frame. A frame on a link is exactly one of these fields; encoding it by
@@ -43,7 +43,7 @@ func (c *Conn) dispatch(body []byte) error {
 	case kindResponse:
 		return c.response(inner)
 	case kindRequest:
-		if !c.dialed { // one end only, or each could wait for the other
+		if !c.dialed { // only at one end, or both could wait for each other
 			c.out.awaitRoom()
 		}
 		return handle(c, inner, new(linkpb.Request), c.request)

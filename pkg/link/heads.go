@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Usual requests, responses and pushes are written and read by hand; whatever is rare about one leaves it to protobuf. The numbers
-// are those of link.proto, and FuzzHeads fails when a field is added there and not here.
+// Common requests, responses and pushes are encoded and decoded by hand. A message with any rare field falls back to package
+// proto. The field numbers are those of link.proto, and FuzzHeads fails if a field is added there and not here.
 
 // marshal appends a message.
 func marshal(b []byte, message proto.Message) ([]byte, error) {
@@ -62,7 +62,7 @@ func marshal(b []byte, message proto.Message) ([]byte, error) {
 	return proto.MarshalOptions{}.MarshalAppend(b, message)
 }
 
-// unmarshal reads into an empty message, which shares no memory with b.
+// unmarshal decodes b into an empty message. The result shares no memory with b.
 func unmarshal(b []byte, message proto.Message) error {
 	var f flat.Fields
 	switch m := message.(type) {

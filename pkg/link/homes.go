@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/ring"
 )
 
-// Homes is the ring on which the homes of players are found. Nodes that are being emptied are nobody's home, unless all are.
+// Homes returns the hash ring that maps players to their home nodes. It omits draining nodes, unless all are draining.
 func Homes(list *linkpb.Members) (*ring.Ring, error) {
 	staying := slices.ContainsFunc(list.Members, func(m *linkpb.Member) bool { return !m.Draining })
 	members := make([]ring.Member, 0, len(list.Members))

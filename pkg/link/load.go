@@ -8,8 +8,8 @@ import (
 // loadPeriod is the time over which CPU use is averaged.
 const loadPeriod = 25 * time.Millisecond
 
-// load tells whether this process is short of CPU. Only then is a flush window worth its delay: an idle Go process also sleeps a whole
-// millisecond, whatever it asks for.
+// load detects whether this process is short of CPU. Only then is a flush window worth its delay, because an idle Go process
+// sleeps for at least a millisecond, however short the requested time.
 type load struct {
 	cpu   func() time.Duration
 	cores int

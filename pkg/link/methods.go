@@ -11,13 +11,14 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// Methods that no player calls; cluster.proto has their messages.
+// The cluster's internal methods, which players cannot call. Each comment names the request message, from cluster.proto unless
+// stated otherwise, and its recipient.
 const (
 	MethodCreate   = "cluster.create"   // CreateTable, to the shard's leader
 	MethodEnded    = "cluster.ended"    // TableEnded, to the coordinator's leader
 	MethodConfirm  = "cluster.confirm"  // Confirm, to a follower of the shard of Request.table
 	MethodYield    = "cluster.yield"    // Yield, to the leader of Request.group
-	MethodOffer    = "cluster.offer"    // Yield with who is linked to the caller, to a replica of Request.group: would it serve at once?
+	MethodOffer    = "cluster.offer"    // Yield with the peers linked to the caller, to a replica of Request.group: could it serve at once?
 	MethodJoin     = "cluster.join"     // Join, to the coordinator's leader
 	MethodAlign    = "cluster.align"    // Align, to the leader of Request.group
 	MethodReplicas = "cluster.replicas" // no body, to any node

@@ -19,7 +19,7 @@ type Loss struct {
 	Name    string // of the peer
 	At      time.Time
 	Err     error
-	Refused bool // nobody listens there any more: the process is gone
+	Refused bool // the address refuses connections, so the process is gone
 }
 
 // PoolConfig configures a Pool. A zero time means its default.
@@ -27,14 +27,14 @@ type PoolConfig struct {
 	Link Config
 	// Handler gets the frames of all links, and their Up and Down.
 	Handler Handler
-	// Lost is called once for each link that broke (not for removed targets), after Handler.Down,
-	// when the immediate redial has shown more, which may be much later than Loss.At. It is called
-	// on the target's own goroutine and may block it. May be nil.
+	// Lost is called once for each link that broke, but not for removed targets. The call comes after Handler.Down and after
+	// the check for Loss.Refused, which may be much later than Loss.At. It runs on the target's own goroutine and may block
+	// it. May be nil.
 	Lost func(Loss)
 
-	// BackoffMin and BackoffMax bound the pause between two dials; it doubles, less a random part
-	// of up to a half. Defaults 50 ms and 1 s. A link that lived for less than BackoffMax is not
-	// replaced at once; whether anybody still listens is checked all the same.
+	// BackoffMin and BackoffMax limit the delay between two dials. It doubles each time, minus a jitter of up to half.
+	// Defaults 50 ms and 1 s. A link that lasted less than BackoffMax is not redialed at once, but the pool still checks
+	// whether the address refuses connections.
 	BackoffMin, BackoffMax time.Duration
 }
 
@@ -59,7 +59,7 @@ type Pool struct {
 
 	mu      sync.Mutex
 	closed  bool
-	targets map[string]*target // the newest of each name, wanted or ending
+	targets map[string]*target // the newest of each name, wanted or being closed
 }
 
 // target is one link that is or was wanted.
@@ -229,7 +229,7 @@ func (p *Pool) redial(ctx context.Context, t *target) (c *Conn, err error) {
 
 const (
 	redials     = 5
-	redialPause = time.Millisecond // times the tries before
+	redialPause = time.Millisecond // multiplied by the number of earlier tries
 )
 
 // dial makes a link that Conn and Conns return from its Up to its Down.

@@ -39,7 +39,7 @@ type QueueStats struct {
 	Bytes  uint64 // accepted
 	Writes uint64 // system calls
 	Full   uint64 // frames refused with ErrFull
-	Stalls uint64 // times that requests were left unread until the peer had read its answers
+	Stalls uint64 // times that reading requests paused until the peer had read its answers
 }
 
 func newQueue(cfg Config) *queue {
@@ -112,7 +112,7 @@ func (q *queue) addLocked(kind protowire.Number, m proto.Message, id uint64) err
 	return nil
 }
 
-// take returns all pending frames, or an empty buffer, and continues with the memory of spare.
+// take returns all pending frames, or an empty buffer. The queue reuses spare as its next buffer.
 func (q *queue) take(spare []byte) []byte {
 	if cap(spare) > keepBuffer {
 		spare = nil
@@ -129,7 +129,7 @@ func (q *queue) take(spare []byte) []byte {
 	return out
 }
 
-// pending returns the number of frames that wait to be written, and whether awaitRoom waits for that.
+// pending returns the number of frames that wait to be written, and whether awaitRoom is blocked.
 func (q *queue) pending() (frames int, stalled bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -143,7 +143,7 @@ func (q *queue) congested() bool {
 	return 2*len(q.buf) > q.maxBytes
 }
 
-// awaitRoom waits while the queue is more than half full. The other half is for what was asked before.
+// awaitRoom waits while the queue is more than half full. The other half is for the answers to requests already read.
 func (q *queue) awaitRoom() {
 	q.mu.Lock()
 	defer q.mu.Unlock()

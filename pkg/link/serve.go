@@ -9,9 +9,12 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Serve accepts links on the port until ctx ends or the port does, then closes all links and waits for them. There is at most
-// one link per peer: a newer one replaces the older, whose Handler.Down comes before the newer's Up, unless one of both processes takes the other's place (peer.Twins). An operator
-// opens a link for each call, and may have maxOperatorLinks at once. The error is nil if ctx ended it.
+// Serve accepts links on the port until ctx or the port ends, then closes all links and waits for them. The error is nil if
+// ctx ended it.
+//
+// Each peer has at most one link: a newer one replaces the older, whose Handler.Down comes before the newer's Up. There are
+// two exceptions. During a hot restart both processes keep their links (peer.Twins). An operator opens a link for each call,
+// and may have maxOperatorLinks at once.
 func Serve(ctx context.Context, port *peer.Port, cfg Config, h Handler) error {
 	cfg, err := cfg.WithDefaults()
 	if err != nil {
@@ -30,7 +33,7 @@ func Serve(ctx context.Context, port *peer.Port, cfg Config, h Handler) error {
 		switch {
 		case err == nil:
 			s.running.Go(func() { s.serve(running, nc) })
-		case ctx.Err() != nil: // running, its child, ends a moment later, perhaps after the port
+		case ctx.Err() != nil: // check ctx: its child running may be cancelled only after the port has ended
 			return nil
 		default:
 			return fmt.Errorf("link: %w", err)

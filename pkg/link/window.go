@@ -5,24 +5,24 @@ import "time"
 const (
 	// busyWrites is how many writes in quick succession open the flush window.
 	busyWrites = 512
-	// Gaps between two writes, in lengths of the window.
+	// Thresholds for the gap between two writes, as multiples of the window's length.
 	quickGap, idleGap = 2, 16
-	// batchFrames are enough to share a write.
+	// batchFrames is the number of pending frames at which a write no longer waits for more.
 	batchFrames = 16
-	// A wait that brings no frame costs missCost of maxCredit, and one that does earns one. Without credit the window closes.
+	// A wait that brings no frame costs missCost credits, and one that does earns one, up to maxCredit. At zero the window closes.
 	missCost, maxCredit = 2, 16
 )
 
-// window decides whether a write waits for more frames. It pays on a link that is busy with many small writes, each of which wakes
-// two processes; an idle link never waits, nor does one whose frames wait for each other's answers. It is pure.
+// window decides whether a write waits for more frames. Waiting pays on a link that is busy with many small writes, each of
+// which wakes two processes. An idle link never waits, nor does one whose frames depend on each other's answers. It does no I/O.
 type window struct {
 	length time.Duration // Config.FlushWindow
-	last   time.Duration // of the last write
-	quick  int           // writes that came within quickGap of the one before, less those that did not
+	last   time.Duration // time of the last write
+	quick  int           // writes that came within quickGap of the previous one, minus those that did not
 	credit int
 }
 
-// waits reports whether the pending frames are to wait for the window's length; then tell waited.
+// waits reports whether the pending frames should wait for the window's length. If so, call waited afterwards.
 func (w *window) waits(now time.Duration, pending int) bool {
 	gap := now - w.last
 	w.last = now
@@ -42,7 +42,7 @@ func (w *window) waits(now time.Duration, pending int) bool {
 	return w.credit > 0 && pending < batchFrames
 }
 
-// waited takes in how many frames have come meanwhile.
+// waited records how many more frames arrived during the wait.
 func (w *window) waited(more int) {
 	switch {
 	case more > 0:

@@ -19,33 +19,32 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// AuthorityFile is the file of an Authority: its certificate and its private key, mode 0600.
+// AuthorityFile is the name of the file with an Authority's certificate and private key. It has mode 0600.
 const AuthorityFile = "authority.pem"
 
 // The files of a process's identity, named as cert-manager and Kubernetes name them.
 const (
 	certFile  = "tls.crt" // the process's certificate
 	keyFile   = "tls.key" // its private key, mode 0600
-	rootsFile = "ca.crt"  // whom it believes: one or more authorities
+	rootsFile = "ca.crt"  // the trusted CA certificates, one or more
 )
 
 const (
 	authorityLife = 20 * 365 * 24 * time.Hour
-	// Life is how long a certificate is valid unless its maker says otherwise. Its end closes no connection,
-	// but new ones are refused.
+	// Life is the default lifetime of a certificate. Expiry closes no connection, but new ones are refused.
 	Life = 2 * 365 * 24 * time.Hour
 	// backdated lets a peer whose clock is slow accept a certificate at once.
 	backdated = time.Hour
 )
 
-// Authority makes the certificates of one cluster. Whoever has its key can be any process of the cluster.
+// Authority is the certificate authority (CA) of one cluster. Its key allows impersonating any process of the cluster.
 type Authority struct {
 	cluster string
 	cert    *x509.Certificate
 	key     ed25519.PrivateKey
 }
 
-// NewAuthority makes an authority for a cluster's id.
+// NewAuthority creates a CA for the cluster with this id.
 func NewAuthority(cluster string) (*Authority, error) {
 	if err := (Identity{Cluster: cluster, Role: RoleAdmin, Name: "authority"}).Validate(); err != nil {
 		return nil, err
@@ -77,7 +76,7 @@ func newSerial() *big.Int {
 // Cluster is the cluster's id.
 func (a *Authority) Cluster() string { return a.cluster }
 
-// Bundle is a process's identity as files, in PEM.
+// Bundle holds a process's certificate, private key and trusted CAs, in PEM.
 type Bundle struct{ cert, key, roots []byte }
 
 // Issue makes a certificate with a new key, valid from now for life.
@@ -109,13 +108,13 @@ func encode(block string, der []byte) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: block, Bytes: der})
 }
 
-// Write puts the files into dir, which is made with mode 0700, in place of earlier ones. Running processes
-// read them again by themselves.
+// Write writes the files into dir, replacing earlier ones. It creates dir with mode 0700 if needed. Running processes reload
+// the files on their own.
 func (b Bundle) Write(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("peer: %w", err)
 	}
-	// The key first: a process that reads in between finds a pair that does not fit, and keeps what it has.
+	// The key goes first. A process that reads in between finds a mismatched pair, and keeps its current one.
 	return errors.Join(
 		durable.Replace(filepath.Join(dir, keyFile), b.key, 0o600),
 		durable.Replace(filepath.Join(dir, certFile), b.cert, 0o644),
@@ -123,11 +122,10 @@ func (b Bundle) Write(dir string) error {
 	)
 }
 
-// Files are the names of what Write writes.
+// Files returns the names of the files that Write writes.
 func (Bundle) Files() []string { return []string{certFile, keyFile, rootsFile} }
 
-// Create writes the authority into dir, which is made with mode 0700. The error wraps fs.ErrExist if there is one
-// already.
+// Create writes the CA into dir, which it creates with mode 0700 if needed. The error wraps fs.ErrExist if dir already has a CA.
 func (a *Authority) Create(dir string) error {
 	secret, err := x509.MarshalPKCS8PrivateKey(a.key)
 	if err != nil {

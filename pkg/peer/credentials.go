@@ -23,35 +23,35 @@ const (
 	keyBlock  = "PRIVATE KEY"
 
 	maxFile   = 64 << 10    // bytes; a certificate has about 700
-	lookEvery = time.Second // how often files are looked at, at most
+	lookEvery = time.Second // minimum interval between checks for changed files
 
 	endsSoon  = 30 * 24 * time.Hour
 	warnEvery = 24 * time.Hour
 )
 
-// Credentials are this process's certificate, its key, and whom it believes. Files that change are read again when
-// they are needed next; connections that exist stay. Its methods may be called from any goroutine.
+// Credentials are this process's certificate, its key, and the CAs that it trusts. Changed files are reloaded when they are
+// next needed, and existing connections stay open. Its methods may be called from any goroutine.
 type Credentials struct {
 	dir string // "" = from a Bundle in memory
 	log *slog.Logger
 
 	mu     sync.Mutex
 	now    *material
-	stamp  string    // what the files looked like when they were read last
-	looked time.Time // when they were looked at last
-	warned time.Time // when the log was told last that the certificate ends soon
+	stamp  string    // stampOf the files when they were last read
+	looked time.Time // when they were last checked
+	warned time.Time // when the last expiry warning was logged
 
 	revoked map[string]bool // serial numbers, hexadecimal; replaced, never changed
 }
 
-// material is what the files hold; it is never changed.
+// material is the parsed content of the files. It is immutable.
 type material struct {
 	self  Identity
 	cert  tls.Certificate
 	roots *x509.CertPool
 }
 
-// Load reads a process's identity from the folder that Bundle.Write, cert-manager or a Kubernetes secret has filled.
+// Load reads a process's credentials from a directory that Bundle.Write, cert-manager or a Kubernetes secret has filled.
 func Load(dir string, log *slog.Logger) (*Credentials, error) {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
@@ -70,7 +70,7 @@ func Load(dir string, log *slog.Logger) (*Credentials, error) {
 	return c, nil
 }
 
-// Credentials returns the bundle's, without files.
+// Credentials returns the bundle as Credentials that use no files.
 func (b Bundle) Credentials() (*Credentials, error) {
 	m, err := b.parse()
 	if err != nil {
@@ -79,16 +79,16 @@ func (b Bundle) Credentials() (*Credentials, error) {
 	return &Credentials{now: m}, nil
 }
 
-// Self is who this process is. It does not change.
+// Self returns this process's identity, which never changes.
 func (c *Credentials) Self() Identity { return c.current().self }
 
-// Until is when the certificate ends.
+// Until returns when the certificate expires.
 func (c *Credentials) Until() time.Time { return c.current().cert.Leaf.NotAfter }
 
-// Serial is the certificate's number, as Transport.Revoke wants it.
+// Serial returns the certificate's serial number, in the form that Transport.Revoke expects.
 func (c *Credentials) Serial() string { return c.current().cert.Leaf.SerialNumber.Text(16) }
 
-// current returns what is in force, after a look at the files if the last one was some time ago.
+// current returns the credentials in use. It first reloads changed files, at most once per lookEvery.
 func (c *Credentials) current() *material {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -159,7 +159,8 @@ func readBundle(dir string) (b Bundle, err error) {
 	return b, err
 }
 
-// ReadMounted reads a folder as containers have their secrets: links, to files of somebody else. Load refuses those, so it is for making a copy.
+// ReadMounted reads a directory of mounted container secrets, which are symbolic links to files of another user. Load refuses
+// such files, so use this to make a private copy.
 func ReadMounted(dir string) (b Bundle, err error) {
 	for name, to := range map[string]*[]byte{keyFile: &b.key, certFile: &b.cert, rootsFile: &b.roots} {
 		if *to, err = textfile.ReadPEM(filepath.Join(dir, name)); err != nil {
@@ -170,7 +171,7 @@ func ReadMounted(dir string) (b Bundle, err error) {
 	return b, err
 }
 
-// parse checks that the parts fit together.
+// parse decodes the bundle, and checks that the key, certificate and CAs match.
 func (b Bundle) parse() (*material, error) {
 	certs, err := parseCerts(b.cert)
 	if err != nil {
@@ -184,7 +185,7 @@ func (b Bundle) parse() (*material, error) {
 		return nil, fmt.Errorf("the key %s does not match the certificate %s", keyFile, certFile)
 	}
 	m := &material{cert: tls.Certificate{PrivateKey: key, Leaf: certs[0]}, roots: x509.NewCertPool()}
-	for _, c := range certs { // intermediate authorities follow the leaf
+	for _, c := range certs { // intermediate CAs follow the leaf
 		m.cert.Certificate = append(m.cert.Certificate, c.Raw)
 	}
 	roots, err := parseCerts(b.roots)
@@ -203,8 +204,8 @@ func (b Bundle) parse() (*material, error) {
 	return m, nil
 }
 
-// verify returns who the owner of a certificate is, which intermediate ones may follow. The certificate must be valid now,
-// and of the given cluster.
+// verify returns the identity in a certificate chain, whose leaf comes first. The certificate must be valid now and belong to
+// the given cluster.
 func (m *material) verify(chain []*x509.Certificate, cluster string) (Identity, error) {
 	if len(chain) == 0 {
 		return Identity{}, fmt.Errorf("%w: no certificate", ErrStranger)
@@ -246,7 +247,7 @@ func parseCerts(text []byte) (certs []*x509.Certificate, err error) {
 	return certs, nil
 }
 
-// parseKey says nothing of what it has read.
+// parseKey decodes an Ed25519 private key. Its errors never quote the input.
 func parseKey(text []byte) (ed25519.PrivateKey, error) {
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != keyBlock {

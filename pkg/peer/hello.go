@@ -87,7 +87,7 @@ func (t *Transport) hello(p Protocol) *peerpb.Hello {
 	return h
 }
 
-// meet returns who the peer is, or why it is of no use.
+// meet checks the peer's Hello, and returns the peer or the reason for refusing it.
 func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Peer, error) {
 	self := t.Self()
 	if !t.Proven() {
@@ -120,8 +120,8 @@ func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Pe
 	return peer, nil
 }
 
-// OwnsServer reports whether a Raft server id belongs to the node of that name: it is the name, a dash and the disk's id,
-// which has none.
+// OwnsServer reports whether a Raft server id belongs to the node with this name. The id is the name, a dash, and a disk id
+// that contains no dash.
 func OwnsServer(name, server string) bool {
 	disk, ok := strings.CutPrefix(server, name+"-")
 	return ok && disk != "" && !strings.Contains(disk, "-")

@@ -21,9 +21,9 @@ const MaxName = 128
 
 const scheme = "teahouse"
 
-// Identity says who a process is. In its certificate it is the URI teahouse://CLUSTER/ROLE/NAME.
+// Identity identifies a process. In its certificate it is the URI teahouse://CLUSTER/ROLE/NAME.
 type Identity struct {
-	Cluster string // id of the cluster, the same as in its birth record
+	Cluster string // id of the cluster, the same as in its bootstrap record
 	Role    string
 	Name    string // unique among the cluster's processes of this role
 }
@@ -34,7 +34,7 @@ func (i Identity) uri() *url.URL {
 	return &url.URL{Scheme: scheme, Host: i.Cluster, Path: "/" + i.Role + "/" + i.Name}
 }
 
-// Validate names the part that cannot stand in a certificate.
+// Validate returns an error that names the first part that is not allowed in a certificate.
 func (i Identity) Validate() error {
 	switch {
 	case !validName(i.Cluster):
@@ -65,13 +65,13 @@ func validName(s string) bool {
 	}) < 0
 }
 
-// identityOf reads the identity that a certificate claims; whether that is true depends on who signed it.
+// identityOf returns the identity that a certificate claims. It does not verify the certificate.
 func identityOf(c *x509.Certificate) (Identity, error) {
 	var found []Identity
 	for _, u := range c.URIs {
 		role, name, ok := strings.Cut(strings.TrimPrefix(u.Path, "/"), "/")
 		id := Identity{Cluster: u.Host, Role: role, Name: name}
-		// Comparing the texts leaves no room for a second spelling, or for parts that are ignored here.
+		// Comparing the strings rules out alternative spellings, and URI parts that would be ignored here.
 		if ok && u.Scheme == scheme && id.Validate() == nil && u.String() == id.String() {
 			found = append(found, id)
 		}

@@ -11,25 +11,25 @@ import (
 	"time"
 )
 
-// Bounds of those who have not proved yet who they are. An honest handshake takes some milliseconds.
+// Limits on unauthenticated connections. A normal handshake takes a few milliseconds.
 const (
 	maxUnproven = 128 // connections
-	// New connections a second from an address that nobody has proved anything from, and from all of these together:
-	// each costs a signature.
+	// New connections per second from one address from which no peer has authenticated, and from all such addresses
+	// together. Each handshake costs a signature.
 	maxFromStranger, maxFromStrangers = 20, 100
-	maxProven                         = 4096 // addresses that are remembered
+	maxProven                         = 4096 // remembered addresses of authenticated peers
 )
 
-// lobby bounds the connections that are in their handshake, so that neither silent ones nor floods keep peers out. When it is
-// full, the oldest connection from the address with the most of them has to go.
+// lobby limits the connections that are in their handshake, so that neither idle connections nor floods lock peers out. When it
+// is full, it closes the oldest connection from the address that has the most.
 type lobby struct {
 	crowded *atomic.Uint64 // connections that were closed for lack of room
 
 	mu       sync.Mutex
 	waiting  []*visitor // oldest first
 	proven   map[netip.Addr]time.Time
-	second   time.Time          // in which fresh counts
-	fresh    map[netip.Addr]int // new connections of strangers
+	second   time.Time          // start of the second that fresh counts
+	fresh    map[netip.Addr]int // new connections from unknown addresses
 	freshAll int
 }
 
@@ -42,7 +42,7 @@ func newLobby() lobby {
 	return lobby{crowded: new(atomic.Uint64), proven: make(map[netip.Addr]time.Time), fresh: make(map[netip.Addr]int)}
 }
 
-// enter lets a new connection in, or says that it must be closed. Who was let in calls leave once.
+// enter admits a new connection, or returns false if the caller must close it. After a success, call leave once.
 func (l *lobby) enter(nc net.Conn, now time.Time) (leave func(proven bool), welcome bool) {
 	v := &visitor{addr: origin(nc.RemoteAddr()), conn: nc}
 	l.mu.Lock()
@@ -59,7 +59,7 @@ func (l *lobby) enter(nc net.Conn, now time.Time) (leave func(proven bool), welc
 	return func(proven bool) { l.leave(v, proven, now) }, true
 }
 
-// origin is the address, or of IPv6 the network that one customer has. Whatever is no address counts as one.
+// origin returns the IPv4 address or the IPv6 /64 of a. Everything that is not an IP address maps to the zero Addr.
 func origin(a net.Addr) netip.Addr {
 	from, _ := netip.ParseAddrPort(a.String())
 	addr := from.Addr().Unmap()
@@ -70,7 +70,7 @@ func origin(a net.Addr) netip.Addr {
 	return addr
 }
 
-// freshLocked counts a stranger's connection, unless there were too many in this second.
+// freshLocked counts a connection from an unknown address, or returns false if there were too many in this second.
 func (l *lobby) freshLocked(addr netip.Addr, now time.Time) bool {
 	if now.Sub(l.second) >= time.Second {
 		l.second, l.freshAll = now, 0

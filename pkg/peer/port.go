@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/rawio"
 )
 
-// acceptPause is the pause after an error of accept, such as running out of file descriptors.
+// acceptPause is the delay after a failed accept, as when the process is out of file descriptors.
 const acceptPause = 50 * time.Millisecond
 
 // Port accepts the connections of other processes for all protocols at one address:
@@ -31,7 +31,7 @@ type Port struct {
 
 	mu        sync.Mutex
 	listeners map[string]*Listener // by protocol
-	added     chan struct{}        // closed and replaced when listeners gets one more
+	added     chan struct{}        // closed and replaced whenever a listener is added
 
 	strangers         lobby
 	accepted, refused atomic.Uint64
@@ -39,9 +39,9 @@ type Port struct {
 
 // PortStats counts the connections that came in.
 type PortStats struct {
-	Accepted uint64 `json:"accepted"` // proven, and wanted
-	Refused  uint64 `json:"refused"`  // answered, and not proven or not wanted
-	Crowded  uint64 `json:"crowded"`  // closed unheard, because too many from there were not proven yet
+	Accepted uint64 `json:"accepted"` // authenticated and admitted
+	Refused  uint64 `json:"refused"`  // failed the handshake, or were not admitted
+	Crowded  uint64 `json:"crowded"`  // closed by the limits on unauthenticated connections
 }
 
 // Port returns the Port on ln, which Run closes.
@@ -57,8 +57,8 @@ func (p *Port) Stats() PortStats {
 	return PortStats{Accepted: p.accepted.Load(), Refused: p.refused.Load(), Crowded: p.strangers.crowded.Load()}
 }
 
-// Listen takes the connections for a protocol, in place of an earlier Listener for it. Until somebody does, a peer waits for as
-// long as a handshake may take, because a process that starts does not open everything at once.
+// Listen returns the Listener for a protocol, replacing any earlier one. A peer that connects before that waits for up to half
+// the handshake timeout, because a starting process does not open all protocols at once.
 func (p *Port) Listen(proto Protocol) *Listener {
 	l := &Listener{port: p, protocol: proto, conns: make(chan *Conn), closed: make(chan struct{})}
 	p.mu.Lock()
@@ -71,7 +71,7 @@ func (p *Port) Listen(proto Protocol) *Listener {
 
 // listener waits for the Listener of a protocol; nil = there was none in time.
 func (p *Port) listener(ctx context.Context, name string) *Listener {
-	timer := time.NewTimer(p.transport.cfg.HandshakeTimeout / 2) // the rest is for telling the peer
+	timer := time.NewTimer(p.transport.cfg.HandshakeTimeout / 2) // the other half is for sending the refusal
 	defer timer.Stop()
 	for {
 		p.mu.Lock()
@@ -134,7 +134,7 @@ func (p *Port) accept(ctx context.Context, nc net.Conn, leave func(proven bool))
 	c, err := p.transport.shake(ctx, heard, func(nc net.Conn) (*Conn, error) {
 		secured, who, err := p.transport.secure(ctx, nc, tls.Server)
 		if err != nil {
-			if secured != nil { // it has a key, but the wrong certificate
+			if secured != nil { // TLS succeeded, but the certificate is not acceptable
 				err = refuse(secured, err)
 			}
 			return nil, err
@@ -152,7 +152,7 @@ func (p *Port) accept(ctx context.Context, nc net.Conn, leave func(proven bool))
 	}
 	leave(err == nil)
 	if err != nil {
-		// Who hangs up without a word only wanted to know whether somebody listens here. Who had to make room is counted already.
+		// A peer that closes without sending anything was only checking for a listener. An evicted one is already counted.
 		probe, evicted := errors.Is(err, io.EOF) && !heard.any.Load(), errors.Is(err, net.ErrClosed)
 		if ctx.Err() == nil && !probe && !evicted {
 			p.refused.Add(1)
@@ -187,7 +187,7 @@ type Listener struct {
 	closed   chan struct{}
 }
 
-// Accept waits for the next proven peer. The error wraps net.ErrClosed once the Listener or its Port has ended.
+// Accept waits for the next authenticated peer. The error wraps net.ErrClosed once the Listener or its Port is closed.
 func (l *Listener) Accept() (*Conn, error) {
 	select {
 	case c := <-l.conns:
@@ -198,7 +198,7 @@ func (l *Listener) Accept() (*Conn, error) {
 	return nil, fmt.Errorf("peer: %s: %w", l.protocol.Name, net.ErrClosed)
 }
 
-// Close ends Accept. The Port goes on.
+// Close makes Accept fail. The Port keeps running.
 func (l *Listener) Close() {
 	l.closing.Do(func() {
 		l.port.mu.Lock()
@@ -210,7 +210,7 @@ func (l *Listener) Close() {
 	})
 }
 
-// give waits until somebody accepts the connection, which may take a moment while a process starts.
+// give waits for a call of Accept, which may take a moment while a process starts. It closes the connection if none comes in time.
 func (l *Listener) give(ctx context.Context, c *Conn) {
 	timer := time.NewTimer(l.port.transport.cfg.HandshakeTimeout)
 	defer timer.Stop()

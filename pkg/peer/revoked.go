@@ -5,15 +5,15 @@ import (
 	"sync"
 )
 
-// live are the connections that stand, and the certificates that no connection may have any more. The zero value is ready.
+// live holds the open connections and the revoked certificates. The zero value is ready.
 type live struct {
 	mu      sync.Mutex
 	conns   map[*Conn]struct{}
 	revoked map[string]bool // by serial number
 }
 
-// Revoke ends the connections of those certificates, named by Peer.Serial, and refuses them from now on, in place of those named
-// before. What they have signed counts no more either (Credentials.Check).
+// Revoke replaces the list of revoked certificates, given as in Peer.Serial. It closes their connections and refuses new ones.
+// Credentials.Check rejects their signatures too.
 func (t *Transport) Revoke(serials []string) {
 	revoked := make(map[string]bool, len(serials))
 	for _, s := range serials {
@@ -43,7 +43,7 @@ func (l *live) isRevoked(serial string) bool {
 	return l.revoked[serial]
 }
 
-// add keeps a new connection in sight; its certificate may have been revoked during the handshake.
+// add registers a new connection. It fails if the certificate was revoked during the handshake.
 func (l *live) add(c *Conn) (*Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

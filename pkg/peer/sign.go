@@ -7,13 +7,13 @@ import (
 	"fmt"
 )
 
-// Signature proves who wrote something that passes through the hands of others, such as an entry of the registry.
+// Signature proves the author of data that third parties relay, such as a registry entry.
 type Signature struct {
-	Cert []byte // the writer's certificate, DER, and those between it and the authority
+	Cert []byte // the author's certificate and any intermediate CAs, in DER
 	Sum  []byte // Ed25519 over the purpose and the text
 }
 
-// Sign signs text for one purpose, 1 to 255 bytes: a signature for one is worthless for any other.
+// Sign signs text for one purpose, a string of 1 to 255 bytes. The signature is not valid for any other purpose.
 func (c *Credentials) Sign(purpose string, text []byte) (Signature, error) {
 	m := c.current()
 	sum, err := m.cert.PrivateKey.(ed25519.PrivateKey).Sign(nil, text, &ed25519.Options{Context: purpose})
@@ -23,8 +23,8 @@ func (c *Credentials) Sign(purpose string, text []byte) (Signature, error) {
 	return Signature{Cert: bytes.Join(m.cert.Certificate, nil), Sum: sum}, nil
 }
 
-// Check returns who signed text for the purpose. The error wraps ErrStranger if that was nobody of this cluster,
-// or if the certificate has ended.
+// Check verifies a signature of text for the purpose, and returns the signer. The error wraps ErrStranger if the signer is not
+// of this cluster, or its certificate has expired or is revoked.
 func (c *Credentials) Check(purpose string, text []byte, s Signature) (Identity, error) {
 	chain, err := x509.ParseCertificates(s.Cert)
 	if err != nil {

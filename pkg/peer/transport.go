@@ -18,28 +18,28 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Protocol is what two processes speak after the handshake.
+// Protocol is what two processes use after the handshake.
 type Protocol struct {
 	Name     string
-	Versions versions.Range // that this end speaks; the highest one that both ends speak is chosen
+	Versions versions.Range // those that this end supports; the highest common one is chosen
 }
 
-// Peer is the process at the other end, as proved by the handshake.
+// Peer is the process at the other end, as authenticated by the handshake.
 type Peer struct {
 	Identity
 	Server  string // Raft server id of a node, "" = it has none
 	Boot    uint64 // how often that server has started
-	Run     uint64 // random, of the process: two of them may run on copies of one folder
-	After   uint64 // the Run of the process whose place this one takes; 0 = there is none
+	Run     uint64 // random id of the process; two may run on copies of one data directory
+	After   uint64 // the Run of the process that it replaces in a hot restart; 0 = none
 	Serial  string // of its certificate, hexadecimal
 	Addr    string // of this connection, for logs
 	Version uint32 // of the protocol
 }
 
-// Target is whom a dialer wants to reach; what is empty does not matter.
+// Target is the peer that a dialer expects. Empty fields match any peer.
 type Target struct{ Role, Name, Server string }
 
-// Conn is a connection to a proven peer.
+// Conn is a connection to an authenticated peer.
 type Conn struct {
 	net.Conn
 	Peer Peer
@@ -57,30 +57,30 @@ func (c *Conn) Close() error {
 
 // Config describes this end of all connections. A zero time means its default.
 type Config struct {
-	// Credentials prove who this process is. Without them Claim says it, as in Insecure.
+	// Credentials authenticate this process. Without them, Claim is its identity and the Transport behaves as with Insecure.
 	Credentials *Credentials
 	Claim       Identity
-	// Insecure says who this process is in clear text, and believes what the others say. Both ends must do so, and be on
-	// this machine. For measurements of what the rest costs.
+	// Insecure sends this process's identity in clear text, and trusts the identities that peers claim. Both ends must use
+	// it, and be on the same machine. It exists to measure performance without TLS.
 	Insecure bool
 
-	// Server is the Raft server id of a node, its name, a dash and the disk's id, and Boot how often it has started.
+	// Server is a node's Raft server id: its name, a dash and the disk's id. Boot is how often that server has started.
 	Server string
 	Boot   uint64
-	// Admit refuses proven peers for reasons that this package does not know. It is called during handshakes, from many
-	// goroutines. The error's text is told to the peer; ErrOutdated is told as such. May be nil.
+	// Admit may refuse an authenticated peer for the caller's own reasons. It is called during handshakes, from many
+	// goroutines. The peer receives the error's text, and can recognize ErrOutdated. May be nil.
 	Admit func(Peer) error
 
 	// Outdated is called when a peer refuses this process because it has seen a later start of its server. May be nil.
 	Outdated func(by Peer)
 
-	// Connect makes a connection, for a simulation; default: by TCP.
+	// Connect opens a connection, for simulations. Default: TCP.
 	Connect func(ctx context.Context, addr string) (net.Conn, error)
 
-	// DialTimeout bounds connecting, HandshakeTimeout what follows. Defaults 1 s and 2 s.
+	// DialTimeout limits connecting, and HandshakeTimeout the handshake after it. Defaults 1 s and 2 s.
 	DialTimeout, HandshakeTimeout time.Duration
 
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger
 }
 
@@ -94,7 +94,7 @@ type Transport struct {
 	live live
 }
 
-// New checks the configuration.
+// New checks the configuration and returns a Transport.
 func New(cfg Config) (*Transport, error) {
 	if cfg.DialTimeout == 0 {
 		cfg.DialTimeout = time.Second
@@ -120,7 +120,7 @@ func New(cfg Config) (*Transport, error) {
 	return t, t.Self().Validate()
 }
 
-// Self is who this process is.
+// Self returns this process's identity.
 func (t *Transport) Self() Identity {
 	if t.cfg.Credentials != nil {
 		return t.cfg.Credentials.Self()
@@ -131,23 +131,23 @@ func (t *Transport) Self() Identity {
 // Server is the Raft server id of this process, "" = it has none.
 func (t *Transport) Server() string { return t.cfg.Server }
 
-// Run tells this process from others with its name.
+// Run returns a random id that distinguishes this process from others with the same name.
 func (t *Transport) Run() uint64 { return t.run }
 
-// Succeed says that this process is about to take the place of another one with its name, whose Run that is. Then peers keep their connections
-// to both; else the newer one ends the older. Call it before the first connection.
+// Succeed declares that this process replaces the one with the same name and this Run, in a hot restart. Peers then keep their
+// connections to both; otherwise the newer connection would replace the older. Call it before the first connection.
 func (t *Transport) Succeed(run uint64) { t.after.Store(run) }
 
-// Twins reports whether two processes of one name may be connected at the same time: one takes the other's place.
+// Twins reports whether two processes with one name may be connected at the same time, because one is replacing the other.
 func Twins(a, b Peer) bool {
 	return a.Identity == b.Identity && a.Run != b.Run && (a.After == b.Run && b.Run != 0 || b.After == a.Run && a.Run != 0)
 }
 
-// Proven reports whether peers prove who they are.
+// Proven reports whether peers are authenticated by mutual TLS.
 func (t *Transport) Proven() bool { return t.cfg.Credentials != nil && !t.cfg.Insecure }
 
-// Dial connects to addr, and fails unless the wanted process answers. ctx bounds it, and does not close the connection later.
-// The error wraps ErrStranger or ErrRefused if somebody answered who is no use.
+// Dial connects to addr, and fails unless the expected process answers. ctx limits the dial, and does not close the connection
+// later. The error wraps ErrStranger or ErrRefused if a process answered but one side refused the other.
 func (t *Transport) Dial(ctx context.Context, p Protocol, addr string, want Target) (*Conn, error) {
 	nc, err := t.connect(ctx, addr)
 	if err != nil {
@@ -171,7 +171,7 @@ func (t *Transport) connect(ctx context.Context, addr string) (net.Conn, error) 
 	return new(net.Dialer).DialContext(ctx, "tcp", addr)
 }
 
-// shake runs a handshake within the time that it has, and closes the connection if that fails.
+// shake runs a handshake within HandshakeTimeout, and closes the connection if it fails.
 func (t *Transport) shake(ctx context.Context, nc net.Conn, run func(net.Conn) (*Conn, error)) (*Conn, error) {
 	err := nc.SetDeadline(time.Now().Add(t.cfg.HandshakeTimeout))
 	if err != nil {
@@ -192,21 +192,21 @@ func (t *Transport) shake(ctx context.Context, nc net.Conn, run func(net.Conn) (
 	return c, nil
 }
 
-// secure does the TLS part, if there is one, and returns what the peer's certificate says.
+// secure performs the TLS handshake, if TLS is used, and returns the identity in the peer's certificate.
 func (t *Transport) secure(ctx context.Context, nc net.Conn, side func(net.Conn, *tls.Config) *tls.Conn) (net.Conn, Peer, error) {
 	if !t.Proven() {
 		if remote, err := netip.ParseAddrPort(nc.RemoteAddr().String()); err != nil || !remote.Addr().Unmap().IsLoopback() {
 			return nil, Peer{}, fmt.Errorf("%w: %s is not a local address, and this process has no certificates", ErrStranger, nc.RemoteAddr())
 		}
-		return nc, Peer{}, nil // known by its Hello
+		return nc, Peer{}, nil // the identity comes from its Hello
 	}
 	m := t.cfg.Credentials.current()
 	c := side(nc, &tls.Config{
 		MinVersion:   tls.VersionTLS13,
 		Certificates: []tls.Certificate{m.cert},
 		ClientAuth:   tls.RequireAnyClientCert,
-		// The names are URIs, and a refusal is to name both sides: so each looks at the other's certificate itself,
-		// right after the handshake, which has shown that the other has the key.
+		// Identities are URIs, and a refusal should name both sides. So each side verifies the other's certificate itself,
+		// right after the handshake, which has proved that the peer holds the key.
 		InsecureSkipVerify:     true,
 		SessionTicketsDisabled: true,
 		// Otherwise the first megabytes go out in packets of 1 KB, each with a system call of its own.
@@ -225,8 +225,8 @@ const (
 	knockPause = 2 * time.Millisecond
 )
 
-// Refuses reports whether nobody listens at addr any more: the process is gone. It connects without a handshake, which could
-// replace a connection that is in use. A living process waits for the first message; a dying one hangs up.
+// Refuses reports whether addr refuses connections, which means that the process is gone. It connects without a handshake, which
+// could replace a connection that is in use. A live process waits for the first message, and a dying one closes the connection.
 func (t *Transport) Refuses(ctx context.Context, addr string) bool {
 	for knock := range time.Duration(knocks) {
 		nc, err := t.connect(ctx, addr)
@@ -237,11 +237,11 @@ func (t *Transport) Refuses(ctx context.Context, addr string) bool {
 			if errors.Is(err, os.ErrDeadlineExceeded) {
 				return false
 			}
-		} else if !errors.Is(err, syscall.ECONNRESET) { // that is a hang-up before the dial has returned
+		} else if !errors.Is(err, syscall.ECONNRESET) { // a reset is such a close, before the dial has returned
 			return errors.Is(err, syscall.ECONNREFUSED)
 		}
 		select {
-		case <-time.After(knock * knockPause / 2): // mostly it was the listener itself that closed, and no pause is needed
+		case <-time.After(knock * knockPause / 2): // usually the listener has just closed, so the first retry is immediate
 		case <-ctx.Done():
 			return false
 		}

@@ -1,4 +1,4 @@
-// Package connect is how a process reaches the registry of its cluster, wherever that is:
+// Package connect opens a process's connection to its cluster's registry, whichever backend that is:
 //
 //	var cfg connect.Config
 //	cfg.AddFlags(flags)
@@ -7,8 +7,8 @@
 //	reg, err := connect.Open(cfg)
 //	defer reg.Close()
 //
-// It chooses between the embedded registry and a Consul agent by the address, and lets only signed entries through. Listen opens an
-// embedded registry. Only packages that assemble a process import it.
+// The address selects the embedded registry or a Consul agent. Only signed entries are passed on to the caller. Listen starts
+// an embedded registry. Only packages that assemble a process import this one.
 package connect
 
 import (
@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// Scheme begins the address of an embedded registry.
+	// Scheme is the address prefix of an embedded registry.
 	Scheme = "teahouse://"
 	// DefaultListen is where an embedded registry listens unless told otherwise.
 	DefaultListen = "127.0.0.1:8500"
@@ -37,26 +37,27 @@ const (
 	maxToken = 4 << 10 // bytes
 )
 
-// Config tells where the registry is, and who asks.
+// Config holds the registry's address and this process's credentials.
 type Config struct {
 	// Addr is teahouse://HOST:PORT for the embedded registry; HOST:PORT, or a URL with http, https or unix, for a Consul agent.
 	Addr string
-	// TokenFile has the registry's token, mode 0600: that of the embedded registry, which wants one, or an ACL token of Consul.
+	// TokenFile holds the registry's token and must have mode 0600. The embedded registry requires a token; for Consul it is
+	// an ACL token.
 	TokenFile string
 
-	// Known is a file that keeps the nodes' last addresses, for a start while the registry is away; "" = none.
+	// Known is a file that caches the nodes' addresses, for a start while the registry is down; "" = none.
 	Known string
 
 	// Credentials and Insecure are the process's, as in peer.Config.
 	Credentials *peer.Credentials
 	Insecure    bool
-	// Connect is as in peer.Config, and for the embedded registry only.
+	// Connect is as in peer.Config. It applies only to the embedded registry.
 	Connect func(ctx context.Context, addr string) (net.Conn, error)
 
 	Logger *slog.Logger // default: no logging
 }
 
-// AddFlags adds the command line of nodes and gateways; parsing it fills c.
+// AddFlags adds the registry flags of nodes and gateways. Parsing them fills c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Addr, "registry", Scheme+DefaultListen, "`ADDRESS` of the registry: teahouse://HOST:PORT for the embedded registry, HOST:PORT or https://HOST:PORT for a Consul agent")
 	f.StringVar(&c.TokenFile, "registry-token-file", "", "`FILE` with the token of the embedded registry, or an ACL token of Consul, mode 0600; reloaded when it changes")

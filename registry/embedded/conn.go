@@ -15,7 +15,8 @@ func protocol() peer.Protocol {
 	return peer.Protocol{Name: "registry", Versions: versions.Range{Min: 1, Max: 1}}
 }
 
-// hostName is the Host of all requests, whatever the server's address is called. No web page has an address like it.
+// hostName is the Host header of all requests, whatever the server's address. No web page has such a host, so a browser
+// cannot send it.
 const hostName = "teahouse-registry"
 
 // Transport carries the requests of package consul to the server at addr:
@@ -39,7 +40,7 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	return t.Transport.RoundTrip(req)
 }
 
-// listener passes on the connections of proven processes, as many as each may have.
+// listener accepts the connections of authenticated processes, up to a limit per process and in total.
 type listener struct {
 	*peer.Listener
 	addr  net.Addr
@@ -66,7 +67,7 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-// conn is a connection that has been counted.
+// conn is a connection that counts toward the listener's limits until it is closed.
 type conn struct {
 	*peer.Conn
 	once sync.Once
@@ -78,7 +79,7 @@ func (c *conn) Close() error {
 	return c.Conn.Close()
 }
 
-// process is the key of a request's context for the peer.Identity that has sent it.
+// process is the context key for the peer.Identity that sent a request.
 type process struct{}
 
 func withProcess(ctx context.Context, c net.Conn) context.Context {

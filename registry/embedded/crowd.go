@@ -2,13 +2,13 @@ package embedded
 
 import "sync"
 
-// crowd bounds how many there are of something, of each process and in all.
+// crowd limits the use of a resource, per process and in total.
 type crowd struct {
 	max, maxOwned int
 
 	mu      sync.Mutex
 	all     int            // guarded by mu
-	owned   map[string]int // guarded by mu; by process, none is 0
+	owned   map[string]int // guarded by mu; by process, without zero entries
 	refused uint64         // guarded by mu
 }
 
@@ -16,7 +16,7 @@ func newCrowd(max, maxOwned int) crowd {
 	return crowd{max: max, maxOwned: maxOwned, owned: make(map[string]int)}
 }
 
-// enter reports whether there is room for one more. Who was let in calls leave once.
+// enter takes one unit for owner, or returns false at a limit. After a success the caller must call leave once.
 func (c *crowd) enter(owner string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

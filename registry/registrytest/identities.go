@@ -7,13 +7,13 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Identities are the authorities of clusters, which it makes as they are needed. The zero value is usable.
+// Identities issues credentials for tests, and creates a CA per cluster on demand. The zero value is usable.
 type Identities struct {
 	mu          sync.Mutex
 	authorities map[string]*peer.Authority // guarded by mu; by cluster
 }
 
-// Of returns new credentials of a process.
+// Of returns new credentials for a process.
 func (i *Identities) Of(t testing.TB, who peer.Identity) *peer.Credentials {
 	t.Helper()
 	i.mu.Lock()
@@ -40,7 +40,7 @@ func (i *Identities) Of(t testing.TB, who peer.Identity) *peer.Credentials {
 	return c
 }
 
-// Transport returns one with such credentials.
+// Transport returns a peer.Transport with new credentials for a process.
 func (i *Identities) Transport(t testing.TB, who peer.Identity) *peer.Transport {
 	t.Helper()
 	tr, err := peer.New(peer.Config{Credentials: i.Of(t, who)})

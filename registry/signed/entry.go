@@ -13,14 +13,14 @@ import (
 )
 
 const (
-	purpose    = "teahouse registry entry" // of the signature
+	purpose    = "teahouse registry entry" // the signature's purpose; see peer.Credentials.Sign
 	valid      = time.Hour
 	renewEvery = 10 * time.Minute
-	lookEvery  = 10 * time.Second // whether something is to be renewed
-	skew       = 5 * time.Minute  // by which the clocks of two processes may differ
+	lookEvery  = 10 * time.Second // how often to check for due renewals
+	skew       = 5 * time.Minute  // allowed clock difference between two processes
 )
 
-// Why an entry proposes nothing.
+// Reasons for ignoring an entry.
 var (
 	errUnproven = errors.New("not signed by a process of this cluster")
 	errForeign  = errors.New("signed for another cluster or another instance")
@@ -28,7 +28,8 @@ var (
 	errOutdated = errors.New("older than a previously seen entry")
 )
 
-// seal returns the proof of an instance as of now. Its number is the time, unless the clock was put back. turn is held.
+// seal returns a signed proof of the instance. Its number is the time in µs, and keeps rising if the clock is set back.
+// The caller holds turn.
 func (r *Registry) seal(i registry.Instance, now time.Time) ([]byte, error) {
 	r.number = max(r.number+1, uint64(now.UnixMicro()))
 	text, err := proto.MarshalOptions{Deterministic: true}.Marshal(&signedpb.Entry{
@@ -46,14 +47,14 @@ func (r *Registry) seal(i registry.Instance, now time.Time) ([]byte, error) {
 	return proto.Marshal(&signedpb.Proof{Entry: text, Sum: s.Sum, Cert: s.Cert})
 }
 
-// entry is what a proof says.
+// entry is the content of a proof.
 type entry struct {
 	instance registry.Instance // without the proof
 	order    order
-	err      error // why it proves nothing; then there is nothing else, or the instance is only claimed
+	err      error // why the proof is rejected; the other fields are then empty or not to be relied on
 }
 
-// order says which entry of a server is newer.
+// order determines which of a server's entries is newer.
 type order struct {
 	boot, number uint64
 	expires      time.Time
@@ -63,7 +64,7 @@ func (o order) before(other order) bool {
 	return o.boot < other.boot || o.boot == other.boot && o.number < other.number
 }
 
-// open reads a proof. The result does not depend on the time, but for the ends of certificates.
+// open verifies and decodes a proof. The result does not depend on the time, except through certificate expiry.
 func (r *Registry) open(text []byte) entry {
 	var p signedpb.Proof
 	var e signedpb.Entry
@@ -71,7 +72,7 @@ func (r *Registry) open(text []byte) entry {
 		return entry{err: errUnproven}
 	}
 	self := r.creds.Self()
-	if e.Cluster != self.Cluster { // cheaper than to find out whether that is true
+	if e.Cluster != self.Cluster { // reject without the cost of verifying the signature
 		return entry{err: errForeign}
 	}
 	signer, err := r.creds.Check(purpose, p.Entry, peer.Signature{Cert: p.Cert, Sum: p.Sum})

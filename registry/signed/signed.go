@@ -1,16 +1,16 @@
-// Package signed lets the registry propose only what the processes of the cluster have signed themselves, whoever else can
-// write to it. It stands before any other implementation:
+// Package signed wraps a registry so that it yields only entries that the cluster's processes have signed themselves, even if
+// others can write to it. It works with any backend:
 //
 //	reg, err := signed.New(signed.Config{Registry: onConsul, Credentials: creds, Logger: logger})
 //	defer reg.Close()
 //
-// A process registers itself and nobody else. Its entry (signedpb) is valid for an hour and renewed every ten minutes. Readers
-// take all that they are told from the signed text, so changing the plain fields beside it has no effect. An entry proposes
-// nothing if it is not signed by a process of this cluster, or stands under another instance's ID, has expired, or is older
-// than one that was seen of the same server. Those are counted, and named in the log.
+// A process can register only itself. Its entry (signedpb) is valid for an hour and renewed every ten minutes. Readers take all
+// data from the signed text, so changing the plain fields beside it has no effect. An entry is ignored if it is not signed by a
+// process of this cluster, is stored under another instance's ID, has expired, or is older than one already seen for the same
+// server. Ignored entries are counted and logged.
 //
-// Whoever can write to the registry can still remove entries, and bring back those of the last hour to a reader that has just
-// started. Neither takes an address from anybody who has it, and who answers at an address must prove who he is.
+// An attacker with write access to the registry can still remove entries, or replay those of the last hour to a reader that has
+// just started. Neither makes a process forget an address that it has, and the process at any address must authenticate.
 //
 // Only packages that assemble a process import this one.
 package signed
@@ -29,34 +29,34 @@ import (
 
 // Config describes a Registry.
 type Config struct {
-	// Registry keeps the entries. Required; Close closes it.
+	// Registry stores the entries. Required; Close closes it.
 	Registry registry.Registry
 	// Credentials sign this process's entries and check those of others. Required.
 	Credentials *peer.Credentials
 	// Known is a file that caches the nodes' addresses, for a start while the registry is down or omits a member; "" = none.
 	Known string
-	// Logger gets a line when the registry lists what proves nothing. Default: no logging.
+	// Logger gets a warning when the registry lists an entry that fails verification. Default: no logging.
 	Logger *slog.Logger
 }
 
-// Registry is a registry.Registry.
+// Registry is a registry.Registry that signs and verifies entries.
 type Registry struct {
 	// immutable
-	registry.Registry // the next one
+	registry.Registry // the underlying registry
 	creds             *peer.Credentials
 	log               *slog.Logger
 	cache             *nodeCache
 	ended             chan struct{} // closed by Close
 
-	turn     chan struct{}            // held while an entry is written, so that no older one replaces it
+	turn     chan struct{}            // a lock, held while an entry is written so that an older one cannot overwrite it
 	kept     map[string]*registration // guarded by turn; by instance ID
-	renewing bool                     // guarded by turn; renew runs
+	renewing bool                     // guarded by turn; the renew goroutine is running
 	number   uint64                   // guarded by turn; of the newest entry
 
 	mu     sync.Mutex
 	closed bool               // guarded by mu
-	hurry  context.CancelFunc // guarded by mu; ends the renewal under way, nil = there is none
-	tasks  sync.WaitGroup     // grows under mu, and not once closed is set
+	hurry  context.CancelFunc // guarded by mu; cancels the renewal in progress, nil = none
+	tasks  sync.WaitGroup     // added to under mu, and never once closed is set
 
 	seen seen
 }
@@ -128,7 +128,7 @@ func (r *Registry) Register(ctx context.Context, i registry.Instance) (registry.
 	return g, nil
 }
 
-// takeTurn waits for turn until ctx ends. Nobody waits for a renewal that the next registry holds up.
+// takeTurn acquires turn, unless ctx ends first. It cancels a renewal in progress, which the underlying registry may be stalling.
 func (r *Registry) takeTurn(ctx context.Context) error {
 	r.mu.Lock()
 	r.hurryLocked()
@@ -143,7 +143,7 @@ func (r *Registry) takeTurn(ctx context.Context) error {
 
 func (r *Registry) endTurn() { <-r.turn }
 
-// hurryLocked ends a renewal that is under way; mu is held.
+// hurryLocked cancels a renewal in progress. The caller holds mu.
 func (r *Registry) hurryLocked() {
 	if r.hurry != nil {
 		r.hurry()
@@ -156,12 +156,12 @@ type registration struct {
 	instance registry.Instance // without a proof
 
 	// guarded by registry.turn
-	written time.Time             // by the wall clock, which entries expire by
-	serial  string                // of the certificate that has signed it: once that is replaced, others may stop believing it
-	entry   registry.Registration // that the next registry keeps
+	written time.Time             // wall-clock time, because entries expire by the wall clock
+	serial  string                // of the signing certificate; once that is replaced, peers may reject the entry
+	entry   registry.Registration // in the underlying registry
 }
 
-// write signs the instance anew and puts it into the next registry, in place of what stands there.
+// write signs the instance again, and replaces its entry in the underlying registry.
 func (g *registration) write(ctx context.Context) (err error) {
 	now, serial := time.Now().Round(0), g.registry.creds.Serial()
 	i := g.instance
@@ -189,8 +189,8 @@ func (g *registration) Close(ctx context.Context) error {
 	return g.entry.Close(ctx)
 }
 
-// renew keeps this process's entries valid, as long as there are any. It looks often, because a machine that slept wakes up with
-// expired ones.
+// renew keeps this process's entries valid while there are any. It checks often, because a machine that was suspended wakes
+// up with expired entries.
 func (r *Registry) renew() {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -215,7 +215,7 @@ func (r *Registry) renewAll(ctx context.Context) bool {
 	defer r.endTurn()
 	for _, g := range r.kept {
 		since := time.Now().Round(0).Sub(g.written)
-		if ctx.Err() != nil || 0 <= since && since < renewEvery && g.serial == r.creds.Serial() { // below 0: the clock was put back
+		if ctx.Err() != nil || 0 <= since && since < renewEvery && g.serial == r.creds.Serial() { // since < 0: the clock was set back
 			continue
 		}
 		if err := g.write(ctx); err != nil && !errors.Is(err, registry.ErrClosed) {

@@ -10,11 +10,11 @@ import (
 	"teahouse/registry"
 )
 
-// Stats has the registry's health, and counts the entries that were ignored, each when it appeared.
+// Stats holds the registry's health, and counts ignored entries, each once when it appears.
 type Stats struct {
-	Unproven uint64 `json:"unproven"` // without a signature of a process of this cluster
-	Foreign  uint64 `json:"foreign"`  // of another cluster, or of another instance than it stands for
-	Expired  uint64 `json:"expired"`  // or by a clock that differs too much
+	Unproven uint64 `json:"unproven"` // not signed by a process of this cluster
+	Foreign  uint64 `json:"foreign"`  // signed for another cluster or another instance
+	Expired  uint64 `json:"expired"`  // expired, or signed with a clock that differs too much
 	Outdated uint64 `json:"outdated"` // older than one that was seen before
 
 	Degraded bool   `json:"degraded" help:"1 while the registry is unreachable, denies this process access, omits it or hides instances from it, else 0."`
@@ -40,16 +40,16 @@ func (r *Registry) ClockSkewed() bool {
 	return r.seen.skewed
 }
 
-// seen is what all watches together remember.
+// seen is the state that all watches share.
 type seen struct {
 	mu     sync.Mutex
 	newest map[string]order // by server, until that entry has expired
 	stats  Stats
 	skewed bool      // see ClockSkewed
-	told   time.Time // when the log was told of refused entries last
+	told   time.Time // when an ignored entry was last logged
 }
 
-// tellEvery bounds how often the log is told: whoever can write to the registry must not fill it.
+// tellEvery limits how often ignored entries are logged, so that a writer to the registry cannot flood the log.
 const tellEvery = 10 * time.Minute
 
 // Watch implements registry.Registry.
@@ -59,19 +59,19 @@ func (r *Registry) Watch(ctx context.Context, role string) (<-chan registry.Snap
 		return nil, err
 	}
 	w := &watch{registry: r, role: role, listed: listed, out: make(chan registry.Snapshot, 1)}
-	return w.out, r.spawn(w.run) // if that fails, the next registry is closed too
+	return w.out, r.spawn(w.run) // if this fails, the underlying registry is closed too
 }
 
 // watch is owned by its goroutine.
 type watch struct {
 	registry *Registry
 	role     string
-	listed   <-chan registry.Snapshot // by the next registry
+	listed   <-chan registry.Snapshot // from the underlying registry
 	out      chan registry.Snapshot   // holds the newest snapshot until it is read
 
-	opened  map[string]entry    // by proof, those that the newest list had
-	refused map[[2]string]error // by ID and proof, likewise
-	sent    bool                // there was a snapshot already
+	opened  map[string]entry    // the decoded entries of the newest list, by proof
+	refused map[[2]string]error // its ignored entries, by ID and proof
+	sent    bool                // a snapshot has been sent
 	last    []registry.Instance // of the newest snapshot
 }
 
@@ -112,7 +112,7 @@ func (w *watch) run() {
 		if w.sent && slices.EqualFunc(w.last, instances, registry.Instance.Equal) {
 			continue
 		}
-		if len(instances) == 0 && w.begin() { // a registry that has just started knows nobody
+		if len(instances) == 0 && w.begin() { // a registry that has just started is still empty
 			continue
 		}
 		snapshot := registry.Snapshot{Index: newest.Index, Instances: instances}
@@ -138,7 +138,7 @@ func (w *watch) begin() bool {
 	return true
 }
 
-// pass gives the reader a snapshot.
+// pass sends the reader a snapshot, replacing any unread one.
 func (w *watch) pass(s registry.Snapshot) {
 	w.sent, w.last = true, s.Instances
 	select {
@@ -148,7 +148,7 @@ func (w *watch) pass(s registry.Snapshot) {
 	w.out <- s // has room: this is the only sender
 }
 
-// proven returns the instances that are proven, as their proofs say, and when the next one of them expires.
+// proven returns the verified instances, with the data from their proofs, and the time at which to check them again.
 func (w *watch) proven(listed []registry.Instance, now time.Time) (instances []registry.Instance, next time.Time) {
 	entries := make([]entry, len(listed))
 	opened := make(map[string]entry, len(listed))
@@ -182,7 +182,8 @@ func (w *watch) proven(listed []registry.Instance, now time.Time) (instances []r
 		if next.IsZero() || end.Before(next) {
 			next = end
 		}
-		// Two with one ID are of different servers, or of a gateway that has moved: the later one counts. The list is sorted.
+		// Two entries with one ID come from different servers, or from a gateway that has moved. The one that expires later
+		// counts. They are adjacent, because the list is sorted.
 		if last := len(instances) - 1; last >= 0 && instances[last].ID == e.instance.ID {
 			if end.After(until[last]) {
 				instances[last], until[last] = e.instance, end
@@ -219,8 +220,8 @@ func (w *watch) judgeClock(entries []entry) bool {
 	return mistimed > 0
 }
 
-// compare refuses the entries of servers of which a newer one is among them, or was seen and has not expired yet. Those that have
-// expired need not be remembered: older ones have expired too.
+// compare rejects each entry for whose server a newer entry is in the list, or was seen earlier and has not expired. Expired
+// entries need not be remembered, because older ones have expired too.
 func (s *seen) compare(entries []entry, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -241,7 +242,7 @@ func (s *seen) compare(entries []entry, now time.Time) {
 	}
 }
 
-// tell counts the entries that were not refused before, and logs one of them.
+// tell counts the newly ignored entries, and logs one of them at most every tellEvery.
 func (w *watch) tell(refused map[[2]string]error, now time.Time) {
 	before := w.refused
 	w.refused = refused

@@ -1,4 +1,4 @@
-// Package peertest makes the processes of a cluster for tests of what they say to each other: on loopback, without
+// Package peertest provides transports and ports for tests of the protocols between a cluster's processes: on loopback, without
 // certificates.
 //
 //	node := peertest.Transport(t, peer.RoleNode, "node-1")
@@ -16,10 +16,10 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Cluster is the id of the cluster that all of them belong to.
+// Cluster is the id of the cluster that all test processes belong to.
 const Cluster = "test"
 
-// Transport is that of one process.
+// Transport returns the transport of one test process.
 func Transport(t testing.TB, role, name string) *peer.Transport {
 	t.Helper()
 	tr, err := peer.New(peer.Config{Claim: peer.Identity{Cluster: Cluster, Role: role, Name: name}})
