@@ -9,7 +9,7 @@
 // # Handshake
 //
 //	TLS 1.3, both sides with a certificate whose URI is teahouse://CLUSTER/ROLE/NAME
-//	dialer     Hello{protocol, versions, server, boot, expected peer}  →
+//	dialer   Hello{protocol, versions, server, boot, expected peer} →
 //	acceptor                                                         ← Hello{versions, server, boot} or Hello{refused}
 //
 // Everything after that belongs to the chosen protocol. All protocols of a process share one Port.

@@ -6,17 +6,18 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Raft sends entries only once the leader's disk has them, so a proposal would wait for two syncs, one after the other. Here a follower that is
-// level gets them while the leader writes (Ongaro's thesis, 10.2.1), as an ordinary append. Raft learns nothing of it until it sends the same
-// entries, and then gets that answer: so nothing commits that the leader has not synced. A leader that dies in between leaves entries
-// that it lacks itself; it never leads in that term again, and its successor commits or overwrites them like any others.
+// Early appends. hashicorp/raft sends entries only after the leader has stored them, so a proposal would wait for two syncs in
+// a row. This file sends the entries to an up-to-date follower while the leader is still writing (Ongaro's thesis, 10.2.1), as
+// an ordinary append. Raft gets the follower's answer only when it sends the same entries itself, so nothing commits that the
+// leader has not synced. A leader that dies in between leaves entries on followers that its own log lacks. It never leads in
+// that term again, and its successor commits or overwrites them like any others.
 
 // early is an append that was sent before raft asked for it.
 type early struct {
 	term, prev uint64 // of the request
-	offered    int    // entries
+	offered    int    // number of entries sent
 
-	done   chan struct{} // closed once the rest is set
+	done   chan struct{} // closed once the fields below are set
 	sent   time.Time
 	stored int // entries that the follower has stored; 0 = none, for whatever reason
 }
@@ -35,11 +36,11 @@ func (l leaderLog) StoreLogs(entries []*raft.Log) error {
 	return l.trailingLog.StoreLogs(entries)
 }
 
-// sendAhead sends the entries that this replica is about to write, if it leads, to the voters that have all others. It reports whether
-// there was such a voter.
+// sendAhead sends the entries that this leader is about to write to the voters that have all earlier entries. It reports whether
+// there was such a voter, and does nothing on a follower.
 func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
 	for _, e := range entries {
-		if e.Type != raft.LogCommand { // so the entry before is of this term too, and the members are the same
+		if e.Type != raft.LogCommand { // only commands: then the previous entry is of this term too, and the members are unchanged
 			return false
 		}
 	}
@@ -72,10 +73,10 @@ func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
 	return sent
 }
 
-// answerEarly answers raft's request with what the follower has said when it got its first entries ahead, and cuts it to those. It reports
-// false if the request has to be sent.
+// answerEarly answers raft's request with the follower's reply to an early append, and cuts the request to the entries that
+// the early append covered. It returns false if the request must be sent.
 func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
-	if len(req.Entries) == 0 { // only the commit index, while the leader still writes
+	if len(req.Entries) == 0 { // it carries only the commit index, while the leader is still writing
 		return false
 	}
 	e := g.takeEarly(to, req.Term)
@@ -93,15 +94,15 @@ func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *r
 	return true
 }
 
-// leadsFollowers reports whether this replica leads in the term, and has had an answer in it.
+// leadsFollowers reports whether this replica leads in the term, and a follower has accepted a request in it.
 func (g *Group) leadsFollowers(term uint64) bool {
 	g.mu.Lock()
-	answered := g.matchedTerm == term // and so raft has started
+	answered := g.matchedTerm == term // this implies that g.raft is set
 	g.mu.Unlock()
 	return answered && g.raft.State() == raft.Leader && g.raft.CurrentTerm() == term
 }
 
-// noteEarly records an append that is about to be sent, unless the follower is behind or has one already.
+// noteEarly records an early append that is about to be sent. It returns false if the follower is behind or already has one.
 func (g *Group) noteEarly(id ServerID, e *early) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()

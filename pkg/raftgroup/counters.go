@@ -8,21 +8,21 @@ import (
 // divide them by the number of moves.
 type Counters struct {
 	Appends    uint64 // append requests sent, without heartbeats
-	Ahead      uint64 // of these, those that were sent while the leader wrote, and whose answer counted
+	Ahead      uint64 // of these, early appends whose answer was used; see ahead.go
 	Heartbeats uint64 // heartbeats sent, without those that were unnecessary after an append request
 	SentBytes  uint64 // written to connections with other servers, including frame heads and answers
 	LogEntries uint64 // entries given to the log store
 	LogBytes   uint64 // written to the log store's files, including tables and manifests
-	// Syncs counts syncs of the log store's files and folders that reach the file system: with the
-	// policy nosync only those of the coordinator's log.
+	// Syncs counts syncs of the log store's files and directories that reach the file system. With the policy nosync, those
+	// are only the syncs of the coordinator's log.
 	Syncs       uint64
 	Snapshots   uint64 // sent to followers
-	LeftBehind  uint64 // times that entries were deleted which a follower was about to get, see Config.TrailingBytes
-	SilentLinks uint64 // closed because nothing came back
-	LateTicks   uint64 // times that this process did not run for a tenth of Timings.Heartbeat or longer, which is nobody's silence
+	LeftBehind  uint64 // times that compaction deleted entries that a follower still needed; see Config.TrailingBytes
+	SilentLinks uint64 // connections closed because the peer stopped answering
+	LateTicks   uint64 // pauses of this process of a tenth of Timings.Heartbeat or more, which do not count as a peer's silence
 	// DamagedSnapshots counts the attempts to replace a snapshot that is missing or corrupt.
 	DamagedSnapshots uint64
-	// Synced is how long syncs took, Committed how long an entry of this server's groups was on its way until it was applied here.
+	// Synced is the duration of syncs. Committed is the time from a proposal on this server until it was applied here.
 	Synced, Committed latency.Snapshot
 }
 

@@ -5,16 +5,15 @@ import (
 	"time"
 )
 
-// match is how far a follower's log agrees with this leader's, and when the newest append request that it
-// accepted was sent.
+// match records how far a follower's log agrees with this leader's, and when the newest append request that it accepted was sent.
 type match struct {
 	index uint64
 	sent  time.Time
-	early *early        // nil = it was sent nothing ahead
+	early *early        // nil = no early append is outstanding
 	took  time.Duration // to acknowledge the last request with new entries
 }
 
-// reach is how far its log may be by now.
+// reach returns the highest index that the follower may have stored, counting an early append.
 func (m match) reach() uint64 {
 	if m.early != nil {
 		return m.early.prev + uint64(m.early.offered)
@@ -54,12 +53,12 @@ func comesFirst(self, a, b ServerID) bool {
 	return a < b
 }
 
-// expect prepares for a member that is about to be added. It may have been one before, with a log that was deleted since.
+// expect resets the state of a member that is about to be added. It may have been a member before, with a log that is now deleted.
 func (g *Group) expect(id ServerID) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	delete(g.matched, id)
-	if g.added != nil { // else nobody has answered yet, and silence is not counted
+	if g.added != nil { // otherwise no member has answered yet, and silence is not counted
 		g.added[id] = time.Now()
 	}
 }
@@ -83,10 +82,10 @@ func (g *Group) matchOf(id ServerID, term uint64) match {
 	return g.matched[id]
 }
 
-// offer is an attempt to give a follower the lead, and the last index when that was over.
+// offer records an attempt to transfer leadership to a follower: the term, and the leader's last index when the attempt ended.
 type offer struct{ term, index uint64 }
 
-// settledAfter is how many more entries a follower must have taken until raft has surely forgotten an offer.
+// settledAfter is how many more entries a follower must accept before raft has surely discarded a failed transfer.
 const settledAfter = 32
 
 func (g *Group) noteOffer(id ServerID, term uint64) {
@@ -96,8 +95,9 @@ func (g *Group) noteOffer(id ServerID, term uint64) {
 	g.offered[id] = offer{term, g.raft.LastIndex()}
 }
 
-// mayOffer works around hashicorp/raft 1.8: a transfer that has timed out leaves a request with the follower's replication, and the next one waits for that
-// to be taken, without any other way out. If the term ends first, this replica refuses all proposals whenever it leads again.
+// mayOffer reports whether a transfer to the follower may be attempted. It works around a bug in hashicorp/raft 1.8: a transfer
+// that times out leaves a request queued for the follower's replication goroutine, and the next transfer blocks until that is
+// consumed. If the term ends first, this replica refuses all proposals whenever it leads again.
 func (g *Group) mayOffer(id ServerID, term uint64) bool {
 	has := g.matchOf(id, term).index
 	g.mu.Lock()
@@ -121,7 +121,7 @@ func (g *Group) noteAnswer(id ServerID, term uint64) {
 	}
 }
 
-// unanswered is how long a server has not accepted anything of the term.
+// unanswered returns the time since a server last accepted this replica as the leader of the term, or never if it has not.
 func (g *Group) unanswered(id ServerID, term uint64) time.Duration {
 	g.mu.Lock()
 	defer g.mu.Unlock()

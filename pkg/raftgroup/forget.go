@@ -7,18 +7,17 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// never is a timeout that does not pass.
+// never is a timeout that in practice does not expire.
 const never = 365 * 24 * time.Hour
 
 var errNoVote = errors.New("this replica has too little state to vote")
 
-// Forget stops the replica of a group, if it runs, and deletes its log and its snapshots. The server must not
-// be a member of the group any more. What remains, a few bytes, makes it safe to add it again: started
-// once more, the replica ignores GroupConfig.Bootstrap, and takes no part in elections until it has
-// caught up with what it had acknowledged. A crash leaves the whole replica or none of it. Forget does
-// nothing if there is no such replica.
+// Forget stops the replica of a group, if it runs, and deletes its log and snapshots. The server must no longer be a member of
+// the group. A small tombstone remains, which makes it safe to add the server again: the new replica ignores
+// GroupConfig.Bootstrap, and takes no part in elections until it has caught up with what the old one had acknowledged. A crash
+// leaves either the whole replica or none of it. Forget does nothing if there is no such replica.
 //
-// Errors: ErrExists (the group is being started), ErrStopped, or one of the disk; then try again.
+// Errors: ErrExists (the group is being started), ErrStopped, or a disk error; then try again.
 func (h *Host) Forget(id GroupID) error {
 	if g, runs := h.Group(id); runs {
 		if err := g.Stop(); err != nil {
@@ -36,8 +35,8 @@ func (h *Host) Forget(id GroupID) error {
 	return <-done
 }
 
-// mayElect reports whether this replica may vote and campaign. One without a configuration may not: its
-// server was not told who the voters are, and raft would vote for anybody.
+// mayElect reports whether this replica may vote and campaign. One with a tombstone may not. Nor may one without a configuration:
+// it does not know the voters, and raft would vote for any candidate.
 func (g *Group) mayElect() bool { return g.buried.Load() == nil && len(g.members()) > 0 }
 
 // refuseElection returns the answer to a request that would make this replica take part in an election.
@@ -55,7 +54,7 @@ func (g *Group) refuseElection(cmd any) (a raft.RPCResponse, refused bool) {
 	return a, !g.mayElect()
 }
 
-// rise lets the replica take part in elections once its log is as up to date as the deleted one was.
+// rise removes the tombstone once the log is as up to date as the deleted one was, so that the replica takes part in elections.
 func (g *Group) rise() error {
 	t := g.buried.Load()
 	if t == nil || len(g.members()) == 0 {

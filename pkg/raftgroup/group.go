@@ -31,7 +31,7 @@ type Group struct {
 	onState  func(State)
 	fsm      *fsm
 	log      *store.Log
-	trailing *trailingLog  // the same as raft sees it
+	trailing *trailingLog  // log, with compaction that spares what followers need
 	cache    raft.LogStore // trailing, with its newest entries in memory
 	raft     *raft.Raft    // set before started is closed
 
@@ -39,7 +39,7 @@ type Group struct {
 
 	reconfiguring sync.Mutex
 	snapshots     *checkedSnapshots
-	snapshotting  atomic.Bool // snapshotIfUrgent or replaceDamagedSnapshot is at work
+	snapshotting  atomic.Bool // snapshotIfUrgent or replaceDamagedSnapshot is running
 
 	halting halting
 	endRaft func() error // shuts raft down once and waits for it
@@ -55,7 +55,7 @@ type Group struct {
 
 	// withheld holds back append requests and heartbeats while the log store is stalled.
 	withheld   atomic.Bool
-	yielding   atomic.Bool   // handOver runs
+	yielding   atomic.Bool   // handOver is running
 	newestTerm atomic.Uint64 // highest term in requests of peers
 	// leaderCommit is the highest commit index that a leader has revealed; 0 = unknown. See noteCommit.
 	leaderCommit atomic.Uint64
@@ -76,7 +76,7 @@ type Group struct {
 	stopping  bool
 	inFlight  atomic.Int32
 	futures   chan *Future
-	resolving atomic.Pointer[Future] // that resolveLoop waits for
+	resolving atomic.Pointer[Future] // the future that resolveLoop is waiting for
 	resolved  chan struct{}          // closed when resolveLoop ends
 
 	mu           sync.Mutex
@@ -150,7 +150,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	g.wg.Go(g.stateLoop)
 	go g.resolveLoop() // ended by shutdown, see abandonFutures
 	g.notify()
-	if g.alone() { // there is no leader whose sign of life could come
+	if g.alone() { // no other voter can lead, so do not wait for the timeout
 		g.campaign()
 	}
 	return nil
@@ -211,7 +211,7 @@ func (g *Group) bootstrap(conf *raft.Config, snaps raft.SnapshotStore, members [
 	if after == 0 {
 		return nil
 	}
-	return g.log.RaiseTerm(after) // mostly it has that; else the process ended right here
+	return g.log.RaiseTerm(after) // usually done already, unless the first start crashed just before this
 }
 
 // ID returns the group's id.
@@ -341,7 +341,8 @@ type Status struct {
 	// Silent, leader only, is how long each other member has not answered. The time is counted from
 	// the first answer of any member in the term, and the map is empty before that.
 	Silent map[ServerID]time.Duration
-	// RoundTrip is that to the farthest voter that is connected; Timeout is how long a leader may be silent, which follows from it.
+	// RoundTrip is the round-trip time to the farthest connected voter. Timeout, which follows from it, is how long a leader
+	// may be silent.
 	RoundTrip, Timeout time.Duration
 	InFlight           int    // proposals without an outcome
 	Level              uint32 // of new proposals
@@ -447,7 +448,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 		select {
 		case <-changed:
 		case <-again.C:
-			if !g.host.net.Peer(to).Reachable() { // it died, or left as well
+			if !g.host.net.Peer(to).Reachable() { // it has died, or is shutting down too
 				return fmt.Errorf("%w: %s is not connected any more", ErrBusy, to)
 			}
 		case <-bound:

@@ -10,10 +10,9 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Halt is returned by a Machine that has met something that this binary does not know: by Apply, or by
-// Restore inside an error. The replica then stops: it does not vote, acknowledge, lead or take
-// snapshots. The entry stays in the log, so a binary that knows it can continue from there. The
-// host's other groups are not affected.
+// Halt means that a Machine has met data that this binary does not understand. Apply returns it as its result, and Restore
+// wraps it in its error. The replica then stops: it does not vote, acknowledge, lead or take snapshots. The entry stays in the
+// log, so a binary that understands it can continue from there. The host's other groups are not affected.
 //
 // A Machine must halt only if the decision depends on the binary. A command that every replica refuses
 // in the same way, because of the replicated state, is no reason to halt.
@@ -24,7 +23,7 @@ type Halt struct {
 
 func (h Halt) Error() string { return "halted: " + h.Reason }
 
-// errEnded is what the raft of a halted replica gets for every request that it wants to send.
+// errEnded is returned to a halted replica's raft for every request that it tries to send.
 var errEnded = errors.New("raftgroup: this replica is halted")
 
 const errHalted = transport.Final("this replica is halted")
@@ -67,8 +66,8 @@ func (g *Group) haltLoop() {
 	}
 }
 
-// SetLevel sets the cluster's level, which entries proposed here carry from now on. A lower one has no
-// effect. If this binary does not know the level, all groups halt, including those that start later.
+// SetLevel sets the cluster version (level), which entries proposed here carry from now on. A lower level has no effect. If
+// this binary does not support the level, all groups halt, including those that start later.
 func (h *Host) SetLevel(level uint32) {
 	h.mu.Lock()
 	rises := level > h.level.Load()
@@ -84,7 +83,7 @@ func (h *Host) SetLevel(level uint32) {
 	}
 }
 
-// Level returns the cluster's level, as far as SetLevel was told.
+// Level returns the highest level passed to SetLevel, and at least versions.FirstLevel.
 func (h *Host) Level() uint32 { return max(versions.FirstLevel, h.level.Load()) }
 
 // checkLevel halts a group whose host does not know the cluster's level.

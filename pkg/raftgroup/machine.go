@@ -19,16 +19,16 @@ type fsm struct {
 	machine Machine
 	applied atomic.Uint64
 	level   atomic.Uint32 // the highest level among applied entries
-	config  atomic.Uint64 // index of the newest committed configuration; raft itself does not tell it
+	config  atomic.Uint64 // index of the newest committed configuration, which raft does not expose
 
-	logged, snapshotSize atomic.Int64 // bytes: of entries since the last snapshot, and of that
+	logged, snapshotSize atomic.Int64 // in bytes: the entries since the last snapshot, and that snapshot
 }
 
-// entryCost is what an entry counts beside its data: it takes about as long to replay as so many bytes of commands.
+// entryCost is the fixed cost of an entry in bytes: replaying an entry takes about as long as replaying this many bytes of commands.
 const entryCost = 256
 
-// threshold is after how many entries raft is to take a snapshot, which is all that it can be told: the next one, or none. A large
-// state waits for more log, so that snapshots never write more than four times what the log does.
+// threshold returns raft's SnapshotThreshold. Raft counts only entries, so a limit in bytes becomes either 1 (snapshot now) or
+// never. A large state waits for more log, so that snapshots never write more than four times as much as the log.
 func (f *fsm) threshold() uint64 {
 	if f.logged.Load() < max(f.g.host.cfg.SnapshotBytes, f.snapshotSize.Load()/4) {
 		return math.MaxUint64

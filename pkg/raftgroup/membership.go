@@ -28,7 +28,7 @@ const (
 	PromoteMember
 	DropMember
 	DemoteMember // make a voter a non-voter
-	MoveLeader   // to Server, by Group.Transfer; the next leader then takes the vote of this one
+	MoveLeader   // to Server, by Group.Transfer; the next leader then demotes or drops this one
 )
 
 // Change is the next step from a group's current members to the wanted ones.
@@ -67,19 +67,20 @@ func (c Change) String() string {
 	}
 }
 
-// NextChange returns the step that a leader may take now to give its group the wanted members. Of a server
-// that want lists twice, the first place counts. st is the leader's status.
+// NextChange returns the step that a leader may take now to give its group the wanted members. If want lists a server twice,
+// the first entry counts. st is the leader's status.
 //
-// New servers begin as non-voters and get a vote once they have caught up. A voter that is not wanted
-// stays until there is one more voter than wanted, so a living one goes after its successor was
-// promoted: 3, 4, 3 voters. One that does not answer goes right before that: of 3, 2, 3 voters all
-// answer, while of 4 a dead one and one more death would leave no majority. A successor that never
-// catches up therefore holds up the one that it replaces, and nothing else.
+// New servers begin as non-voters and get a vote once they have caught up. An unwanted voter that responds stays until there is
+// one more voter than wanted, so it is removed after its successor is promoted: 3, 4, then 3 voters. One that does not respond
+// is removed just before the promotion: 3, 2, then 3 voters, all of which respond. With 4 voters of which one is dead, one more
+// failure would leave no majority. A successor that never catches up therefore blocks only the removal of the voter that it
+// replaces.
 //
-// A leader that is to go first gives the leadership to a voter that stays, if there is one: while there are three voters its successor needs
-// one vote beside its own, of four two, one of them perhaps of a server that has just been filled. Nobody can play until then.
+// A leader that must leave first transfers leadership to a voter that stays, if there is one. With three voters its successor
+// needs one vote besides its own. With four it needs two, perhaps including that of a server that has only just caught up, and
+// play stops until it has them.
 //
-// Each change needs a majority of the voters before it, and of those after it, that answers now.
+// Each change requires that a majority of the voters responds now, both of those before the change and of those after it.
 func NextChange(self ServerID, st Status, want []Member) Change {
 	place := func(list []Member, id ServerID) int {
 		return slices.IndexFunc(list, func(m Member) bool { return m.ID == id })
@@ -87,7 +88,7 @@ func NextChange(self ServerID, st Status, want []Member) Change {
 	listed := want
 	want = nil
 	var steps []Change // the most urgent first
-	voters := 0        // wanted ones
+	voters := 0        // number of wanted voters
 	for _, m := range listed {
 		if place(want, m.ID) >= 0 {
 			continue
@@ -178,9 +179,9 @@ func (s Status) votes(id ServerID) bool {
 	return slices.Contains(s.Members, Member{ID: id, Voter: true})
 }
 
-// level reports whether a member answers and has the leader's log, but for what one more request carries. It
-// must have the configuration that made it a member, because until then it does not use a vote, see
-// Group.mayElect: if the leader died right after the promotion, the others could lack a majority for good.
+// level reports whether a member responds and is at most one append request behind the leader. It must also have the
+// configuration that added it, because it does not vote before that (see Group.mayElect). Otherwise, if the leader died right
+// after the promotion, the others could lack a majority permanently.
 func (s Status) level(id ServerID) bool {
 	matched, answers := s.Matched[id]
 	return answers && matched+caughtUp >= s.LastIndex && matched >= s.Config
@@ -240,11 +241,10 @@ func (s Status) majority(self ServerID, voters []ServerID) bool {
 	return answer > len(voters)/2
 }
 
-// Align takes the step that NextChange returns, and returns it once it is committed. It does not move
-// the leadership: after MoveLeader the caller does that, with Transfer, and asks the next leader for
-// the rest. Leader only, and one call at a time (ErrBusy): a step that waits for another one was
-// decided for members that have changed since, and could make a server a voter again that was removed
-// meanwhile. Errors: ErrNotLeader, ErrBusy, ErrStopped, ErrUnknown.
+// Align takes the step that NextChange returns, and returns it once it is committed. It does not transfer leadership: after
+// MoveLeader the caller does that with Transfer, and continues on the next leader. It works only on the leader, and one call
+// at a time (ErrBusy). A step that waited for another would be based on stale members, and could make a removed server a voter
+// again. Errors: ErrNotLeader, ErrBusy, ErrStopped, ErrUnknown.
 func (g *Group) Align(ctx context.Context, want []Member) (Change, error) {
 	if !g.stepping.CompareAndSwap(false, true) {
 		return Change{}, ErrBusy
@@ -267,7 +267,7 @@ func (g *Group) Align(ctx context.Context, want []Member) (Change, error) {
 	})
 }
 
-// hesitate returns the change, or why a leader that has just been elected cannot know yet whether it is right.
+// hesitate returns c, or WaitToChange if a newly elected leader cannot know yet whether c is right.
 func (g *Group) hesitate(st Status, c Change) Change {
 	_, answers := st.Matched[c.Server]
 	switch {

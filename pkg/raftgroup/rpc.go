@@ -38,7 +38,7 @@ func (t sender) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.A
 
 func (t sender) SetHeartbeatHandler(f func(raft.RPC)) { t.g.setHeartbeat(f) }
 
-// peer returns the way to a server, unless this group is halted.
+// peer returns the transport's client for a server, or an error if this group is halted.
 func (t sender) peer(to raft.ServerID) (*transport.Peer, error) {
 	if t.g.halting.halted() {
 		return nil, errEnded
@@ -82,8 +82,8 @@ func (t sender) AppendEntries(to raft.ServerID, _ raft.ServerAddress, req *raft.
 	return nil
 }
 
-// heartbeat tells a follower that the leader is there. Raft's lease runs from when this returns nil, which it may do on the strength
-// of an earlier answer: nothing is read under a lease, and raft's VerifyLeader is not used.
+// heartbeat tells a follower that the leader is alive. Raft renews its lease when this returns nil, which it may do based on an
+// earlier answer. That is safe because no read relies on the lease, and raft's VerifyLeader is not used.
 func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntriesResponse) error {
 	g := t.g
 	// The heartbeats of all groups leave together, so that they share wake-ups and writes.
@@ -112,7 +112,8 @@ func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntrie
 		}
 		return err
 	}
-	// Raft cannot be given another lease while it runs. For as much as the group's is longer, it need not wait for the answer.
+	// Raft's lease cannot be changed while it runs. To emulate the group's longer lease, report success without waiting for
+	// the answer, as long as the last answer is more recent than the difference between the two leases.
 	if g.unanswered(ServerID(to), term) < timings.Lease-g.host.cfg.Timings.Lease {
 		g.host.net.Go(func() { _ = send(new(raft.AppendEntriesResponse)) })
 		return nil
@@ -120,8 +121,8 @@ func (t sender) heartbeat(to raft.ServerID, term uint64, resp *raft.AppendEntrie
 	return send(resp)
 }
 
-// refused returns err. If that is a Final one, it first waits for the next connection to the peer, because
-// the process there would refuse the request again, but its successor may not.
+// refused returns err. If err is a transport.Final, it first waits for the next connection to the peer, because the current
+// process there would refuse the request again, but a restarted one may not.
 func (t sender) refused(to ServerID, term uint64, next <-chan struct{}, err error) error {
 	if err != nil {
 		t.g.trailing.release(to)

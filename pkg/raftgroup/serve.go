@@ -182,7 +182,7 @@ func (g *Group) process(in inbound) raft.RPCResponse {
 }
 
 func (g *Group) answer(in inbound, a raft.RPCResponse) {
-	if g.halting.halted() { // a halted replica acknowledges nothing, even if raft has done it
+	if g.halting.halted() { // a halted replica acknowledges nothing, even if raft has processed the request
 		a.Error = errHalted
 	}
 	in.Answer(a.Response, a.Error)

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/raftgroup/transport"
 )
 
-// timings are the host's, stretched for the voter of this group that is farthest away.
+// timings returns the host's Timings, stretched for the round-trip time to this group's farthest voter.
 func (g *Group) timings() Timings {
 	t := g.host.cfg.Timings
 	roundTrip := time.Duration(g.roundTrip.Load())
@@ -23,10 +23,10 @@ func (g *Group) timings() Timings {
 	return t
 }
 
-// tick is how often a host looks for silence.
+// tick is how often a host checks for silent peers.
 func (t Timings) tick() time.Duration { return t.Heartbeat / 10 }
 
-// monitor watches the host's lines until it closes.
+// monitor checks the host's connections and adapts its groups' timeouts, until the host closes.
 func (h *Host) monitor() {
 	const adaptEvery = 5 // ticks
 	for n, last := 0, time.Now(); ; n++ {
@@ -45,7 +45,7 @@ func (h *Host) monitor() {
 	}
 }
 
-// tick moves the clock, and acts on what has become too silent by it.
+// tick advances the transport's clock, and acts on the peers that have been silent for too long.
 func (h *Host) tick(passed time.Duration) {
 	h.net.Tick(passed, h.cfg.Timings.tick())
 	h.detector.Tick()
@@ -66,7 +66,7 @@ func (g *Group) adapt() {
 	}
 	g.roundTrip.Store(int64(farthest))
 	t := g.timings()
-	if g.State().Leading { // to a leader it only means how often heartbeats are sent; so no follower need know what the leader has measured
+	if g.State().Leading { // a leader uses it only as its send rate, so followers need not know what the leader has measured
 		t.Heartbeat = g.host.cfg.Timings.Heartbeat
 	}
 	if err := g.reconfigure(func(c *raft.ReloadableConfig) {
@@ -78,7 +78,7 @@ func (g *Group) adapt() {
 	g.snapshotIfUrgent()
 }
 
-// otherVoters returns the voters but this replica, and whether that is one.
+// otherVoters returns the voters other than this replica, and whether this replica is a voter.
 func (g *Group) otherVoters() (others []ServerID, voting bool) {
 	for _, m := range g.members() {
 		switch {

@@ -10,9 +10,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// trailingLog is a log whose compaction spares what a follower is about to be sent. Otherwise the entries behind a snapshot could be
-// gone by the time that a slow line has carried it, and the follower would get one snapshot after the other. One that lacks more than
-// Config.TrailingBytes gets a snapshot all the same.
+// trailingLog is a log whose compaction spares the entries that a follower still needs. Otherwise the entries after a snapshot
+// could be gone by the time a slow network has delivered it, and the follower would get one snapshot after another. A follower
+// that lacks more than Config.TrailingBytes still gets a snapshot.
 type trailingLog struct {
 	*store.Log
 	g *Group
@@ -30,14 +30,15 @@ func (l *trailingLog) keep(id ServerID, n need) {
 	l.needs[id] = n
 }
 
-// release forgets a follower that takes nothing.
+// release drops the need of a follower to which a request has failed.
 func (l *trailingLog) release(id ServerID) {
 	l.needing.Lock()
 	defer l.needing.Unlock()
 	delete(l.needs, id)
 }
 
-// needed returns what followers need, newest first. It is empty unless this replica leads, and a leader deletes only to compact.
+// needed returns the oldest index that each follower needs, highest first. It is empty unless this replica leads, and a leader
+// deletes entries only to compact.
 func (l *trailingLog) needed() (indexes []uint64) {
 	l.needing.Lock()
 	defer l.needing.Unlock()

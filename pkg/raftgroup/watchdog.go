@@ -7,16 +7,15 @@ import (
 	"time"
 )
 
-// errStalledToo is what a voter says that is asked to lead.
+// errStalledToo is a voter's reply when it is asked to take over from a stalled leader but is stalled itself.
 var errStalledToo = errors.New("the log store of this voter is stalled as well")
 
-// watchdog detects a stalled log store. A stall blocks raft's loop, while other goroutines of raft go on
-// sending heartbeats (hashicorp/raft #503): such a leader would neither commit nor be replaced. So the most
-// advanced voter is told to campaign, and as long as a write takes too long, the groups that this host led send
-// nothing to their followers.
+// watchdog detects a stalled log store. A stall blocks raft's main loop while its other goroutines keep sending heartbeats
+// (hashicorp/raft #503), so such a leader would neither commit nor be replaced. The watchdog tells the most advanced voter to
+// campaign, and the groups that this host led send nothing to their followers until the stall ends.
 //
-// If the voters' stores are stalled as well, as on a machine that all share, nothing is gained by another leader:
-// each would wait for its disk, and then for elections. Then the leader stays.
+// If the voters' stores are stalled too, as when all share one machine, the leader stays. Any other would wait for its own disk,
+// and then for elections.
 func (h *Host) watchdog() {
 	last := time.Now()
 	awake := last // when the process last resumed from a pause, during which no write could finish

@@ -10,9 +10,8 @@ import (
 	"teahouse/pkg/raftgroup/transport"
 )
 
-// PeerLost is a hint that a server has died. The host dials the server at once and looks for new leaders
-// only if nobody listens there. The host gives itself the same hint when one of its connections
-// breaks.
+// PeerLost is a hint that a server has died. The host dials the server at once, and looks for new leaders only if the
+// connection is refused. The host does the same on its own when one of its connections breaks.
 func (h *Host) PeerLost(id ServerID) { h.detector.Lost(id) }
 
 // watched is a group as package failover sees it.

@@ -3,19 +3,19 @@
 //	d := failover.New(net, logger)
 //	w := d.Watch(group, replica) // for each group
 //	d.Lost(server)               // a connection broke
-//	d.Tick()                     // now and then
+//	d.Tick()                     // at regular intervals
 //
-// A follower suspects its leader if that has been silent for Timings.doubt, or if a connection to it breaks and the next dial is refused. Either
-// may be the fault of this follower's line alone. So the voters
+// A follower suspects its leader if the leader has been silent for Timings.doubt, or if a connection to it breaks and the next
+// dial is refused. Either may be a fault of this follower's network alone. So the voters
 //
-//  1. each ask the leader whether it is there, and go on only if a majority does not hear it,
+//  1. each ask the leader whether it is alive, and continue only if a majority gets no answer,
 //  2. let raft process everything that the leader has sent,
-//  3. tell each other the end of their logs, and
-//  4. let the one with the longest log campaign (the lowest hash among equals);
-//     the others campaign only if there is no leader after Timings.Stagger.
+//  3. exchange the positions of their logs, and
+//  4. let the one with the most up-to-date log campaign (among equals, the lowest hash).
+//     The others campaign only if there is no leader after Timings.Stagger.
 //
-// Safety does not depend on any of this: a campaign on a wrong guess is an ordinary election. The package knows neither hashicorp/raft
-// nor a disk. Only pkg/raftgroup may import it.
+// Safety does not depend on any of this: a campaign after a wrong guess is an ordinary election. The package uses neither
+// hashicorp/raft nor a disk. Only pkg/raftgroup may import it.
 package failover
 
 import (
@@ -30,30 +30,30 @@ import (
 
 // Replica is this server's part of a group.
 type Replica interface {
-	// Leader returns who leads as far as is known here, in which term, and a channel that is closed when that may have changed.
+	// Leader returns the leader that this replica knows, the term, and a channel that is closed when they may have changed.
 	Leader() (id transport.ServerID, term uint64, changed <-chan struct{})
 	// Voters returns the other voters, and whether this replica is one.
 	Voters() (others []transport.ServerID, voting bool)
 	// Position returns the end of the log once all requests that are waiting now have been processed.
 	Position(within time.Duration) (transport.Position, error)
-	// Campaign makes the replica a candidate at once, without a pre-vote; the others vote although they still know a leader.
+	// Campaign makes the replica a candidate at once, without a pre-vote. The others vote even if they still know a leader.
 	Campaign()
 	Timings() Timings
 	// Done is closed when the replica stops.
 	Done() <-chan struct{}
 }
 
-// Timings are those of a group now, as in raftgroup.Timings.
+// Timings are a group's current timeouts, as in raftgroup.Timings.
 type Timings struct{ Heartbeat, Survey, Stagger time.Duration }
 
-// doubt is how long a leader may be silent before its followers ask each other about it. They are done before raft's own
-// timeout, because nothing hurries a replica once raft has made it a candidate.
+// doubt is how long a leader may be silent before its followers consult each other. It is shorter than raft's own timeout,
+// because an election cannot be sped up once raft has made a replica a candidate.
 func (t Timings) doubt() time.Duration { return t.Heartbeat * 5 / 6 }
 
-// maxSurveys bounds the surveys of others that are answered at the same time; more are refused.
+// maxSurveys limits how many surveys from other servers are answered at once. More are refused.
 const maxSurveys = 64
 
-// Detector looks for lost leaders in all groups of a server. Its goroutines are the transport's, and end with it.
+// Detector looks for lost leaders in all groups of a server. Its goroutines belong to the transport, and end with it.
 type Detector struct {
 	net     *transport.Transport
 	log     *slog.Logger
@@ -61,10 +61,10 @@ type Detector struct {
 
 	mu       sync.Mutex
 	watches  map[uint32]*Watch
-	suspects map[transport.ServerID]bool // for whom Lost is under way
+	suspects map[transport.ServerID]bool // servers for which Lost is in progress
 }
 
-// New makes one that watches no group yet.
+// New returns a Detector that watches no group yet.
 func New(net *transport.Transport, log *slog.Logger) *Detector {
 	return &Detector{
 		net: net, log: log, surveys: make(chan struct{}, maxSurveys),
@@ -96,7 +96,7 @@ func (d *Detector) all() (all []*Watch) {
 	return all
 }
 
-// Tick suspects the leaders that have become too silent by the transport's clock.
+// Tick suspects the leaders that have been silent for too long, by the transport's clock.
 func (d *Detector) Tick() {
 	for _, w := range d.all() {
 		if leader, _, _ := w.replica.Leader(); leader != "" && leader != d.net.Self() && w.silence() >= w.replica.Timings().doubt() && w.votersCanTell() {
@@ -105,7 +105,7 @@ func (d *Detector) Tick() {
 	}
 }
 
-// Lost is a hint that a server has died. It is dialled at once, and new leaders are looked for only if nobody listens there.
+// Lost is a hint that a server has died. It dials the server at once, and looks for new leaders only if the connection is refused.
 func (d *Detector) Lost(id transport.ServerID) {
 	if len(d.ledBy(id)) == 0 || !d.mark(id, true) {
 		return
@@ -122,7 +122,7 @@ func (d *Detector) Lost(id transport.ServerID) {
 	})
 }
 
-// mark notes whether a server is a suspect, and reports whether that is news.
+// mark records whether a server is a suspect, and reports whether that is a change.
 func (d *Detector) mark(id transport.ServerID, suspect bool) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()

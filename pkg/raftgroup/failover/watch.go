@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/raftgroup/transport"
 )
 
-// surveyTries is how often the others are asked while no majority agrees, which may be
-// just starting or connecting; the pause between tries is Timings.Stagger.
+// surveyTries is how often the other voters are asked while no majority agrees; they may still be starting or connecting.
+// The pause between tries is Timings.Stagger.
 const surveyTries = 3
 
 var (
@@ -27,17 +27,17 @@ type Watch struct {
 	group   uint32
 	replica Replica
 
-	ledAt     atomic.Int64 // by the transport's clock
-	searching atomic.Bool  // findSuccessor runs
+	ledAt     atomic.Int64 // time of the leader's last request, by the transport's clock
+	searching atomic.Bool  // findSuccessor is running
 }
 
-// Heard notes a request of the leader.
+// Heard records a request from the leader.
 func (w *Watch) Heard() { w.ledAt.Store(int64(w.d.net.Now())) }
 
 func (w *Watch) silence() time.Duration { return w.d.net.Now() - time.Duration(w.ledAt.Load()) }
 
-// votersCanTell is false beside an old voter, which can neither be asked whether it leads nor says whether it
-// hears the leader. Then silence is left to raft's timeout.
+// votersCanTell reports false if a voter runs an old protocol version, which can neither be asked whether it leads nor report
+// whether it hears the leader. A silent leader is then left to raft's timeout.
 func (w *Watch) votersCanTell() bool {
 	others, _ := w.replica.Voters()
 	return !slices.ContainsFunc(others, func(id transport.ServerID) bool { return w.d.net.Peer(id).Old() })
@@ -71,7 +71,7 @@ func (w *Watch) findSuccessor(s transport.Survey) {
 		if agreed && (first || yielded) {
 			w.d.log.Info("a quorum has lost contact with the leader; starting an election", "group", w.group, "term", s.Term+1)
 			w.replica.Campaign()
-			w.awaitSuccessor(s.Term) // so that no second search begins before raft has taken it up
+			w.awaitSuccessor(s.Term) // so that no second search starts before raft has acted
 			return
 		}
 		if yielded = agreed; w.awaitSuccessor(s.Term) {
@@ -80,18 +80,18 @@ func (w *Watch) findSuccessor(s transport.Survey) {
 	}
 }
 
-// hears reports whether the leader answers, now, that it leads. What it said before does not count: the dead have just been heard too.
-// A broken link is a no at once, and silence is one when it has lasted for Timings.doubt.
+// hears reports whether the leader confirms now that it leads. Earlier messages do not count, because a leader that has just
+// died was also heard recently. A broken link counts as no at once, and silence does once it has lasted for Timings.doubt.
 func (w *Watch) hears(leader transport.ServerID) bool {
 	if planted.Is(planted.RejectDeposes) {
 		return false
 	}
 	t := w.replica.Timings()
 	err := w.d.net.Peer(leader).Leading(w.group, max(t.Survey, t.doubt()-w.silence()), w.replica.Done())
-	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // then its heartbeats come, or this process stood still
+	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // then its heartbeats are arriving, or this process was paused
 }
 
-// positionWithout returns the end of the log after all that the leader has sent, or errHeard.
+// positionWithout returns the end of the log once everything that the lost leader sent is processed, or errHeard if it is alive.
 func (w *Watch) positionWithout(lost transport.ServerID) (transport.Position, error) {
 	if w.hears(lost) {
 		return transport.Position{}, errHeard

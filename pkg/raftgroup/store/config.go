@@ -19,10 +19,10 @@ type GroupID uint32
 const Coordinator GroupID = 0
 
 var (
-	// ErrOtherCluster: the data folder belongs to another cluster. Nothing in it has changed.
+	// ErrOtherCluster means that the data directory belongs to another cluster. Nothing in it has been changed.
 	ErrOtherCluster = errors.New("raftgroup: the data directory belongs to another cluster")
 
-	// ErrDiskPolicy: the data folder was made with the policy `sync`, with one store for all groups,
+	// ErrDiskPolicy means that the data directory was created with the policy `sync`, which has one store for all groups,
 	// and cannot be opened without syncing.
 	ErrDiskPolicy = errors.New("raftgroup: the data directory was created with another sync policy")
 )
@@ -30,9 +30,9 @@ var (
 // StatusDisk is the exit status of a process whose log store failed.
 const StatusDisk = 3
 
-// Config describes how a data folder is opened.
+// Config describes how a data directory is opened.
 type Config struct {
-	// Cluster is the id of the cluster whose data the folder holds; "" = not checked.
+	// Cluster is the id of the cluster whose data the directory holds; "" = not checked.
 	Cluster string
 
 	// Sync makes every log write durable before it is acknowledged. Without it each write still
@@ -49,7 +49,7 @@ type Config struct {
 	// on standard error, then os.Exit.
 	Exit func(status int, why error)
 
-	// FS is where the logs are, for a simulation that takes unsynced writes back. Default: the system's.
+	// FS holds the logs. A simulation sets it to discard unsynced writes. Default: the system's file system.
 	FS vfs.FS
 
 	Logger *slog.Logger // default: discard

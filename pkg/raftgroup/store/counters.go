@@ -13,8 +13,8 @@ import (
 type Counters struct {
 	Entries uint64 // given to the logs
 	Bytes   uint64 // written to the log store's files, including tables and manifests
-	// Syncs counts syncs of the log store's files and folders that reach the file system: with the
-	// policy nosync only those of the coordinator's log. Synced is how long they took.
+	// Syncs counts syncs of the log store's files and directories that reach the file system. With the policy nosync, those
+	// are only the syncs of the coordinator's log. Synced is how long they took.
 	Syncs  uint64
 	Synced latency.Snapshot
 }
@@ -30,7 +30,7 @@ type diskCounters struct {
 	synced                latency.Histogram
 }
 
-// sync counts one, and measures it.
+// sync runs f, and counts and times it as a sync.
 func (c *diskCounters) sync(f func() error) error {
 	c.syncs.Add(1)
 	began := time.Now()

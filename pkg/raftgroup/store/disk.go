@@ -23,12 +23,12 @@ import (
 	"teahouse/pkg/keyfile"
 )
 
-// A data folder holds:
+// A data directory holds:
 //
-//	LOCK             held while a process uses the folder
+//	LOCK              held while a process uses the directory
 //	disk.json        identity
 //	log/             the log store of all groups
-//	log-coordinator/ the coordinator's own log store, if the folder was made without syncing
+//	log-coordinator/  the coordinator's own log store, if the directory was created without syncing
 //	snap/<group>/    snapshots
 //	lost-<id>/       the data of an earlier id; may be deleted
 const (
@@ -49,12 +49,12 @@ type identity struct {
 	Clean bool   `json:"clean"`   // the last run closed the disk, and all its data is durable
 
 	Boots   uint64 `json:"boots"`           // how often the disk was opened, this time included
-	Lost    string `json:"lost,omitempty"`  // why the data is worthless, see Forsake
-	Cluster string `json:"cluster"`         // to which the data belongs; "" = an earlier build made it
+	Lost    string `json:"lost,omitempty"`  // why the data must not be used; see Forsake
+	Cluster string `json:"cluster"`         // that the data belongs to; "" = created by an earlier build
 	Begun   uint64 `json:"begun,omitempty"` // see Adopt
 }
 
-// Disk is an opened data folder: its identity and its log stores.
+// Disk is an open data directory: its identity and its log stores.
 type Disk struct {
 	dir    string
 	fs     vfs.FS // under the log stores
@@ -75,16 +75,15 @@ type Disk struct {
 	logs map[GroupID]*Log // kept so that a group that is stopped and started again uses the same one
 }
 
-// Open opens or creates a data folder. If acknowledged data may be lost (damage before the newest
-// intact record, or an unclean boot without syncing), the disk gets a new id and starts empty, and the
-// old data is set aside: a server that has lost data and keeps its id could vote twice.
+// Open opens or creates a data directory. If acknowledged data may have been lost (damage before the newest intact record, or an
+// unclean reboot without syncing), the disk gets a new id and starts empty, and the old data is set aside. A server that lost
+// data and kept its id could vote twice.
 //
-// Errors: ErrDiskPolicy, ErrOtherCluster; others are for the operator (permissions, a second process on the folder, a
-// full disk) and change nothing. Open may already call Config.Fatal, if the log store cannot be
-// written.
+// Errors: ErrDiskPolicy, ErrOtherCluster. Others are for the operator (permissions, a second process on the directory, a full
+// disk) and change nothing. Open may already call Config.Fatal, if the log store cannot be written.
 func Open(dir string, cfg Config) (_ *Disk, err error) {
 	cfg = cfg.withDefaults()
-	// The log holds every hidden tile, in files that others could read if they got this far.
+	// The log holds every hidden tile, so the directory must be closed to other users.
 	if err := keyfile.Folder(dir); err != nil {
 		return nil, fmt.Errorf("raftgroup: data directory: %w", err)
 	}
@@ -143,36 +142,37 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 // server id and changes when the disk counts as lost.
 func (d *Disk) ID() string { return d.id.ID }
 
-// Boots is how often the disk was opened, this time included: of two processes on copies of one folder, or on an older and a
-// newer one, the one with the lower number has the older data.
+// Boots returns how often the disk has been opened, including this time. Of two processes on copies of one directory, the one
+// with the lower number has the older data.
 func (d *Disk) Boots() uint64 { return d.id.Boots }
 
-// Cluster is the id of the cluster that the data belongs to; "" = the folder is of an earlier build and does not say it.
+// Cluster returns the id of the cluster that the data belongs to, or "" if an earlier build created the directory without one.
 func (d *Disk) Cluster() string { return d.id.Cluster }
 
-// Begun is what Adopt was told.
+// Begun returns the log time that was passed to Adopt.
 func (d *Disk) Begun() uint64 { return d.id.Begun }
 
-// Adopt notes to which cluster the data belongs, and with which log time that has begun: a cluster that was begun anew has the id of before.
+// Adopt records the cluster that the data belongs to, and the log time at which that cluster was bootstrapped. The time is needed
+// because a cluster that is bootstrapped again keeps its id.
 func (d *Disk) Adopt(cluster string, begun uint64) error {
 	d.id.Cluster, d.id.Begun = cluster, begun
 	return d.writeIdentity()
 }
 
-// Forsake marks the disk as lost, because others know newer data of it: the next Open sets the data aside and begins
-// anew. The process must end.
+// Forsake marks the disk as lost, because peers have seen newer data from it. The next Open sets the data aside and starts
+// empty. The process must exit.
 func (d *Disk) Forsake(reason string) error {
 	d.id.Lost = reason
 	return d.writeIdentity()
 }
 
-// Fresh reports whether Open made the id, and why.
+// Fresh reports whether Open created a new id, and why.
 func (d *Disk) Fresh() (fresh bool, reason string) { return d.fresh, d.reason }
 
 // ClosedCleanly reports whether the previous process closed the disk, and so did not crash.
 func (d *Disk) ClosedCleanly() bool { return d.clean }
 
-// Probe makes a write without content to each log store, so that StalledLately also describes a disk that is idle.
+// Probe makes an empty write to each log store, so that StalledLately also describes an idle disk.
 func (d *Disk) Probe() error {
 	mark := func(b *pebble.Batch) error { return b.LogData(nil, nil) }
 	if err := d.main.write(mark); err != nil || d.coordinator == d.main {
@@ -181,7 +181,8 @@ func (d *Disk) Probe() error {
 	return d.coordinator.write(mark)
 }
 
-// Free is how many bytes of the folder's file system are free for this process. If the folder is gone the disk has failed, although files that are open still take what is written.
+// Free returns the bytes available to this process on the directory's file system. If the directory is gone, it calls
+// Config.Fatal: the disk has failed, although open files still accept writes.
 func (d *Disk) Free() (uint64, error) {
 	usage, err := d.fs.GetDiskUsage(d.dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -196,7 +197,7 @@ func (d *Disk) StalledFor() time.Duration {
 	return max(d.main.stalledFor(), d.coordinator.stalledFor())
 }
 
-// StalledLately is StalledFor, or how long a stall was that has ended within the last second.
+// StalledLately is like StalledFor, but also covers a stall that ended within the last second.
 func (d *Disk) StalledLately() time.Duration {
 	return max(d.main.stalledLately(), d.coordinator.stalledLately())
 }
@@ -291,7 +292,7 @@ func (d *Disk) openStores(cfg Config, boot string) (err error) {
 		return err
 	}
 	if fresh {
-		// Last, because a folder without an identity counts as never used.
+		// Last, because a directory without an identity counts as never used.
 		return d.writeIdentity()
 	}
 	return nil
@@ -319,7 +320,7 @@ func (d *Disk) checkSnapshots() error {
 	return nil
 }
 
-// Replica returns a group's log and snapshots for raft to begin with, once it has finished what a crash left half done.
+// Replica returns a group's log and snapshot store for raft. It first completes any deletion that a crash interrupted.
 func (d *Disk) Replica(id GroupID) (*Log, raft.SnapshotStore, error) {
 	l := d.log(id)
 	if err := d.finishForgetting(l); err != nil {
@@ -351,7 +352,7 @@ func (d *Disk) log(id GroupID) *Log {
 	return l
 }
 
-// setAside moves all state into a lost-<id> folder and deletes earlier ones.
+// setAside moves all state into a lost-<id> directory and deletes earlier ones.
 func (d *Disk) setAside() error {
 	entries, err := os.ReadDir(d.dir)
 	if err != nil {
@@ -410,7 +411,7 @@ func (d *Disk) writeIdentity() error {
 	return durable.Replace(filepath.Join(d.dir, identityFile), b, 0o600)
 }
 
-// syncTree makes all files and folders below root durable.
+// syncTree makes all files and directories below root durable.
 func syncTree(root string) error {
 	return filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {

@@ -52,8 +52,8 @@ type engine struct {
 		sync.Mutex
 		writing int           // running writes
 		since   time.Time     // when a write last finished, or else the first of the running ones began
-		worst   time.Duration // the longest time without one that finished, among those that ended lately
-		ended   time.Time     // when that did
+		worst   time.Duration // the longest recent interval in which no write finished
+		ended   time.Time     // when that interval ended
 	}
 }
 
@@ -100,8 +100,8 @@ func openStore(fs vfs.FS, dir string, create bool, fatal func(error), logger *sl
 	return s, nil
 }
 
-// lost reports whether Pebble cannot open a database because part of it is gone, and not because this
-// process may not, or cannot now, read it. Pebble calls only some of that corruption.
+// lost reports whether Pebble cannot open a database because part of it is gone, rather than because of permissions or a
+// temporary error. Pebble classifies only some of these cases as corruption.
 func lost(err error) bool {
 	return pebble.IsCorruptionError(err) || errors.Is(err, pebble.ErrDBDoesNotExist) || errors.Is(err, pebble.ErrDBNotPristine) ||
 		errors.Is(err, os.ErrNotExist) ||
@@ -179,10 +179,10 @@ func (s *engine) end() {
 	s.progress.Unlock()
 }
 
-// lately is for how long a stall that is over says something of the next write.
+// lately is how long after its end a stall still counts as a sign that the next write may stall.
 const lately = time.Second
 
-// stalledLately is stalledFor, or how long a stall was that has ended lately.
+// stalledLately is like stalledFor, but also covers a stall that ended within lately.
 func (s *engine) stalledLately() time.Duration {
 	now := s.stalledFor()
 	s.progress.Lock()

@@ -168,7 +168,7 @@ func (l *Log) dropStale(snaps snapshots) error {
 // StalledFor is as Disk.StalledFor, of the store that this log is in.
 func (l *Log) StalledFor() time.Duration { return l.s.stalledFor() }
 
-// RaiseTerm makes raft begin with this term, unless it has a higher one.
+// RaiseTerm raises the stored term, with which raft starts, to least. A higher term is kept.
 func (l *Log) RaiseTerm(least uint64) error {
 	term, err := l.GetUint64([]byte(currentTermKey))
 	if err != nil || term >= least {
@@ -177,7 +177,7 @@ func (l *Log) RaiseTerm(least uint64) error {
 	return l.SetUint64([]byte(currentTermKey), least)
 }
 
-// Set stores a value. With a vote's candidate it also stores the vote's term, which waits for that.
+// Set stores a value. With a vote's candidate it also stores the vote's term, which was held back for that; see Log.voteTerm.
 func (l *Log) Set(name, value []byte) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -25,8 +25,7 @@ type StoredEntry struct {
 	Data        []byte // valid until the next entry is read
 }
 
-// Logs reads the logs of a server that does not run, for tools that compare replicas. It changes
-// nothing.
+// Logs reads the logs of a stopped server, for tools that compare replicas. It changes nothing.
 type Logs struct {
 	id     string
 	stores []logReader
@@ -40,8 +39,8 @@ type logReader struct {
 	first, last GroupID
 }
 
-// OpenLogs opens the data folder of a server that does not run. It fails if the server runs, or if the
-// log is damaged, as far as that shows before the entries are read.
+// OpenLogs opens the data directory of a stopped server. It fails if the server is running, or if the log has damage that shows
+// before the entries are read.
 func OpenLogs(dir string) (_ *Logs, err error) {
 	d := &Disk{dir: dir, logger: slog.New(slog.DiscardHandler)}
 	if err := d.readIdentity(); err != nil {
@@ -89,7 +88,7 @@ func (l *Logs) findSnapshots(d *Disk) error {
 	for _, folder := range folders {
 		id, err := strconv.ParseUint(folder.Name(), 10, 32)
 		if err != nil {
-			continue // not a group's folder
+			continue // not a group's directory
 		}
 		snaps, err := d.snapshots(GroupID(id))
 		if err != nil {
@@ -106,7 +105,7 @@ func (l *Logs) findSnapshots(d *Disk) error {
 	return nil
 }
 
-// DiskID returns the random id of the folder's disk.
+// DiskID returns the random id of the directory's disk.
 func (l *Logs) DiskID() string { return l.id }
 
 // Snapshots returns the last index of the newest readable snapshot, by group. Entries up to it are
@@ -169,7 +168,7 @@ func kindOf(t raft.LogType) string {
 	return t.String()
 }
 
-// Close closes the logs and unlocks the folder.
+// Close closes the logs and unlocks the directory.
 func (l *Logs) Close() error {
 	var errs []error
 	for _, r := range l.stores {

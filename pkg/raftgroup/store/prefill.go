@@ -2,15 +2,14 @@ package store
 
 import "github.com/cockroachdb/pebble/v2/vfs"
 
-// prefillStep is by how much a write-ahead log grows at a time.
+// prefillStep is how much a write-ahead log grows at a time.
 const prefillStep = 64 << 10
 
 var prefillZeros [prefillStep]byte
 
-// prefillFS fills a write-ahead log with zeros before records are written into it. A sync of a file that has become
-// longer also has to write down its new length, which takes as long again; this way hardly any has to. Pebble only
-// reserves the space, which does not spare it that, and uses old files again, which does, but only once there are some.
-// It reads zeros as the end of a log.
+// prefillFS fills a write-ahead log with zeros before records are written to it. A sync of a file that has grown must also
+// persist the new length, which doubles its time; with prefilling, few syncs have to. Pebble's preallocation does not avoid that
+// cost. Its reuse of old files does, but only once there are some. Pebble reads zeros as the end of a log.
 type prefillFS struct{ vfs.FS }
 
 const walCategory = "pebble-wal"
@@ -38,7 +37,7 @@ func (fs prefillFS) ReuseForWrite(oldname, newname string, c vfs.DiskWriteCatego
 
 func (fs prefillFS) Unwrap() vfs.FS { return fs.FS }
 
-// prefillFile is written from its beginning on, by one goroutine.
+// prefillFile is written sequentially from its start, by one goroutine.
 type prefillFile struct {
 	vfs.File
 	at, end int64 // where the next record goes, and the file's length

@@ -29,8 +29,8 @@ func (d *Disk) snapshots(id GroupID) (snapshots, error) {
 	return s, err
 }
 
-// Create starts a snapshot. Raft's file store makes its folder and files at once, and keeps them when the
-// folder gets its final name, so their modes can be set here.
+// Create starts a snapshot. Raft's file store creates its directory and files at once, and keeps them when it renames the
+// directory, so their modes can be set here.
 func (s snapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, ci uint64, t raft.Transport) (raft.SnapshotSink, error) {
 	sink, err := s.FileSnapshotStore.Create(v, index, term, c, ci, t)
 	if err != nil {

@@ -17,11 +17,10 @@ import (
 	"teahouse/pkg/planted"
 )
 
-// What a replica leaves behind when it is deleted. A server that has deleted its log may be added to the group
-// again, and would then vote for a candidate that lacks what this server had acknowledged. So raft's
-// term and vote stay on the disk, and with them a tombstone: where the deleted log ended. Until the new
-// log is at least as up to date as the deleted one was, in the sense in which voters compare logs, the
-// replica neither votes nor campaigns. After that its vote is as good as it would be with the old log.
+// Tombstones. A server that has deleted its replica may be added to the group again, and could then vote for a candidate that
+// lacks entries which this server had acknowledged. So raft's term and vote stay on the disk, along with a tombstone that records
+// where the deleted log ended. Until the new log is at least as up to date as the deleted one, by Raft's rule for comparing logs,
+// the replica neither votes nor campaigns. After that its vote is as safe as it would be with the old log.
 
 // tombstoneKey is the name of the tombstone in the group's stable store.
 const tombstoneKey = "Forgotten"
@@ -118,7 +117,7 @@ func (d *Disk) Forget(id GroupID) error {
 	return d.deleteSnapshots(l, end)
 }
 
-// end returns how up to date a replica is: its log, its snapshots, and the logs that were deleted before.
+// end returns the most up-to-date position among a replica's log, its snapshots, and any earlier tombstone.
 func (d *Disk) end(l *Log) (Tombstone, error) {
 	end, _, err := l.Tombstone()
 	if err != nil {
@@ -148,7 +147,7 @@ func (d *Disk) end(l *Log) (Tombstone, error) {
 	return end, err
 }
 
-// deleteSnapshots deletes what bury has left, and notes that.
+// deleteSnapshots deletes the snapshots that remain after bury, and records that in the tombstone.
 func (d *Disk) deleteSnapshots(l *Log, t Tombstone) error {
 	all := filepath.Join(d.dir, snapDir)
 	if err := os.RemoveAll(filepath.Join(all, strconv.FormatUint(uint64(l.id), 10))); err != nil {
@@ -164,8 +163,7 @@ func (d *Disk) deleteSnapshots(l *Log, t Tombstone) error {
 	return l.Set([]byte(tombstoneKey), t.encode())
 }
 
-// finishForgetting deletes the snapshots of a replica whose deletion was interrupted. That must happen before
-// others arrive.
+// finishForgetting deletes the snapshots of a replica whose deletion was interrupted. That must happen before new snapshots arrive.
 func (d *Disk) finishForgetting(l *Log) error {
 	t, _, err := l.Tombstone()
 	if err != nil || !t.deleting {

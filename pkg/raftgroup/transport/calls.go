@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// What a server asks of another one. Each call ends when cancel is closed, which may be nil. An error is a Final one, ErrTimeout, or says
-// what the peer or the line has done.
+// These are the requests that a server sends to another. Each call ends when cancel is closed, which may be nil. An error is a
+// Final, ErrTimeout, or describes a failure of the peer or the network.
 
-// Append sends entries, as many of them as the line carries in a moment: it cuts the request, and raft sends the rest next.
+// Append sends entries. It cuts the request to the peer's send window, and raft sends the rest next.
 func (p *Peer) Append(group uint32, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse, cancel <-chan struct{}) error {
 	p.net.counters.appends.Add(1)
 	l, err := p.connect(nil, cancel)
@@ -23,7 +23,7 @@ func (p *Peer) Append(group uint32, req *raft.AppendEntriesRequest, resp *raft.A
 	}, appendReply{resp}, cancel)
 }
 
-// Heartbeat says that this server leads in a term.
+// Heartbeat tells the peer that this server leads in a term.
 func (p *Peer) Heartbeat(group uint32, term uint64, resp *raft.AppendEntriesResponse, within time.Duration, cancel <-chan struct{}) error {
 	p.net.counters.heartbeats.Add(1)
 	return p.call(kindAppend, group, appendMsg{&raft.AppendEntriesRequest{Term: term}}, appendReply{resp}, within, cancel)
@@ -44,12 +44,13 @@ func (p *Peer) TimeoutNow(group uint32, within time.Duration, cancel <-chan stru
 	return p.call(kindTimeoutNow, group, emptyMsg{}, emptyMsg{}, within, cancel)
 }
 
-// Relieve is TimeoutNow of a leader whose log store is stalled.
+// Relieve is TimeoutNow from a leader whose log store is stalled.
 func (p *Peer) Relieve(group uint32, within time.Duration, cancel <-chan struct{}) error {
 	return p.call(kindRelieve, group, emptyMsg{}, emptyMsg{}, within, cancel)
 }
 
-// Leading is nil if the peer answers that it leads. It makes no connection: without one, and of a peer that is Old, it is an error at once.
+// Leading returns nil if the peer answers that it leads the group. It does not dial: without a connection, or if the peer is Old,
+// it fails at once.
 func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{}) error {
 	l, _ := p.links()
 	if l == nil || l.version < controlVersion {
@@ -82,7 +83,7 @@ func (p *Peer) Install(group uint32, req *raft.InstallSnapshotRequest, resp *raf
 		err := p.bulk(l, kindSnapshotChunk, group, func(share int) (message, int, error) {
 			n, err := io.ReadFull(data, buf[:min(share, chunkLen)])
 			if last = err == io.EOF || err == io.ErrUnexpectedEOF; err != nil && !last {
-				l.close() // the stream cannot go on, and the peer would wait for the rest of it
+				l.close() // the stream cannot continue, and the peer would wait for the rest of it
 				return nil, 0, err
 			}
 			return &chunkMsg{stream: install.id, last: last, data: buf[:n]}, n, nil

@@ -31,12 +31,12 @@ const (
 	kindSnapshot      = 5  // opens a snapshot stream, answered when it is installed
 	kindSnapshotChunk = 6  // one piece of the stream, answered when it is consumed
 	kindPosition      = 7  // asks another survivor for the end of its log, see package failover
-	kindRelieve       = 8  // as kindTimeoutNow, of a leader whose log store is stalled; from version 3 on
+	kindRelieve       = 8  // like kindTimeoutNow, from a leader whose log store is stalled; since version 3
 	kindPing          = 9  // answered at once
 	kindLeading       = 10 // answered at once, with an error unless the receiver leads the group
 	kindProgress      = 11 // only as a response, with the id 0: a long request is still arriving
 
-	// controlVersion has brought control links, kindPing and kindLeading.
+	// controlVersion is the protocol version that introduced control links, kindPing and kindLeading.
 	controlVersion = 4
 
 	responseBit = 0x80

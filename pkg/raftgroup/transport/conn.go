@@ -73,7 +73,7 @@ func (c *conn) close() {
 	})
 }
 
-// abort closes a connection without TLS's last word, which would wait for room on a dead line.
+// abort closes a connection without TLS's close_notify, whose write would block on a dead network.
 func abort(nc net.Conn) {
 	if proven, is := nc.(*peer.Conn); is {
 		if secured, is := proven.Conn.(*tls.Conn); is {
@@ -135,8 +135,8 @@ func (c *conn) enqueue(kind byte, group uint32, id uint64, status []byte, m mess
 	return nil
 }
 
-// writeLoop writes the queued frames until the connection ends, and adds the bytes to sent. A write has no deadline: a slow line
-// takes as long as it takes, and a dead one is found by its silence.
+// writeLoop writes the queued frames until the connection ends, and adds the bytes to sent. Writes have no deadline, so a slow
+// network can take as long as it needs. A dead one is detected by closeSilent.
 func (c *conn) writeLoop(sent *atomic.Uint64) {
 	defer c.close()
 	for {
@@ -202,8 +202,8 @@ func (c *conn) read() (frame, error) {
 	return f, err
 }
 
-// readLong reads the body of a request that has not arrived whole. Its sender is told that it is getting on; he cannot go by
-// what TCP acknowledges, which the kernel also does for a process that stands still.
+// readLong reads the body of a request that has not fully arrived, and sends progress reports meanwhile. The sender cannot rely
+// on TCP acknowledgements, because the kernel also sends those for a stalled process.
 func (c *conn) readLong(body []byte) error {
 	for len(body) > 0 {
 		n, err := io.ReadAtLeast(c.br, body, 1)

@@ -9,11 +9,11 @@ import (
 	"teahouse/pkg/planted"
 )
 
-// clock is the time that this process has run. Silence is measured by it: what a peer has sent while this process
-// stood still is unread, not missing. It is as coarse as its ticks.
+// clock counts the time for which this process has been running, without pauses. A peer's silence is measured by it, because
+// messages that arrived during a pause are unread, not missing. Its resolution is one tick.
 type clock struct {
 	ran  atomic.Int64
-	late atomic.Uint64 // ticks
+	late atomic.Uint64 // number of late ticks
 }
 
 func (c *clock) now() time.Duration {
@@ -23,7 +23,7 @@ func (c *clock) now() time.Duration {
 	return time.Duration(c.ran.Load())
 }
 
-// tick counts one that was due after every, and came after passed.
+// tick advances the clock by passed. A tick that is more than twice as late as its interval, every, counts only as every.
 func (c *clock) tick(passed, every time.Duration) {
 	if passed > 2*every {
 		c.late.Add(1)
@@ -32,15 +32,15 @@ func (c *clock) tick(passed, every time.Duration) {
 	c.ran.Add(int64(passed))
 }
 
-// maxStretch bounds how many times as long as configured timeouts become.
+// maxStretch is the largest factor by which configured timeouts are stretched.
 const maxStretch = 4
 
-// Stretch is how many times as long as configured timeouts are between servers with this round trip.
+// Stretch returns the factor by which configured timeouts are multiplied between servers with this round-trip time.
 func Stretch(timeout, roundTrip time.Duration) time.Duration {
 	return min(maxStretch, 1+roundTrip/(timeout/8))
 }
 
-// roundTrips are the newest times that pings to one server took.
+// roundTrips holds the latest ping times to one server.
 type roundTrips struct {
 	mu    sync.Mutex
 	times []time.Duration // oldest first
@@ -57,8 +57,8 @@ func (r *roundTrips) add(d time.Duration) {
 	r.times = append(r.times, d)
 }
 
-// extremes returns the shortest and the longest, or zeros. The shortest tells how far away the server is. A mean would also
-// rise with lost packets, and a leader that loses them deserves no patience.
+// extremes returns the shortest and the longest time, or zeros. The shortest measures the distance to the server. A mean would
+// also rise with packet loss, and a leader that loses packets should not get longer timeouts.
 func (r *roundTrips) extremes() (shortest, longest time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -69,15 +69,16 @@ func (r *roundTrips) extremes() (shortest, longest time.Duration) {
 }
 
 const (
-	// windowTime is how long the entries and snapshots under way may keep a line busy. All else that takes the line waits behind them.
+	// windowTime is how long the entries and snapshots in flight may occupy the network. All other traffic on that path
+	// waits behind them.
 	windowTime = 200 * time.Millisecond
 	minShare   = 4 << 10
-	// windowGrowth bounds what a quick answer to few bytes says about many.
+	// windowGrowth limits how far the window grows from one fast transfer, which says little about much larger ones.
 	windowGrowth = 4
 )
 
-// window bounds the bytes of entries and snapshots that are under way to one server, by the rate at which they have arrived.
-// Nobody waits for it: each group has one request under way, and cuts that to its share.
+// window limits the bytes of entries and snapshots in flight to one server, according to the measured throughput. No sender
+// blocks on it: each group has one request in flight, and cuts that to its share.
 type window struct {
 	mu        sync.Mutex
 	bytes     int
@@ -85,7 +86,7 @@ type window struct {
 	delivered int64
 }
 
-// open returns how many bytes a request may have, and the mark with which it is closed.
+// open starts a request. It returns how many bytes the request may have, and a mark to pass to close.
 func (w *window) open() (share int, mark int64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -93,7 +94,7 @@ func (w *window) open() (share int, mark int64) {
 	return max(minShare, w.bytes/w.senders), w.delivered
 }
 
-// close ends a request, of which so many bytes had arrived after took.
+// close ends a request, of which arrived bytes were delivered within took, and adjusts the window.
 func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -104,7 +105,7 @@ func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
 	w.delivered += int64(arrived)
 	allowed := windowTime + roundTrip
 	fits := int(min(maxAppendBytes, float64(w.delivered-mark)*min(windowGrowth, allowed.Seconds()/took.Seconds())))
-	if took > allowed || fits > w.bytes { // else there was just little to send
+	if took > allowed || fits > w.bytes { // otherwise the sender just had little to send
 		w.bytes = fits
 	}
 }

@@ -13,8 +13,8 @@ type link struct {
 	mu      sync.Mutex
 	waiting map[uint64]*call // nil once the link is broken
 	nextID  uint64
-	owed    bool          // something was asked and is not answered, even if its caller has given up
-	since   time.Duration // by the clock: the later of that question and the last frame received
+	owed    bool          // a request is unanswered, even if its caller has given up
+	since   time.Duration // by the clock: when that request was sent or the last frame was received, whichever is later
 }
 
 func newLink(c *conn, clock *clock) *link {

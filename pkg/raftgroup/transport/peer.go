@@ -13,9 +13,9 @@ import (
 const (
 	dialTimeout = time.Second
 
-	// breakWithin is how long after one connection of a dead server its others have broken too.
+	// breakWithin is the time within which all connections of a dead server break, once the first has.
 	breakWithin = 20 * time.Millisecond
-	// knocks is how often a server is tried that has broken its connections: a dying process may still accept for a moment.
+	// knocks is how often Gone probes a server whose connections broke. A dying process may still accept for a moment.
 	knocks = 3
 
 	// redialPause is how long calls fail at once after a failed dial; then the next one dials again.
@@ -27,13 +27,13 @@ const (
 	refusedPause = time.Second
 )
 
-// ErrTimeout: a call has had no answer in the time that it was given.
+// ErrTimeout means that a call got no answer in the time allowed.
 var ErrTimeout = errors.New("raftgroup: peer timed out")
 
 var errCanceled = errors.New("raftgroup: call was canceled")
 
-// Peer is this host's client side towards another one. It keeps at most one link, which is made when a call needs it,
-// and beside it a control link for what must not wait behind entries and snapshots. They end together.
+// Peer is this host's client for another server. It keeps at most one bulk link, which is dialed when a call needs it, and a
+// control link for requests that must not wait behind entries and snapshots. The two links close together.
 type Peer struct {
 	net        *Transport
 	id         ServerID
@@ -42,7 +42,7 @@ type Peer struct {
 
 	mu      sync.Mutex
 	link    *link         // live connection or nil
-	control *link         // nil until it is made, and with a peer before controlVersion
+	control *link         // nil until it is connected, and for a peer older than controlVersion
 	dialing chan struct{} // closed when the current dial ends; nil without one
 	retryAt time.Time     // calls fail with lastErr until then
 	lastErr error
@@ -66,8 +66,9 @@ func (p *Peer) links() (bulk, control *link) {
 	return p.link, p.control
 }
 
-// quickest returns the link for a small request. While the one for bulk is silent, it is that one: if only the peer's disk is slow,
-// the answer shows it; and if the link is stuck, no heartbeat keeps a leader in place whose entries do not arrive.
+// quickest returns the link for a small request: the control link, unless the bulk link has gone silent. If only the peer's disk
+// is slow, an answer on the bulk link then shows that. If that link is stuck, heartbeats fail too, and do not keep a leader in
+// place whose entries cannot arrive.
 func (p *Peer) quickest(bulk *link) *link {
 	if _, control := p.links(); control != nil && bulk.silence() < p.stretched(p.net.timeout/2) {
 		return control
@@ -75,20 +76,21 @@ func (p *Peer) quickest(bulk *link) *link {
 	return bulk
 }
 
-// stretched makes a time as much longer as the server is far away.
+// stretched scales a duration by the round-trip time to the server; see Stretch.
 func (p *Peer) stretched(d time.Duration) time.Duration {
 	shortest, _ := p.roundTrips.extremes()
 	return d * Stretch(p.net.timeout, shortest)
 }
 
-// Steady reports whether no ping has lately taken as much longer than others as TCP takes to send a packet again.
+// Steady reports whether the peer is connected and recent pings show no packet loss: none took longer than the fastest by about
+// a TCP retransmission timeout.
 func (p *Peer) Steady() bool {
 	shortest, longest := p.roundTrips.extremes()
 	bulk, _ := p.links()
 	return bulk != nil && max(longest, p.quickest(bulk).silence())-shortest < p.stretched(p.net.timeout*2/5)
 }
 
-// bulk is a call with entries or a part of a snapshot, which cut makes to fit a share of the window. It has no timeout, so that a
+// bulk sends entries or a snapshot chunk, which cut trims to this call's share of the window. It has no timeout, so that a
 // follower that writes slowly does not get the same request twice.
 func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (message, int, error), reply message, cancel <-chan struct{}) error {
 	var c *call
@@ -100,7 +102,8 @@ func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (messa
 		if err == nil {
 			c, err = l.start(kind, group, req, reply)
 		}
-		// A ping behind it tells when it has arrived. Its own answer also waits for a disk, which smaller requests make no faster.
+		// A ping right after the request shows when it has arrived. The request's own answer also waits for the peer's disk,
+		// which smaller requests would not speed up.
 		if err != nil || size < minShare/2 || l.version < controlVersion || l.call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, cancel) != nil {
 			return 0, err
 		}
@@ -112,7 +115,8 @@ func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (messa
 	return l.wait(c, nil, cancel)
 }
 
-// paced tells a call how many bytes it may send. That returns once they have arrived, with their number; 0 = it does not know when.
+// paced calls call with its share of the window. call returns the number of bytes sent once they have arrived, or 0 if it cannot
+// measure their arrival.
 func (p *Peer) paced(call func(share int) (int, error)) error {
 	share, mark := p.window.open()
 	began := time.Now()
@@ -128,7 +132,7 @@ func (p *Peer) ping(bulk *link) {
 		began, late := time.Now(), p.net.clock.late.Load()
 		err := p.quickest(bulk).call(kindPing, 0, emptyMsg{}, emptyMsg{}, nil, bulk.done)
 		took := time.Since(began)
-		if err != nil && took < p.net.timeout { // the peer has ended, which says nothing about the line
+		if err != nil && took < p.net.timeout { // the peer has gone, which says nothing about the network
 			took = 0
 		}
 		if took > 0 && late == p.net.clock.late.Load() {
@@ -142,7 +146,7 @@ func (p *Peer) ping(bulk *link) {
 	}
 }
 
-// dialControl makes the control link beside another one, and ends each of them with the other.
+// dialControl opens the control link for a bulk link, and closes each of them when the other ends.
 func (p *Peer) dialControl(bulk *link) {
 	c, err := p.net.dial(p.id, p.net.control)
 	for ; err != nil; c, err = p.net.dial(p.id, p.net.control) {
@@ -154,7 +158,7 @@ func (p *Peer) dialControl(bulk *link) {
 	}
 	defer c.close()
 	control := newLink(c, &p.net.clock)
-	if !p.net.serve(c, func() { defer bulk.close(); _ = control.readLoop() }) { // the end of the other one is reported
+	if !p.net.serve(c, func() { defer bulk.close(); _ = control.readLoop() }) { // the bulk link reports the break
 		return
 	}
 	p.mu.Lock()
@@ -201,7 +205,7 @@ func (p *Peer) Kick() {
 	}
 }
 
-// Keep reports whether the peer is connected, and else dials it now and then.
+// Keep reports whether the peer is connected. If not, it dials, at most once per refusedPause.
 func (p *Peer) Keep() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -283,7 +287,7 @@ func (p *Peer) dial(done chan struct{}) {
 	}
 }
 
-// dial makes a connection on which the wanted server has proved itself.
+// dial opens an authenticated connection to a server.
 func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
 	nc, err := n.lines.Dial(n.ctx, id, protocol)
 	if err != nil {
@@ -298,19 +302,19 @@ func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
 // Reachable reports whether there is a live connection from or to the peer.
 func (p *Peer) Reachable() bool { return p.net.incoming(p.id) != nil || p.Connected() }
 
-// Old reports whether the peer is connected, and speaks a version of before control links.
+// Old reports whether the peer is connected with a protocol version that has no control links.
 func (p *Peer) Old() bool {
 	l, _ := p.links()
 	return l != nil && l.version < controlVersion
 }
 
-// RoundTrip is how far away the peer is; 0 = not known.
+// RoundTrip returns the shortest recent round-trip time to the peer; 0 = unknown.
 func (p *Peer) RoundTrip() time.Duration {
 	shortest, _ := p.roundTrips.extremes()
 	return shortest
 }
 
-// Gone reports whether the link to the peer is broken, or about to be, and nobody listens there.
+// Gone reports whether the link to the peer is broken, or breaks within breakWithin, and its address refuses connections.
 func (p *Peer) Gone() bool {
 	if l, _ := p.links(); l != nil {
 		select {
@@ -327,7 +331,7 @@ func (p *Peer) Gone() bool {
 	return false
 }
 
-// Drain waits until the last request of a dead peer has been passed to the Handler. After the bound it is cut off.
+// Drain waits until the last request of a dead peer has been passed to the Handler. After bound it closes the connection instead.
 func (p *Peer) Drain(bound time.Duration) {
 	c := p.net.incoming(p.id)
 	if c == nil || p.Connected() {

@@ -12,28 +12,29 @@ import (
 // its disk. It is also the Raft address.
 type ServerID string
 
-// Peers connects a server with others, each of which has proved who it is.
+// Peers provides a server's authenticated connections to other servers.
 type Peers interface {
-	// Self is this server; "" = it has no id.
+	// Self returns this server's id; "" = it has none.
 	Self() ServerID
-	// Dial connects to a server. Errors that wrap peer.ErrRefused or peer.ErrStranger say that somebody answered who is of no use.
+	// Dial connects to a server. An error that wraps peer.ErrRefused or peer.ErrStranger means that a process answered, but
+	// the handshake was refused.
 	Dial(ctx context.Context, to ServerID, p peer.Protocol) (*peer.Conn, error)
-	// Listen takes the connections of others.
+	// Listen accepts the connections of other servers.
 	Listen(p peer.Protocol) Listener
-	// Refuses reports whether nobody listens any more where the server was.
+	// Refuses reports whether the server's address refuses connections.
 	Refuses(ctx context.Context, id ServerID) bool
 }
 
-// Listener has the connections of one protocol. Accept fails after Close.
+// Listener accepts the connections of one protocol. Accept fails after Close.
 type Listener interface {
 	Accept() (*peer.Conn, error)
 	Close()
 }
 
-// ErrNoAddress: nobody knows where a server is.
+// ErrNoAddress means that a server's address is unknown.
 var ErrNoAddress = errors.New("raftgroup: peer has no known address")
 
-// Addressed are Peers that are found at addresses.
+// Addressed implements Peers with network addresses.
 type Addressed struct {
 	Transport *peer.Transport
 	Port      *peer.Port

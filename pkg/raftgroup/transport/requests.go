@@ -8,10 +8,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Request is what another server asks of a group here. It must be answered once, from any goroutine; the zero value needs no answer.
+// Request is another server's request to a local group. It must be answered once, from any goroutine. One that did not come from
+// the network, such as the zero value, needs no answer.
 type Request struct {
 	Group uint32
-	// Command is a request of raft, a *Survey, Relieve or Leading.
+	// Command is a raft request, a *Survey, a *Relieve or Leading.
 	Command any
 
 	from  *conn
@@ -24,14 +25,14 @@ type Relieve struct{ raft.TimeoutNowRequest }
 // Leading asks a server whether it leads.
 type Leading struct{}
 
-// Final is a refusal by a process that does not know what it was sent, so it would refuse it again.
-// A retry makes sense only once another process runs there.
+// Final is a refusal by a process that does not understand the request, and so would refuse it again. A retry makes sense only
+// after that server has restarted.
 type Final string
 
 func (e Final) Error() string { return string(e) }
 
-// Answer sends raft's response, a Position, or nil for a yes; or else the error. If the connection is closed or its queue full, the answer is lost, and the
-// peer asks again.
+// Answer sends err if it is not nil, and otherwise response: raft's response, a Position, or nil for plain success. If the
+// connection is closed or its queue is full, the answer is lost and the peer asks again.
 func (r Request) Answer(response any, err error) {
 	if r.from == nil {
 		return
@@ -56,8 +57,8 @@ func (r Request) Answer(response any, err error) {
 	_ = r.from.reply(r.frame, m, err)
 }
 
-// Snapshot returns what comes with a *raft.InstallSnapshotRequest. It must be called before Handler.Request returns, and closed. Reading
-// fails once the connection ends, or cancel is closed.
+// Snapshot returns the data stream of a *raft.InstallSnapshotRequest. Call it before Handler.Request returns, and close the
+// stream. Reading fails once the connection ends or cancel is closed.
 func (n *Transport) Snapshot(r Request, cancel <-chan struct{}) io.ReadCloser {
 	return n.streams.open(r.from, r.frame, cancel)
 }

@@ -17,19 +17,19 @@ import (
 type Config struct {
 	Peers    Peers
 	Versions versions.Range // of this package's protocol
-	// Timeout is how long a leader that is near may be silent. Pings, and the patience with links, follow from it.
+	// Timeout is how long a nearby leader may be silent. The ping interval and the links' timeouts are derived from it.
 	Timeout time.Duration
 	Handler Handler
 	Logger  *slog.Logger
 }
 
-// Handler takes what comes in. Its functions must not block.
+// Handler receives incoming requests and connection failures. Its functions must not block.
 type Handler struct {
 	Request func(Request)
 	Broken  func(ServerID) // a connection from or to a server ended
 }
 
-// Transport is a server's listeners, its connections to each peer, and those that come in. Its methods are safe for concurrent use.
+// Transport holds a server's listeners and its outgoing and incoming connections. Its methods are safe for concurrent use.
 type Transport struct {
 	lines     Peers
 	protocol  peer.Protocol
@@ -59,7 +59,7 @@ type Counters struct {
 	Heartbeats  uint64
 	Snapshots   uint64
 	SentBytes   uint64 // including frame heads and answers
-	SilentLinks uint64 // closed because nothing came back
+	SilentLinks uint64 // closed because the peer stopped answering
 	LateTicks   uint64 // see Tick
 }
 
@@ -69,13 +69,13 @@ func (n *Transport) Counters() Counters {
 	return Counters{c.appends.Load(), c.heartbeats.Load(), c.snapshots.Load(), c.bytes.Load(), c.silent.Load(), n.clock.late.Load()}
 }
 
-// origin is who has made an incoming connection, and what for.
+// origin identifies an incoming connection by its server and protocol.
 type origin struct {
 	server   ServerID
 	protocol string
 }
 
-// New makes a Transport that takes no connections yet.
+// New returns a Transport. It accepts connections after Start.
 func New(cfg Config) *Transport {
 	protocol := peer.Protocol{Name: "raft", Versions: cfg.Versions}
 	control := peer.Protocol{Name: "raft-control", Versions: cfg.Versions}
@@ -94,24 +94,24 @@ func New(cfg Config) *Transport {
 	return n
 }
 
-// Start begins to take connections.
+// Start begins accepting connections.
 func (n *Transport) Start() {
 	for protocol := range n.listeners {
 		n.Go(func() { n.acceptLoop(protocol) })
 	}
 }
 
-// Self is this server.
+// Self returns this server's id.
 func (n *Transport) Self() ServerID { return n.lines.Self() }
 
 // Done is closed when Close begins.
 func (n *Transport) Done() <-chan struct{} { return n.ctx.Done() }
 
-// Now is how long this process has run, by its ticks. Silence is measured by it.
+// Now returns how long this process has run without pauses, counted in ticks. A peer's silence is measured by it.
 func (n *Transport) Now() time.Duration { return n.clock.now() }
 
-// Tick moves the clock, and ends the links that have become too silent by it. It was due after every, and has come after passed; if that is much
-// later, this process did not run, which is nobody's silence.
+// Tick advances the clock, and closes the links that have been silent for too long. every is the intended interval, and passed the
+// actual one. A much longer interval means that this process was paused, which does not count as a peer's silence.
 func (n *Transport) Tick(passed, every time.Duration) {
 	n.clock.tick(passed, every)
 	n.closeSilent()
@@ -155,7 +155,7 @@ func (n *Transport) serve(c *conn, read func()) bool {
 	return true
 }
 
-// Peer returns the calling side towards a server.
+// Peer returns the client for a server.
 func (n *Transport) Peer(id ServerID) *Peer {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -167,7 +167,7 @@ func (n *Transport) Peer(id ServerID) *Peer {
 	return p
 }
 
-// Cut closes the connections from and to a server, which then have to be made anew.
+// Cut closes the connections from and to a server, so that both sides must reconnect.
 func (n *Transport) Cut(id ServerID) {
 	for protocol := range n.listeners {
 		n.mu.Lock()
@@ -180,8 +180,8 @@ func (n *Transport) Cut(id ServerID) {
 	n.Peer(id).disconnect()
 }
 
-// closeSilent ends the links whose peers have owed an answer for four timeouts. By then TCP sends again so rarely that a new
-// connection is sooner there.
+// closeSilent closes the links whose peers have owed an answer for four timeouts. By then TCP retransmits so rarely that a new
+// connection recovers faster.
 func (n *Transport) closeSilent() {
 	n.mu.Lock()
 	peers := slices.Collect(maps.Values(n.peers))
@@ -238,7 +238,7 @@ func (n *Transport) accept(nc *peer.Conn, protocol string) {
 		old.close() // the peer has made a new connection, so it no longer uses this one
 	}
 	n.serve(c, func() { n.readRequests(c, from) })
-	// A server that has just started is dialled back at once, so that the leaders here need not wait for their next attempt to reach it.
+	// Dial back at once, so that local leaders reach a server that has just started without waiting for their next attempt.
 	n.Peer(id).Kick()
 }
 

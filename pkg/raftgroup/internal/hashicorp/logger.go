@@ -1,4 +1,4 @@
-// Package hashicorp turns what hashicorp/raft has its own way with into what this project uses: its logger, and its entries' times.
+// Package hashicorp adapts hashicorp/raft's logger and entry timestamps to the forms that this project uses.
 package hashicorp
 
 import (
@@ -10,9 +10,8 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// Logger makes raft's logger. Raft reports every failed heartbeat of every group as an error, so its
-// errors become warnings, and all lower levels become debug lines. This package logs the important
-// events itself.
+// Logger returns a logger for raft. Raft reports every failed heartbeat of every group as an error, so its errors become
+// warnings, and all lower levels become debug lines. Package raftgroup logs the important events itself.
 func Logger(l *slog.Logger) hclog.Logger { return logger{l} }
 
 type logger struct{ l *slog.Logger }

@@ -2,7 +2,7 @@ package hashicorp
 
 import "time"
 
-// Nanos is the Unix time of when an entry was appended, or 0 for the zero time. Raft uses it for its metrics only.
+// Nanos converts an entry's AppendedAt to Unix nanoseconds, or 0 for the zero time. Raft uses that time only for its metrics.
 func Nanos(t time.Time) int64 {
 	if t.IsZero() {
 		return 0
