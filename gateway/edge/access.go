@@ -111,7 +111,8 @@ type successor struct {
 	reported access.Stats // at the end of the handover, when this process stops serving metrics
 }
 
-// closeRecorder runs when all connections have ended. Until then this process has answered for its history itself.
+// closeRecorder runs when all connections have ended. It passes the recent disconnects to the successor, if any.
+// Until then this process has answered queries about them itself.
 func (e *Edge) closeRecorder() {
 	e.access.Close()
 	if e.successor == nil {

@@ -19,7 +19,7 @@ func (e *Edge) checkSurvivable() error {
 	return survivable(os.Getpid(), initArgs)
 }
 
-// survivable decides by the process's id and, if PID 1 is its parent, the command line of PID 1.
+// survivable is checkSurvivable for a given PID and, if PID 1 is the parent, the command line of PID 1.
 func survivable(pid int, initArgs []string) error {
 	const advice = "so its exit would stop the container and the new process; start a new container and stop this one with SIGTERM instead"
 	if pid == 1 {

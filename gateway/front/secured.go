@@ -201,7 +201,7 @@ func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 	}, true
 }
 
-// courtesy limits the TLS handshakes per second with refused clients, which can only be sent the reason inside TLS.
+// courtesy limits the TLS handshakes per second with refused clients. They get one because the reason can only be sent inside TLS.
 const courtesy = 50
 
 func (d *Door) mayShake(visit *Visit) bool {

@@ -23,7 +23,7 @@ import (
 //go:embed openapi.json
 var description []byte
 
-// ask is one request.
+// ask is one HTTP request with its response.
 type ask struct {
 	w    http.ResponseWriter
 	r    *http.Request

@@ -12,8 +12,8 @@
 // # Limits
 //
 // A connection counts toward its address's limits like any other (gateway/front). It reserves connRoom of the memory for
-// incomplete messages, and gets 503 if that is not available. An address that exceeds Limits.Requests gets 429. Stats counts
-// all responses.
+// incomplete messages, and gets 503 if that is not available. An address that exceeds Limits.Requests gets 429. Both cases
+// are counted in Stats.
 //
 // Headers may have 32 KiB, and a body 4 KiB, or 16 KiB for an OIDC login. An uploaded hand or a custom RPC may be larger (maxFile,
 // maxApp) if a player sends it and fewer than 64 are in progress. Headers and body must arrive within a few seconds. Objects and

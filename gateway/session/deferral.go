@@ -73,7 +73,8 @@ func (s *session) sweepDeferralLocked(now time.Time) {
 	}
 }
 
-// updateDeferralLocked takes an admitted call. The answer to one about the seat or the ticket makes no sense without the Released.
+// updateDeferralLocked ends a deferral if an admitted call requires it. The answer to a call about the seat or the ticket makes no
+// sense without the Released.
 func (s *session) updateDeferralLocked(req *linkpb.Request, now time.Time) {
 	switch req.Method {
 	case wirepb.MethodTableAttach:

@@ -41,7 +41,7 @@ func FamilyOf(c token.Claims) *linkpb.Family {
 	return f
 }
 
-// LapsedFamily is FamilyOf for a genuine token whose family has ended, or nil if that is final. The coordinator readmits a guest
+// LapsedFamily is FamilyOf for a genuine token whose family has expired, or nil if that is final. The coordinator readmits a guest
 // who has a correspondence match, because a guest has no other way to log in.
 func LapsedFamily(c token.Claims) *linkpb.Family {
 	if !c.Guest || c.Family == 0 {
@@ -137,7 +137,7 @@ func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RUnlock()
 	v := &h.revoked
 	v.mu.Lock()
-	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // otherwise a stale entry could refuse the next login
+	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // an operator or a restore may undo either before the next login
 	if idle || v.asking || now.Before(v.next) {
 		v.mu.Unlock()
 		return

@@ -29,7 +29,7 @@ import (
 // Upstream sends calls to the nodes; gateway/upstream implements it.
 type Upstream interface {
 	// Call calls done with the answer exactly once, from any goroutine, perhaps before it returns.
-	// Callers of both methods must not hold a lock that the done of any call takes.
+	// Callers of both methods must not hold a lock that any call's done function takes.
 	Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response))
 	// SessionClosed tells the leader of the table that the client is gone.
 	SessionClosed(*linkpb.SessionClosed)
@@ -438,7 +438,8 @@ func (h *Hub) Push(p *linkpb.Push) {
 	s.push(p)
 }
 
-// Led restores the streams of the group's tables. A new leader of the coordinator must be told which sessions are present.
+// Led handles a group's new leader. For a shard it restores the streams of its tables. A new leader of the coordinator must be
+// told which sessions are present.
 func (h *Hub) Led(group game.GroupID) {
 	if group == game.Coordinator {
 		h.started.Suspect()
@@ -471,7 +472,7 @@ func (h *Hub) Moving(group game.GroupID) {
 	}
 }
 
-// Members makes the next sweep ask about all tickets: a hint may have been lost with a node.
+// Members handles a new member list. The next sweep checks all tickets, because a push may have been lost with a node.
 func (h *Hub) Members() {
 	for _, s := range h.all() {
 		s.readBindingSoon()

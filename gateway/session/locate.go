@@ -32,7 +32,7 @@ func positionLost() *linkpb.Response {
 	return refuse(wirepb.Code_TABLE_GONE, "the match continues at another table: open it again, without last_event")
 }
 
-// notLocated has a client repeat its call. TABLE_UNAVAILABLE would make it give up a table that match.list no longer names.
+// notLocated makes a client repeat its call. TABLE_UNAVAILABLE would make it give up a table that match.list no longer names.
 func notLocated() *linkpb.Response {
 	return refuse(wirepb.Code_OUTCOME_UNKNOWN, "the table cannot be found at the moment: try again")
 }

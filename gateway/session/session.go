@@ -43,7 +43,7 @@ type session struct {
 	deltas     bool          // Hello.view_deltas; guarded by mu
 	secure     bool          // over TLS
 	openTables bool          // Hello.open_tables; guarded by mu
-	tableMoves bool          // Hello.table_moves, or the client has asked for a move; guarded by mu
+	tableMoves bool          // Hello.table_moves, or the client has asked to change tables; guarded by mu
 	bucket     atomic.Int64  // its bucket in the schedule; 0 = none
 
 	watches atomic.Uint64 // the table that the client watches as a spectator; 0 = none. Changed under Hub.stands.mu

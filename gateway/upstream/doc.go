@@ -11,6 +11,6 @@
 // newest attempt counts, so a login that was sent twice ends with the higher epoch. The calls of one group are resent in
 // order of arrival.
 //
-// A call costs no goroutine and no timer. The package does not interpret calls and holds no sessions: pushes and routing
-// changes go to the Sink. Only packages of the gateway may import it.
+// A call costs no goroutine and no timer. Apart from caching queue lists and replays, the package does not interpret calls.
+// It holds no sessions: pushes and routing changes go to the Sink. Only packages of the gateway may import it.
 package upstream

@@ -278,8 +278,8 @@ func (u *Upstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*link
 	}
 }
 
-// SessionClosed tells the leader of the session's table, if known, that the client is gone. If
-// unknown, the next leader waits for the seats to attach anyway.
+// SessionClosed tells the leader of the session's table that the client is gone. If no leader is known, nothing is sent: the
+// next leader waits for the seats to attach anyway.
 func (u *Upstream) SessionClosed(m *linkpb.SessionClosed) {
 	u.dispatch() // send the session's held calls first
 	u.mu.Lock()

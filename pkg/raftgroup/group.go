@@ -432,7 +432,7 @@ func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	for {
 		changed := g.watch()
 		g.deferral.suspend()
-		// The result is who leads in the end, so do not wait for raft's answer. Raft refuses a
+		// Only the eventual leader matters, so do not wait for raft's answer. Raft refuses a
 		// transfer for a moment after an earlier one, so retry, but only while an attempt begun at
 		// start would still be running: a second attempt with a peer that hangs would block all
 		// proposals.

@@ -25,10 +25,10 @@ import (
 
 // A data directory holds:
 //
-//	LOCK              held while a process uses the directory
+//	LOCK             held while a process uses the directory
 //	disk.json        identity
 //	log/             the log store of all groups
-//	log-coordinator/  the coordinator's own log store, if the directory was created without syncing
+//	log-coordinator/ the coordinator's own log store, if the directory was created without syncing
 //	snap/<group>/    snapshots
 //	lost-<id>/       the data of an earlier id; may be deleted
 const (

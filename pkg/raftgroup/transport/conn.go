@@ -136,7 +136,7 @@ func (c *conn) enqueue(kind byte, group uint32, id uint64, status []byte, m mess
 }
 
 // writeLoop writes the queued frames until the connection ends, and adds the bytes to sent. Writes have no deadline, so a slow
-// network can take as long as it needs. A dead one is detected by closeSilent.
+// network can take as long as it needs. A dead one is detected by the peer's silence.
 func (c *conn) writeLoop(sent *atomic.Uint64) {
 	defer c.close()
 	for {

@@ -23,7 +23,7 @@ func (c *clock) now() time.Duration {
 	return time.Duration(c.ran.Load())
 }
 
-// tick advances the clock by passed. A tick that is more than twice as late as its interval, every, counts only as every.
+// tick advances the clock by passed. If that is more than twice the intended interval, every, it advances only by every.
 func (c *clock) tick(passed, every time.Duration) {
 	if passed > 2*every {
 		c.late.Add(1)
