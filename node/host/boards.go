@@ -16,7 +16,7 @@ var (
 	_ login.Buckets  = (*redisstore.Store)(nil)
 )
 
-// openRedis returns nil if there is none.
+// openRedis connects to Redis. It returns nil if Redis is not configured.
 func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 	if c.Redis == "" {
 		if c.RedisAccess != (redisstore.Access{}) {
@@ -31,7 +31,7 @@ func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 	return store, err
 }
 
-// makeBoards makes the service that shows leaderboards. The one who leads the coordinator keeps them up to date.
+// makeBoards creates the leaderboard service. The coordinator's leader keeps the leaderboards up to date.
 func (n *node) makeBoards(redis *redisstore.Store, looking home.Pool) (err error) {
 	cfg := rank.Config{
 		Standings: n.cached, Pool: looking, Logger: n.log,

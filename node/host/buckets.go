@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// makeBuckets makes the door for other projects' objects, if there is a store for them.
+// makeBuckets creates the S3 endpoint for other applications' objects, if there is an object store.
 func (n *node) makeBuckets(store blobstore.Store) (err error) {
 	if store == nil {
 		return nil
@@ -24,7 +24,7 @@ func (n *node) makeBuckets(store blobstore.Store) (err error) {
 	return err
 }
 
-// servePassage answers what is too large for links.
+// servePassage serves the internal HTTP transport, which carries transfers that are too large for links.
 func (n *node) servePassage(ctx context.Context) error {
 	clients, operators := buckets.Closed(), buckets.Closed()
 	if n.buckets != nil {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// cached is the database, with what is read often in memory. What changes that goes through here.
+// cached is the database with an in-memory cache of profiles and names. Writes that affect them must go through it.
 type cached struct {
 	*gormstore.Store
 	known *cache.Cache
@@ -25,7 +25,7 @@ func newCached(n *node) (*cached, error) {
 	return &cached{n.store, known}, err
 }
 
-// tellStale has the other nodes read players again. One that is not reached does so after cache.Config.Lifetime.
+// tellStale invalidates players in the other nodes' caches. A node that misses this catches up after cache.Config.Lifetime.
 func (n *node) tellStale(players []game.PlayerID) {
 	m := new(linkpb.Stale)
 	for _, p := range players {
@@ -48,7 +48,7 @@ func (n *node) broadcastStale(m *linkpb.Stale) {
 			continue
 		}
 		deadline := time.Now().Add(time.Second) // the wait for a worker counts
-		n.lookup.Submit(func() {                // if there is no room, it is as if the message was lost
+		n.lookup.Submit(func() {                // a full pool is like a lost message
 			ctx, cancel := context.WithDeadline(context.Background(), deadline)
 			defer cancel()
 			n.peers.Ask(ctx, member.Name, &linkpb.Request{Method: link.MethodStale, Payload: payload})
@@ -77,7 +77,7 @@ func (c *cached) Names(ctx context.Context, players []game.PlayerID) (map[game.P
 
 func (c *cached) Settle(ctx context.Context, r game.HandResult) error {
 	err := c.Store.Settle(ctx, r)
-	if !r.Practice { // also after an error: it may have happened
+	if !r.Practice { // also after an error: the write may have succeeded
 		c.known.Changed(r.Players...)
 	}
 	return err
@@ -85,7 +85,7 @@ func (c *cached) Settle(ctx context.Context, r game.HandResult) error {
 
 func (c *cached) Points(ctx context.Context, player game.PlayerID, least int64, now time.Time) (int64, error) {
 	points, err := c.Store.Points(ctx, player, least, now)
-	if points == game.StartPoints { // he may have been given some
+	if points == game.StartPoints { // the player's points may just have been topped up
 		c.known.Changed(player)
 	}
 	return points, err

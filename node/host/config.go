@@ -29,7 +29,7 @@ import (
 	"teahouse/registry/connect"
 )
 
-// defaultGiveUpAfter is longer than a restart of the machine takes.
+// defaultGiveUpAfter is longer than a reboot of the machine takes.
 const defaultGiveUpAfter = 10 * time.Minute
 
 // MaxExpect bounds Config.Expect.
@@ -40,51 +40,53 @@ const DefaultMinFree = 256 << 20
 
 // Config describes a node. Certs, Registry, Database, Data and TokenKeyFile have no default.
 type Config struct {
-	// Workers are the sizes of pools that are not to have the usual ones, by name.
+	// Workers overrides the sizes of worker pools, by name.
 	Workers map[string]int
-	// Games are those that tables can run beside Teahouse's own. All nodes of a cluster need the same ones.
+	// Games are the games that tables can run besides the built-in ones. All nodes of a cluster need the same ones.
 	Games []game.Game
 	// Scripts are further games, whose rules run in worker processes. All nodes need the same ones.
 	Scripts Scripts
 	// RPCs are the custom RPCs written in Go, and Backend the operator's other systems. All nodes need the same ones.
 	RPCs    app.Handlers
 	Backend backend.Config
-	// Certs is the folder with the certificate that says which node of which cluster this is, see peer.Load.
+	// Certs is the directory with the certificate that names this node and its cluster; see peer.Load.
 	Certs  string
 	Zone   string // failure domain; a shard's replicas are placed in different zones if possible
-	Expect int    // number of nodes that start the cluster, the same on all of them; 0 = this one starts none
+	Expect int    // number of nodes that bootstrap the cluster, the same on all of them; 0 = this node does not bootstrap
 
 	// LinkListen is where other processes of the cluster reach this one; the default is a free port on
 	// 127.0.0.1. A wildcard address needs Advertise.
 	LinkListen string
-	// InsecurePeers leaves out certificates and encryption between processes, for measurements of what they cost; all
-	// processes of the cluster must do so, and run on this machine.
+	// InsecurePeers turns off mutual TLS between processes, to measure its cost. All processes of the cluster must set it,
+	// and run on this machine.
 	InsecurePeers bool
-	// Advertise is the host under which the others reach this node: a name or an
-	// address, without a port, of IPv6 with or without brackets. Default: the
-	// listener's.
+	// Advertise is the host at which other processes reach this node: a name or an IP address, without a port. An IPv6
+	// address may have brackets. Default: the listener's address.
 	Advertise string
 
 	Status   status.Config  // by default a free port on 127.0.0.1
 	Traces   tracing.Config // off by default
-	Registry connect.Config // where it is; who asks is this node
+	Registry connect.Config // the registry's address; the node fills in its own credentials
 	Database string         // see gormstore.Config.DSN
-	Pool     gormstore.Pool // what this process has of it
-	Keep     map[string]int // for how many days it has what, see retention.Days
-	Data     string         // folder of this node alone
-	// Archive says where the archives of hands are kept once ArchiveAfter (default 1 h) has passed: ring: (default), which is the
-	// nodes' own disks, or ring:?quota=50GB; folder:DIR, which serves one machine; s3://BUCKET/PREFIX?endpoint=URL, see blobstore/s3; database
-	// leaves them there.
+	Pool     gormstore.Pool // this process's database connection pool
+	Keep     map[string]int // retention in days, by kind of data; see retention.Days
+	Data     string         // data directory, used by this node only
+	// Archive is the store to which the archives of hands move after ArchiveAfter (default 1 h):
+	//  - ring: (the default) or ring:?quota=50GB, the nodes' own disks;
+	//  - folder:DIR, for a single machine;
+	//  - s3://BUCKET/PREFIX?endpoint=URL, see blobstore/s3;
+	//  - database, which leaves them in the database.
 	Archive      string
 	ArchiveAfter time.Duration
-	// TimeZone is the one in which leaderboards' days begin, by its name in the IANA database; "" = UTC.
+	// TimeZone is the IANA name of the time zone in which the days of leaderboards begin; "" = UTC.
 	TimeZone string
 	timeZone *time.Location
-	// Redis is where leaderboards are kept, and failed log-ins are counted, see redisstore.Config.URL; "" = there are none. RedisPasswordFile is as there.
+	// Redis is the URL of the Redis that holds leaderboards and counts failed logins; "" = no Redis. For it and
+	// RedisPasswordFile, see redisstore.Config.
 	Redis, RedisPasswordFile string
 	RedisAccess              redisstore.Access // TLS and ACL settings
 	PasswordCost             login.Cost
-	// HiddenWords is a file with a word a line that players do not see in what others say, see chat.Parse; "" = none. It is read again when it changes.
+	// HiddenWords is the chat blocklist, a file with one word per line (see chat.Parse); "" = none. It is reloaded when it changes.
 	HiddenWords string
 	Sync        bool // whether each write of the shards' logs is synced to disk
 
@@ -114,20 +116,19 @@ type Config struct {
 	// For tests of two builds in one cluster.
 	MaxLevel uint32
 
-	// Queues is a queues.json: what players may choose. It is read when the cluster begins, and has no effect
-	// later; "" = state.DefaultQueues. BotsAfter is the wait after which bots fill a table in these.
+	// Queues is the path of a queues.json with the queues that players can join. It applies when the cluster is bootstrapped, and
+	// has no effect later; "" = state.DefaultQueues. BotsAfter is the wait after which bots fill a table in the default queues.
 	Queues    string
 	BotsAfter time.Duration // default 10 s
-	// How bots play with people: BotStrength is the name of a game.Strength, default strong, BotPace
-	// that of a shard.Pace, default human. In the queue "bench" bots have strength middle and answer
-	// at once.
+	// BotStrength and BotPace configure the bots at tables with players. BotStrength names a game.Strength (default strong),
+	// BotPace a shard.Pace (default human). In the queue "bench", bots have strength middle and answer at once.
 	BotStrength, BotPace string
-	// Holds says how long tables where people play wait when nobody was asked: "conceal" (default; as long as people
-	// take to answer, now and then, so that the time does not tell) or "short".
+	// Holds selects the timing padding when no seat got a secret prompt: "conceal" (the default) sometimes waits as long as players
+	// take to answer, so that timing reveals nothing; "short" does not.
 	Holds string
-	// WatchDelay is how old what happens at a table is when people who only watch are shown it; default 3 min.
+	// WatchDelay is how far spectators lag behind a table; default 3 min.
 	WatchDelay time.Duration
-	// DesertedAfter is how long nobody need be at such a table until the rest of its round is played at once; default 2 min.
+	// DesertedAfter is how long a table must be without players before the rest of its round is played at once; default 2 min.
 	DesertedAfter time.Duration
 
 	// GiveUpAfter is how long a node must be unreachable before it is evicted; default 10 min. Its replicas are rebuilt elsewhere first.
@@ -142,7 +143,7 @@ type Config struct {
 
 	TokenKeyFile string // the key that signs session tokens, mode 0600
 
-	// Machine is what a simulation puts in the place of this one's network and disk.
+	// Machine lets a simulation replace the network and the disk.
 	Machine Machine
 
 	// Exit ends the process, after writing the log lines that are still queued; see
@@ -151,7 +152,7 @@ type Config struct {
 
 	Ready  func(addresses map[string]string) // called once the node serves
 	Logger *slog.Logger                      // default: discard
-	// LogFile is where Logger writes, for whoever asks what is wrong with this node; "" = to no file.
+	// LogFile is the file that Logger writes to, for diagnostic bundles; "" = none.
 	LogFile string
 
 	// callShards returns the function with which the coordinator's leader sends its outboxes. The default calls the shards' leaders;
@@ -159,7 +160,7 @@ type Config struct {
 	callShards func(*node) outbox.OrderedCall
 }
 
-// Machine is network and disk. What is nil is the operating system's.
+// Machine is a node's network and disk. A nil field selects the operating system's.
 type Machine struct {
 	Listen  func(addr string) (net.Listener, error)
 	Connect func(ctx context.Context, addr string) (net.Conn, error)
@@ -273,7 +274,7 @@ func (c Config) withDefaults() (Config, error) {
 // The values of Config.Holds.
 const holdsConceal, holdsShort = "conceal", "short"
 
-// tables returns the settings of tables where people play.
+// tables returns the settings of tables with human players.
 func (c Config) tables() (shard.QueueConfig, error) {
 	q := shard.People()
 	var err error

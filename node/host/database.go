@@ -85,7 +85,7 @@ func (n *node) checkIssuers(ctx context.Context) error {
 	}, n.log)
 }
 
-// births is the cluster's bootstrap record in a database that is waited for.
+// births returns the store of the cluster's bootstrap record. Its calls wait while the database is unreachable.
 func (n *node) births() game.Births { return awaitedBirths{n.store, n.log} }
 
 type awaitedBirths struct {

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/value"
 )
 
-// faults lets whoever has the token of the status page inject faults into this node's log store:
+// faults lets a caller with the status endpoint's token inject faults into this node's log store:
 //
 //	POST /fault kind=error|stall|full|low|none [for=2s]
 //

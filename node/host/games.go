@@ -49,7 +49,7 @@ func gamesWith(own []game.Game, limit time.Duration) (map[string]game.Game, erro
 	return all, nil
 }
 
-// versions returns what this binary knows, in the form that is reported to the others.
+// versions returns the cluster levels and game versions that this binary supports, as reported to other nodes.
 func (n *node) versions() *linkpb.Versions {
 	levels := n.cfg.levels()
 	v := &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max}

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// guards see each login and token before its handler does, and supply what the coordinator has forgotten.
+// guards check each login and token before its handler runs. They use the database for what the coordinator no longer remembers.
 type guards struct {
 	keeper *revocation.Keeper
 	gate   *revocation.Gate

@@ -57,7 +57,7 @@ import (
 	"teahouse/registry/signed"
 )
 
-// Files of the data folder.
+// Files in the data directory.
 const (
 	knownFile = "known-nodes.json" // the nodes' last addresses
 	viewFile  = "view.pb"          // see package roster
@@ -74,28 +74,28 @@ type node struct {
 	server   raftgroup.ServerID
 	birth    game.Birth
 	store    *gormstore.Store
-	cached   *cached // the same, with what is read often in memory
+	cached   *cached // store, with a cache of profiles and names
 	signer   *token.Signer
 	redis    *redisstore.Store // nil = there is none
 	pools    workers.Pools
 	pool     *workers.Pool
 	lookup   *workers.Pool
-	clients  clients // of the gateways
+	clients  clients // client counts of the gateways
 	traffic  *traffic.Service
 	boards   *rank.Service
 	old      *retention.Keeper
 	restorer *restore.Restorer
 	packs    *packs.Keeper   // nil = archives stay in the database
-	objects  *objects.Store  // nil = the cluster keeps none itself
-	buckets  *buckets.Server // nil = there is no store for them
-	asked    *workers.Pool   // what others ask of it
+	objects  *objects.Store  // nil = the archive store is not the nodes' own ring
+	buckets  *buckets.Server // nil = there is no object store
+	asked    *workers.Pool   // serves other nodes' object requests
 	logins   *workers.Pool
 	backend  *backend.Service
 	accounts *login.Service
 	archives *archive.Service
 	daily    *daily.Service
 	matches  *matches.Service
-	tries    login.Tries // nil = each node counts by itself
+	tries    login.Tries // login attempts; nil = each node counts its own
 	topics   *topic.Topics
 	talks    *workers.Pool
 	chat     *chat.Service
@@ -108,7 +108,7 @@ type node struct {
 
 	catalog        catalog.Games
 	queues         []state.Queue // of a new cluster
-	noMahjongQueue bool          // the features that consist of mahjong are off
+	noMahjongQueue bool          // turns off the features that need mahjong
 
 	transport *peer.Transport
 	tracer    *tracing.Tracer // nil = off
@@ -122,7 +122,7 @@ type node struct {
 	page      page
 
 	member    *membership.Node
-	proposals func() signed.Stats // what the registry lists in vain
+	proposals func() signed.Stats // the registry's health and its ignored entries
 	losses    losses
 	contacts  link.Contacts
 	disk      *store.Disk
@@ -134,8 +134,8 @@ type node struct {
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.
 var ErrRemoved = membership.ErrRemoved
 
-// Run runs a node. When ctx ends, the node transfers its leaderships and leaves, within five seconds. When
-// Run returns, everything is closed; the error says why the node could not go on.
+// Run runs a node. When ctx ends, the node transfers its leaderships and shuts down, within five seconds. When
+// Run returns, everything is closed; the error says why the node could not continue.
 func Run(ctx context.Context, cfg Config) error {
 	if err := cfg.checkRequired(); err != nil {
 		return err
@@ -160,12 +160,13 @@ func Run(ctx context.Context, cfg Config) error {
 	}
 }
 
-// run is Run until the data directory turns out to be obsolete. It notes the addresses in cfg, so that the next run has the same.
+// run is Run until the data directory turns out to be obsolete. It stores the bound addresses in settings, so that the next run
+// reuses them.
 func run(ctx context.Context, settings *Config) (err error) {
 	cfg := *settings
 	var closers []func() error
 	defer func() {
-		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // asked to end before it had started
+		if ctx.Err() != nil && errors.Is(err, context.Canceled) { // stopped during startup
 			err = nil
 		}
 		for i := len(closers) - 1; i >= 0; i-- { // in reverse order of opening
@@ -173,8 +174,8 @@ func run(ctx context.Context, settings *Config) (err error) {
 		}
 	}()
 
-	// The node's identity. The disk has an id of its own, so that a node whose folder was wiped is a new
-	// server.
+	// The node's identity. The disk has its own id, so that a node whose data directory was wiped is a new
+	// Raft server.
 	creds, err := peer.Load(cfg.Certs, cfg.Logger)
 	if err != nil {
 		return err
@@ -227,7 +228,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return disk.Close()
 	})
 
-	defer n.page.serve(ctx, n.source(), n.member.WithClock)() // it ends before what it speaks of is closed
+	defer n.page.serve(ctx, n.source(), n.member.WithClock)() // stops before the parts that it reports on are closed
 	n.log.Info("listening", "link", links.address, "status", n.page.Addr(), "data", cfg.Data)
 
 	// Whatever a wrong setting can break is opened before the database, so that such a start migrates nothing.
@@ -292,7 +293,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 
 	n.old, err = retention.New(retention.Config{
 		Store: n.store, Leads: n.member.LeadsCoordinator, Keep: cfg.Keep, Logger: n.log,
-		Known: func(player game.PlayerID) bool { return n.coord.Searching() || n.coord.Who(player).Name != "" }, // made below, before anybody leads
+		Known: func(player game.PlayerID) bool { return n.coord.Searching() || n.coord.Who(player).Name != "" }, // n.coord is set below, before any group has a leader
 	})
 	if err != nil {
 		return err
@@ -301,7 +302,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return err
 	}
 
-	// Find the other nodes, and start the cluster with them unless it has started before.
+	// Find the other nodes, and bootstrap the cluster with them unless it exists already.
 	n.page.waits("waiting for the nodes that start the cluster")
 	self := registry.Instance{
 		// The id is the name, so that a node that comes back on another disk replaces the entry that

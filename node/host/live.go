@@ -17,10 +17,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// mostTold bounds the tables that live tells of one shard, whatever it is asked for.
+// mostTold is the most tables per shard that live returns, whatever the request asks for.
 const mostTold = 100
 
-// live tells a gateway's dashboard how this node does. It is asked once a second at most by each gateway where an operator looks.
+// live reports this node's state to a gateway's dashboard. Each gateway with an open dashboard asks at most once a second.
 func (n *node) live(c service.Call[linkpb.Live]) {
 	n.clients.set(c.From, c.Body.Clients, n.in.Gateways())
 	err := n.lookup.Answer(c.Reply, func(reply func(*linkpb.Response)) {
@@ -70,7 +70,7 @@ func (n *node) stores() *linkpb.Stores {
 	return out
 }
 
-// clients is how many clients the gateways have said that they have, for as long as they are linked. The zero value is ready.
+// clients holds the client counts that the linked gateways have reported. The zero value is ready to use.
 type clients struct {
 	mu   sync.Mutex
 	said map[string]uint32
@@ -86,7 +86,7 @@ func (c *clients) set(gateway string, number uint32, linked []string) {
 	c.said[gateway] = number
 }
 
-// of returns nil for a gateway that has said nothing.
+// of returns a gateway's client count, or nil if it has reported none.
 func (c *clients) of(gateway string) *uint32 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -96,11 +96,11 @@ func (c *clients) of(gateway string) *uint32 {
 	return nil
 }
 
-// relayWithin bounds how long a node tries to pass on who is present; it is told again soon.
+// relayWithin limits how long a node tries to relay a presence report; the gateway sends another soon.
 const relayWithin = time.Second
 
-// present takes from a gateway who is there. A gateway that cannot reach the coordinator's leader tells any other node,
-// which passes it on: its players must not lose their tickets because of one broken link.
+// present handles a gateway's report of which players are connected. A gateway that cannot reach the coordinator's leader sends it to
+// any other node, which relays it: players must not lose their tickets because of one broken link.
 func (n *node) present(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	n.coord.Handle(from, req, func(refusal *linkpb.Response) {
 		if refusal.Code != wirepb.Code_NOT_LEADER {

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// named calls then with a player's name, "" = it is not known: at once, or from a worker that has asked for it.
+// named calls then with a player's name, or "" if it is unknown. It does so at once, or from a worker after a lookup.
 func (n *node) named(player game.PlayerID, then func(name string)) {
 	name, known := n.roster.Name(player)
 	ask := func() {
@@ -21,7 +21,7 @@ func (n *node) named(player game.PlayerID, then func(name string)) {
 	}
 }
 
-// goesOn is OK for a login that has not ended.
+// goesOn returns OK for a valid login, LOGGED_OUT for a revoked one, and UNAVAILABLE until the node has the list of revocations.
 func (n *node) goesOn(player, family uint64) game.Code {
 	switch {
 	case n.roster.Ended(player, family):

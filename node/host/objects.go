@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	// inDatabase is the Config.Archive that leaves archives where they were settled, inRing the one that keeps them on the nodes' disks.
+	// Values of Config.Archive: inDatabase leaves archives in the database, and inRing moves them to the nodes' disks.
 	inDatabase = "database"
 	inRing     = "ring:"
 )
@@ -106,7 +106,8 @@ func parseRing(address string) (quota int64, err error) {
 	return quota, nil
 }
 
-// openRing opens this node's part of the store that all nodes keep together. Tables need the disk more, so objects leave twice as much free.
+// openRing opens this node's part of the object store that spans all nodes. Tables have priority on the disk, so objects leave twice
+// MinFree free.
 func (n *node) openRing(ctx context.Context, quota int64, earlier adopt.Config) (blobstore.Store, error) {
 	disk, err := adopt.Open(ctx, folder.Config{Dir: filepath.Join(n.cfg.Data, adopt.RingDir), Quota: quota, MinFree: 2 * uint64(n.cfg.MinFree)}, earlier)
 	if err != nil {
@@ -142,7 +143,7 @@ func (n *node) object(c service.Call[linkpb.Object]) {
 	}
 }
 
-// keepsObjects reports whether a node that answers has objects which others do not have all of yet.
+// keepsObjects reports whether a node is reachable and still has objects to hand over to other nodes.
 func (n *node) keepsObjects(ctx context.Context, name string) bool {
 	if n.objects == nil || name == "" {
 		return false
@@ -166,7 +167,7 @@ func (n *node) vacated(name string) bool {
 	return true
 }
 
-// makePacks makes what moves archives into the object store, if there is one.
+// makePacks creates the service that moves archives into the object store, if there is one.
 func (n *node) makePacks(store blobstore.Store) (err error) {
 	if store == nil {
 		return nil
@@ -177,7 +178,7 @@ func (n *node) makePacks(store blobstore.Store) (err error) {
 	return err
 }
 
-// packed reads an archive that has left the database.
+// packed reads an archive that has moved from the database to the object store.
 func (n *node) packed(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
 	if n.packs == nil {
 		return nil, fmt.Errorf("the record is in the archive store %s, but this node has no --archive", p.Place)

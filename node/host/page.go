@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/status"
 )
 
-// page is the node's status page. It answers from the moment that its port is open: a node may wait long for its database or for other
-// nodes, and a probe that got no answer meanwhile would have it killed.
+// page is the node's status endpoint. It answers as soon as its port is open: a node may wait a long time for its database or for
+// other nodes, and an unanswered liveness probe would get it killed.
 type page struct {
 	*status.Page
 	waitsFor atomic.Value // string; "" = the node has started
@@ -21,12 +21,12 @@ type page struct {
 	end      context.CancelFunc
 }
 
-// serve answers until stop is called, which waits for the answers under way.
+// serve serves requests until stop is called. stop waits for the requests in progress.
 func (p *page) serve(ctx context.Context, s status.Source, explain func(...string) []string) (stop func()) {
 	p.failed = make(chan error, 1)
 	p.waits("opening its stores")
 	s.Starting = func() string { return strings.Join(explain(p.waitsFor.Load().(string)), "; ") }
-	ctx, p.end = context.WithCancel(context.WithoutCancel(ctx)) // a node that leaves says so
+	ctx, p.end = context.WithCancel(context.WithoutCancel(ctx)) // keep serving during a graceful shutdown
 	var running sync.WaitGroup
 	running.Go(func() { p.failed <- p.Serve(ctx, s) })
 	return func() {
@@ -35,13 +35,13 @@ func (p *page) serve(ctx context.Context, s status.Source, explain func(...strin
 	}
 }
 
-// waits tells the page what the start waits for.
+// waits sets what the endpoint reports the startup to be waiting for.
 func (p *page) waits(what string) { p.waitsFor.Store(what) }
 
-// started makes the page tell all from now on.
+// started makes the endpoint serve the full status.
 func (p *page) started() { p.waits("") }
 
-// watch returns the error of the port, or nil when ctx ends. The page then ends beside the node's other parts, not after them.
+// watch returns the listener's error, or nil when ctx ends. It then stops the endpoint, in parallel with the node's other parts.
 func (p *page) watch(ctx context.Context) error {
 	defer p.end()
 	select {
@@ -52,7 +52,7 @@ func (p *page) watch(ctx context.Context) error {
 	}
 }
 
-// source is what this node's page shows.
+// source returns the content of this node's status endpoint.
 func (n *node) source() status.Source {
 	return status.Source{Status: func() any { return n.status() }, Missing: n.missing, More: n.faults()}
 }

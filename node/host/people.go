@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// names says what players are called.
+// names returns the lookup for players' names.
 func (n *node) names() home.Names {
 	return home.Names{Remembered: n.remembered, Stored: n.cached.Names, Logger: n.log}
 }
@@ -24,7 +24,7 @@ func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[gam
 	return n.roster.Names(ctx, players...) // made later, before any link
 }
 
-// makePeople makes the services by which players talk and know each other.
+// makePeople creates the services for chat, friends and announcements.
 func (n *node) makePeople() (err error) {
 	names := n.names()
 	n.chat, err = chat.New(chat.Config{
@@ -67,7 +67,7 @@ func (n *node) enforceBlock(ctx context.Context, player, other game.PlayerID) er
 	return nil
 }
 
-// presence is what friends are told of what a player does.
+// presence converts a player's activity to the presence that friends see.
 func presence(d linkpb.Doing) wirepb.Friend_Presence {
 	switch d {
 	case linkpb.Doing_IDLE:

@@ -90,7 +90,7 @@ func unready(s Status, leaving bool, leader string, linked bool) (reasons []stri
 		say("the log has not finished a write for %d ms", s.Disk.StalledMS)
 	}
 	for _, g := range s.Replicas {
-		if g.Halted != "" { // which explains all else of it
+		if g.Halted != "" { // this explains the group's other symptoms
 			say("group %d is halted: its log needs a newer release; see /status", g.Group)
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 
 const scriptVariable = "TEAHOUSE_SCRIPT"
 
-// Script makes the nodes that this process starts deal every hand of mahjong as a file of notation.Scenario says.
+// Script makes the nodes that this process starts deal every mahjong hand from a notation.Scenario file.
 // It exists only in builds with the tag "scripted".
 func Script(file string) error {
 	text, err := textfile.Read(file, 100<<10) // it must fit into an environment variable
@@ -24,7 +24,7 @@ func Script(file string) error {
 	if _, err := notation.ParseScenario(string(text)); err != nil {
 		return err
 	}
-	return os.Setenv(scriptVariable, string(text)) // not the name: all replicas must deal alike, whatever becomes of the file
+	return os.Setenv(scriptVariable, string(text)) // the content, not the path: all replicas must deal alike, even if the file changes
 }
 
 func mahjongConfig() (tablegame.Config, error) {
@@ -40,7 +40,8 @@ func mahjongConfig() (tablegame.Config, error) {
 	return tablegame.Config{Scenario: &s, Swap: wait, Void: wait, Turn: wait, Claim: wait}, nil
 }
 
-// patience is how long tables wait for an answer and for who is away; 0 = as usual. Whoever prepares a state wants to look at it.
+// patience is how long tables wait for a move or an absent player; 0 = the default. It is long under a scenario, so that a developer
+// has time to inspect the prepared state.
 func patience() time.Duration {
 	if os.Getenv(scriptVariable) == "" {
 		return 0

@@ -33,7 +33,7 @@ type Scripts struct {
 
 	// Watch applies a saved script to new tables. It is for development.
 	Watch bool
-	// Notice, if set, is told of reloads and of the scripts' failures, in text that is safe for a terminal.
+	// Notice, if set, receives reloads and the scripts' failures, as text that is safe for a terminal.
 	Notice func(text string) `json:"-"`
 }
 

@@ -31,7 +31,7 @@ import (
 	"teahouse/registry/signed"
 )
 
-// Status is what a node reports at /status. It shows no player and no tile.
+// Status is what a node reports at /status. It contains no player data and no game state.
 type Status struct {
 	Node     string        `json:"node"`
 	Server   string        `json:"server"`  // Raft server id
@@ -42,15 +42,15 @@ type Status struct {
 	// Replacing is the node whose new disk is not yet a member of all its groups, "" = none.
 	Replacing string `json:"replacing"`
 	Disk      Space  `json:"disk"`
-	// Level is the cluster's, as far as this node knows; Members lists the levels that all members have
-	// reported to know.
+	// Level is the cluster level, as far as this node knows. Members lists the levels that each member has
+	// reported to support.
 	Level   uint32         `json:"level"`
 	Members []MemberStatus `json:"members"`
-	// Peers are the other members, even if nothing was ever heard from them, and the gateways that have a
+	// Peers are the other members, even those that have never been in contact, and the gateways that have a
 	// link or had one in the last ten minutes.
 	Peers []link.Contact `json:"peers"`
-	// Port counts the connections of other processes that came in. Insecure says that none of them had to prove who it
-	// is (--insecure-peers). CertificateUntil is when this node's certificate ends.
+	// Port counts incoming connections from other processes. Insecure means that they are not authenticated
+	// (--insecure-peers). CertificateUntil is when this node's certificate expires.
 	Port             peer.PortStats `json:"port"`
 	Insecure         bool           `json:"insecure_peers"`
 	CertificateUntil time.Time      `json:"certificate_until"`
@@ -78,16 +78,16 @@ type Status struct {
 	Archives  archive.Stats    `json:"archives"`
 	Retention retention.Stats  `json:"retention"`
 	Restore   restore.Stats    `json:"restore"`
-	Objects   objects.Stats    `json:"objects"` // this node's part of what the cluster keeps itself
+	Objects   objects.Stats    `json:"objects"` // this node's part of the cluster's own object store
 	Packs     packs.Stats      `json:"packs"`   // archives on their way into the object store
-	Buckets   buckets.Stats    `json:"buckets"` // other projects' objects, as this node has served them
+	Buckets   buckets.Stats    `json:"buckets"` // S3 requests that this node has served
 	Raft      Raft             `json:"raft"`
 	Process   status.Process   `json:"process" metric:"-"`
-	Page      status.Stats     `json:"page"` // who comes to the status page
+	Page      status.Stats     `json:"page"` // requests to the status endpoint
 	Traces    *tracing.Stats   `json:"traces,omitempty"`
 }
 
-// PoolStatus is a pool of workers.
+// PoolStatus describes a worker pool.
 type PoolStatus struct {
 	Name    string `json:"name" metric:"label=pool"`
 	Size    int    `json:"size"`
@@ -97,19 +97,19 @@ type PoolStatus struct {
 	Queued  int    `json:"queued" help:"Jobs waiting for a worker of the pool."`
 }
 
-// Queues are the coordinator's queues as this node's replica has them, and what showing them to players has cost
-// this process since its start.
+// Queues describes the coordinator's queues as this node's replica has them, and counts this process's work to show them to
+// players since its start.
 type Queues struct {
 	Waiting int `json:"waiting"` // tickets
 	Tables  int `json:"tables"`  // in the whole cluster
 	// MaxTables is the replicated limit on Tables; 0 = none, or this node has no replica of the coordinator.
 	MaxTables int `json:"max_tables"`
-	// Lists counts the answers to queue.list, Progress the notices of a ticket's progress, Overviews how often the
-	// queues were looked through for both.
+	// Lists counts the replies to queue.list, Progress the notices of a ticket's progress, and Overviews the scans of the
+	// queues for either.
 	Lists     uint64 `json:"lists"`
 	Progress  uint64 `json:"progress"`
 	Overviews uint64 `json:"overviews"`
-	// Waited is how long the tickets had waited that got a table in entries that this process applied.
+	// Waited is the wait of the tickets that got a table, in entries that this process applied.
 	Waited latency.Snapshot `json:"waited"`
 
 	Matches      int `json:"matches" help:"Open correspondence matches in the whole cluster."`
@@ -122,14 +122,14 @@ type Queues struct {
 	RoomLists   uint64 `json:"room_lists" help:"Lists of open rooms sent to gateways, each of which asks at most once a second."`
 }
 
-// MemberStatus is a member of the cluster with the levels that it knows; 0 = not reported yet.
+// MemberStatus is a member of the cluster with the levels that it supports; 0 = not reported yet.
 type MemberStatus struct {
 	Node     string `json:"node" metric:"label=node"`
 	MinLevel uint32 `json:"min_level"`
 	MaxLevel uint32 `json:"max_level"`
 }
 
-// Space is the file system of the data folder.
+// Space describes the file system of the data directory.
 type Space struct {
 	Free uint64 `json:"free_bytes" metric:"gauge"`     // as of the last second
 	Min  uint64 `json:"min_free_bytes" metric:"gauge"` // below it this node's shards take no new tables
@@ -155,7 +155,7 @@ type Raft struct {
 	LateTicks   uint64 `json:"late_ticks"`
 
 	DamagedSnapshots uint64 `json:"damaged_snapshots" help:"Attempts to replace a snapshot that was missing or corrupt when a follower needed it."`
-	// Synced is how long syncs took, Committed how long entries that this node had proposed took until it had applied them.
+	// Synced is the latency of syncs. Committed is the time from proposing an entry to applying it, for this node's proposals.
 	Synced    latency.Snapshot `json:"synced"`
 	Committed latency.Snapshot `json:"committed"`
 }
@@ -165,8 +165,7 @@ type GroupStatus struct {
 	Group   uint32 `json:"group" metric:"label=group"` // 0 = the coordinator's
 	Members int    `json:"members"`
 	Voting  bool   `json:"voting"`
-	// Halted says what in the group's log the binary does not know, so that this replica is halted; "" = it
-	// is not.
+	// Halted names what this binary does not understand in the group's log, which has halted the replica; "" = not halted.
 	Halted    string `json:"halted" metric:"said"`
 	Term      uint64 `json:"term" metric:"gauge"`
 	Leader    string `json:"leader"` // server id, "" = unknown
@@ -175,8 +174,8 @@ type GroupStatus struct {
 	Preferred bool   `json:"preferred"`
 	Applied   uint64 `json:"applied" metric:"gauge"`
 	Last      uint64 `json:"last" metric:"gauge"`
-	// RoundTripMS is that to the farthest voter, TimeoutMS how long a leader may be silent because of it. Steady is false while this
-	// node's lines to the other voters lose packets.
+	// RoundTripMS is the round-trip time to the farthest voter, and TimeoutMS the leader's heartbeat timeout that follows from it.
+	// Steady is false while this node's connections to the other voters lose packets.
 	RoundTripMS int64 `json:"round_trip_ms"`
 	TimeoutMS   int64 `json:"timeout_ms"`
 	Steady      bool  `json:"steady"`
@@ -210,7 +209,7 @@ type GroupStatus struct {
 // Settlement describes the settlement of a shard's results. The counters start with this process.
 type Settlement struct {
 	Unsettled int    `json:"unsettled"`          // finished hands that are not in the database yet
-	Delayed   bool   `json:"settlement_delayed"` // Unsettled is at its bound: the shard accepts no tables and deals no hands
+	Delayed   bool   `json:"settlement_delayed"` // Unsettled is at its limit: the shard accepts no tables and deals no hands
 	Failures  uint64 `json:"settlement_failures"`
 	Conflicts uint64 `json:"settlement_conflicts"` // ALARM: hands for which the database holds a different result
 	Voided    uint64 `json:"voided"`               // ALARM: tables whose game broke

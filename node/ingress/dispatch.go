@@ -30,7 +30,7 @@ func (in *Ingress) request(c *link.Conn, req *linkpb.Request) {
 		req.Asker = cmp.Or(req.Asker, c.Peer().Addr)
 	}
 	from := c.Peer().Name
-	if req.Method == link.MethodFollow { // each process has players of its own
+	if req.Method == link.MethodFollow { // each gateway process has its own players
 		from = process(c.Peer())
 	}
 	if req.Trace != "" {
@@ -40,12 +40,12 @@ func (in *Ingress) request(c *link.Conn, req *linkpb.Request) {
 	handler(from, req, answer.send)
 }
 
-// outsideSession reports whether a gateway's request relies on something else than an open session, or extends a login beyond one.
+// outsideSession reports whether a gateway's request is not backed by an open session, or is a token renewal, which outlasts one.
 func outsideSession(req *linkpb.Request) bool {
 	return req.Epoch == 0 || req.Method == link.MethodRenew
 }
 
-// traced is a step of the request's trace: from here until its answer is on the link.
+// traced handles a request within a tracing span, which lasts until the reply is on the link.
 func (in *Ingress) traced(req *linkpb.Request, answer *answer, handle func(reply func(*linkpb.Response))) {
 	span := in.cfg.Tracer.Serve(req.Trace, req.Method)
 	if span == nil {
@@ -75,7 +75,7 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 		return refuse(wirepb.Code_NOT_LOGGED_IN, "")
 	}
 	if req.Epoch == 0 && !method.Login {
-		// It comes by a token alone. No session's end would stop it, so whether the login has ended is looked up here.
+		// The request has only a token and no session that a revocation would close, so check for a revocation here.
 		if method.HTTP == (wire.Route{}) {
 			return refuse(wirepb.Code_NOT_LOGGED_IN, "this method requires a session")
 		}
@@ -100,7 +100,7 @@ func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.
 	return in.service(method.Name)
 }
 
-// routeCluster is route for the methods that no player calls.
+// routeCluster is route for the cluster's internal methods, which players cannot call.
 func (in *Ingress) routeCluster(from peer.Peer, m link.Method, req *linkpb.Request) (Handler, *linkpb.Response) {
 	switch {
 	case m.Caller != from.Role:
@@ -143,7 +143,7 @@ func refuse(code wirepb.Code, detail string) (Handler, *linkpb.Response) {
 	return nil, &linkpb.Response{Code: code, Detail: detail}
 }
 
-// sessionClosed is a hint: it goes to the table's group if that runs here.
+// sessionClosed passes a gateway's hint to the table's group, if that runs on this node.
 func (in *Ingress) sessionClosed(c *link.Conn, m *linkpb.SessionClosed) {
 	if c.Peer().Role != peer.RoleGateway {
 		return
@@ -155,7 +155,7 @@ func (in *Ingress) sessionClosed(c *link.Conn, m *linkpb.SessionClosed) {
 	}
 }
 
-// answer is the right to respond once to a request, on the link that it arrived on.
+// answer sends at most one response to a request, on the link that it arrived on.
 type answer struct {
 	in   *Ingress
 	c    *link.Conn
@@ -163,7 +163,7 @@ type answer struct {
 	used atomic.Bool
 }
 
-// fault logs what must not happen, with all that tells which request it was.
+// fault logs a bug, with the fields that identify the request.
 func (a *answer) fault(what string, more ...any) {
 	a.in.log.Error("ingress: "+what, append([]any{
 		"peer", a.c.Peer().Name, "request", a.req.Id, "method", a.req.Method, "session", a.req.Session, "player", a.req.Player, "table", game.TableID(a.req.Table).String(),

@@ -10,15 +10,15 @@ import (
 )
 
 const (
-	// listWithin is how long a call waits for the member list by which it was sent here.
+	// listWithin is how long a call waits for the member list that the gateway has routed it by.
 	listWithin = 200 * time.Millisecond
-	// maxEarly bounds the calls that do; more are BUSY.
+	// maxEarly limits such waiting calls; more get BUSY.
 	maxEarly = 1024
 )
 
-// homes is the ring of a member list.
+// homes is the consistent hash ring of a member list, which assigns each player a home node.
 type homes struct {
-	members uint64 // its number
+	members uint64 // the list's number
 	ring    *ring.Ring
 }
 
@@ -27,15 +27,16 @@ func (h *homes) of(player uint64) string {
 	return name
 }
 
-// early is a call that has come before its member list.
+// early is a call that has arrived before its member list.
 type early struct {
 	members uint64
 	timer   *time.Timer // refuses it
 	again   func()
 }
 
-// atHome lets a service have only the calls for which gateway and node agree that this is the player's home, so that he does not have two of them while
-// members come and go. By the same list any node serves him: the gateway has had to pass over his home.
+// atHome wraps a service so that it gets only the calls for which gateway and node agree on the player's home node. A player then does
+// not have two home nodes while the members change. If both have the same member list, any node serves the call: a gateway sends it
+// elsewhere only if it had to skip the home node.
 func (in *Ingress) atHome(service Handler) Handler {
 	var handle Handler
 	handle = func(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
@@ -46,7 +47,7 @@ func (in *Ingress) atHome(service Handler) Handler {
 			in.await(req.Members, func() { handle(from, req, reply) }, reply)
 		case req.Player == 0 || own.of(req.Player) == in.self.Name:
 			service(from, req, reply)
-		default: // the newer list is ahead of this answer, on the same link
+		default: // the gateway receives the newer list before this reply, on the same link
 			in.counts.moved.Add(1)
 			reply(&linkpb.Response{Code: wirepb.Code_MOVED})
 		}
@@ -54,7 +55,7 @@ func (in *Ingress) atHome(service Handler) Handler {
 	return handle
 }
 
-// await calls again once the member list with this number is there, or else refuses the call.
+// await calls again once the member list with this number has arrived. After listWithin it refuses the call instead.
 func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Response)) {
 	refuse := func() {
 		in.counts.tooEarly.Add(1)
@@ -62,7 +63,7 @@ func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Respon
 	}
 	in.mu.Lock()
 	switch {
-	case in.homes.Load().members >= members: // this moment
+	case in.homes.Load().members >= members: // it has just arrived
 		defer again()
 	case len(in.early) >= maxEarly:
 		defer refuse()
@@ -78,7 +79,7 @@ func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Respon
 	in.mu.Unlock()
 }
 
-// takeEarly ends the wait of the calls that match, and returns them in order.
+// takeEarly removes the waiting calls that match, and returns them in order.
 func (in *Ingress) takeEarly(match func(*early) bool) (taken []*early) {
 	in.mu.Lock()
 	defer in.mu.Unlock()

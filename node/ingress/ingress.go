@@ -38,18 +38,19 @@ type Config struct {
 	Methods *wire.Methods
 	// Services execute the methods of scope SESSION, by method name.
 	Services map[string]Handler
-	// GoesOn is OK if a player's login has not ended, for calls outside of any session: else LOGGED_OUT, or UNAVAILABLE if that is not known. nil = all go on.
+	// GoesOn checks a login for calls outside a session. It returns OK if the login is valid, LOGGED_OUT if it is revoked, and
+	// UNAVAILABLE if that is not known. nil = all logins are valid.
 	GoesOn func(player, family uint64) game.Code
 	// Guard wraps the handler of each gateway request that no open session vouches for, such as a login or a call over HTTP, and of
 	// token renewals. May be nil.
 	Guard func(Handler) Handler
-	// OnPeer is called when a link comes up, after announcements and members were sent on it, and
-	// when it is gone; strictly alternating for each name: of a gateway that a new process takes over there are two links for a while, which
-	// count as one. It must not block. May be nil.
+	// OnPeer is called when a link comes up, after announcements and members were sent on it, and when it goes down. The calls
+	// strictly alternate for each name: during a hot restart a gateway has two links, which count as one. It must not block.
+	// May be nil.
 	OnPeer func(name, role string, up bool)
-	// OnEnd is called for each link that is gone, with the name that link.MethodFollow comes from. It must not block. May be nil.
+	// OnEnd is called for each closed link, with the sender name that link.MethodFollow gets for it. It must not block. May be nil.
 	OnEnd func(process string)
-	// Tracer goes on with the traces that requests come with; nil = none.
+	// Tracer continues the traces of incoming requests; nil = no tracing.
 	Tracer *tracing.Tracer
 }
 
@@ -61,7 +62,7 @@ type Ingress struct {
 	log  *slog.Logger
 
 	groups  atomic.Pointer[map[game.GroupID]Group]         // replaced under mu
-	peers   atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two are twins
+	peers   atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two links during a hot restart
 	homes   atomic.Pointer[homes]                          // replaced under mu
 	atHomes map[string]Handler                             // Config.Services, for players; immutable
 	counts  counts
@@ -104,7 +105,7 @@ func (in *Ingress) Serve(ctx context.Context, port *peer.Port) error {
 	})
 }
 
-// SetGroup sets who executes the calls for a group; nil removes the group.
+// SetGroup sets the handler of a group's calls; nil removes the group.
 func (in *Ingress) SetGroup(id game.GroupID, g Group) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
@@ -129,9 +130,8 @@ func (in *Ingress) Gateways() []string {
 	return names
 }
 
-// Push sends m to a gateway. It reports false if the gateway has no link, or a full one, which is
-// then broken: the client will ask for what it missed. While one process takes over a gateway from another, both get it, and who has the session
-// forwards it.
+// Push sends m to a gateway. It returns false if the gateway has no link, or a full one, which is then closed: the client will
+// ask for what it missed. During a hot restart both processes of the gateway get m, and the one that has the session forwards it.
 func (in *Ingress) Push(gateway string, m *linkpb.Push) bool {
 	links := (*in.peers.Load())[peer.Identity{Cluster: in.self.Cluster, Role: peer.RoleGateway, Name: gateway}]
 	if len(links) == 0 {
@@ -157,10 +157,9 @@ func (in *Ingress) Broadcast(m *linkpb.Push) {
 	}
 }
 
-// Announce tells all peers, now and on each new link, that this node leads a group in a term, or no
-// longer does. An announcement of a lower term than the current one is stale and is dropped. That a
-// group is moving is told to the linked gateways only, while this node is announced to lead it in that
-// term. The message must not be changed afterwards.
+// Announce informs all peers, now and on each new link, that this node leads a group in a term, or no longer does. An announcement
+// with a lower term than the current one is stale and is dropped. One with Moving set goes only to the linked gateways, and only
+// while this node is the announced leader for that term. The message must not be changed afterwards.
 func (in *Ingress) Announce(a *linkpb.Announce) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
@@ -219,12 +218,12 @@ func (in *Ingress) setMembers(m *linkpb.Members) {
 	for c := range in.links() {
 		in.sent(c, c.SendMembers(m))
 	}
-	if ring, err := link.Homes(m); err == nil { // else no gateway goes by it either
+	if ring, err := link.Homes(m); err == nil { // on an error, gateways ignore the list too
 		in.homes.Store(&homes{m.Number, ring})
 	}
 }
 
-// links are all links there are now.
+// links yields all current links.
 func (in *Ingress) links() iter.Seq[*link.Conn] {
 	return func(yield func(*link.Conn) bool) {
 		for _, twins := range *in.peers.Load() {
@@ -237,10 +236,10 @@ func (in *Ingress) links() iter.Seq[*link.Conn] {
 	}
 }
 
-// process names a peer's process apart from others with its name.
+// process returns a name that distinguishes a peer's process from others with the same peer name.
 func process(p peer.Peer) string { return fmt.Sprintf("%s/%x", p.Name, p.Run) }
 
-// sent breaks a link whose queue is full, so that the peer never misses a message without noticing.
+// sent reports whether a send succeeded. It closes a link whose queue is full, so that the peer never misses a message unnoticed.
 func (in *Ingress) sent(c *link.Conn, err error) bool {
 	if err == nil {
 		return true
@@ -285,7 +284,7 @@ func (in *Ingress) down(c *link.Conn, err error) {
 	}
 }
 
-// setPeerLocked adds a link or takes it away, and returns how many its peer has now. It needs mu.
+// setPeerLocked adds or removes a link, and returns how many its peer has now. The caller holds mu.
 func (in *Ingress) setPeerLocked(c *link.Conn, up bool) int {
 	who := c.Peer().Identity
 	peers := maps.Clone(*in.peers.Load())

@@ -5,17 +5,17 @@ import (
 	"sync/atomic"
 )
 
-// Stats counts what came in and went out since the start.
+// Stats counts incoming and outgoing messages since the start.
 type Stats struct {
-	Links          int    // now
+	Links          int    // currently open
 	Requests       uint64 // received
-	Refused        uint64 // of these, without reaching a handler
-	Moved          uint64 // of them, for players whose home is another node by a newer member list
-	TooEarly       uint64 // of them, by a member list that did not come in time
+	Refused        uint64 // requests refused without reaching a handler
+	Moved          uint64 // requests for players whose home is another node in a newer member list
+	TooEarly       uint64 // requests routed by a member list that did not arrive in time
 	AnsweredTwice  uint64 // responses dropped: a handler's fault
 	Pushes         uint64 // sent
 	PushesUnlinked uint64 // dropped: that gateway has no link here
-	Unsent         uint64 // pushes, responses and news dropped on a full or ended link
+	Unsent         uint64 // pushes, responses, announcements and member lists dropped on a full or closed link
 	SessionsClosed uint64
 }
 

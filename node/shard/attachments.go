@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// SessionClosed handles the news that a session's client is gone: if the player does not attach again
+// SessionClosed handles a gateway's report that a session's client has disconnected. If the player does not attach again
 // in time, the seat is detached.
 func (s *Shard) SessionClosed(c *linkpb.SessionClosed) {
 	id := game.TableID(c.GetTable())
@@ -35,8 +35,8 @@ func (s *Shard) GatewayDown(gateway string) {
 	}})
 }
 
-// handleReattach keeps the attachments of the sessions that a gateway still has. It needs no entry: attachments are replicated, and
-// only the leader's timers would end them. A replaced leader may answer too, because the gateway asks its successor again.
+// handleReattach confirms the attachments of the sessions that a gateway still has. It needs no log entry: attachments are replicated,
+// and only the leader's timers would remove them. A replaced leader may answer too, because the gateway asks its successor again.
 func (s *Shard) handleReattach(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m linkpb.Reattach
 	if err := decode(req, &m); err != nil {
@@ -57,7 +57,7 @@ func (s *Shard) handleReattach(gateway string, req *linkpb.Request, reply func(*
 
 // seatNotes are what the leader knows about attachments beyond the replicated state.
 type seatNotes struct {
-	breaks uint64 // gateway links lost in this reign
+	breaks uint64 // gateway links lost in this leadership term
 	tables map[game.TableID][]seatNote
 }
 

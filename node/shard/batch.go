@@ -17,13 +17,13 @@ import (
 type item struct {
 	command []byte
 	source  uint64             // the table of a command that may wait for the commit tick; 0 = urgent
-	answer  func(*table.Reply) // nil = nobody waits; called at most once
+	answer  func(*table.Reply) // nil = no caller waits; called at most once
 	after   func(*reign)       // called on the loop
-	barrier bool               // of a function: it is also called before any later command is applied
-	span    *tracing.Span      // what it waits for; nil = it is not traced
+	barrier bool               // for a function: it must also be called before any later command is applied
+	span    *tracing.Span      // the current tracing step; nil = not traced
 }
 
-// applied is the item's answer once its entry is applied.
+// applied returns the function that answers the item once its entry is applied. It also ends the item's span.
 func (it item) applied(index, term uint64) func(*table.Reply) {
 	if it.span == nil || it.answer == nil {
 		return it.answer
@@ -46,7 +46,7 @@ type openMove struct {
 	number  uint64
 	payload string
 	replies []func(*linkpb.Response)
-	span    *tracing.Span // of the first of them; nil = it is not traced
+	span    *tracing.Span // of the first request; nil = not traced
 
 	scripted *tablepb.Command // the move, if it needs a worker; then putMove gets no bytes
 }
@@ -60,7 +60,7 @@ const (
 // maxJoined bounds the resends that wait for one answer.
 const maxJoined = 16
 
-// put queues an item; code is OK, NOT_LEADER or BUSY. Only commands count against the bound.
+// put queues an item, and returns OK, NOT_LEADER or BUSY. Only commands count against Config.Mailbox.
 func (s *Shard) put(it item) game.Code {
 	if it.command == nil {
 		return s.runtime.Note(it)
@@ -79,7 +79,7 @@ func refuse(it item) {
 	}
 }
 
-// moves are those without an answer yet.
+// moves tracks the moves that have no reply yet.
 type moves struct {
 	mu   sync.Mutex // locked before the runtime's
 	open map[moveKey]*openMove

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// How many paused matches of a game version a shard names, and how many of their reasons.
+// The most paused matches of a game version that a census lists, and the most reasons.
 const (
 	namedPaused  = 256
 	namedReasons = 3

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// watchers hear what is said among them, whoever they are.
+// watchers is the audience of spectator chat: player 0 stands for all spectators.
 var watchers = []game.PlayerID{0}
 
 // handleCheer posts to a table's spectator chat. Gateways fetch the messages for their spectators, so none reaches a seat. They last
@@ -71,7 +71,7 @@ func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLi
 	return encode(known)
 }
 
-// cheersAfter lists what those who watch a table have said after a line.
+// cheersAfter returns the messages of a table's spectator chat after the given number.
 func (s *Shard) cheersAfter(id game.TableID, number uint64) []*wirepb.ChatLine {
 	s.mu.Lock()
 	defer s.mu.Unlock()

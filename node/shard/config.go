@@ -27,18 +27,17 @@ type Pool interface {
 type QueueConfig struct {
 	Intermission time.Duration // log time between two hands
 	Nonces       time.Duration // how long the first deal waits for the seats' nonces
-	Reserve      time.Duration // of a seat in a hand, after the limits of prompts that are not secret
+	Reserve      time.Duration // a seat's time bank per hand, used once a public prompt's limit has passed
 	Bots         game.Strength // how well bots play; default game.Middle
 	Pace         Pace          // how long bots take to answer
-	// Conceal makes holds last as long as people take to answer, so that the time does not tell whether somebody was
-	// asked in secret. Hands take about a seventh longer.
+	// Conceal pads the game's holds to the time that players take to answer, so that timing does not reveal whether a seat got a
+	// secret prompt. Hands take about a seventh longer.
 	Conceal bool
-	// Deserted is how long nobody need be at a table until its round is played to its end without waiting for
-	// anybody; 0 = never.
+	// Deserted is how long a table must be without players before its round is played out without delays; 0 = never.
 	Deserted time.Duration
 }
 
-// People returns the settings for tables where people play.
+// People returns the settings for tables with human players.
 func People() QueueConfig {
 	return QueueConfig{
 		Intermission: 3 * time.Second, Nonces: time.Second, Reserve: 20 * time.Second, Bots: game.Strong, Pace: PaceHuman, Conceal: true, Deserted: 2 * time.Minute,
@@ -62,7 +61,7 @@ type Config struct {
 	TalkInMatch func(req *linkpb.Request, a *linkpb.Audience, reply func(*linkpb.Response))
 	// Tell sends a notice to a player, if online. It must neither block nor call the Shard. Optional.
 	Tell func(game.PlayerID, *wirepb.Notice)
-	// Reports stores what players say about each other; called in Pool.
+	// Reports stores players' reports about each other; called in Pool.
 	Reports game.Reports
 	// Ended tells the coordinator that it can remove a table's bindings. Called in Pool, and
 	// retried until it returns nil.
@@ -70,7 +69,7 @@ type Config struct {
 	// Push sends to the session on a gateway. Called in order, while the state is locked: it
 	// must neither block nor call the Shard.
 	Push func(gateway string, p *linkpb.Push)
-	// Announce says that this node leads the group in term, or (withdrawn) that it no longer does.
+	// Announce reports that this node leads the group in term or, if withdrawn is set, that it no longer does.
 	// It must neither block nor call the Shard.
 	Announce func(term uint64, withdrawn bool)
 	// Level returns the cluster's level, which bounds what may be written into the log. It must not
@@ -86,13 +85,14 @@ type Config struct {
 	// Site reports whether players can reach the cluster, and the operators' orders for correspondence matches, which may be nil.
 	// Their clocks stop while players cannot. It must not block. Optional.
 	Site func() (reachable bool, orders *linkpb.MatchClocks)
-	// Line returns what others see of what a player says, or why they see nothing. It must not block. Default: nobody says anything.
+	// Line returns a player's chat message as others will see it, or why it is rejected. It must not block. Default: chat is disabled.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
 	// ReportLine answers a request that reports one of lines, the messages that its player has received. It must not block. Optional.
 	ReportLine func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// MayCheer calls then once, from any goroutine, with nil if the player may post to spectator chat. It must not block. Optional.
 	MayCheer func(player game.PlayerID, then func(error))
-	// Name finds out what a player is called who sits nowhere, and calls then once, from any goroutine. It must not block. Default: nobody has a name.
+	// Name looks up the name of a player without a seat, and calls then once, from any goroutine. It must not block.
+	// Default: names are empty.
 	Name func(player game.PlayerID, then func(name string))
 	// Pacer is shared by the node's shards, and makes them batch moves under load. Default: every command is proposed at once.
 	Pacer  *raftgroup.Pacer
@@ -105,7 +105,7 @@ type Config struct {
 	Queues       map[string]QueueConfig
 	DefaultQueue QueueConfig // default: People
 
-	// WatchDelay is how old what happens in a hand is when people who only watch are shown it; default 3 min.
+	// WatchDelay is how far spectators lag behind an open hand; default 3 min.
 	WatchDelay time.Duration
 
 	AttachWait   time.Duration // the first deal waits for seats to attach; default 10 s
@@ -113,7 +113,7 @@ type Config struct {
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
 	MaxDoze      time.Duration // see dozeShare; below state.MaxAdvanceMS; default 10 s
-	Unsettled    int           // with this many unsettled hands no table is made and no hand dealt; default 256
+	Unsettled    int           // with this many unsettled hands, no table is created and no hand dealt; default 256
 	MaxTables    int           // live tables; more are refused; default 4096
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
 	BatchItems   int           // commands in one entry; default 1024
@@ -220,7 +220,7 @@ func (c *Config) queue(name string) QueueConfig {
 // allows reports whether the cluster's level allows a feature.
 func (c *Config) allows(f versions.Feature) bool { return f.At(c.Level()) }
 
-// table is the configuration of a new table: what its creation says goes before this node's settings.
+// table returns the configuration of a new table. Settings in spec override this node's.
 func (c *Config) table(spec *linkpb.CreateTable) QueueConfig {
 	q := c.queue(spec.GetQueue())
 	if spec.Conceal != nil {
@@ -232,10 +232,10 @@ func (c *Config) table(spec *linkpb.CreateTable) QueueConfig {
 	return q
 }
 
-// lagStep is how finely a client's round trip is told to its table: what is less is no reason to wait.
+// lagStep is the granularity of a client's round-trip time, in ms. A shorter round trip does not extend a deadline.
 const lagStep = 20
 
-// lag returns the round trip that came with a request as its table may be told, rounded.
+// lag returns the round-trip time that came with a request, in ms, capped at table.MaxGrace and rounded down to lagStep.
 func (c *Config) lag(req *linkpb.Request) uint32 {
 	if !c.allows(versions.Clocks) {
 		return 0
@@ -243,6 +243,6 @@ func (c *Config) lag(req *linkpb.Request) uint32 {
 	return min(req.GetLagMs(), table.MaxGrace) / lagStep * lagStep
 }
 
-// recheckMS is how often a table that may not deal because of the settlement bound tries again:
-// rarely, because each try is a command in the log.
+// recheckMS is how often a table retries a deal that the limit on unsettled hands has blocked. It is long, because each try is a
+// command in the log.
 const recheckMS = 500

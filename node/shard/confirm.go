@@ -24,7 +24,7 @@ import (
 // Voter sends a request to another voting replica of the shard.
 type Voter = func(context.Context, *linkpb.Request) (*linkpb.Response, error)
 
-// The pause before a voter without an answer is asked again doubles between these.
+// Backoff limits for repeating the request to a voter that has not answered.
 const firstConfirmPause, lastConfirmPause = 2 * time.Millisecond, 200 * time.Millisecond
 
 // errDisputed means that no majority has confirmed a hand, and that a voter has a different state.

@@ -7,45 +7,44 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// concealment says how the lengths of holds follow from the times in which people decline a secret question. To
-// hide all of these equally well would cost most for the longest, so these are made rare, though not none: a long
-// hold is no proof.
+// concealment describes how the padding of holds is derived from the times that players take to decline a secret prompt. Hiding the
+// longest times as well as the others would cost the most, so long paddings are made rare. They still occur, so that a long hold
+// does not prove that a seat was prompted.
 type concealment struct {
-	below float64 // a part of the times; those above are rare
-	rest  float64 // how often they come, as a part of how often people take so long
-	asked uint32  // percent of the holds in which somebody was asked that are drawn too
+	below float64 // a quantile of the times; paddings above it are rare
+	rest  float64 // the frequency of those paddings, relative to how often players take that long
+	asked uint32  // percentage of the holds with a secret prompt that are padded too
 }
 
-// usual is what tables are given whose queue conceals. TestTimeTells has the curve that it was chosen from.
+// usual returns the parameters for queues with Conceal. TestTimeTells has the trade-off curve that they were chosen from.
 func usual() concealment { return concealment{below: 0.90, rest: 0.10, asked: 10} }
 
 const (
 	coverSteps = 32 // intervals between the quantiles that a table is given
 
-	// maxTimes is how many times of a kind are kept for a queue, minTimes how many must be there to count.
+	// maxTimes is how many samples of each kind a queue keeps. With fewer than minTimes, the typical values are used.
 	maxTimes, minTimes = 512, 64
-	// maxQueues bounds the queues that have their own; further ones share one place. Their names are the
-	// coordinator's, not players'.
+	// maxQueues limits the queues that have their own samples; further queues are recorded under one shared key. Queue names
+	// come from the coordinator, not from players.
 	maxQueues = 64
 )
 
-// typical are the times, in milliseconds, in which people decline, at equal distances from the shortest to the
-// longest; typicalOpen is how long they take on average when everybody sees them asked. What is measured counts
-// from half to twice as long, so nobody who plays many hands can make all others wait, or be seen through.
+// typical holds evenly spaced quantiles of the time that players take to decline a secret prompt, in ms. typicalOpen is their mean
+// time for a public prompt. Measured times are clamped to between half and twice these values, so that a player with many hands can
+// neither slow down all others nor defeat the padding.
 var typical = [...]uint32{
 	730, 1006, 1142, 1255, 1361, 1464, 1570, 1681, 1800, 1931, 2078, 2250, 2458, 2728, 3112, 3794, 5800,
 }
 
 const typicalOpen = 3400
 
-// habits are how long people of each queue took lately. They are counted from the entries that this replica
-// applies, decide nothing by themselves and are in no snapshot: a leader writes what they come to into the tables
-// that it makes.
+// habits holds the recent response times of each queue's players. They come from the entries that this replica applies, and are
+// neither in snapshots nor used when applying commands: the leader writes the resulting distribution into each table that it creates.
 type habits map[string]*queueHabits
 
 type queueHabits struct{ declined, open times }
 
-// note takes the time of an answer.
+// note records the time of an answer.
 func (h habits) note(queue string, a table.Answer) {
 	if a.MS == 0 || a.Secret && !a.Declined {
 		return
@@ -67,7 +66,7 @@ func (h habits) note(queue string, a table.Answer) {
 	}
 }
 
-// cover returns what a new table of the queue draws the lengths of its holds from.
+// cover returns the distribution from which a new table of the queue draws its padding.
 func (h habits) cover(queue string, p concealment) *tablepb.Cover {
 	q := h[queue]
 	if q == nil {
@@ -98,7 +97,7 @@ func (h habits) cover(queue string, p concealment) *tablepb.Cover {
 	return c
 }
 
-// quantile returns the value that a part u of an ascending list does not exceed.
+// quantile returns the u-quantile of an ascending list, with linear interpolation.
 func quantile(sorted []uint32, u float64) uint32 {
 	at := min(max(u, 0), 1) * float64(len(sorted)-1)
 	i := min(int(at), len(sorted)-2)
@@ -106,10 +105,10 @@ func quantile(sorted []uint32, u float64) uint32 {
 	return uint32(low + (high-low)*(at-float64(i)))
 }
 
-// times are the last maxTimes times of a kind, in milliseconds.
+// times is a ring buffer of the last maxTimes samples, in milliseconds.
 type times struct {
 	last []uint32
-	next int // place of the next one once all are taken
+	next int // the index to overwrite once last is full
 }
 
 func (t *times) add(ms uint32) {

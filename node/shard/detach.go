@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleDetach treats a session that has turned away from a table like a closed one. The request may be a late copy, and the session
-// may have attached again since, so the session is told. If it still follows the table, its gateway renews the attachment in time.
+// handleDetach treats a session that no longer follows a table like a closed one. The request may be a late duplicate, and the
+// session may have attached again since, so it is notified. If it still follows the table, its gateway renews the attachment in time.
 func (s *Shard) handleDetach(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
@@ -23,9 +23,9 @@ func (s *Shard) handleDetach(req *linkpb.Request, reply func(*linkpb.Response)) 
 	}))
 }
 
-// challenge tells the matching attachments of a table that they end, and detaches those that are not renewed in time.
+// challenge sends a Detached notice to the matching attachments of a table, and detaches those that are not renewed in time.
 func (l *reign) challenge(id game.TableID, match func(table.Attachment) bool) {
-	notice, _ := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Detached{Detached: &wirepb.Detached{Table: uint64(id)}}}) // it has no text
+	notice, _ := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Detached{Detached: &wirepb.Detached{Table: uint64(id)}}}) // cannot fail: it has no strings
 	l.awaitReturn([]game.TableID{id}, closed, func(a table.Attachment) bool {
 		if !match(a) {
 			return false

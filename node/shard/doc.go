@@ -11,21 +11,26 @@
 // reports ended tables to the coordinator, answers requests and pushes events. The next leader can
 // resume all of this from the applied state alone.
 //
-// # What a shard keeps, and whose it is
+// # Memory limits
 //
-//	tables             the coordinator   Config.MaxTables, more are refused; a table ends with its round and Config.Retention
-//	matches            the coordinator   its own limit for correspondence matches; they are outside MaxTables and Unsettled
-//	kept matches       the matches       of a Go game that this build lacks: 4 MiB of commands each, beyond it the open hand is lost here
-//	refused creations  the coordinator   the newest 1024
-//	unsettled hands    the tables        Config.Unsettled, beyond it nothing is dealt
-//	unsaved matches    the tables        one note for each; a match keeps at most 256 unsaved turns
-//	seat notes (soft)  the tables        whether a gateway has confirmed each attachment; they end with the table or the leadership
-//	shows (soft)       who watches    maxShows tables, each with one hand and what is yet to be shown; one that nobody asks for ends after 20 s
-//	habits (soft)      a queue           512 times of two kinds, new ones replace old ones; 64 queues, further ones share one place
+// Soft state is not replicated.
 //
-// A caller without a seat at a table leaves nothing here, and nothing in the log: what no later entry can change is refused at once
-// (known.go), and all requests for open tables and for missing ones share an entry, ten a second at most. Requests that wait for a batch
-// are bounded in all (Config.Mailbox) and end with the leadership; gateways bound what one session may ask.
+//	data               owner            limit and lifetime
+//	tables             the coordinator  Config.MaxTables, more are refused; removed Config.Retention after the round
+//	matches            the coordinator  the coordinator's own limit; they do not count toward MaxTables and Unsettled
+//	kept matches       the matches      those of a Go game that this build lacks: 4 MiB of commands each, beyond which
+//	                                    this replica loses the open hand
+//	refused creations  the coordinator  the newest 1024
+//	unsettled hands    the tables       Config.Unsettled, at which no hand is dealt
+//	unsaved matches    the tables       one record each; a match keeps at most 256 unsaved turns
+//	seat notes (soft)  the tables       whether a gateway has confirmed each attachment; dropped with the table or the leadership
+//	shows (soft)       spectators       maxShows tables, each with one hand and the recordings yet to be shown; dropped after
+//	                                    20 s without a request
+//	habits (soft)      a queue          the last 512 response times of two kinds; 64 queues, and one shared key for the rest
+//
+// A caller without a seat at a table adds nothing to the state or the log. A request that no later entry could make valid is refused
+// at once (known.go). Requests for open tables and for unknown ones share one entry, at most ten times a second. The requests that wait
+// for a batch are limited in total (Config.Mailbox) and fail when the leadership ends; gateways limit the requests of each session.
 //
 // The package makes no decision about a game or a seat (node/table does), owns no connection and no
 // database, and does not choose the leader.

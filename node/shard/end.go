@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleAbort ends a table for an operator.
+// handleAbort voids a table for an operator.
 func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m linkpb.EndTable
 	if err := decode(req, &m); err != nil {
@@ -27,7 +27,7 @@ func (s *Shard) handleAbort(req *linkpb.Request, reply func(*linkpb.Response)) e
 	return s.propose(s.aborting(game.TableID(req.GetTable()), m.GetReason()), req, reply)
 }
 
-// aborting returns the command that ends a table. A stalled match accepts no End.
+// aborting returns the command that voids a table: End, or Void for a stalled match, which accepts no End.
 func (s *Shard) aborting(id game.TableID, reason string) *tablepb.Command {
 	if s.known.isStalled(id) {
 		s.mu.Lock()

@@ -40,7 +40,7 @@ func (s *Shard) forfeitUnlessInTime(id game.TableID, m *linkpb.Forfeit, forfeit 
 			end(forfeit(), reply)
 			return
 		}
-		payload, _ := proto.Marshal(&linkpb.ForfeitReply{Kept: true}) // it has no text
+		payload, _ := proto.Marshal(&linkpb.ForfeitReply{Kept: true}) // cannot fail: it has no strings
 		reply(&linkpb.Response{Payload: payload})
 	}}))
 }

@@ -25,10 +25,10 @@ func (s *Shard) inspectLocked(t *table.Table, f func() error) (err error) {
 	return err
 }
 
-// reportFaultsLocked logs the state's findings and passes their tables to the leader's loop. The caller holds mu.
+// reportFaultsLocked logs the state's new faults and passes their tables to the leader's loop. The caller holds mu.
 func (s *Shard) reportFaultsLocked() {
 	for _, f := range s.state.Faults() {
-		if f.Diverged && !f.Incompatible { // a wrong release has its own alerts
+		if f.Diverged && !f.Incompatible { // an incompatible release has its own alerts
 			s.diverged.Add(1)
 		}
 		if facts, _, _ := s.state.Describe(f.Table); f.Incompatible && facts.Match {
@@ -44,7 +44,7 @@ func (s *Shard) reportFaultsLocked() {
 	}
 }
 
-// faultsPerMinute bounds the faults that a replica logs, because a wrong release fails on every match.
+// faultsPerMinute limits the faults that a replica logs, because a broken release fails on every match.
 const faultsPerMinute = 10
 
 // faultLog counts the faults of the current minute.
@@ -75,7 +75,7 @@ func (s *Shard) logHeldFaults() {
 	s.faultLog.held = nil
 }
 
-// logFault logs a finding. The caller holds mu.
+// logFault logs a fault, subject to faultsPerMinute. The caller holds mu.
 func (s *Shard) logFault(f state.Fault) {
 	if now := s.cfg.Now(); now.Sub(s.faultLog.since) >= time.Minute {
 		s.faultLog.since, s.faultLog.count = now, 0
@@ -100,7 +100,7 @@ type supervision struct {
 	armed   bool                  // a timer will set due
 	due     bool                  // the next batch checks all of changed
 
-	unplayableSince time.Time // since when known.unpaused has not been empty; zero = it is
+	unplayableSince time.Time // when known.unpaused became non-empty; zero = it is empty
 	warned          []string  // the games that warnStranded has logged
 }
 

@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// end answers a request that was refused at once.
+// end replies with err, unless that is nil.
 func end(err error, reply func(*linkpb.Response)) {
 	if err != nil {
 		reply(response(&table.Reply{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}))

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleHints answers from the state as it is, without an entry. A leader that has been replaced may answer too: a hint is about
+// handleHints answers from the current state, without a log entry. A leader that has been replaced may answer too: a hint is about
 // one prompt, whose legal answers never change.
 func (s *Shard) handleHints(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.HintsRequest
@@ -27,7 +27,7 @@ func (s *Shard) handleHints(req *linkpb.Request, reply func(*linkpb.Response)) e
 	}))
 }
 
-// advise lets the game answer in the pool, as bots think. It returns an error if nobody will answer.
+// advise computes a hint in the pool, like a bot's move. If it returns an error, reply has not been called and will not be.
 func (l *reign) advise(id game.TableID, req *linkpb.Request, prompt uint64, reply func(*linkpb.Response)) error {
 	l.s.mu.Lock()
 	t := l.s.state.Table(id)

@@ -15,13 +15,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// jobs are the settlements and outbox calls that this leader has found in the state. Each is retried
-// until it succeeds, a conflict at a slow rate. It ends with a command that removes its cause from
-// the state.
+// jobs are the settlements and outbox calls that this leader has found in the state. Each is retried until it succeeds; after a
+// conflict, at a slow rate. A job ends with a command that removes its cause from the state.
 type jobs struct {
 	known map[jobKey]bool // from when a job is found until its command is applied
 
-	// Correspondence matches have a line of their own, so that their backlog does not delay live tables.
+	// Correspondence matches have their own queue, so that their backlog does not delay live tables.
 	live, matches *jobLine
 
 	settling, ending outage
@@ -166,7 +165,7 @@ func (l *reign) startLine(line *jobLine, atOnce int) {
 	}
 }
 
-// inPool makes a Sender's call of work that may block. If the work panics or the pool is full, the call has failed.
+// inPool adapts blocking work for duty.Sender by running it in the pool. If the work panics or the pool is full, the call fails.
 func (l *reign) inPool(work func(context.Context) error) func(context.Context, func(error)) {
 	return func(ctx context.Context, done func(error)) {
 		err := l.pooled(func() { done(panics.Try(func() error { return work(ctx) })) })
@@ -220,7 +219,7 @@ func (l *reign) finishJob(one *job, err error) (again bool) {
 	switch {
 	case one.unconfirmed && l.dropUnconfirmed(one, err):
 	case errors.Is(err, game.ErrResultConflict):
-		// A retry succeeds only once a person has corrected the database; until then the hand stays
+		// A retry succeeds only once an operator has corrected the database; until then the hand stays
 		// unsettled. Only the first conflict is logged, not every retry.
 		if !one.conflict {
 			one.conflict = true

@@ -17,9 +17,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// known is what no later entry can change: who has a seat at the tables that there are, and up to which number tables
-// were created. With it a leader refuses strangers without an entry, also one that does not know yet that it has
-// been replaced. Only an open table's players change. Handle reads it while entries are applied.
+// known caches facts that no later entry can change: the players of each existing table, and the highest table number created so
+// far. A leader uses it to refuse requests from players without a seat, with no log entry. That is safe even for a leader that has
+// been replaced without noticing. The exception is an open table, whose players change. Handle reads known while entries are applied.
 type known struct {
 	mu      sync.RWMutex
 	created uint64
@@ -59,7 +59,7 @@ func (k *known) facts(id game.TableID) (f state.Facts) {
 	return f
 }
 
-// learn takes over what has changed in the state.
+// learn copies the changes from the state.
 func (k *known) learn(st *state.State) {
 	came := st.Came()
 	if len(came) == 0 && st.Created() == k.created {
@@ -125,8 +125,8 @@ func (k *known) count(id game.TableID, t knownTable, sign int) {
 	}
 }
 
-// refuse reports whether the table is there or has been; the error is for a player that has no seat at it. A player may have arrived
-// at an open table in an entry that this replica lacks, so such a table counts as there only after a lookup.
+// refuse reports whether the table exists or has existed, with an error if it is gone or the player has no seat at it. A player may
+// have arrived at an open table in an entry that this replica lacks, so for such a table it returns false until looked is set.
 func (k *known) refuse(id game.TableID, player uint64, looked bool) (there bool, err error) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
@@ -148,7 +148,7 @@ func (k *known) refuse(id game.TableID, player uint64, looked bool) (there bool,
 	return false, nil
 }
 
-// has reports whether a table is there now, and whether it has been.
+// has reports whether a table exists now or, if not, whether it existed before.
 func (k *known) has(id game.TableID) (now, before bool) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
@@ -198,17 +198,17 @@ func (s *Shard) LacksScript() bool {
 	return s.known.lacking > 0
 }
 
-// lookupEvery is the least time between two entries that are written only to learn whether tables have been created.
+// lookupEvery is the minimum time between two entries that are written only to learn whether tables have been created.
 const lookupEvery = 100 * time.Millisecond
 
-// lookup is a request for a table of which this replica has not heard. A leader that has been replaced may not know
-// it, so the request waits for the next entry. All that wait share it: anybody can make up a table's id.
+// lookup is a request for a table that this replica does not know. A replaced leader may just be out of date, so the request waits
+// for the next entry. All waiting lookups share one entry, because any client can invent table ids.
 type lookup struct {
 	again  func() // handles the request once more, now that the state is known to be up to date
 	answer func(*table.Reply)
 }
 
-// look makes a request wait; again must end it.
+// look makes a request wait until an entry has been applied, and then calls again, which must reply.
 func (s *Shard) look(again func(), answer func(*table.Reply)) error {
 	return refused(s.put(item{answer: answer, after: func(l *reign) {
 		if len(l.lookups) >= l.s.cfg.Mailbox {
@@ -223,7 +223,7 @@ func (s *Shard) look(again func(), answer func(*table.Reply)) error {
 	}}))
 }
 
-// proposeLookup proposes a command without an effect and ends the lookups that wait once it is applied.
+// proposeLookup proposes a no-op command, and retries the waiting lookups once it is applied.
 func (l *reign) proposeLookup() {
 	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, func(l *reign) {
 		all := l.lookups

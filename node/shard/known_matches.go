@@ -72,7 +72,7 @@ func (k *known) hasTended() bool {
 	return len(k.tended)+len(k.unpaused) > 0
 }
 
-// pausedMatches counts the paused matches. A match that this replica cannot play stands still while the replica leads.
+// pausedMatches counts the paused matches. While this replica leads, that includes the matches that it cannot play.
 func (k *known) pausedMatches(leading bool) int {
 	k.mu.RLock()
 	defer k.mu.RUnlock()

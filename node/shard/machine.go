@@ -156,7 +156,7 @@ func (s *Shard) Restore(r io.Reader) error {
 	return nil
 }
 
-// rest encodes the matches that need nothing now; see state.State.Rest. The caller holds mu.
+// rest compresses the idle matches; see state.State.Rest. The caller holds mu.
 func (s *Shard) rest(named ...game.TableID) {
 	if s.matches.Load() > 0 {
 		s.state.Rest(named...)
@@ -164,7 +164,7 @@ func (s *Shard) rest(named ...game.TableID) {
 	}
 }
 
-// learn brings up to date what is read without the lock.
+// learn updates the copies of the state that are read without mu.
 func (s *Shard) learn() {
 	counts := s.state.Counts()
 	s.tables.Store(int64(counts.Tables))

@@ -12,11 +12,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The leader stops match time while players cannot reach the cluster, or an operator has paused the matches. It looks at each of its
-// turns, and a turn that begins or ends in such a period does not count. So no deadline falls into one.
+// The leader stops match time while players cannot reach the cluster, or an operator has paused the matches. It checks on each turn
+// of its loop, and a turn that begins or ends in such a period does not count. So no deadline falls into such a period.
 
 const (
-	// lookEvery spares a busy leader a look at every turn.
+	// lookEvery is the minimum time between two checks, so that a busy leader does not check on every turn.
 	lookEvery = leader.TickEvery / 2
 	// noticeable is the length of an outage after which attached players are told their remaining times.
 	noticeable = time.Second
@@ -25,7 +25,7 @@ const (
 // matchTime is the leader's record of the periods that do not count for correspondence matches.
 type matchTime struct {
 	looked  time.Time
-	stopped bool          // at the last look
+	stopped bool          // at the last check
 	outage  time.Duration // the length of the current one
 	pending time.Duration // stopped time that is in no entry yet
 	ordered uint64        // the newest revision of the orders that this leader has proposed

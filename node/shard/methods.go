@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handler executes a request from the named peer. It either returns a refusal, or sees to it that reply is called once.
+// handler executes a request from the named peer. It either returns an error, or ensures that reply is called once.
 type handler func(s *Shard, from string, req *linkpb.Request, reply func(*linkpb.Response)) error
 
 // method says how a shard executes one method.

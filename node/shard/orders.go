@@ -43,7 +43,7 @@ func (l *reign) passOrders(batch []item, deadlines [][]byte) []item {
 	reach := func(id game.TableID) {
 		if !reached[id] && l.s.state.Lags(id) {
 			reached[id] = true
-			raw, _ := proto.Marshal(clocksCommand(id, &tablepb.Clocks{Orders: orders})) // it has no text
+			raw, _ := proto.Marshal(clocksCommand(id, &tablepb.Clocks{Orders: orders})) // cannot fail: it has no strings
 			items = append(items, item{command: raw})
 		}
 	}

@@ -11,14 +11,14 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Pace is how long bots take to answer. The time must not reveal anything hidden, so it depends only on
-// what everybody at the table sees: the kind of the open prompt, and when it opened.
+// Pace is how long bots take to answer. The time must not reveal hidden state, so it depends only on
+// public information: the kind of the open prompt, and when it opened.
 type Pace uint8
 
 // The paces.
 const (
 	PaceNone  Pace = iota // at once
-	PaceHuman             // as people do: mostly one or two of fifteen seconds, sometimes more
+	PaceHuman             // like a player: usually 1 to 2 s of a 15 s limit, sometimes more
 )
 
 var paceNames = [...]string{"none", "human"}
@@ -41,15 +41,14 @@ func ParsePace(name string) (Pace, error) {
 	return 0, fmt.Errorf("shard: pace %q is none of %q", name, paceNames)
 }
 
-// secretPause is the longest pause of a bot before it answers a secret prompt, if no minimum time holds the
-// window open to hide the prompt. The window then shows that somebody was asked, but not who.
+// secretPause is a bot's longest delay before it answers a secret prompt, if no hold hides the prompt. The delay then reveals that
+// some seat was prompted, but not which.
 const secretPause = 600 * time.Millisecond
 
 // pause returns how long a bot takes to answer a prompt that opened at log time now, in milliseconds.
 //
-// An answer to a secret prompt comes well within the time that the window stays open anyway, so it
-// never shows whether a bot was asked at all. The draw does not use the prompt's number, because
-// that counts the secret prompts that the seat has had.
+// The answer to a secret prompt comes well within the hold, so it never reveals whether a bot was prompted at all. The random
+// draw does not use the prompt's number, because that counts the secret prompts that the seat has had.
 func (p Pace) pause(id game.TableID, prompt table.BotPrompt, now uint64) time.Duration {
 	if p == PaceNone {
 		return 0

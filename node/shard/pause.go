@@ -20,7 +20,7 @@ import (
 // an earlier leader could not play; see stalled.go.
 
 const (
-	// tendEvery is how often the leader looks at the scripts of its matches.
+	// tendEvery is how often the leader checks the scripts of its matches.
 	tendEvery = time.Second
 	// tendAtOnce bounds the matches of a script that one step pauses or resumes, and tendPause separates such steps, so that live
 	// tables do not wait behind thousands of commands.
@@ -37,7 +37,7 @@ type tending struct {
 }
 
 type scriptHealth struct {
-	down     time.Time // since when no worker has been running; zero = one is
+	down     time.Time // when the last worker was found missing; zero = one is running
 	probing  bool
 	probed   game.TableID // the last match whose probe has failed; the next probe starts after it
 	failures int          // of probes, in a row
@@ -161,7 +161,7 @@ func (l *reign) probe(w script.Worker, ids []game.TableID, worked func()) (faile
 	return 0
 }
 
-// task returns what f makes of a table, or nil if that is gone.
+// task returns f's task for a table, or nil if the table is gone.
 func (sc *scripts) task(id game.TableID, f func(*table.Table) *script.Task) *script.Task {
 	sc.s.mu.Lock()
 	defer sc.s.mu.Unlock()

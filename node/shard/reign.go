@@ -30,7 +30,8 @@ const (
 	deadlinesAtOnce = 512
 )
 
-// reign is the leader's work, and what it keeps beside the replicated state. Only the runtime's goroutine uses it; workers reach it by Post.
+// reign is the leader's work and unreplicated state for one leadership term. Only the runtime's goroutine uses it; workers reach it
+// through Post.
 type reign struct {
 	*leader.Reign
 	s   *Shard
@@ -49,7 +50,7 @@ type reign struct {
 
 	commands []item                                  // the leader's own; they are proposed before requests
 	timers   duty.Timers                             // in log time: the pauses of bots, detaches, retries
-	detachAt uint64                                  // log time of the latest detaches among them
+	detachAt uint64                                  // log time of the latest detach timer
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
 	jobs     jobs
 	saver    saver
@@ -65,7 +66,7 @@ type reign struct {
 	leaves []heldLeave
 
 	lookups []lookup
-	looking bool      // an entry for them is on its way
+	looking bool      // an entry for the lookups is scheduled or in flight
 	looked  time.Time // when the last one was applied
 }
 
@@ -202,7 +203,7 @@ func (l *reign) Next() *leader.Entry {
 	l.s.mu.Lock()
 	l.s.state.Declare(b)
 	l.s.mu.Unlock()
-	data, _ := proto.Marshal(b) // bytes and numbers can be written
+	data, _ := proto.Marshal(b) // cannot fail: it has no strings
 	return &leader.Entry{Data: data, Done: func(o leader.Outcome) {
 		if o.Code != wirepb.Code_OK {
 			l.s.giveUp(number, o.Code)
@@ -225,7 +226,7 @@ func (l *reign) dueCommands() [][]byte {
 			continue
 		}
 		if t.Pausable() && t.Scripted() && l.s.cfg.worker(versionOf(t)) == nil { // the seat could not have moved
-			raw, _ := proto.Marshal(pausing(t.ID(), &tablepb.Pause{})) // it has no text
+			raw, _ := proto.Marshal(pausing(t.ID(), &tablepb.Pause{})) // cannot fail: it has no strings
 			due = append(due, raw)
 			continue
 		}
@@ -248,7 +249,7 @@ func (l *reign) dueCommands() [][]byte {
 	return due
 }
 
-// applied goes on after a batch, whose requests Apply has answered.
+// applied runs after a batch has been applied. Apply has already answered its requests.
 func (l *reign) applied(own []item) {
 	l.s.mu.Lock()
 	l.base = l.s.state.Now()

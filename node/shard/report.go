@@ -11,11 +11,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxReport is the length of a report in characters.
+// maxReport is the maximum length of a report, in characters.
 const maxReport = 500
 
-// handleReport stores a player's report about another. The seats of a hand never change, so it takes no entry, and a leader that
-// has been replaced may do it too.
+// handleReport stores a player's report about another. The seats of a hand never change, so it needs no log entry, and a leader that
+// has been replaced may handle it too.
 func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.ReportRequest
 	if err := decode(req, &m); err != nil {

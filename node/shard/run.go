@@ -14,8 +14,8 @@ func (s *Shard) OnState(leading bool, term uint64) {
 	s.runtime.Lead(term)
 }
 
-// Run does the leader's work whenever this replica leads, and checks its scripted matches, until ctx ends. It
-// may be called once, and not beside Steps.
+// Run does the leader's work whenever this replica leads, and checks its scripted matches, until ctx ends. Call it at most once,
+// and do not combine it with Steps.
 func (s *Shard) Run(ctx context.Context, propose leader.Propose) error {
 	s.workers.Go(func() { s.checkScripts(ctx) })
 	s.runtime.Run(ctx, propose)
@@ -23,6 +23,6 @@ func (s *Shard) Run(ctx context.Context, propose leader.Propose) error {
 	return ctx.Err()
 }
 
-// Steps does the leader's work instead of Run, for simulations. Config.Pool decides when jobs run, Config.Now what time it is; a step is
-// also due after each job.
+// Steps replaces Run in simulations. Config.Pool decides when jobs run, and Config.Now supplies the time. The caller must also run a
+// step after each job.
 func (s *Shard) Steps(propose leader.Propose) leader.Step { return s.runtime.Steps(propose) }

@@ -24,13 +24,13 @@ const (
 	maxQueued = 4 * game.MaxSeats
 	// workerWait is the longest wait for a free worker.
 	workerWait = 5 * time.Second
-	// workerRetry is the pause before a step or a bot's move is tried again without one.
+	// workerRetry is the pause before retrying a step or a bot's move that found no worker.
 	workerRetry = 250 * time.Millisecond
 	// abandonAfter is how long a step waits for a worker before its table is voided.
 	abandonAfter = time.Minute
 	// deadlineGraceMS is the longest that a table's deadlines wait for moves that have reached the leader.
 	deadlineGraceMS = 3000
-	// deferredPollMS is how often such deadlines are looked at.
+	// deferredPollMS is how often such deferred deadlines are checked.
 	deferredPollMS = 10
 )
 
@@ -50,7 +50,7 @@ type scripts struct {
 // lane is the work of one table. The goroutine or the log entry that is working on it calls next when it is done.
 type lane struct {
 	queue  []scriptedMove
-	moving time.Time // of the player's move that has left the queue and has no answer yet
+	moving time.Time // arrival time of the player's move that has left the queue and has no reply yet
 	poked  bool      // the table may need a Step
 }
 
@@ -58,7 +58,7 @@ type lane struct {
 type scriptedMove struct {
 	command *tablepb.Command
 	arrived time.Time // zero unless it is a player's
-	// Of its table, when it left the queue:
+	// The state of its table when it left the queue:
 	match, paused bool
 	blocked       bool // the command cannot be computed before the pause ends
 	item
@@ -94,7 +94,7 @@ func (sc *scripts) add(c *tablepb.Command, it item) game.Code {
 	return wirepb.Code_OK
 }
 
-// synchronize notes which log time a moment has.
+// synchronize records the log time that corresponds to a local time.
 func (sc *scripts) synchronize(at time.Time, logMS uint64) {
 	sc.logBase.Store(int64(logMS) - at.Sub(sc.began).Milliseconds())
 }
@@ -128,7 +128,7 @@ func (sc *scripts) poke(id game.TableID) {
 	}
 }
 
-// laneLocked returns a table's lane, and starts it if it is new; nil after the leadership.
+// laneLocked returns a table's lane, and starts it if it is new. It returns nil once the leadership has ended.
 func (sc *scripts) laneLocked(id game.TableID) *lane {
 	l := sc.lanes[id]
 	if l == nil && sc.lanes != nil {

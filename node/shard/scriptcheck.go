@@ -23,8 +23,8 @@ const (
 	checkSample = 256
 	// recheckEvery is how often a failed check, or one that found no worker, is repeated.
 	recheckEvery = 10 * time.Second
-	// tryMovesFor is for how long after its start a replica tries a move without a sign of another release. Later, a move that fails
-	// is more likely an old bug, and must not make all followers unready.
+	// tryMovesFor is the period after a replica's start in which its checks try a move even without a sign of another release. Later,
+	// a move that fails is more likely an old bug, and must not make all followers unready.
 	tryMovesFor = 10 * time.Minute
 )
 

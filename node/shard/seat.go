@@ -10,7 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleSeat tells an operator how a player sits at a table, as this replica knows it. It takes no entry: whoever asks can ask again.
+// handleSeat reports the state of a player's seat to an operator. It needs no log entry: the answer may be stale, and the operator can
+// ask again.
 func (s *Shard) handleSeat(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m linkpb.Seated
 	if err := decode(req, &m); err != nil {
@@ -31,7 +32,7 @@ func (s *Shard) handleSeat(req *linkpb.Request, reply func(*linkpb.Response)) er
 	return nil
 }
 
-// seated returns how a player sits at a table; nil if that is not there.
+// seated returns the table's phase and the gateway through which the player is attached; nil if the table does not exist.
 func (s *Shard) seated(id game.TableID, player uint64) *linkpb.SeatedReply {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -73,8 +73,8 @@ func (t *outage) failed(cfg *Config, key jobKey, err error) {
 	}
 }
 
-// over ends the series, after a success. It reports whether the series was long: an outage of the
-// callee, not a few calls that failed by chance.
+// over ends the series, after a success. It reports whether the series was long enough to indicate an outage of the
+// callee, rather than a few sporadic failures.
 func (t *outage) over(cfg *Config) bool {
 	if t.failures == 0 {
 		return false

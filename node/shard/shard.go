@@ -20,7 +20,7 @@ import (
 )
 
 // Shard is one replica of a shard. It is a raftgroup.Machine. Its methods are safe for concurrent
-// use, except those of a Machine among themselves.
+// use, except that the Machine methods must not run concurrently with each other.
 type Shard struct {
 	cfg    Config
 	origin uint64 // distinguishes this process's batches from those of others
@@ -38,19 +38,19 @@ type Shard struct {
 	output  []outgoing // of the entry that is being applied
 	habits  habits
 	said    chat.Circles[game.TableID]
-	cheers  chat.Circles[game.TableID] // of those who watch
+	cheers  chat.Circles[game.TableID] // spectator chat
 	touched []game.TableID             // tables that may have work for the leader; only while pushing
 
 	creations creationQueue
 	faultLog  faultLog
 
 	runtime  *leader.Runtime[item]
-	workers  sync.WaitGroup // of all reigns
+	workers  sync.WaitGroup // of all leadership terms
 	moves    moves
 	proposed proposed
 	known    known
 	progress progress
-	scripts  atomic.Pointer[scripts] // of the newest reign
+	scripts  atomic.Pointer[scripts] // of the newest leadership term
 
 	transfers atomic.Pointer[tablepb.Transfers] // as of the last entry
 	cargo     atomic.Pointer[cargo]             // of the open transfer, once it has been read

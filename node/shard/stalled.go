@@ -15,9 +15,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A leader that cannot play a correspondence match gives the leadership away. If no replica takes it within versionGrace, the leader
-// pauses the match. It then answers the players of a Go game's match by itself, because every logged command adds to what the
-// replicas keep.
+// A leader that cannot play a correspondence match transfers the leadership. If no replica takes it within versionGrace, the leader
+// pauses the match. It then answers the players of a Go game's match without log entries, because the replicas would have to keep
+// every logged command.
 
 var (
 	// errStalled is retried by clients, because another leader may play the match.
@@ -111,7 +111,7 @@ func (s *Shard) suspendedView(req *linkpb.Request) (*wirepb.TableView, error) {
 // attachedStalled answers an attach that gets v as its snapshot.
 func attachedStalled(v *wirepb.TableView, lastEvent uint64) *linkpb.Response {
 	r := new(linkpb.Response)
-	r.Payload, _ = proto.Marshal(&wirepb.AttachReply{Seat: v.GetSeat(), NextNumber: v.GetNextNumber(), Match: v.GetOpened().GetMatch()}) // numbers
+	r.Payload, _ = proto.Marshal(&wirepb.AttachReply{Seat: v.GetSeat(), NextNumber: v.GetNextNumber(), Match: v.GetOpened().GetMatch()}) // cannot fail: it has no strings
 	if lastEvent > 0 {
 		r.Code = wirepb.Code_RESUME_INVALID
 	}

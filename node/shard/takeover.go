@@ -12,17 +12,17 @@ import (
 )
 
 const (
-	// sweepAfter leaves the first entries of a reign to the moves that waited for a leader.
+	// sweepAfter delays the sweep, so that the first entries of a term carry the moves that waited for a leader.
 	sweepAfter = 20 * time.Millisecond
 	// sweepEvery is the pause between two steps of the sweep, each of Config.TakeAtOnce tables.
 	sweepEvery = 3 * time.Millisecond
 )
 
-// takeover tracks a deferred TookOver, which keeps the first entry of a reign independent of the shard's size. Each table gets its
+// takeover tracks a deferred TookOver, which keeps the first entry of a term independent of the shard's size. Each table gets its
 // own TookOver right before its first command, or from a sweep. None of this is replicated: the next leader starts again.
 type takeover struct {
 	deferred bool
-	created  uint64                // tables with a higher sequence number are this reign's own
+	created  uint64                // tables with a higher sequence number were created in this term
 	reached  map[game.TableID]bool // their TookOver is proposed; nil = no sweep is running
 	rest     []game.TableID        // for the sweep; nil = not listed yet
 	due      bool                  // the next entry carries a step of the sweep
@@ -32,7 +32,7 @@ func (o *takeover) running() bool { return o.reached != nil }
 
 func anyAttachment(table.Attachment) bool { return true }
 
-// beginTakeover queues the first command of the reign.
+// beginTakeover queues the first command of the leadership term.
 func (l *reign) beginTakeover() {
 	cfg := &l.s.cfg
 	l.takeover.deferred = cfg.allows(versions.Budgets) && int(l.s.tables.Load()) > cfg.TakeAtOnce
@@ -95,7 +95,7 @@ func (l *reign) takeTablesOver(batch []item, deadlines [][]byte) []item {
 	items := make([]item, len(ids), len(ids)+len(batch))
 	body := &tablepb.Command_TookOver{TookOver: &tablepb.TookOver{Node: l.s.cfg.Node}}
 	for i, id := range ids {
-		items[i].command, _ = proto.Marshal(&tablepb.Command{Table: uint64(id), Body: body}) // the reign's first command had the same text
+		items[i].command, _ = proto.Marshal(&tablepb.Command{Table: uint64(id), Body: body}) // cannot fail: the term's first command had the same string
 	}
 	return append(items, batch...)
 }

@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// handleTalk passes on what a player says, or tells him again what he may have missed. It takes no entry, and a leader that has been replaced
-// reaches nobody who has heard of the new one. What was said lasts as long as the table has this leader.
+// handleTalk delivers a player's chat message, or returns the messages that the player may have missed. It needs no log entry: a
+// replaced leader reaches no gateway that knows the new one. Messages are kept only until the table changes leader.
 func (s *Shard) handleTalk(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	if s.cfg.TalkInMatch != nil && s.known.isMatch(game.TableID(req.GetTable())) {
 		return s.talkInMatch(req, reply)
@@ -47,7 +47,7 @@ func (s *Shard) handleTalk(req *linkpb.Request, reply func(*linkpb.Response)) er
 	return nil
 }
 
-// talk sends the answer's line, if it has one, to all who may hear it now; else it fills in the lines that the player may have missed.
+// talk sends answer.Line to all players that may receive it now. Without a line, it fills in those that the player may have missed.
 func (s *Shard) talk(id game.TableID, player game.PlayerID, epoch uint64, m *wirepb.TalkRequest, answer *wirepb.TalkReply) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -26,7 +26,7 @@ const (
 	probeEvery = time.Minute
 )
 
-// departures is the leader's choice of matches to give away.
+// departures is the leader's choice of matches to transfer to another shard.
 type departures struct {
 	rest    []game.TableID // not looked at in this pass, oldest first
 	offered []game.TableID
@@ -102,7 +102,7 @@ func transferCommand(c *tablepb.Transfer) *tablepb.Command {
 }
 
 func transferReply(tables []uint64, part *linkpb.Cargo) *linkpb.Response {
-	payload, _ := proto.Marshal(&linkpb.TransferReply{Tables: tables, Cargo: part}) // it has no text
+	payload, _ := proto.Marshal(&linkpb.TransferReply{Tables: tables, Cargo: part}) // cannot fail: it has no strings
 	return &linkpb.Response{Payload: payload}
 }
 
@@ -120,7 +120,7 @@ func (s *Shard) proposeTransfer(c *tablepb.Transfer, reply func(*linkpb.Response
 // transfersNow returns the state of the transfers after the last entry, without the lock.
 func (s *Shard) transfersNow() state.Transfers { return state.Transfers{Transfers: s.transfers.Load()} }
 
-// learnTransfers follows an entry. The caller holds mu.
+// learnTransfers updates the lock-free copy of the transfers after an entry. The caller holds mu.
 func (s *Shard) learnTransfers() {
 	now := s.state.Transfers()
 	s.transfers.Store(now.Transfers)
@@ -195,7 +195,7 @@ func (l *reign) queueFreeze() {
 		}
 	}
 	l.s.mu.Unlock()
-	raw, _ := proto.Marshal(transferCommand(&tablepb.Transfer{Number: d.freeze.number, Step: &tablepb.Transfer_Freeze{Freeze: frozen}})) // it has no text
+	raw, _ := proto.Marshal(transferCommand(&tablepb.Transfer{Number: d.freeze.number, Step: &tablepb.Transfer_Freeze{Freeze: frozen}})) // cannot fail: it has no strings
 	l.commands = slices.Insert(l.commands, 0, item{command: raw, answer: d.freeze.answer})
 	d.freeze, d.offered = nil, nil
 }
@@ -274,7 +274,7 @@ func (l *reign) arrivals(number uint64) (ids []uint64) {
 	return ids
 }
 
-// afterTransfer resumes the leader's work for the matches that were frozen and have stayed, and sends the spectators of the others on.
+// afterTransfer resumes the leader's work for the frozen matches that have stayed. The spectators of the others get TABLE_GONE.
 func (l *reign) afterTransfer(frozen []uint64) {
 	for _, n := range frozen {
 		id := game.TableID(n)

@@ -25,7 +25,7 @@ type unsavedMatch struct {
 	since time.Time
 }
 
-// update follows a table after a command.
+// update updates the index after a command for a table.
 func (u *unsavedMatches) update(t *table.Table, now func() time.Time) {
 	if !t.Correspondence() {
 		return
@@ -44,7 +44,7 @@ func (u *unsavedMatches) update(t *table.Table, now func() time.Time) {
 	}
 }
 
-// restore follows a snapshot.
+// restore updates the index after a snapshot is restored.
 func (u *unsavedMatches) restore(st *state.State, now func() time.Time) {
 	for t := range st.AllDecoded() {
 		u.update(t, now)
@@ -66,7 +66,7 @@ func (u *unsavedMatches) ids() []game.TableID {
 	return slices.Sorted(maps.Keys(u.tables))
 }
 
-// backlog returns their number and the greatest age.
+// backlog returns the number of unsaved matches, and the age of the oldest.
 func (u *unsavedMatches) backlog(now time.Time) (n int, age time.Duration) {
 	u.mu.Lock()
 	defer u.mu.Unlock()

@@ -22,7 +22,7 @@ type unsettledHand struct {
 	since time.Time
 }
 
-// update follows a table after a command.
+// update updates the index after a command for a table.
 func (u *unsettledHands) update(t *table.Table, now func() time.Time) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -41,7 +41,7 @@ func (u *unsettledHands) update(t *table.Table, now func() time.Time) {
 	u.tables[t.ID()] = hands
 }
 
-// restore follows a snapshot.
+// restore updates the index after a snapshot is restored.
 func (u *unsettledHands) restore(st *state.State, now func() time.Time) {
 	for t := range st.AllDecoded() {
 		u.update(t, now)

@@ -18,8 +18,8 @@ const (
 	gameGrace = time.Minute
 )
 
-// prepare fits a creation to the leader's build of the game g, which may be nil, and says why that cannot play the table, or "".
-// The rules of a queue or room may come from another version.
+// prepare adapts a creation to the leader's build of the game g, which may be nil. It returns why that build cannot play the table,
+// or "". The rules of a queue or room may come from another version.
 func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 	spec := create.GetSpec()
 	if create.GetTiming().GetChecked() && c.allows(versions.Budgets) {
@@ -36,7 +36,7 @@ func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 	return state.Games{spec.GetGame(): g}.UnknownPlay(spec)
 }
 
-// validText makes a game's error fit for a protobuf string.
+// validText returns a game's error as valid UTF-8, for a protobuf string.
 func validText(err error) string { return string([]rune(err.Error())) }
 
 // lacks reports whether a node with these games could not play a table as leader. That includes a match that only this replica may have

@@ -16,23 +16,23 @@ import (
 )
 
 const (
-	// maxShows bounds the tables of a shard that are watched at a time, because each is played a second time.
+	// maxShows limits the tables of a shard that have spectators at one time, because each is replayed for them.
 	maxShows = 200
-	// showEvery is how often those are looked after, so it is how much more than the delay may pass.
+	// showEvery is how often shows advance, and so the most that is added to the spectator delay.
 	showEvery = 250 * time.Millisecond
-	// watchAnswer is the longest that a gateway waits for news; it asks again.
+	// watchAnswer is the timeout of a gateway's long poll; the gateway then asks again.
 	watchAnswer = 4 * time.Second
-	// unwatchedFor ends a show that nobody asks for.
+	// unwatchedFor is how long a show is kept without a request.
 	unwatchedFor = 20 * time.Second
 )
 
-// show is a table as gateways are shown it whose clients watch. Only the leader has any: another one makes the same out of the same records, but for
-// hands that have ended there.
+// show is the delayed replay of a table for the gateways that have spectators. Only the leader has shows. The next leader builds the
+// same ones from the same records, except for hands that have already ended.
 type show struct {
-	show  *table.Show  // a worker's while it plays
-	table *table.Table // guarded by Shard.mu; it may be over and gone before all has been shown
-	asks  []watchAsk   // without an answer
-	asked uint64       // log time of the last one
+	show  *table.Show  // owned by a worker while it plays
+	table *table.Table // guarded by Shard.mu; the shard may remove it before the show has ended
+	asks  []watchAsk   // long polls without a reply
+	asked uint64       // log time of the last request
 	delay time.Duration
 }
 
@@ -42,8 +42,8 @@ type watchAsk struct {
 	reply func(*linkpb.Response)
 }
 
-// handleWatch lets a gateway wait for what happens at a table. It takes no entry: a leader that has been replaced has less to
-// show, and nothing else.
+// handleWatch serves a gateway's long poll for a table's spectators. It needs no log entry: a leader that has been replaced may show
+// less, but nothing wrong.
 func (s *Shard) handleWatch(req *linkpb.Request, reply func(*linkpb.Response), looked bool) error {
 	id := game.TableID(req.GetTable())
 	ask := &linkpb.Watch{}
@@ -100,7 +100,8 @@ func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Res
 	return nil
 }
 
-// playOn takes in what has happened at the table and has a worker show what is old enough. It does so again and again until nobody asks any more.
+// playOn fetches the table's recordings and has a worker replay the part that is older than the delay. It reschedules itself until
+// the show has had no request for unwatchedFor.
 func (l *reign) playOn(id game.TableID, sh *show) {
 	now := l.now()
 	if now-sh.asked > uint64(unwatchedFor/time.Millisecond) {
@@ -146,7 +147,7 @@ func (l *reign) playOn(id game.TableID, sh *show) {
 	}
 }
 
-// tellWatchers answers those for whom there is something new, and those who have waited for long.
+// tellWatchers answers the long polls that have new items or messages, or have timed out.
 func (l *reign) tellWatchers(id game.TableID, sh *show) {
 	waiting := sh.asks[:0]
 	for _, a := range sh.asks {
@@ -181,7 +182,7 @@ func (l *reign) endShow(id game.TableID, sh *show, why error) {
 	l.s.mu.Unlock()
 }
 
-// endShows ends all with the leadership. Gateways ask the next leader.
+// endShows ends all shows when the leadership ends. Gateways then ask the next leader.
 func (l *reign) endShows() {
 	for id, sh := range l.shows {
 		l.endShow(id, sh, refused(wirepb.Code_NOT_LEADER))

@@ -7,8 +7,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Under policy.Behaviour.NoStandIn, only the rules act for a player: by a timeout that is one of them, by their reaction to the
-// resignation, or by the end of a phase.
+// Under policy.Behaviour.NoStandIn, no bot moves for an absent player. Only the game's rules act: through their own timeout
+// rule, their reaction to the resignation, or the end of a phase.
 
 const (
 	// privateQueue is the queue of the tables of rooms, backends and unrated challenges.
@@ -17,12 +17,12 @@ const (
 	unplayedReason = "The match was aborted, because a player never moved."
 )
 
-// lacksTimeout reports whether nothing may answer a player's prompt, because the game's timeout would be a bot's move.
+// lacksTimeout reports whether a player's timed-out prompt must stay unanswered, because the game's timeout would be a bot's move.
 func (t *Table) lacksTimeout() bool {
 	return t.policy.NoStandIn && t.policy.Late == tablepb.Clock_LATE_RESIGN
 }
 
-// leaveUnanswered stops the clock of a player's prompt that has timed out and that nothing may answer, and reports whether it is one.
+// leaveUnanswered stops the clock of a timed-out prompt that must stay unanswered (see lacksTimeout), and reports whether it did.
 // A late player has resigned by now, unless the seat has finished.
 func (t *Table) leaveUnanswered(i int) bool {
 	s := t.seats[i]
@@ -36,8 +36,8 @@ func (t *Table) leaveUnanswered(i int) bool {
 	return true
 }
 
-// passAbsent handles a hand that waits for a player that is gone. A timed phase ends such a prompt, and does so early if no other
-// seat has one. Otherwise the hand cannot continue, and ends the round against the seats that are out.
+// passAbsent handles a hand that waits for a player who has resigned or departed. A timed phase closes such a prompt, early if no
+// other seat has one. Without such a phase the hand cannot continue, and is cut short against the seats that are out.
 func (t *Table) passAbsent() {
 	if !t.lacksTimeout() || t.phase != tablepb.Phase_PLAYING || t.Waiting() || !slices.ContainsFunc(t.seats, (*seat).Gone) {
 		return
@@ -69,7 +69,8 @@ func (t *Table) passAbsent() {
 	}
 }
 
-// abortUnplayed aborts a queue's match if one of the seats, which are late or expelled, could do so itself. It reports whether it has.
+// abortUnplayed aborts a queue's match if one of the given seats, which are late or expelled, still has the right to abort.
+// It reports whether it aborted.
 func (t *Table) abortUnplayed(seats ...int) bool {
 	if !t.policy.NoStandIn || t.queue == privateQueue || !slices.ContainsFunc(seats, t.mayAbort) {
 		return false

@@ -43,7 +43,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	after := a.GetLastEvent()
 	var view []byte
 	if after > s.stream.last() || after < s.stream.dropped {
-		view = encode(t.view(i, s)) // also where nobody hears it: if the game panics here, the table is void on all replicas
+		view = encode(t.view(i, s)) // also on followers: if the game panics here, all replicas must void the table
 	}
 	if !t.cmd.unheard {
 		t.catchUp(i, s, after, view)
@@ -57,7 +57,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	}
 }
 
-// returnSeat ends the auto-play that a player's absence has begun.
+// returnSeat turns off auto-play that was started by the player's absence.
 func (t *Table) returnSeat(i int, s *seat) {
 	if !t.policy.TracksPresence || !s.Auto || s.AutoChosen || s.Gone() || t.Over() {
 		return
@@ -67,7 +67,7 @@ func (t *Table) returnSeat(i int, s *seat) {
 	t.switchTo(i, false, wirepb.AutoPlayChanged_AWAY)
 }
 
-// catchUp answers an attach and pushes what the session has not seen after an event; view is there if that takes a snapshot.
+// catchUp answers an attach and pushes the events after the given number. view is the snapshot to send if they are not available.
 func (t *Table) catchUp(i int, s *seat, after uint64, view []byte) {
 	last := s.stream.last()
 	t.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: last, Match: t.opened.GetMatch()}), nil)
@@ -91,7 +91,7 @@ func (t *Table) catchUp(i int, s *seat, after uint64, view []byte) {
 	}
 }
 
-// detach ends the attachment of a session that did not come back in time.
+// detach removes the attachment of a session that did not reconnect in time.
 func (t *Table) detach(d *tablepb.Detach) {
 	i, s := t.detaching(d)
 	if s == nil || !s.Attached {

@@ -12,13 +12,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A queue's open table reports to the coordinator which of its players can play. If it is stranded, the coordinator may answer with
-// a Regroup, which returns players to the queue or offers them that.
+// A queue's open table reports to the coordinator which of its players can play (its attendance). If the table is stranded with too
+// few players, the coordinator may answer with a Regroup, which returns players to the queue or offers to do so.
 
 // strandedAfter is how long a table waits with too few players and without an arrival before they may move, in milliseconds.
 const strandedAfter = 5000
 
-// updateAttendance follows the other changes of the roster.
+// updateAttendance recomputes the attendance. Call it after the other changes to the roster.
 func (t *Table) updateAttendance() {
 	state := t.roster.state
 	if !t.policy.TracksPresence || t.queue == privateQueue {
@@ -86,7 +86,7 @@ func (t *Table) acceptMove(i int, s *seat) error {
 	return nil
 }
 
-// Attendance returns the report that the coordinator lacks, or nil.
+// Attendance returns the attendance report that has yet to be sent to the coordinator, or nil.
 func (t *Table) Attendance() *linkpb.TableEnded {
 	if t.roster == nil || t.Over() {
 		return nil
@@ -117,7 +117,7 @@ func (t *Table) whyReleased(s *seat) *wirepb.Released {
 	return m
 }
 
-// emitReleased ends a player's stream, and returns the event's number.
+// emitReleased sends Released, the last event of a player's stream, and returns its number.
 func (t *Table) emitReleased(i int, s *seat) uint64 {
 	return t.emitTo(i, s, encodeReleased(t.whyReleased(s)))
 }

@@ -14,8 +14,8 @@ const maxIdleHands = 32
 type memory struct {
 	carried []byte // private; replaced, never modified
 
-	// Of an open-ended round.
-	idleHands  uint32 // in a row that no player has attended
+	// Only in an open-ended round:
+	idleHands  uint32 // consecutive hands in which no player took part
 	resignedIn uint32 // the hand of the newest resignation
 }
 
@@ -38,7 +38,7 @@ func (t *Table) setup(seed [32]byte) game.Setup {
 	return setup
 }
 
-// remember keeps what a finished hand passes on, and reports whether the round ends with it.
+// remember stores the value that an ended hand carries to the next one, and reports whether that hand was the last.
 func (t *Table) remember(r game.Result) (last bool) {
 	if !t.policy.Remembers {
 		return false

@@ -31,7 +31,7 @@ func (t *Table) Unconfirmed() bool {
 	return !t.Confirmed(t.lastPending())
 }
 
-// Doubted reports whether the last Check was of level 10 and differed, possibly only because the builds do.
+// Doubted reports whether the last Check had the format of cluster level 10 and did not match, possibly only because the builds differ.
 func (t *Table) Doubted() bool { return t.supervision.doubted }
 
 // Checking returns the command with which a leader has the replicas compare their table with its own. It calls the game.

@@ -30,8 +30,8 @@ var (
 // The compressor makes a channel on first use. That must not happen inside one testing/synctest bubble, or no other could use it.
 func init() { compressor.EncodeAll(nil, nil) }
 
-// Checkpoint captures a correspondence match. encode may run later, while the table changes; it leaves Saved unset. ok is false
-// for a live or quarantined table. It calls the game.
+// Checkpoint captures a correspondence match. The returned encode may run later, while the table changes; it leaves Saved unset.
+// ok is false for a live or quarantined table. Checkpoint calls the game.
 func (t *Table) Checkpoint() (encode func() game.Checkpoint, ok bool) {
 	if !t.Correspondence() || t.Quarantined() {
 		return nil, false

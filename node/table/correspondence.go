@@ -7,8 +7,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// A correspondence match sleeps for days between its moves. Visits and leader changes leave no trace in its events or its record, and
-// only a missed deadline acts for a player.
+// A correspondence match sleeps for days between its moves. Attaching, detaching and leader changes add nothing to its events or
+// its record, and the table acts for a player only after a missed deadline.
 
 // Correspondence reports whether the table is a correspondence match.
 func (t *Table) Correspondence() bool { return t.saving.state != nil }
@@ -41,8 +41,9 @@ func (t *Table) Asleep() bool {
 	return t.Paused() || !t.Waiting() && !slices.ContainsFunc(t.seats, (*seat).Thinks)
 }
 
-// missPhase counts the prompts that a phase of a correspondence match is about to end as missed turns. If players have been
-// absent for too long, it resigns them instead and reports true, as after an abort. Optional prompts resign players only if all prompted ones are absent.
+// missPhase is called when a phase of a correspondence match expires, and counts its open prompts as missed turns. If players have
+// been absent for too long, it resigns them or aborts the match instead, and returns true. An optional prompt resigns a player only
+// if all prompted players are absent.
 func (t *Table) missPhase() bool {
 	if t.policy.MaxMissed == 0 {
 		return false

@@ -14,11 +14,11 @@ const maxEarlier = 4
 
 // turnPrompts are the prompts of a seat's turn. They mean nothing while the seat has no open prompt.
 type turnPrompts struct {
-	payload []byte                   // of the open prompt; a restored table asks its game for it
+	payload []byte                   // of the open prompt; recallPrompts recomputes it after a restore
 	earlier []*tablepb.EarlierPrompt // oldest first; replaced, never modified
 }
 
-// followTurn notes the prompt that replaces a seat's open one, if it has any.
+// followTurn records a seat's next prompt. If that continues the turn, the replaced prompt is kept so that it can still be answered.
 func (t *Table) followTurn(s *seat, next game.Prompt) {
 	var earlier []*tablepb.EarlierPrompt
 	if next.Turn != 0 && s.Prompt.Number != 0 && t.policy.Remembers {
@@ -28,7 +28,7 @@ func (t *Table) followTurn(s *seat, next game.Prompt) {
 	s.turn = turnPrompts{next.Payload, earlier}
 }
 
-// recallPrompts completes the turns of a restored hand. It calls the game.
+// recallPrompts recomputes the payloads of the open prompts after a restore. It calls the game.
 func (t *Table) recallPrompts() {
 	if _, lists := t.play.(game.Lister); !lists || !t.policy.Remembers {
 		return

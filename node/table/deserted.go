@@ -15,7 +15,7 @@ import (
 // usual rules but without delays, so that leaving gains nothing. The usual pace resumes when a player returns.
 
 const (
-	// desertedSteps bounds what one entry plays of a hand.
+	// desertedSteps is the most steps of a hand that one log entry plays.
 	desertedSteps = 16
 
 	// DesertedPause is the log time between two such steps of all deserted tables of a shard together, which bounds
@@ -31,7 +31,7 @@ const (
 	restPause = 500 * time.Millisecond
 )
 
-// Rest returns the least time between two steps that no player waits for.
+// Rest returns the minimum time between two steps of a deserted table; 0 = no minimum.
 func (t *Table) Rest() time.Duration {
 	if t.clock.Deserted && t.supervision.used.idleSteps > restAfter {
 		return restPause
@@ -74,7 +74,7 @@ func (t *Table) desert(steps uint32) {
 	}
 }
 
-// playOn makes the next step of the open hand that needs no bot; false = there is none.
+// playOn plays the next step of the open hand that needs no bot. It returns false if there is none.
 func (t *Table) playOn() bool {
 	if t.phase != tablepb.Phase_PLAYING {
 		return false

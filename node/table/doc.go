@@ -9,32 +9,70 @@
 // tables and equal outputs on every replica, and it starts no goroutine. A Table is not safe for
 // concurrent use.
 //
-// A table has four parts: its terms and its round (round.go), supervision (supervision.go) and, in a correspondence match,
-// saving (saving.go). A hand ends through package ending (ending.go), unless a void discards it.
-// The round includes what it remembers (carry.go), its offers (offers.go) and, at an open table, the
-// roster (roster.go). node/internal/policy says how it treats time and absence, and internal/clock computes the deadlines.
+// A table has four parts: its fixed settings (terms) and its round (both in round.go), supervision (supervision.go) and, in a
+// correspondence match, saving (saving.go). The round includes the value carried between hands (carry.go), draw offers and
+// aborts (offers.go) and, at an open table, the roster (roster.go). node/internal/policy says how the table treats time and
+// absence, and internal/clock computes the deadlines.
 //
-// It knows no log, no link and no database: node/shard applies commands to it and acts on the outputs.
-// Replay plays a hand again from its record, for audits.
+// The package has no access to the Raft log, the network or the database: node/shard applies commands to a table and acts on
+// the outputs. Replay replays a hand from its record, for audits.
 //
-// # What a table keeps, and whose it is
+// # How things stop
 //
-//	seat               its player   one each, game.MaxSeats; ends with the table
-//	events of a seat   the hand     what the rules tell, and of each player 40 switches of auto-play and 20 comings and goings;
+// A hand:
+//
+//   - It ends when it has a result, which is then scored and settled (written to the database). Every hand that ends passes
+//     through endHand in ending.go.
+//   - It is cut short if the table ends it before the rules do: after a resignation, a departure, an agreed draw or an abort.
+//   - It is forfeited if it is cut short against the resigned seats, because at most one seat or team is left.
+//
+// A round (end.go reports its conclusion and applies the End command):
+//
+//   - It is over once it will deal no further hand (Table.Over, from phase SETTLING), and has ended once its hands are also
+//     settled (phase ENDED).
+//   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, or
+//     when all players of an unrated table have resigned. The open hand is discarded; earlier hands keep their results,
+//     unless the replicas disagree about them.
+//   - It is aborted if it is voided by or because of a player who has not moved yet.
+//   - An open table closes when its round is over in the normal way. There may be no hand that was known to be the last.
+//
+// A player:
+//
+//   - A player resigns to give up the round, which counts against the seat. Missed deadlines can also resign a player.
+//   - A seat is finished when the rules have no further part for it in the round.
+//   - A player departs from a finished seat or an open table. That is no resignation: the seat keeps its scores.
+//   - A player is expelled by the coordinator's Forfeit command, which causes a resignation, a departure or an abort.
+//   - The coordinator frees a player, who may then queue again. The table then releases the player: it sends the last event.
+//   - A session detaches when it stops receiving a seat's events. The player keeps the seat.
+//
+// A table that is not over:
+//
+//   - A correspondence match is paused while its clocks are stopped on all replicas, for a failing game or by an operator.
+//   - A table is quarantined on one replica, which no longer runs its game (quarantine.go).
+//   - A quarantined match of a third-party Go game is stalled: it waits for a build that can continue it (stalled.go).
+//   - A table is deserted when it has had no player for some time. It then plays on without delays (deserted.go).
+//
+// # Memory limits
+//
+//	data               owner        limit and lifetime
+//	seat               its player   one each, up to game.MaxSeats; removed with the table
+//	events of a seat   the hand     the game's events, plus 40 auto-play switches and 20 presence changes per player;
 //	                                the next deal drops those before the end of the hand
-//	record of the hand the hand     an entry for each answer, time-out, switch, and for each time that a player was away for ten
-//	                                seconds (shard.Config.DetachAfter); the end of the hand empties it
-//	nonce of a seat    its player   one, fair.MaxNonce bytes; the deal takes it
+//	record of the hand the hand     one entry per move, timeout, auto-play switch, and absence of ten seconds or more
+//	                                (shard.Config.DetachAfter); emptied when the hand ends
+//	nonce of a seat    its player   one, up to fair.MaxNonce bytes; consumed by the deal
 //	nonces dealt with  the round    one set for each of the last MaxHands hands
 //	carried value      the round    budget.Carry bytes; each hand replaces it
 //	departed players   the roster   the last 64, without events
-//	webhooks of stays  the roster   at 256 it refuses arrivals; Reported removes them
-//	last hand          who watches  its record, from Watch to Unwatch; not replicated
-//	results            the round    one a hand, up to the shard's limit; Settled removes it
+//	webhooks of stays  the roster   at 256 the table refuses arrivals; Reported removes them
+//	last hand          spectators   its record, from Watch to Unwatch; not replicated
+//	results            the round    one per hand, up to the shard's limit; Settled removes it
 //
 // Streams, records and unsettled results are also bounded in bytes: see budget.go.
 //
-// A refused command leaves nothing. A round ends by itself, also if nobody is there (see deserted.go), and then the table does.
+// A rejected command leaves no state behind. Every round ends eventually, even without players (see deserted.go), and the
+// table is then removed.
 //
-// node/shard and tools that read archives may import it; it imports only pkg, the policy and its own packages.
+// node/shard and tools that read archives may import it. It imports only pkg, node/internal/policy, node/internal/movecodec and
+// its own packages.
 package table

@@ -15,7 +15,7 @@ import (
 // ErrWithheld is the error for replaying a Go game's archive from which Withhold has removed setup data.
 var ErrWithheld = errors.New("archive: a download omits the private setup data of this hand, so only the cluster that stores it can replay it")
 
-// Renamed returns an archive in which these players have these names: the same bytes, if they have them already.
+// Renamed returns the archive with the given players renamed. If no name changes, it returns the same bytes.
 func Renamed(archive []byte, names map[game.PlayerID]string) ([]byte, error) {
 	if len(names) == 0 {
 		return archive, nil

@@ -42,7 +42,7 @@ const (
 	fieldClockRunning = 3 // SeatClock.running
 )
 
-// encodeGame encodes a TableEvent with a game's own event and, unless it is nil, a turn as encodeTurn has it.
+// encodeGame encodes a TableEvent with a game's event. turn is the result of encodeTurn, or nil.
 func encodeGame(payload, turn []byte) []byte {
 	b := make([]byte, 0, protowire.SizeTag(fieldEventGame)+protowire.SizeBytes(len(payload))+len(turn))
 	b = protowire.AppendTag(b, fieldEventGame, protowire.BytesType)

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Over reports whether the table has played its last hand or was voided.
+// Over reports whether the round will deal no further hand: it has played its last one, was voided, or has closed.
 func (t *Table) Over() bool { return t.phase >= tablepb.Phase_SETTLING }
 
 // end voids the round and gives the players a reason. It needs cluster level 11.
@@ -40,8 +40,8 @@ func (t *Table) keepFinalView() {
 	}
 }
 
-// Conclusion returns why the round has ended, the game's last public view, and the key of the backend that created the table.
-// The first two are empty while the round is open, and at an undeclared table. A round that a fault has voided has no view.
+// Conclusion returns why the round is over, the game's last public view, and the key of the backend that created the table.
+// The first two are empty until the round is over, and at a table that is not Declared. A round that a fault has voided has no view.
 func (t *Table) Conclusion() (ending wirepb.Ending, view []byte, key string) {
 	switch {
 	case !t.Over() || !t.policy.FullContract:
@@ -52,7 +52,7 @@ func (t *Table) Conclusion() (ending wirepb.Ending, view []byte, key string) {
 	return t.ending, t.finalView, t.key
 }
 
-// conclude adds what RoundEnded says to a view of a declared table.
+// conclude adds the fields of RoundEnded to a view, if the table is Declared.
 func (t *Table) conclude(v *wirepb.TableView) {
 	if t.policy.FullContract {
 		v.Ending, v.FinalView, _ = t.Conclusion()

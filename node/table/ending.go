@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whatever ends a hand only notes its cause. endHand then takes the one step of package ending, and applies the outcome.
+// Code that ends a hand only records the cause. endHand then has package ending compute the outcome, and applies it.
 
 // handOver reports whether the open hand has a result or has been cut short.
 func (t *Table) handOver() bool {
@@ -23,27 +23,27 @@ func (t *Table) handOver() bool {
 	return over
 }
 
-// noteCause follows a step of the rules, and notes its cause if it has ended the hand.
+// noteCause is called after a step of the game. If the step has ended the hand, it records the cause.
 func (t *Table) noteCause(reason game.EndReason, seats ...int) {
 	if t.handOver() {
 		t.cause = ending.Cause{Reason: reason, Seats: seats}
 	}
 }
 
-// cut ends the open hand without a result of the rules.
+// cut cuts the open hand short: it ends without a result from the rules.
 func (t *Table) cut(reason game.EndReason, seats ...int) {
 	t.cause = ending.Cause{Reason: reason, Seats: seats}
 	t.play, t.clock.Turn = cutShort{Hand: t.play}, clock.Turn{}
 }
 
-// cutAgain repeats cut after a snapshot.
+// cutAgain repeats cut for a hand that has been restored from a snapshot.
 func (t *Table) cutAgain() {
 	if t.cause.Reason != "" && t.Waiting() && !t.handOver() {
 		t.play = cutShort{Hand: t.play}
 	}
 }
 
-// cutShort is a hand that the table has ended. It has its result after endHand. Only a replay reads that, so no snapshot holds it.
+// cutShort wraps a hand that was cut short. endHand sets its result, which only a replay reads, so snapshots omit it.
 type cutShort struct {
 	game.Hand
 	result game.Result
@@ -53,7 +53,7 @@ func (c cutShort) Result() (game.Result, bool) { return c.result, true }
 func (cutShort) Prompt(int) game.Prompt        { return game.Prompt{} }
 func (cutShort) Hold() time.Duration           { return 0 }
 
-// ownHand returns the current hand as the game has made it.
+// ownHand returns the game's current hand, without the cutShort wrapper.
 func (t *Table) ownHand() game.Hand {
 	if c, is := t.play.(cutShort); is {
 		return c.Hand
@@ -77,10 +77,10 @@ func (t *Table) standing() ending.Round {
 	return r
 }
 
-// decided reports whether no contest is left.
+// decided reports whether at most one seat or team is left in the round.
 func (t *Table) decided() bool { return t.standing().Decided() }
 
-// endHand finishes a hand that is over, unless its script has yet to answer.
+// endHand scores the open hand if it has a result or was cut short. It does nothing while the hand's script has yet to answer.
 func (t *Table) endHand() {
 	if t.phase != tablepb.Phase_PLAYING || !t.handOver() {
 		return
@@ -125,7 +125,7 @@ func (t *Table) endHand() {
 	t.phase = tablepb.Phase_SETTLING
 }
 
-// noteEnding keeps what a finished hand contributes to the next one, or to the end of the round.
+// noteEnding records what an ended hand contributes to the next hand, or to the round's conclusion.
 func (t *Table) noteEnding(o *ending.Outcome) {
 	if o.Conceded {
 		t.lastHand = t.hand

@@ -10,7 +10,7 @@ import (
 // A player may depart from a seat that the rules have finished, and from any seat of an open table. That is no resignation: the seat
 // keeps its scores and its place, and the player is released early (see Resigners).
 
-// noteFinished follows a step of the game. A seat stays finished for the rest of the round.
+// noteFinished marks the seats that the game's last step has finished. A seat stays finished for the rest of the round.
 func (t *Table) noteFinished() {
 	h, finishes := t.play.(game.Finisher)
 	if !finishes || !t.policy.Remembers {
@@ -28,10 +28,10 @@ func (t *Table) noteFinished() {
 	}
 }
 
-// mayDepart reports whether a player can go before the round ends, without resigning.
+// mayDepart reports whether a player can depart, that is, leave before the round is over without resigning.
 func (s *seat) mayDepart() bool { return s.Finished != 0 || s.stay != nil }
 
-// depart lets a player go. The reason is that of game.StayEvent.
+// depart records a player's departure. reason is a game.StayEvent reason.
 func (t *Table) depart(i int, s *seat, reason string) {
 	s.Departed = true
 	if s.stay != nil {
@@ -53,7 +53,7 @@ func (t *Table) depart(i int, s *seat, reason string) {
 	t.clock.Visit(t.cmd.now)
 }
 
-// Leaving reports whether a player has left a finished seat or an open table, and cannot queue again yet.
+// Leaving reports whether a player has departed from a finished seat or an open table, and cannot queue again yet.
 func (t *Table) Leaving(player game.PlayerID) bool {
 	_, s, err := t.member(uint64(player))
 	if err != nil || !s.mayDepart() {
@@ -63,7 +63,7 @@ func (t *Table) Leaving(player game.PlayerID) bool {
 	return asked && s.released == 0 && t.phase < tablepb.Phase_RELEASED
 }
 
-// status returns what all know of a seat's part in the round, or nil if there is nothing to say.
+// status returns a seat's public status in the round, or nil if all its fields have their defaults.
 func (t *Table) status(i int) *wirepb.SeatStatus {
 	s := t.seats[i]
 	if s.Finished == 0 && !s.Departed && !s.stay.GetSitsOut() && !s.offers.moved {
@@ -89,7 +89,8 @@ func (t *Table) tellStatus(i int) {
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_SeatStatus{SeatStatus: status}})
 }
 
-// RoundResults returns the notices for the players that have left a finished seat, once the round is over. It calls no code of the game.
+// RoundResults returns the notices for the players that have departed from a finished seat. Call it once the round is over.
+// It calls no code of the game.
 func (t *Table) RoundResults() map[game.PlayerID]*wirepb.RoundResult {
 	var all map[game.PlayerID]*wirepb.RoundResult
 	for i, s := range t.seats {

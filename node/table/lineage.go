@@ -14,8 +14,8 @@ import (
 )
 
 // A build of a Go game checks every hand that another build has stored, before the hand takes a command. A newer build must keep each
-// field of the state and prompt the same seats. If it does not, it is incompatible: the replica stands aside, and stops the rollout.
-// An older build, after a rollback, drops the fields that it lacks or plays the hand again from its record.
+// field of the state and prompt the same seats. If it does not, it is incompatible: the replica quarantines the table, which stops
+// the rollout. An older build, after a rollback, drops the fields that it lacks or replays the hand from its record.
 
 // Lineage relates the executable that has computed a hand to this replica's. It decides between builds with the same game version.
 type Lineage uint8
@@ -27,7 +27,7 @@ const (
 	SameBuild
 	// OtherBuild is any executable that is not known to be the same or a later one.
 	OtherBuild
-	// LaterBuild came to the shard after this executable had led it.
+	// LaterBuild first appeared in the shard's log after this executable had led the shard.
 	LaterBuild
 )
 
@@ -50,7 +50,8 @@ func (t *Table) direction(version uint32, from Lineage) int {
 	return cmp.Or(cmp.Compare(buildOf(t.game), max(version, 1)), byLineage[from])
 }
 
-// blameBuild attributes a pinned table's quarantine to this build, if that comes after a build that could play the table.
+// blameBuild marks this build as incompatible with a quarantined pinned table, if it is newer than a build that could play the
+// table. able and from describe that build.
 func (t *Table) blameBuild(able uint32, from Lineage) {
 	own := &t.supervision
 	if !t.Pinned() || !own.found || t.Incompatible() || t.direction(able, from) <= 0 {
@@ -61,7 +62,7 @@ func (t *Table) blameBuild(able uint32, from Lineage) {
 }
 
 // blameForCheck is blameBuild for the build of the leader that has logged a Check. Below cluster level 13, a match is assumed to come
-// from another executable: stopping a rollout in vain costs less than pausing the match.
+// from another executable: stopping a rollout needlessly costs less than pausing the match.
 func (t *Table) blameForCheck(c *tablepb.Check) {
 	from := t.cmd.leader
 	if from == UnknownBuild && t.Correspondence() {
@@ -152,8 +153,8 @@ func (t *Table) playAgain() (*Table, error) {
 	return r.t, nil
 }
 
-// adoptState continues from the leader's state after a Check in which only the states differ, so that no state of this build's
-// own making outlives a rollback. An older build that cannot read the leader's state keeps its own.
+// adoptState continues from the leader's state after a Check in which the outcomes match but the states differ, so that no state
+// computed by this build survives a rollback. An older build that cannot read the leader's state keeps its own.
 func (t *Table) adoptState(c *tablepb.Check) {
 	if len(c.GetState()) == 0 || t.play == nil || t.phase != tablepb.Phase_PLAYING {
 		return
@@ -197,8 +198,8 @@ func (t *Table) agrees(snapshot []byte) error {
 // only if its log shows the difference.
 var ErrSeveralBuilds = errors.New("several builds have played the hand, so an earlier deploy may be the cause")
 
-// CheckCheckpoint says why a Go game cannot continue the match of a decoded checkpoint, or returns nil. Beyond what a replica checks
-// when it restores the match, it plays the open hand again, as a replica does that has the moves in its log. g may be nil.
+// CheckCheckpoint returns an error if a Go game cannot continue the match of a decoded checkpoint. It makes the checks of a restore,
+// and also replays the open hand, as a replica with the moves in its log would. g may be nil.
 func CheckCheckpoint(g game.Game, m *tablepb.Table) (*Table, error) {
 	t, err := Stored{Head: m, From: OtherBuild}.Table(func(string) (game.Game, bool) { return g, g != nil })
 	switch {

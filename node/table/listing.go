@@ -19,8 +19,8 @@ func (m Moment) at(logMS uint64) time.Time {
 	return m.Wall.Add(time.Duration(int64(logMS-m.LogMS)) * time.Millisecond)
 }
 
-// Listing returns a correspondence match as a player's list shows it, or nil if the player has no seat or the table cannot tell.
-// Of other seats it has only what the public Turn says. It calls no code of the game.
+// Listing returns a correspondence match as a player's list shows it. It returns nil if the player has no seat, or if the table is
+// quarantined and not stalled. It reveals only the public Turn of other seats, and calls no code of the game.
 func (t *Table) Listing(player game.PlayerID, now Moment) *wirepb.Match {
 	i, _, err := t.seatOf(uint64(player))
 	faulty := t.Quarantined() && !t.Stalled()

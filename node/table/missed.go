@@ -40,7 +40,7 @@ func (t *Table) keepPrevious(ended *wirepb.HandEnded) {
 	}
 }
 
-// catchUp follows a seat's move.
+// catchUp records that a seat has moved, and drops the previous hand once all seats have.
 func (s saving) catchUp(seat int) {
 	if s.state.GetBehind() == 0 {
 		return
@@ -75,7 +75,7 @@ func (t *Table) noteResignation(i int, why wirepb.AutoPlayChanged_Reason) {
 	}
 }
 
-// out returns why a seat's player is out of a match. One from below cluster level 12 does not know why a seat has resigned.
+// out returns why a seat's player is out of a match. A match from below cluster level 12 does not record why a seat has resigned.
 func (t *Table) out(i int) wirepb.Out {
 	switch s := t.seats[i]; {
 	case t.saving.state.GetTimedOut()&(1<<i) != 0:

@@ -13,9 +13,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// move decides a player's command. The order of the checks is part of the protocol: a repetition of the
-// last accepted move gets the same answer from whatever session it comes, whatever has happened at the
-// table since. A refused move does not use up its number.
+// move accepts or rejects a player's command. The order of the checks is part of the protocol: a resend of the last accepted move
+// gets the same reply, from any session and regardless of what has happened at the table since. A rejected move does not use up
+// its number.
 func (t *Table) move(m *tablepb.Move) ([]byte, error) {
 	i, s, err := t.member(m.GetPlayer())
 	if err != nil {
@@ -185,7 +185,7 @@ func contentHash(m *tablepb.Move) uint64 {
 		b = binary.BigEndian.AppendUint32(append(b, "nonce"...), m.GetHand())
 		b = append(b, m.GetNonce()...)
 	}
-	if m.GetReady() != 0 { // nor does this
+	if m.GetReady() != 0 { // nor does a ready signal
 		b = binary.BigEndian.AppendUint32(append(b, "ready"...), m.GetReady())
 	}
 	if m.GetResign() {

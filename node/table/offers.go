@@ -15,7 +15,7 @@ import (
 const (
 	// maxOffers bounds a seat's draw offers in one hand. Between two of them, the seat must also move.
 	maxOffers = 10
-	// abortedReason is what released clients show, which do not know RoundEnded.aborted.
+	// abortedReason is shown by older clients, which do not know RoundEnded.aborted.
 	abortedReason = "A player aborted the round before moving."
 )
 
@@ -28,7 +28,7 @@ type offers struct {
 	abortedBy game.PlayerID // 0 = no player is to blame
 }
 
-// seatOffers is a seat's share of offers.
+// seatOffers is one seat's state for draw offers and aborts.
 type seatOffers struct {
 	made    uint32 // draw offers in this hand
 	waiting bool   // it has not moved since the last one
@@ -85,7 +85,8 @@ func (t *Table) drawSeats() (seats []uint32, why string) {
 	return seats, "a draw needs two seats that still play"
 }
 
-// agreeToDraw accepts the open offer, or with opens makes one. The last seat's agreement ends the hand.
+// agreeToDraw accepts the open draw offer. If there is none and opens is set, it makes one. The last seat's agreement cuts the
+// hand short.
 func (t *Table) agreeToDraw(i int, opens bool) error {
 	own, fresh := &t.seats[i].offers, len(t.offers.draw) == 0
 	seats, why := t.drawSeats()
@@ -122,7 +123,7 @@ func (t *Table) declineDraw(i int) error {
 	return nil
 }
 
-// dropOffer ends the open offer, if there is one.
+// dropOffer cancels the open draw offer, if there is one.
 func (t *Table) dropOffer() {
 	if len(t.offers.draw) > 0 {
 		t.offers.draw = nil
@@ -134,8 +135,8 @@ func (t *Table) tellOffer(declinedBy *uint32) {
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_DrawOffer{DrawOffer: &wirepb.DrawOffer{Seats: t.offers.draw, DeclinedBy: declinedBy}}})
 }
 
-// playPast follows a player's answer to a public prompt, which declines an offer that the seat has not agreed to. An offer comes
-// with one move of its own seat, and ends with a second.
+// playPast is called after a player answers a public prompt. That declines an offer that the seat has not agreed to. With
+// policy.TracksPresence, an offer also survives only one move of the seat that made it.
 func (t *Table) playPast(i int) {
 	own, agreed := &t.seats[i].offers, slices.Index(t.offers.draw, uint32(i))
 	secondMove := agreed == 0 && !own.waiting && t.policy.TracksPresence
@@ -145,14 +146,14 @@ func (t *Table) playPast(i int) {
 	}
 }
 
-// outdateOffer follows a public step that the clock or auto-play has made.
+// outdateOffer cancels the draw offer after a public step that a timeout or auto-play has made.
 func (t *Table) outdateOffer() {
 	if t.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
 		t.dropOffer()
 	}
 }
 
-// closeOffers ends with a hand what could be offered in it.
+// closeOffers resets the draw offers when a hand ends. If another hand follows, no player can abort any more.
 func (t *Table) closeOffers() {
 	t.offers.draw = nil
 	for i, s := range t.seats {
@@ -163,7 +164,7 @@ func (t *Table) closeOffers() {
 	}
 }
 
-// noteMoved ends a player's right to abort.
+// noteMoved removes a player's right to abort.
 func (t *Table) noteMoved(i int) {
 	if s := t.seats[i]; t.policy.Aborts && !s.offers.moved && !s.Bot {
 		s.offers.moved = true
@@ -178,7 +179,8 @@ func (t *Table) mayAbort(i int) bool {
 	return t.policy.Aborts && !s.Bot && !s.offers.moved && !t.Over() && !t.concluding() && !slices.ContainsFunc(t.seats, settled)
 }
 
-// abort voids the round for some seats, once the rules have seen that. The coordinator counts it against the player, unless that is 0.
+// abort voids the round on behalf of the given seats, after informing the rules if a hand is open. The coordinator counts the abort
+// against the player by, unless that is 0.
 func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, reason
 	if t.phase != tablepb.Phase_PLAYING {
@@ -189,7 +191,7 @@ func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 	t.endHand()
 }
 
-// cancel ends an aborted round.
+// cancel voids an aborted round.
 func (t *Table) cancel() {
 	t.keepFinalView()
 	t.void("") // no fault, so there is nothing to report

@@ -6,10 +6,10 @@ package table
 // offset returns the match's time minus the log time, modulo 2⁶⁴. It is 0 at a live table.
 func (t *Table) offset() uint64 { return uint64(t.saving.state.GetClockOffsetMs()) }
 
-// matchTime converts a log time.
+// matchTime converts log time to the match's time.
 func (t *Table) matchTime(logMS uint64) uint64 { return logMS + t.offset() }
 
-// logTime converts a deadline, where 0 means none. One from before the shard's first entry is due at once.
+// logTime converts a deadline from the match's time to log time; 0 means none. One from before the shard's first entry is due at once.
 func (t *Table) logTime(due uint64) uint64 {
 	if due == 0 {
 		return 0
@@ -17,8 +17,8 @@ func (t *Table) logTime(due uint64) uint64 {
 	return uint64(max(int64(due-t.offset()), 1))
 }
 
-// matchMoment converts a moment's log time.
+// matchMoment converts a Moment from log time to the match's time.
 func (t *Table) matchMoment(now Moment) Moment { return Moment{t.matchTime(now.LogMS), now.Wall} }
 
-// thaw takes the time for which a transfer has frozen the match off its clock.
+// thaw subtracts the duration of a transfer's freeze from the match's time.
 func (t *Table) thaw(frozenMS uint64) { t.saving.state.ClockOffsetMs -= int64(frozenMS) }

@@ -8,7 +8,8 @@ import (
 
 // A seat loses on time if a missed deadline resigns it (see giveUp), or if its timeout ends the last hand and leaves it behind.
 
-// noteLate follows the rules' answer to the timeout of some seats. It marks them if that has ended the hand, and judgeLate decides.
+// noteLate is called after the rules have handled the timeout of some seats. If that has ended the hand, it provisionally marks
+// them as lost on time; judgeLate decides.
 func (t *Table) noteLate(seats ...int) {
 	if !t.policy.FairResults || t.roster != nil || !t.handOver() {
 		return

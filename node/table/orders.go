@@ -5,8 +5,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The shard stops the time of all its correspondence matches at once, for an outage or an operator's pause. A match itself only
-// shows an operator's pause to its players, and takes added time.
+// The shard stops the time of all its correspondence matches at once, for an outage or an operator's pause. Operators' orders
+// (linkpb.MatchClocks) pause, resume or add time. A match itself only shows the pause to its players, and applies added time.
 
 // showsPause reports whether the players see the match as paused, by its game or by an operator.
 func (t *Table) showsPause() bool {
@@ -14,10 +14,10 @@ func (t *Table) showsPause() bool {
 	return ordered || t.Paused()
 }
 
-// Revision returns that of the newest orders that a match has followed.
+// Revision returns the revision of the newest orders that the match has applied.
 func (t *Table) Revision() uint64 { return t.saving.state.GetClocks().GetRevision() }
 
-// followOrders applies a Clocks command. Orders that the match has followed already have no effect.
+// followOrders applies a Clocks command. Orders that the match has already applied have no effect.
 func (t *Table) followOrders(c *tablepb.Clocks) {
 	if !t.Correspondence() || t.Over() {
 		return
@@ -48,7 +48,7 @@ func pausedEvent(over bool) *wirepb.TableEvent {
 	return &wirepb.TableEvent{Body: &wirepb.TableEvent_Paused{Paused: &wirepb.Paused{Over: over}}}
 }
 
-// tellTimes broadcasts an event with the public turn, unless both are empty, and then tells each player the rest of the prompt's time.
+// tellTimes broadcasts an event with the public turn, unless both are empty, and then sends each player the prompt's remaining time.
 func (t *Table) tellTimes(e *wirepb.TableEvent) {
 	e.Turn = t.clock.Message(t.cmd.now)
 	if e.Turn != nil || e.Body != nil {

@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A failing script or a missing game pauses a correspondence match, where it would void a live table. The table's time then stands at
-// the start of the pause, and the end of the pause postpones everything by its length.
+// A failing script or a missing game pauses a correspondence match, where it would void a live table. The table's time stops at
+// the start of the pause, and resuming postpones all deadlines by the length of the pause.
 
 // Paused reports whether the match waits for its game to work again.
 func (t *Table) Paused() bool { return t.saving.state.GetPausedMs() != 0 }
@@ -44,7 +44,7 @@ func (t *Table) pause(p *tablepb.Pause) {
 	t.cmd.out.changed = true
 }
 
-// resume ends a pause, if there is one, and tells the seats their remaining times.
+// resume resumes a paused match, and sends the seats their remaining times.
 func (t *Table) resume() {
 	if !t.Paused() {
 		return
@@ -55,13 +55,13 @@ func (t *Table) resume() {
 	t.tellTimes(pausedEvent(!t.showsPause()))
 }
 
-// unpause lets the table's time follow the log's again.
+// unpause lets the table's time advance with log time again.
 func (t *Table) unpause() {
 	t.saving.state.PausedMs, t.saving.state.Pause = 0, nil
 	t.cmd.now, t.cmd.behind = t.cmd.now+t.cmd.behind, 0
 }
 
-// resumeAfterMove ends a pause because the script has accepted a seat's move, unless it has failed on another seat's.
+// resumeAfterMove resumes the match because the script has accepted a seat's move, unless it had failed on another seat's.
 func (t *Table) resumeAfterMove(seat int) {
 	p := t.saving.state.GetPause()
 	failedElsewhere := p.GetFailed() != nil && p.GetFailed().GetPlayer() != uint64(t.seats[seat].player)
@@ -92,12 +92,12 @@ func (t *Table) Probe() *script.Task {
 	return nil
 }
 
-// ScriptCheck returns the trial of a scripted table's open hand. Any other table passes.
+// ScriptCheck returns the check of whether a script can continue the open hand. For a table without a script, the check passes.
 func (t *Table) ScriptCheck() script.Trial { return t.scriptedHand().Check(t.MatchID().String()) }
 
-// Control returns a task that tells a broken script from a malformed move, after a seat's unlisted move has caused an exception. It
-// makes a move that the script has listed for the seat. Without a list it repeats the hand's last accepted move, which a working script
-// accepts or rejects, or before the first move the setup.
+// Control returns a task that distinguishes a broken script from a malformed move, after a seat's unlisted move has caused an
+// exception. The task makes a move that the script has listed for the seat. Without a list it repeats the hand's last accepted move,
+// which a working script accepts or rejects. Before the first move it repeats the setup.
 func (t *Table) Control(seat int) *script.Task {
 	h := t.scriptedHand()
 	if h == nil {

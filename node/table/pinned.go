@@ -114,7 +114,7 @@ func bindNew(g game.Game, c *tablepb.Create) (b binding, stored []byte, hang *pa
 	return binding{game: g, rules: stored}, stored, hang, err
 }
 
-// bindStored finds the game of a table in a snapshot, a command or an archive. An archive cannot do with a stand-in.
+// bindStored finds the game of a table in a snapshot, a command or an archive. An archive needs the real game, not a stand-in.
 func bindStored(m *tablepb.Table, games func(name string) (game.Game, bool)) (binding, error) {
 	var g game.Game
 	if len(m.GetScript()) > 0 {

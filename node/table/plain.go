@@ -15,23 +15,24 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A plain archive is a hand without a table: the deal, and how its game.Hand was called since. Uploaded hands are kept like that, so nothing of the table
-// that somebody claims to have played at remains, whatever it was.
+// A plain archive is a hand without a table: the deal, and the calls that were made to its game.Hand. Uploaded hands are stored in
+// this form, so that nothing remains of the table that the uploader claims to have played at.
 
 const (
 	// plainVersion is that of HandArchive messages with a PlainHand.
 	plainVersion = 2
-	// maxCalls is more than any hand takes.
+	// maxCalls limits the calls in a plain hand. It is more than any real hand needs.
 	maxCalls = 3000
-	// maxPause is how long a plain hand stands still at most, in ms. Who watches it need not wait for longer.
+	// maxPause caps the time between two calls of a plain hand, in ms, so that viewers of the replay never wait longer.
 	maxPause = 60_000
-	// stepMs is how long an answer takes of which nobody knows.
+	// stepMs is the duration assumed for a call whose time is unknown, in ms.
 	stepMs = 1000
 )
 
 var errLong = errors.New("the hand takes too long")
 
-// Recorded plays an archive of any kind again and returns what its hand was called with. The archive may come from anybody.
+// Recorded replays an archive of any kind, and returns the game's name and the calls that were made to its hand. The archive may be
+// untrusted.
 func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string, game.Recorded, error) {
 	if a := plain(archive); a != nil {
 		return a.GetPlain().GetGame(), recorded(a), nil
@@ -63,7 +64,7 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 
 var errNeedsTable = errors.New("a hand that depends on its players, setup data or clocks cannot be replayed without its table")
 
-// endsAlike reports whether the recorded calls alone lead to the end of a hand that was played at a table.
+// endsAlike reports whether the recorded calls alone give the same result as the hand that was played at a table.
 func endsAlike(r game.Recorded, g game.Game, played game.Hand) bool {
 	h, err := dealPlain(r, g)
 	for n := 0; n < len(r.Calls) && err == nil; n++ {
@@ -77,7 +78,7 @@ func endsAlike(r game.Recorded, g game.Game, played game.Hand) bool {
 	return over && slices.Equal(got.Scores, want.Scores) && bytes.Equal(got.Summary, want.Summary)
 }
 
-// scribe writes down what a hand is called with, from its deal on.
+// scribe records the calls to a hand, starting at its deal.
 type scribe struct {
 	game.Recorded
 	now   uint64
@@ -100,7 +101,7 @@ func (g scribed) Deal(setup game.Setup) (game.Hand, error) {
 	return g.s.follow(h), nil
 }
 
-// Restore is for the hand before. What that is called with is forgotten at the deal.
+// Restore restores the previous hand. Calls to that hand are discarded at the next deal.
 func (g scribed) Restore(snapshot []byte) (game.Hand, error) {
 	h, err := g.Game.Restore(snapshot)
 	if err != nil {
@@ -109,7 +110,7 @@ func (g scribed) Restore(snapshot []byte) (game.Hand, error) {
 	return g.s.follow(h), nil
 }
 
-// follow keeps what else a hand can do, since that changes how its table goes on.
+// follow wraps a hand for recording. It preserves Concealer and Leaver if the hand has both, because they affect the table.
 func (s *scribe) follow(h game.Hand) game.Hand {
 	of := hand{h, s}
 	_, s.timed = h.(game.Phased)
@@ -185,8 +186,8 @@ var (
 	}
 )
 
-// Plain plays a recorded hand by the rules and returns its archive, which has no table yet. The record may come from anybody: the error says what does not
-// follow from the rules.
+// Plain replays a recorded hand and returns its archive, without a table id. The record may be untrusted: the error says where it
+// breaks the rules.
 func Plain(g game.Game, r game.Recorded) (*wirepb.HandArchive, error) {
 	rules, err := g.Rules(r.Setup.Rules)
 	if err != nil {
@@ -199,7 +200,7 @@ func Plain(g game.Game, r game.Recorded) (*wirepb.HandArchive, error) {
 	if r.Setup.Seats != g.Seats() {
 		a.Plain.Seats = uint32(r.Setup.Seats)
 	}
-	now, last := uint64(stepMs), uint64(0) // so that none of its own is at 0
+	now, last := uint64(stepMs), uint64(0) // starts above 0, which means "time unknown"
 	for i, c := range r.Calls {
 		switch {
 		case i == 0:
@@ -221,7 +222,7 @@ func Plain(g game.Game, r game.Recorded) (*wirepb.HandArchive, error) {
 	return a, nil
 }
 
-// plain returns nil for any other archive.
+// plain decodes a plain archive. It returns nil for any other.
 func plain(archive []byte) *wirepb.HandArchive {
 	var a wirepb.HandArchive
 	if proto.Unmarshal(archive, &a) != nil || a.GetVersion() != plainVersion || len(a.GetSeed()) != secretBytes {
@@ -242,7 +243,7 @@ func recorded(a *wirepb.HandArchive) game.Recorded {
 	return r
 }
 
-// dealPlain checks a recorded hand's table, and deals it.
+// dealPlain validates a recorded hand's setup, and deals the hand.
 func dealPlain(r game.Recorded, g game.Game) (game.Hand, error) {
 	seats := cmp.Or(r.Setup.Seats, g.Seats())
 	switch {
@@ -256,7 +257,7 @@ func dealPlain(r game.Recorded, g game.Game) (game.Hand, error) {
 	return g.Deal(r.Setup)
 }
 
-// callPlain makes a recorded hand's call with the index n.
+// callPlain makes call number n, from 0, of a recorded hand.
 func callPlain(r game.Recorded, g game.Game, h game.Hand, n int) (step game.Step, err error) {
 	c := r.Calls[n]
 	if c.Seat >= cmp.Or(r.Setup.Seats, g.Seats()) {
@@ -298,7 +299,7 @@ func playPlain(a *wirepb.HandArchive, g game.Game, see func(n int, h game.Hand))
 	return h, nil
 }
 
-// stored plays one that was stored.
+// stored is playPlain for a stored archive, whose game it looks up by name.
 func stored(a *wirepb.HandArchive, games func(string) (game.Game, bool), see func(n int, h game.Hand)) (game.Game, game.Hand, error) {
 	g, ok := games(a.GetPlain().GetGame())
 	if !ok {
@@ -365,7 +366,7 @@ func decidedPlain(a *wirepb.HandArchive, games func(string) (game.Game, bool), s
 	return all, err
 }
 
-// plainAt is HandAt.
+// plainAt is HandAt for a plain archive.
 func plainAt(a *wirepb.HandArchive, games func(string) (game.Game, bool), step uint32) (game.Hand, error) {
 	var stood []byte
 	g, _, err := stored(a, games, func(n int, h game.Hand) {

@@ -24,8 +24,8 @@ func (t *Table) nextHand() {
 		fallthrough
 	case tablepb.Phase_BETWEEN:
 		t.commit()
-		// Between hands the intermission runs to its end unless all are ready. Before the first hand the
-		// timer only waits for nonces, so the hand is dealt at once when all are here.
+		// Between hands the intermission runs to its end unless all players are ready. Before the first hand the
+		// timer only waits for nonces, so the hand is dealt as soon as all have arrived.
 		switch {
 		case t.roster.holdsDeal():
 			return
@@ -36,7 +36,7 @@ func (t *Table) nextHand() {
 	default:
 		return
 	}
-	// At the settlement bound no hand is dealt. The table retries by timer rather than being woken
+	// At the limit on unsettled hands, no hand is dealt. The table retries by timer rather than being woken
 	// when another table settles, so that its state changes only by its own commands.
 	if !t.mayDeal() {
 		recheck := max(t.timing.GetRecheckMs(), 1)
@@ -52,7 +52,7 @@ func (t *Table) nextHand() {
 
 // delay announces that the next hand is late, once per hand.
 func (t *Table) delay() {
-	if t.delayed || t.secret == nil { // no secret: a replay, which has no room so that it deals no further hand
+	if t.delayed || t.secret == nil { // no secret: a replay, whose Room is 0 only to prevent the next deal
 		return
 	}
 	t.delayed = true
@@ -166,7 +166,8 @@ func (t *Table) nextTurn() bool {
 	return t.clock.Step(t.cmd.prompts, phase, over, t.cmd.now)
 }
 
-// updatePrompts follows emitStep. It adopts the prompts that the step has closed or opened, and the hold that it has begun or ended.
+// updatePrompts must be called after emitStep. It applies the prompts that the step has closed or opened, and starts or stops the
+// timer for the game's hold (game.Hand.Hold).
 func (t *Table) updatePrompts() {
 	t.noteFinished()
 	waiting := t.clock.Phase.Due != 0

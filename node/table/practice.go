@@ -5,16 +5,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// practice reports whether one player plays with bots, without a clock and where no other can join. Hints then wrong no opponent.
+// practice reports whether one player plays against bots, without time limits, at a table that no other player can join. Hints then
+// harm no opponent.
 func (t *Table) practice() bool { return t.policy.Untimed && t.clock.People() == 1 && t.roster == nil }
 
-// Question is an open prompt of a player, and all that he may know.
+// Question is a player's open prompt, with everything that the player may know.
 type Question struct {
 	Rules, View, Payload []byte // for game.Adviser
 }
 
-// Practised returns what a player needs who asks for advice about one of his prompts. It changes nothing. A
-// refusal's error carries a Code.
+// Practised returns the input for a hint about one of a player's prompts at a practice table. It does not change the table.
+// Its errors carry a Code.
 func (t *Table) Practised(player game.PlayerID, epoch, prompt uint64) (Question, error) {
 	i, s, err := t.seatOf(uint64(player))
 	switch {

@@ -49,7 +49,7 @@ func (t *Table) freshHand() {
 
 // switchTo switches a seat's auto-play for a reason that all seats may know.
 func (t *Table) switchTo(i int, on bool, why wirepb.AutoPlayChanged_Reason) {
-	if t.lacksTimeout() { // nothing could answer
+	if t.lacksTimeout() { // auto-play would have no move to make
 		return
 	}
 	t.setAuto(i, on, why)

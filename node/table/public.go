@@ -13,16 +13,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Recording is what has happened in a hand so far. Nothing in it is ever modified. It holds the hand's seed.
+// Recording is the record of a hand so far. It is immutable, and contains the hand's secret seed.
 type Recording struct {
 	hand       uint32 // 0 = there is none
 	over       bool
 	deal, seed []byte
 	entries    []*wirepb.ArchiveEntry
-	offset     uint64 // of the entries' times from log time, in an open hand
+	offset     uint64 // the entries' times minus log time; set only for an open hand
 }
 
-// Watch returns the recordings of the last hand that has ended and of the open one. The former is kept from the first call on.
+// Watch returns the recordings of the last ended hand and of the open one. The table keeps an ended hand only after the first call.
 func (t *Table) Watch() (ended, open Recording) {
 	t.record.keep = true
 	t.record.unpack()
@@ -33,7 +33,7 @@ func (t *Table) Watch() (ended, open Recording) {
 	return t.record.ended, open
 }
 
-// Unwatch ends what Watch has begun.
+// Unwatch undoes Watch: the table no longer keeps the last ended hand.
 func (t *Table) Unwatch() {
 	t.record.keep, t.record.ended = false, Recording{}
 	if t.policy.Sleeps {
@@ -78,7 +78,7 @@ func (t *Table) Summary() *wirepb.TableView {
 	return v
 }
 
-// Opened returns what the table was opened with, which must not be modified, and the number of its present or last hand; 0 = none yet.
+// Opened returns the table's Opened event, which must not be modified, and the number of its current or last hand; 0 = none yet.
 func (t *Table) Opened() (opened *wirepb.Opened, hand uint32) { return t.opened, t.hand }
 
 const (
@@ -88,13 +88,13 @@ const (
 	viewAfter = 64 << 10
 )
 
-// Show plays the hands of a table again from their recordings, for people who only watch. It is not safe for concurrent use.
+// Show replays the hands of a table from their recordings, for spectators. It is not safe for concurrent use.
 type Show struct {
 	game     game.Game
-	hands    []Recording // what is still to be shown; each is followed by the one that was played next
-	t        *Table      // plays the first of them; nil = nothing yet
-	applied  int         // entries of it
-	hand     uint32      // that items are of
+	hands    []Recording // still to be shown, in the order of play
+	t        *Table      // replays hands[0]; nil = not started
+	applied  int         // entries of hands[0] that t has applied
+	hand     uint32      // the hand that items belong to
 	items    []*wirepb.WatchedItem
 	finished bool
 
@@ -102,7 +102,7 @@ type Show struct {
 	worked int // bytes of the seats' events in this call of Play
 }
 
-// Open is nil where others may watch. Who practises alone is not watched, nor who does not want it: the error's code is NOT_SEATED.
+// Open returns nil if the table allows spectators. For a practice table or an unwatched one, it returns NOT_SEATED.
 func (t *Table) Open() error {
 	if t.practice() {
 		return game.Errorf(wirepb.Code_NOT_SEATED, "somebody practises here")
@@ -113,10 +113,10 @@ func (t *Table) Open() error {
 	return nil
 }
 
-// Delay is how old what happens here is to be when others see it; 0 = as usual.
+// Delay returns how far spectators lag behind the table; 0 = the shard's default.
 func (t *Table) Delay() time.Duration { return time.Duration(t.timing.GetWatchS()) * time.Second }
 
-// NewShow begins right before the deal of the open hand or, between two hands, with how the table stands. The error is that of Open.
+// NewShow starts right before the deal of the open hand or, between hands, with the table's public view. It fails if Open does.
 func NewShow(t *Table) (*Show, error) {
 	if err := t.Open(); err != nil {
 		return nil, err
@@ -130,7 +130,7 @@ func NewShow(t *Table) (*Show, error) {
 	return s, nil
 }
 
-// Hear takes in what Table.Watch returns.
+// Hear adds the recordings that Table.Watch has returned.
 func (s *Show) Hear(ended, open Recording) {
 	for _, r := range []Recording{ended, open} {
 		last := len(s.hands) - 1
@@ -145,8 +145,8 @@ func (s *Show) Hear(ended, open Recording) {
 	}
 }
 
-// Play goes on to what happened at a log time, or to the end of a hand that is over: nobody can be helped in it any more. It ends with a hand, so that the
-// next one does not take its place unseen. A large game may need several calls to get there.
+// Play advances the show to a log time. A hand that has ended is shown to its end, because spectators can no longer help a player.
+// Play returns at the end of each hand, so that the next one does not replace it unseen. A large game may need several calls.
 func (s *Show) Play(until uint64) error {
 	restored := 0 // earlier entries have another shard's log time, so they take that of the restore
 	if len(s.hands) > 0 {
@@ -185,7 +185,7 @@ func (s *Show) Play(until uint64) error {
 	return nil
 }
 
-// compact empties the items that a later view outdates.
+// compact empties the items that a later view makes obsolete.
 func (s *Show) compact() {
 	if t := s.t; !t.opened.GetJson() && t.Budgeted() && t.phase == tablepb.Phase_PLAYING { // all leaders must number the items alike
 		v := t.PublicView()
@@ -224,9 +224,9 @@ func (s *Show) begin(r Recording) error {
 	return nil
 }
 
-// End shows how the table stands after its last hand, once all that happened has been shown. It reports whether the show is over.
+// End adds the table's final view, once all recordings have been shown. It reports whether the show is over.
 func (s *Show) End(last *wirepb.TableView) bool {
-	// The last hand of a void table does not end.
+	// The last hand of a voided table never ends, so its recording stays in hands.
 	if shown := len(s.hands) == 0 || len(s.hands) == 1 && s.applied == len(s.hands[0].entries); shown && !s.finished {
 		s.finished = true
 		s.items = append(s.items, &wirepb.WatchedItem{Body: &wirepb.WatchedItem_View{View: last}})
@@ -234,7 +234,8 @@ func (s *Show) End(last *wirepb.TableView) bool {
 	return s.finished
 }
 
-// After returns what follows the first items of a hand that somebody has seen; if that is not the hand that is shown, all of this one.
+// After returns the items that a spectator lacks who has seen the first items of a hand. If the show is at another hand, it returns
+// all items of that one.
 func (s *Show) After(hand, seen uint32) *wirepb.Watched {
 	if hand != s.hand {
 		seen = 0

@@ -14,7 +14,7 @@ import (
 // panic outside a command, or a state that differs from the leader's. The table then runs no game code and accepts no
 // commands on this replica. Nothing is decided until a leader with such a table proposes Void, or Pause for a match.
 
-// Fault is a finding of this replica, for the operator.
+// Fault is a problem that this replica has found at a table, for the operator's log.
 type Fault struct {
 	Why      string
 	Diverged bool // the leader's table has a different state
@@ -25,7 +25,7 @@ type Fault struct {
 // Quarantined reports whether this replica has stopped running the table.
 func (t *Table) Quarantined() bool { return t.supervision.quarantine != nil }
 
-// TakeFault returns the newest finding, once.
+// TakeFault returns and clears the newest fault; nil = there is none.
 func (t *Table) TakeFault() *Fault {
 	f := t.supervision.fault
 	t.supervision.fault = nil
@@ -131,7 +131,7 @@ func (t *Table) isolate(why string) {
 }
 
 // supervise handles the commands that concern the replicas rather than the game, and all commands of a quarantined
-// table. It reports whether it has dealt with c.
+// table. It reports whether it has handled c.
 func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	if t.Stalled() && t.followStalled(c) {
 		return true
@@ -169,7 +169,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	return false
 }
 
-// refuseQuarantined answers with a code that clients retry: by then the table is void or paused.
+// refuseQuarantined answers with a code that clients retry: by then the table is voided or paused.
 func (t *Table) refuseQuarantined(c *tablepb.Command) {
 	if answers(c) {
 		t.reply(nil, game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node cannot run the table's game"))

@@ -38,7 +38,7 @@ func (t *Table) Ended() *linkpb.TableEnded {
 	return e
 }
 
-// Voided reports whether the table was voided: its round ends before its last hand.
+// Voided reports whether the round was voided, and so has no final result.
 func (t *Table) Voided() bool { return t.voided }
 
 // Hand returns the hand being played or last played, for auditors; nil before the first.
@@ -50,7 +50,7 @@ type BotPrompt struct {
 	Number  uint64
 	Payload []byte        // for Game.Think
 	Limit   time.Duration // log time to answer
-	Secret  bool          // the others must not learn that the seat was asked
+	Secret  bool          // the other seats must not learn that this seat was prompted
 	Hold    time.Duration // the window stays open at least this long from when it opened; 0 = until all answered
 }
 

@@ -20,7 +20,7 @@ type record struct {
 
 	measured, bytes int // the entries that size has seen, and their size
 
-	// For people who watch, not replicated: whether to keep the hand when it ends, and the last one.
+	// For spectators, not replicated: whether to keep a hand's recording when it ends, and the last one kept.
 	keep  bool
 	ended Recording
 }
@@ -46,7 +46,7 @@ func (r *record) add(t *Table, e Entry) {
 	case *tablepb.Command_Move:
 		i, _, _ := t.seatOf(b.Move.GetPlayer())
 		a.Kind, a.Seat, a.Number, a.Prompt = wirepb.ArchiveEntry_MOVE, uint32(i), b.Move.GetNumber(), b.Move.GetPrompt()
-		if b.Move.GetLagMs() != 0 { // a seat's line is nobody else's business
+		if b.Move.GetLagMs() != 0 { // a player's network latency is private
 			a.Command = withoutLag(uint64(t.id), b.Move, e.Command.GetOutcome())
 		}
 	case *tablepb.Command_Deadline:
@@ -79,7 +79,7 @@ func (r *record) add(t *Table, e Entry) {
 	r.entries = append(r.entries, a)
 }
 
-// note records a command that follows from the one being applied, which is not recorded itself.
+// note records a command that results from the one being applied, when that one is not recorded itself.
 func (t *Table) note(c *tablepb.Command) {
 	c.Table = uint64(t.id)
 	t.record.add(t, Entry{NowMS: t.cmd.now, Term: t.cmd.term, Command: c})

@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Replay plays the hand of an archive (a wirepb.HandArchive) again. It returns the events of each seat,
-// from HandStarted to HandEnded, with their numbers in the seat's stream. An archive is right if these
+// Replay replays the hand of an archive (a wirepb.HandArchive). It returns the events of each seat,
+// from HandStarted to HandEnded, with their numbers in the seat's stream. An archive is correct if these
 // are byte for byte the events that were pushed.
 //
 // hook, if not nil, is called after each entry with the table as it is then. It may read t.Hand and
@@ -47,7 +47,7 @@ func ReplayEach(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t
 	return err
 }
 
-// ReplayPublic is ReplayEach that also passes each event that a player without a seat would get to hear.
+// ReplayPublic is like ReplayEach, and also calls hear with each public event.
 func ReplayPublic(archive []byte, g game.Game, hear func(event []byte), hook func(e *wirepb.ArchiveEntry, t *Table)) error {
 	_, err := replay(archive, func(string) (game.Game, bool) { return g, true }, witness{open: hear}, hook)
 	return err

@@ -26,7 +26,8 @@ func (t *Table) resign(i int, s *seat, m *tablepb.Move) error {
 	return nil
 }
 
-// expel applies a Forfeit command. It removes or resigns a player, unless there is nothing left to give up.
+// expel applies a Forfeit command. It makes a player depart or resign, unless the player is out already or the round is over.
+// The command may instead regroup or close an open table.
 func (t *Table) expel(f *linkpb.Forfeit) {
 	switch i, s, err := t.member(f.GetPlayer()); {
 	case f.GetRegroup() != nil:
@@ -45,7 +46,8 @@ func (t *Table) expel(f *linkpb.Forfeit) {
 	}
 }
 
-// resignLate resigns those of the late seats to which a rule applies, all together, and reports whether there are any.
+// resignLate resigns, all at once, the late seats for which applies is true, and reports whether there were any. At an open table
+// their players depart instead.
 func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 	if !slices.ContainsFunc(late, applies) {
 		return false
@@ -62,9 +64,9 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 	return true
 }
 
-// giveUp gives up the round for seats, which then share their place. One of three things follows:
+// giveUp resigns the given seats, which then share their place. One of three things follows:
 //
-//   - At an unrated table whose players have all resigned, the round ends at once and the open hand does not count.
+//   - At an unrated table whose players have all resigned, the round is voided.
 //   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see ending.Round.Resumes.
 //   - Otherwise the others play on, auto-play answers for the seat (but see passAbsent), and its player is released early.
 func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
@@ -116,7 +118,7 @@ func (t *Table) resignAgain() bool {
 	return true
 }
 
-// withdraw tells the open hand of a resignation or a departure, if it wants to know.
+// withdraw reports a resignation or a departure to the open hand, if that implements game.Resigner.
 func (t *Table) withdraw(i int) {
 	h, ok := t.play.(game.Resigner)
 	if t.handOver() || !ok {
@@ -129,7 +131,7 @@ func (t *Table) withdraw(i int) {
 	t.noteWithdrawal(i)
 }
 
-// noteWithdrawal follows the rules' reaction to a resignation or a departure.
+// noteWithdrawal records the cause if the rules have ended the hand after a resignation or a departure.
 func (t *Table) noteWithdrawal(i int) {
 	if t.roster != nil {
 		t.noteCause(game.ByDeparture, i)
@@ -138,7 +140,7 @@ func (t *Table) noteWithdrawal(i int) {
 	}
 }
 
-// forfeit ends the open hand against the resigned seats if no contest is left. It waits for a script's reaction.
+// forfeit cuts the open hand short against the resigned seats if the round is decided. It does nothing while a script has yet to react.
 func (t *Table) forfeit() {
 	if t.resignations() == 0 || !t.decided() || t.Waiting() || t.handOver() {
 		return
@@ -176,7 +178,7 @@ func (t *Table) Resigners() (all []*linkpb.TableEnded) {
 	return all
 }
 
-// addTo names a seat's player in a message to the coordinator.
+// addTo adds a seat's player to a message for the coordinator.
 func (t *Table) addTo(e *linkpb.TableEnded, s *seat) {
 	e.Players = append(e.Players, uint64(s.player))
 	if s.stay != nil {

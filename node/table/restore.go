@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// lostEvents is more than the events that a seat can have received after a checkpoint. A restored stream skips so many numbers,
-// so no event or prompt number from the lost future means anything at the new table.
+// lostEvents is more than the events that a seat can have received after a checkpoint. A restored stream skips that many numbers,
+// so that no event or prompt number issued after the checkpoint is valid at the new table.
 const lostEvents = 1 << 24
 
 // Reopen continues a correspondence match at the new table of c, whose Checkpoint must be whole. For a pinned table, g may be nil.
@@ -82,7 +82,7 @@ func (s saving) restoredAt(seat int) int64 {
 	return s.state.GetRestoredUnixMs()
 }
 
-// acknowledge stops telling a seat of the restore.
+// acknowledge stops showing the restore to a seat, once it has moved.
 func (s saving) acknowledge(seat int) {
 	if s.state.GetUnaware() != 0 {
 		s.state.Unaware &^= 1 << seat

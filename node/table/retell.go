@@ -11,14 +11,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Told is a finished hand as its seats were told it.
+// Told is an ended hand with the events that its seats received.
 type Told struct {
 	Info    *wirepb.HandInfo
 	Events  []*wirepb.HandEvent
 	Players []game.PlayerID // by seat; 0 = a bot
 }
 
-// Retell plays the hand of an archive again and returns what happened in it. games finds a game by name.
+// Retell replays the hand of an archive and returns its events. games finds a game by name.
 func Retell(archive []byte, games func(name string) (game.Game, bool)) (*Told, error) {
 	teller, err := NewTeller(archive, games)
 	if err != nil {
@@ -103,7 +103,7 @@ func (t *Table) told() (*Told, error) {
 	return told, nil
 }
 
-// seatsTold puts seats together that were told the same.
+// seatsTold groups the seats that received the same payload of an event.
 func seatsTold(e game.Event) (all []*wirepb.SeatsTold) {
 	for i, payload := range e.Seats {
 		if payload == nil {
@@ -121,13 +121,13 @@ func seatsTold(e game.Event) (all []*wirepb.SeatsTold) {
 	return all
 }
 
-// Decision is an answer that a seat has given, with what it knew.
+// Decision is a seat's move, with the information that the seat had at the time.
 type Decision struct {
 	Step                      uint32 // as in HandEvent
 	Rules, View, Prompt, Move []byte // for game.Reviewer
 }
 
-// Decisions plays the hand of an archive again and returns the answers that a player or a bot at a seat gave himself.
+// Decisions replays the hand of an archive and returns the moves of a seat's player or bot, without timeouts and auto-play.
 func Decisions(archive []byte, games func(name string) (game.Game, bool), seat int) ([]Decision, error) {
 	if a := plain(archive); a != nil {
 		return decidedPlain(a, games, seat)
@@ -148,7 +148,8 @@ func Decisions(archive []byte, games func(name string) (game.Game, bool), seat i
 	return all, err
 }
 
-// HandAt plays the hand of an archive again and returns it as it stood before the entry with this number; an error if it had not begun, or was over.
+// HandAt replays the hand of an archive and returns its state before the entry with the given number. It is an error if the hand had
+// not begun by then, or had ended.
 func HandAt(archive []byte, games func(name string) (game.Game, bool), step uint32) (game.Hand, error) {
 	if a := plain(archive); a != nil {
 		return plainAt(a, games, step)
@@ -164,7 +165,7 @@ func HandAt(archive []byte, games func(name string) (game.Game, bool), step uint
 	return standing(of, stood, err)
 }
 
-// standing is a hand as it stood, if it did.
+// standing restores a hand from the snapshot that a replay has taken. stood is nil if the hand was not open at that point.
 func standing(of game.Game, stood []byte, err error) (game.Hand, error) {
 	switch {
 	case err != nil:
@@ -175,13 +176,13 @@ func standing(of game.Game, stood []byte, err error) (game.Hand, error) {
 	return of.Restore(stood)
 }
 
-// witness sees what a replayed table does, whoever is told of it. The zero value sees nothing.
+// witness has callbacks that observe a replayed table, regardless of which seats receive the events. The zero value observes nothing.
 type witness struct {
 	step func(*Table, game.Step)
-	auto func(*Table, *wirepb.AutoPlayChanged) // others are told of it
-	open func(event []byte)                    // a TableEvent that everybody may know
+	auto func(*Table, *wirepb.AutoPlayChanged) // an auto-play switch that the other seats are sent
+	open func(event []byte)                    // a public TableEvent
 
-	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // with the table as the entry finds it
+	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // called before each entry is applied
 
 	late []Timeout // since the last entry began; nil outside a replay
 	skew uint64    // added to the log time, modulo 2⁶⁴, it gives a time that does not jump at a restore

@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// At an open table, a seat value is one stay of a player. Its stream, move numbers, total and data go wherever the player goes: from
-// the bystanders to the seats of a hand and back (seating.go), and at last to the departed. So the game, the clock and the archive
+// At an open table, a seat value represents one stay of a player. It keeps its stream, move numbers, total and data as it moves from
+// the bystanders to the seats of a hand and back (seating.go), and finally to the departed. So the game, the clock and the archive
 // see an ordinary hand, and a newcomer inherits nothing from a chair.
 
 const (
@@ -103,7 +103,7 @@ func (t *Table) Holds(player game.PlayerID) bool {
 	return err == nil && !s.vacated()
 }
 
-// vacated reports whether the player has given up a chair.
+// vacated reports whether the player has departed from an open table.
 func (s *seat) vacated() bool { return s.Departed && s.stay != nil }
 
 // hasTicket reports whether a command with this ticket is meant for the stay. 0 means any.

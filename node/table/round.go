@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// terms are what a table is created with. Only a Budget command changes one of them, timing.
+// terms are the settings that a table is created with. They never change, except for timing by a Budget command.
 type terms struct {
 	game    game.Game
 	version uint32 // game version that is played; 0 = 1
@@ -25,10 +25,10 @@ type terms struct {
 	stake  uint32
 	queue  string
 	data   []byte // private, for the game's setup
-	key    string // the backend's
+	key    string // the key of the backend that created the table
 
 	timing *tablepb.Timing   // the policy as it is stored
-	policy *policy.Behaviour // what timing means
+	policy *policy.Behaviour // derived from timing
 	opened *wirepb.Opened    // the first event of every stream
 }
 
@@ -42,8 +42,8 @@ type round struct {
 
 	phase    tablepb.Phase // never decreases, except from PLAYING to BETWEEN
 	hand     uint32        // number of the current or last hand, 0 before the first
-	lastHand uint32        // with which the round ends before its limit; 0 = none
-	dealer   int           // of hand
+	lastHand uint32        // the hand after which the round is over early; 0 = none
+	dealer   int           // dealer of the current or last hand
 	next     int           // dealer of the next hand
 
 	timer    uint64 // number of the newest timer
@@ -64,7 +64,7 @@ type round struct {
 	reason    string        // why it was voided, for the players
 	ending    wirepb.Ending // of the last finished hand
 	finalView []byte
-	unrated   bool // the game has said so of a hand
+	unrated   bool // the game has marked a hand as unrated
 	answered  bool // a player has answered a prompt; false below cluster level 14
 
 	fixedPlaces []uint32 // after the last hand; nil = they follow from the totals and the resignations

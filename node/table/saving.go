@@ -20,7 +20,7 @@ const (
 	skippedChanges = 1 << 30
 )
 
-// saving is what a correspondence match has beyond a live table: its identity, its progress toward the database, and whether it is
+// saving is the extra state of a correspondence match: its identity, which of its changes the database has, and whether it is
 // paused or restored. Saved never exceeds Changes, and Turns are those after Saved.
 type saving struct {
 	state *tablepb.Correspondence // nil = a live table; changed in place, so messages get a copy
@@ -40,8 +40,8 @@ type milestone struct {
 	hand   uint32
 	moves  uint64
 	paused bool
-	offer  bool                  // a draw offer is open at a table that announces those
-	added  uint64                // by operators
+	offer  bool                  // a draw offer is open, and the policy announces offers
+	added  uint64                // time added by operators, in ms
 	turns  [game.MaxSeats]uint64 // see awaited
 }
 

@@ -11,7 +11,7 @@ func (t *Table) staked(earned []int64) []int64 {
 	return points
 }
 
-// ranks returns those of a valid result; nil unless the game is scored by ranks.
+// ranks returns the ranks in a valid result; nil unless the game is scored by ranks.
 func (t *Table) ranks(r game.Result) []uint32 {
 	if game.Scoring(t.scoring) != game.Ranks {
 		return nil
@@ -32,7 +32,7 @@ func (t *Table) places() []uint32 {
 	return t.allPlaces()
 }
 
-// allPlaces is places for any round.
+// allPlaces is like places, but never returns nil for a round with seats.
 func (t *Table) allPlaces() []uint32 {
 	if t.fixedPlaces != nil {
 		return t.fixedPlaces

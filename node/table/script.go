@@ -50,7 +50,7 @@ func (t *Table) QueueBuild() string {
 // GameVersion returns the version of the rules that is played, from 1.
 func (t *Table) GameVersion() uint32 { return max(t.version, 1) }
 
-// description returns that of a scripted game, otherwise nil.
+// description returns the encoded description of a scripted game, otherwise nil.
 func (t *Table) description() []byte {
 	if g, is := t.game.(*script.Game); is {
 		return g.Encoded()
@@ -155,7 +155,7 @@ func (t *Table) step() error {
 // concluding reports whether a scripted hand is over, and waits for its script's conclusion.
 func (t *Table) concluding() bool { return t.Waiting() && t.handOver() }
 
-// forfeitLate decides a round whose resignations had to wait for a worker.
+// forfeitLate calls forfeit for a scripted hand, whose resignations may have had to wait for a worker.
 func (t *Table) forfeitLate() {
 	if t.scriptedHand() != nil {
 		t.forfeit()

@@ -17,7 +17,7 @@ type seat struct {
 	name   string
 	team   uint32 // from 1; 0 = none
 	data   []byte // private, for the game's setup
-	total  int64  // points of the round's ended hands
+	total  int64  // points from the round's ended hands
 	left   bool   // the player needs nothing more from the table
 
 	finishedOrder uint32 // what Resigned would have been when the rules finished the seat; 0 below cluster level 13
@@ -35,14 +35,14 @@ type seat struct {
 	gateway    string
 	session    uint64
 
-	rating int64 // as others see it; 0 = not known
+	rating int64 // as shown to other players; 0 = unknown
 
 	nonce []byte // for the hand that was committed to; nil = none yet
 
-	// With a clock only.
+	// Used only if the policy announces readiness and presence:
 	ready   bool   // for the next hand
-	here    bool   // what the seats were told about attached
-	comings uint32 // how often they were told so since the deal
+	here    bool   // the value of Attached that was last broadcast
+	comings uint32 // broadcasts of here since the deal; see maxComings
 
 	// The number and content hash of the last accepted move. Its reply can be made from its number.
 	number uint64
@@ -56,7 +56,7 @@ type seat struct {
 	stay   *tablepb.Stay // nil = the seats never change; changed in place, so messages get a copy
 }
 
-// info returns what all may know of the seat's player.
+// info returns the public information about the seat's player.
 func (s *seat) info() *wirepb.SeatInfo {
 	return &wirepb.SeatInfo{Player: uint64(s.player), Name: s.name, Rating: s.rating, Team: s.team, Chair: s.stay.GetChair()}
 }
@@ -67,8 +67,8 @@ func (s *seat) info() *wirepb.SeatInfo {
 type stream struct {
 	dropped uint64 // events 1 to dropped are no longer kept
 	events  [][]byte
-	times   []uint64 // by event: log time
-	bytes   int      // of events
+	times   []uint64 // log time of each event
+	bytes   int      // total size of events
 	handEnd uint64   // number of the last HandEnded event
 }
 
@@ -144,7 +144,7 @@ func (s *stream) recount() {
 	}
 }
 
-// steps returns the times of the kept events: the first one, then how much later each of the others was.
+// steps delta-encodes the times of the kept events: the first time, then the difference from each to the next.
 func (s *stream) steps() []uint64 {
 	steps := make([]uint64, len(s.times))
 	for i, at := range s.times {
@@ -156,7 +156,7 @@ func (s *stream) steps() []uint64 {
 	return steps
 }
 
-// walk is the inverse of steps. Where the times are not known, nothing is old.
+// walk is the inverse of steps. If the times are unknown it uses the maximum, so that the events have an age of 0.
 func (s *stream) walk(steps []uint64) {
 	s.times = make([]uint64, len(s.events))
 	at := uint64(0)

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxLineups is how many changes of the seats a report can look back.
+// maxLineups is how many past seatings the table keeps, so that a report can name a seat of an earlier hand.
 const maxLineups = 8
 
 // plays reports whether a player of an open table would be dealt into a hand now.
@@ -126,7 +126,7 @@ func (t *Table) announceSeats() {
 	}
 }
 
-// list returns the bystanders as all may see them.
+// list returns the public information about the bystanders.
 func (r *roster) list() (all []*wirepb.Bystander) {
 	for _, s := range r.bystanders {
 		if !s.Departed {

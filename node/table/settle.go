@@ -46,7 +46,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 		Archive: t.pending[at].GetArchive(),
 		Drawn:   t.pending[at].GetDrawn(),
 
-		Practice: t.policy.Unrated, // without time limits nobody can be compared, and friends play by their own rules
+		Practice: t.policy.Unrated, // untimed tables are not comparable, and private ones have their own rules
 		Unrated:  t.unratedReason() != "",
 		Mode:     t.mode(),
 		Bots:     game.Strength(t.timing.GetClock().GetStrength()),
@@ -124,7 +124,7 @@ func (t *Table) freed() {
 	t.forgetIfLeft()
 }
 
-// Hash hashes everything in a result except its key, its time and what follows from the table. The length of every field of
+// Hash hashes a result, without its key, its time and the fields that the table determines. The length of every field of
 // variable size is hashed before the field, so that different results cannot give the same input.
 func Hash(r game.HandResult) [32]byte {
 	h := sha256.New()

@@ -49,7 +49,7 @@ func (t *Table) Sleep(verify bool) (s Sleeper, ok bool) {
 	if !idle || t.record.keep || t.record.size() > maxSleeping {
 		return s, false
 	}
-	if t.Paused() && t.Probe() != nil { // the leader looks at it every second
+	if t.Paused() && t.Probe() != nil { // the leader probes it every second
 		return s, false
 	}
 	head := t.withoutEntries()
@@ -64,7 +64,7 @@ func (t *Table) Sleep(verify bool) (s Sleeper, ok bool) {
 	return Sleeper{bytes.Clone(sleepCompressor.EncodeAll(data, nil)), t.supervision.agreed}, true
 }
 
-// restores reports whether the game makes the same hand of a snapshot.
+// restores reports whether the game restores a snapshot to a hand with the same snapshot.
 func (t *Table) restores(snapshot []byte) (same bool) {
 	_ = panics.Try(func() error {
 		h, err := t.game.Restore(snapshot)
@@ -80,7 +80,7 @@ func SleeperOf(compressed []byte) Sleeper { return Sleeper{data: compressed} }
 // Compressed returns the match as it is kept. The caller must not modify it.
 func (s Sleeper) Compressed() []byte { return s.data }
 
-// Size returns the compressed bytes.
+// Size returns the memory of the compressed match, in bytes.
 func (s Sleeper) Size() int { return cap(s.data) }
 
 // Decompress returns the match's marshalled Message, in buffer if that is large enough.

@@ -62,7 +62,7 @@ func (s *seat) message() *tablepb.Seat {
 	return m
 }
 
-// saveRest adds the rest of a seat to its message. times says whether the events have theirs.
+// saveRest adds the remaining fields of a seat to its message. times says whether to include the events' times.
 func (s *seat) saveRest(m *tablepb.Seat, times bool) {
 	m.Nonce, m.Gateway, m.Session = s.nonce, s.gateway, s.session
 	m.Dropped, m.HandEnd, m.Events = s.stream.dropped, s.stream.handEnd, slices.Clip(s.stream.events)

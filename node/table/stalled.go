@@ -33,7 +33,7 @@ func (t *Table) stallsOn(p any) bool {
 	return t.Recoverable() && t.cmd.leader != UnknownBuild && !final
 }
 
-// followStalled takes from a command what a stalled match shows, and reports whether the command needs nothing more.
+// followStalled updates the visible status of a stalled match from a command, and reports whether the command is fully handled.
 func (t *Table) followStalled(c *tablepb.Command) (done bool) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Pause:

@@ -12,7 +12,7 @@ import (
 
 // An open table keeps each arrival and departure until a Reported command says that the database has its webhook.
 
-// maxNews is the number of these at which a table refuses arrivals.
+// maxNews is the number of unreported arrivals and departures at which a table refuses arrivals.
 const maxNews = 256
 
 // addNews notes the arrival of a player, or the departure if the stay is closed.
@@ -20,7 +20,7 @@ func (r *roster) addNews(s *seat, hand uint32) {
 	r.state.News = append(r.state.News, &tablepb.StayNews{Player: uint64(s.player), Stay: proto.CloneOf(s.stay), Total: s.total, Hand: hand})
 }
 
-// closeStay makes the total final of a player that is in no open hand and plays no other.
+// closeStay finalizes the total of a stay and queues its departure webhook. The player must not be in an open hand.
 func (t *Table) closeStay(s *seat) {
 	if s.stay.Closed {
 		return
@@ -47,7 +47,7 @@ func (t *Table) closeStays() {
 	}
 }
 
-// undo takes the score of a discarded hand from a stay, wherever that is now.
+// undo subtracts the score of a discarded hand from a stay, whether that is seated, a bystander or departed.
 func (r *round) undo(stay uint64, score int64) {
 	for _, s := range slices.Concat(r.seats, r.roster.all()) {
 		if s.stay.Number == stay {

@@ -48,5 +48,5 @@ func (s *supervision) accept(hand uint32) {
 	s.verified, s.confirmed = s.commands, max(s.confirmed, hand)
 }
 
-// following reports whether the replica takes the table's results from the leader.
+// following reports whether the replica copies the table's results from the leader, because it cannot play the table itself.
 func (s *supervision) following() bool { return s.quarantine.GetFollowing() }

@@ -36,14 +36,14 @@ type Table struct {
 // command is the scratch state of the command being applied. No snapshot holds it.
 type command struct {
 	now     uint64 // the table's time; it stays after the command
-	behind  uint64 // how far now is behind log time, in a paused match
+	behind  uint64 // how far now lags behind log time, in a paused match
 	term    uint64
 	leader  Lineage
 	room    int
 	others  int
 	unheard bool
 	outcome *tablepb.Outcome
-	marked  int           // the pushes that a failure of the game leaves; see guard
+	marked  int           // the number of pushes to keep if the game fails; see guard
 	prompts []game.Prompt // by seat, after the last step
 	out     Output
 }
@@ -57,24 +57,24 @@ type Entry struct {
 	Others  int     // how many other tables of the shard are deserted
 	Command *tablepb.Command
 	Raw     []byte // Command's bytes in the log, never modified; nil = encoded when needed
-	Unheard bool   // nobody gets the output's reply and pushes, so they are left out: on a replica that does not lead
+	Unheard bool   // omit the reply and pushes from the output, because this replica will not send them
 }
 
 // Output is what a command caused.
 type Output struct {
 	Reply  *Reply // to Attach, Move, Leave and Bot
 	Pushes []Push // for attached seats, in order; sent after the reply
-	Answer Answer // how long the person took who has answered
+	Answer Answer // set if the command was a player's answer to a prompt
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
-	Ended  string // the same, if the cause is not a fault of the game
+	Ended  string // like Void, if the cause is not a fault of the game
 
 	changed bool // the command belongs in the record of the hand
-	hurried bool // the next hand waits for nobody
+	hurried bool // deal the next hand without waiting for players or the intermission
 }
 
 // Answer is how long a player took to answer, in log time.
 type Answer struct {
-	MS       uint32 // 0 = the command was no answer of a player
+	MS       uint32 // 0 = the command was not a player's answer
 	Secret   bool
 	Declined bool // as in game.Step
 }
@@ -97,7 +97,7 @@ type Push struct {
 	Kind    wirepb.Push_Kind
 	Number  uint64
 	Payload []byte // must not be modified
-	AgeMS   uint64 // how long ago it happened, in log time
+	AgeMS   uint64 // age of the event, in log time
 }
 
 // New makes a table as c describes and starts the seats' streams. A refusal's error carries a Code.
@@ -174,7 +174,7 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	if t.Correspondence() {
 		t.countChange(milestone{})
 	}
-	t.cmd.out = Output{} // nobody is attached yet
+	t.cmd.out = Output{} // no session is attached yet
 	if hang != nil {
 		t.stop(hang.What)
 	} else if b.lacks != nil {
@@ -286,7 +286,7 @@ func (t *Table) apply(e Entry) Output {
 	return t.output()
 }
 
-// output ends a command.
+// output returns the current command's output and resets the scratch state.
 func (t *Table) output() Output {
 	out := t.cmd.out
 	t.cmd.out, t.cmd.unheard, t.cmd.outcome = Output{}, false, nil
@@ -343,7 +343,7 @@ func broken(format string, args ...any) {
 	panic(brokenGame(fmt.Sprintf(format, args...)))
 }
 
-// answers reports whether somebody waits for a reply to c.
+// answers reports whether the sender of c waits for a reply.
 func answers(c *tablepb.Command) bool {
 	switch c.GetBody().(type) {
 	case *tablepb.Command_Attach, *tablepb.Command_Move, *tablepb.Command_Leave, *tablepb.Command_End, *tablepb.Command_Forfeit:
@@ -418,7 +418,7 @@ func (t *Table) reply(payload []byte, err error) {
 	t.cmd.out.Reply = &Reply{Payload: payload}
 }
 
-// void ends the round at once. The open hand does not count; hands that have ended keep their results.
+// void stops the round at once. The open hand is discarded; hands that have ended keep their results.
 func (t *Table) void(why string) {
 	t.cmd.out.Void = why
 	t.voided, t.offers.draw, t.offers.drawn = true, nil, false

@@ -64,7 +64,8 @@ func (t *Table) arm(ms uint32) {
 	}
 }
 
-// deadline has an effect only if it names a prompt, phase or timer that is open and due. Whatever ended earlier times out first.
+// deadline applies a Deadline command. It has an effect only if it names a prompt, phase or timer that is open and due.
+// Anything that was due earlier times out first.
 func (t *Table) deadline(d *tablepb.Deadline) {
 	switch {
 	case t.Paused():
@@ -205,7 +206,7 @@ func (t *Table) missed(i int, secret bool) {
 	}
 }
 
-// tookOver begins a leader's term. The policy says what the seats get back.
+// tookOver applies a TookOver command, at the start of a leader's term. The policy says how much time the seats get back.
 func (t *Table) tookOver() {
 	if t.policy.Takeover == policy.NothingBack {
 		return

@@ -38,7 +38,7 @@ func (t *Table) Abstains() bool {
 	return is && !t.supervision.quarantine.GetDiverged()
 }
 
-// standAside starts following a table that has a stand-in. A round that is over needs no game.
+// standAside quarantines a table whose game is a stand-in, and starts following the leader's results. A round that is over needs no game.
 func (t *Table) standAside(why error) {
 	if t.Over() || t.Quarantined() {
 		return
@@ -48,7 +48,7 @@ func (t *Table) standAside(why error) {
 	t.blameBuild(t.version, UnknownBuild)
 }
 
-// follow takes from a command what needs no game.
+// follow applies the parts of a command that need no game.
 func (t *Table) follow(c *tablepb.Command) {
 	t.supervision.commands++
 	switch b := c.GetBody().(type) {

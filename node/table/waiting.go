@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An open table sits out and removes idle players, waits while it has too few, and closes. All of that follows from its state after
-// each command, and never changes an open hand.
+// An open table sits out and removes idle players, waits while it has too few, and closes. All of that is derived from its state
+// after each command, and never changes an open hand.
 
 // In milliseconds.
 const (
@@ -65,7 +65,8 @@ func (t *Table) review(i int, s *seat) {
 	}
 }
 
-// idles reports whether a player's idle time runs. Only a hand restarts it, or a wait for players that do not come.
+// idles reports whether a player's idle timer runs. It is reset only when the player is dealt in, or is ready to play while the
+// table has too few players. Without policy.TracksPresence, being ready is enough.
 func (t *Table) idles(s *seat) bool {
 	if !s.plays() {
 		return true
@@ -73,7 +74,7 @@ func (t *Table) idles(s *seat) bool {
 	return !planted.Is(planted.SitInKeepsChair) && t.policy.TracksPresence && t.nextSize() >= int(t.policy.Open.GetMinSeats())
 }
 
-// awaitPlayers follows the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers
+// awaitPlayers tracks the number of players between hands. When it becomes sufficient, the deal waits for the other newcomers
 // to attach, and then for their nonces.
 func (t *Table) awaitPlayers() {
 	state, holders, open := t.roster.state, t.holders(), t.policy.Open
@@ -173,7 +174,7 @@ func (s *seat) attend() {
 	}
 }
 
-// closeAfterHand ends the round of an open table with the open hand, or at once if there is none.
+// closeAfterHand closes an open table after the open hand, or at once if there is none.
 func (t *Table) closeAfterHand() {
 	switch {
 	case t.roster == nil || t.Over():
@@ -184,7 +185,7 @@ func (t *Table) closeAfterHand() {
 	}
 }
 
-// close ends the round of an open table between hands.
+// close closes an open table between hands.
 func (t *Table) close() {
 	t.phase, t.timerDue, t.ending = tablepb.Phase_SETTLING, 0, wirepb.Ending_ENDING_PLAYED
 	t.keepFinalView()

@@ -85,7 +85,7 @@ func (n *Node) awaitSole(ctx context.Context, nodes <-chan registry.Snapshot, ow
 				return nil, n.markCopy(ctx, addr)
 			case found.presence == peer.Silent,
 				found.presence == peer.Unreachable && addresses[addr],
-				found.Name == n.name && found.Server == "": // a release that does not tell its server id
+				found.Name == n.name && found.Server == "": // a release that does not report its server id
 				suspect = addr
 			}
 		}

@@ -27,9 +27,9 @@ const (
 	alignTimeout = 5 * time.Second
 )
 
-// arrange brings every group to the nodes that the coordinator's log wants for it, and has the planner say what it should want:
-// after a node has come, is to go, or has got another disk. What is still to be done is in that log, and what was done is in the
-// groups' own configurations, so the next leader can continue.
+// arrange reconfigures every group to the nodes that the coordinator's log assigns to it, and has the planner update the assignments
+// after a node has joined, is draining, or has a new disk. The pending work is in that log, and the completed work is in the groups'
+// own Raft configurations, so the next leader can continue.
 func (n *Node) arrange(ctx context.Context) error {
 	said := make(map[game.GroupID]string) // log each reason once: a node may be down for long
 	step := func(ctx context.Context) error {
@@ -52,7 +52,7 @@ func (n *Node) arrange(ctx context.Context) error {
 				}
 			}
 			if !done && group.ID == game.Coordinator && group.Replaced {
-				break // below state.LevelLists the new disk learns from the coordinator's log which shards it keeps
+				break // below state.LevelLists the new disk learns its shards from the coordinator's log
 			}
 		}
 		n.plan(ctx, n.coord.View())
@@ -61,7 +61,7 @@ func (n *Node) arrange(ctx context.Context) error {
 	return duty.Poll{Every: arrangeEvery, Leads: n.ServesCoordinator, Step: step, Idle: n.health.forget}.Run(ctx)
 }
 
-// ServesCoordinator reports whether this node leads the coordinator and its member list is not an old one.
+// ServesCoordinator reports whether this node leads the coordinator and its member list is current.
 func (n *Node) ServesCoordinator() bool {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	return ok && n.Serves(group)
@@ -74,7 +74,7 @@ func (n *Node) Serves(group *raftgroup.Group) bool {
 	return n.servingSince[game.GroupID(group.ID())] != 0 && group.State().Leading
 }
 
-// stepped makes a group's leader take one step, and returns what it says.
+// stepped has a group's leader take one reconfiguration step, and returns its reply.
 func (n *Node) stepped(ctx context.Context, group game.GroupID, v coordinator.View) (*linkpb.AlignReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, alignTimeout)
 	defer cancel()
@@ -104,10 +104,10 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 		return nil, raftgroup.ErrNotLeader
 	}
 	n.mu.Lock()
-	r := n.shards[id] // nil of the coordinator, which only arrange changes
+	r := n.shards[id] // nil for the coordinator, which only arrange changes
 	n.mu.Unlock()
 	if r != nil {
-		// From reading the list to the step: one that is late would undo what a newer list has had done since, and nobody would look again.
+		// Exclusive from reading the list to the step: a late step would undo the changes made for a newer list, and no check would follow.
 		if !r.aligning.CompareAndSwap(false, true) {
 			return nil, raftgroup.ErrBusy
 		}
@@ -124,7 +124,7 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 			return &linkpb.AlignReply{Waiting: why}, nil
 		}
 	}
-	if group.State().Term != term { // others may have led it meanwhile
+	if group.State().Term != term { // another node may have led it meanwhile
 		return nil, raftgroup.ErrNotLeader
 	}
 	change, err := group.Align(ctx, want)
@@ -145,7 +145,7 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	return reply, nil
 }
 
-// handOn gives the leadership of a group that this node is to leave to one of those that stay, and says what came of it.
+// handOn transfers the leadership of a group that this node is leaving to a replica that stays, and describes the outcome.
 func (n *Node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
 	for _, t := range n.targets(ctx, group, nil) {
 		if !slices.Contains(want, raftgroup.Member{ID: t.server, Voter: true}) || !t.ready {

@@ -30,8 +30,8 @@ const (
 	maxLag = 64
 )
 
-// balance asks for the leaderships that this node has by preference. The node that wants to lead asks, because only it knows how
-// much of its log it has applied, and whether its connections lose packets.
+// balance requests the leadership of the shards whose preferred leader is this node. The node that wants to lead asks, because only
+// it knows how much of its log it has applied, and whether its connections lose packets.
 func (n *Node) balance(ctx context.Context) error {
 	lacking := make(map[*Replica]int)
 	for {
@@ -76,7 +76,7 @@ func (n *Node) incompatible() bool {
 	return slices.ContainsFunc(n.Replicas(), func(r *Replica) bool { return r.Shard.Incompatible() > 0 })
 }
 
-// reclaim asks for a shard and waits until this node serves it, so that its takeovers follow each other.
+// reclaim requests a shard's leadership and waits until this node serves it, so that it takes over one shard at a time.
 func (n *Node) reclaim(ctx context.Context, id game.GroupID) {
 	if n.ask(ctx, id) {
 		ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
@@ -154,7 +154,7 @@ func (n *Node) yield(c service.Call[linkpb.Yield]) {
 	reply(&linkpb.Response{})
 }
 
-// missing returns one of mine that is not among theirs, or "".
+// missing returns an element of mine that is not in theirs, or "".
 func missing(mine, theirs []string) string {
 	for _, name := range mine {
 		if !slices.Contains(theirs, name) {

@@ -18,11 +18,11 @@ import (
 	"teahouse/registry"
 )
 
-// bornEvery is how often a waiting node checks whether another one has started the cluster.
+// bornEvery is how often a waiting node checks whether another one has bootstrapped the cluster.
 const bornEvery = 500 * time.Millisecond
 
-// awaitBirth returns the birth record. If there is none yet, it waits for expect nodes in the registry and
-// proposes them as those of cluster; the first proposal of all nodes becomes the record.
+// awaitBirth returns the cluster's bootstrap record. If there is none yet, it waits for expect nodes in the registry and proposes
+// them as the first members. The first proposal of any node becomes the record.
 func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
 	tick := time.NewTicker(bornEvery)
 	defer tick.Stop()
@@ -55,8 +55,9 @@ func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.S
 	}
 }
 
-// candidates returns the first expect nodes by name, or nil if there are fewer. Nor are there any while the registry still shows a node of a
-// cluster that was there before (database renew): its disk would be counted and never come, and if it runs, it writes into the same database.
+// candidates returns the first expect nodes by name, or nil if there are fewer. It also returns nil, with the node's name, while the
+// registry lists a node of an earlier cluster (see database renew). That node would be counted but never join, and if it is running,
+// it writes to the same database.
 func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string) {
 	var servers []game.Server
 	for _, i := range s.Instances {
@@ -64,7 +65,7 @@ func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string
 			if i.Meta[metaUnborn] == "" {
 				return nil, i.Name
 			}
-			level, _ := strconv.ParseUint(i.Meta[metaLevel], 10, 32) // a binary that does not say knows the first one
+			level, _ := strconv.ParseUint(i.Meta[metaLevel], 10, 32) // 0 if not reported, which means the first level
 			servers = append(servers, game.Server{Name: i.Name, ID: i.Server, Zone: i.Meta[metaZone], Level: uint32(level)})
 		}
 	}
@@ -76,8 +77,8 @@ func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string
 	return servers[:expect], ""
 }
 
-// BirthLevel returns the level that a cluster with this birth record begins with: the highest that the binaries
-// of all its first members knew. It depends on the record alone.
+// BirthLevel returns the initial level of a cluster with this bootstrap record: the highest that the binaries
+// of all its first members supported. It depends on the record alone.
 func BirthLevel(birth game.Birth) uint32 {
 	if len(birth.Voters) == 0 {
 		return versions.FirstLevel
@@ -89,8 +90,8 @@ func BirthLevel(birth game.Birth) uint32 {
 	return max(versions.FirstLevel, level)
 }
 
-// checkBirth returns an error if this node cannot be a member of the cluster with this birth record. Which nodes are members by now says
-// the coordinator's log.
+// checkBirth returns an error if the bootstrap record belongs to another cluster than this node. It does not check membership:
+// the current members are in the coordinator's log.
 func checkBirth(birth game.Birth, cluster string) error {
 	if birth.Cluster != cluster {
 		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s", birth.Cluster, cluster)
@@ -98,7 +99,7 @@ func checkBirth(birth game.Birth, cluster string) error {
 	return nil
 }
 
-// Meta returns what the registry shows of this node beside its addresses.
+// Meta returns this node's metadata for the registry.
 func (n *Node) Meta() map[string]string {
 	return map[string]string{
 		metaZone: n.cfg.Zone, metaLevel: strconv.FormatUint(uint64(n.cfg.Levels.Max), 10),
@@ -111,10 +112,10 @@ type renewal interface {
 	Renewed()
 }
 
-// AwaitBirthRecord returns the cluster's birth record. If there is none yet, it registers this node and
+// AwaitBirthRecord returns the cluster's bootstrap record. If there is none yet, it registers this node and
 // waits for the record.
 //
-// Certificate, data folder and database must belong to the same cluster; where they do not, nothing changes.
+// The certificate, the data directory and the database must belong to the same cluster. Otherwise it fails and changes nothing.
 func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg registry.Registry, self registry.Instance, cluster string) (birth game.Birth, err error) {
 	defer func() { n.birth = birth }()
 	n.clocks.follow(reg)
@@ -145,7 +146,7 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		if birth, err = awaitBirth(ctx, births, nodes, cluster, n.cfg.Expect, n.log); err != nil {
 			return birth, err
 		}
-		if err := n.registered.begin(ctx, reg, self); err != nil { // at once: should it die now, it is not waited for again
+		if err := n.registered.begin(ctx, reg, self); err != nil { // at once, so that a later bootstrap does not count this node if it dies now
 			return birth, err
 		}
 	}
@@ -165,7 +166,7 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 	if !n.used {
 		return birth, n.disk.Adopt(cluster, birth.Log)
 	}
-	// The folder of an earlier build says only on which disk it is. The record names that only if it is its cluster's.
+	// An earlier release's data directory has a disk id but no cluster id. It belongs to this cluster if the record names that disk.
 	if !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == string(n.server) }) {
 		return birth, fmt.Errorf("host: %s has data but no cluster id: start %s with an empty data directory, and it copies its tables from the other nodes", n.cfg.Data, n.name)
 	}

@@ -18,30 +18,30 @@ import (
 )
 
 const (
-	bootsFile = "boots.json" // in the data folder
-	// maxServers bounds the servers that are remembered, each some 60 bytes of a file that is written whole. Beyond it a new
-	// disk is not heard: only somebody with a node's certificate who makes up disks gets there.
+	bootsFile = "boots.json" // in the data directory
+	// maxServers limits the remembered servers; each takes about 60 bytes of a file that is rewritten whole. Beyond it a new disk
+	// is refused. Only a peer with a node certificate that invents disk ids could reach the limit.
 	maxServers = 4096
 )
 
-// aliveWithin is how long ago a process was heard that counts as alive: longer than the pause between two pings of a node.
+// aliveWithin is how recent a process's last message must be for it to count as alive. It is longer than a node's ping interval.
 const aliveWithin = 600 * time.Millisecond
 
-// ErrOutdated ends a node whose data folder is an older copy.
+// ErrOutdated stops a node whose data directory is an older copy.
 var ErrOutdated = errors.New("host: the data directory is older than what peers have seen from this server; it is set aside and the node restarts on an empty one")
 
-// boots remembers the newest start of every server that this node has talked to, so that an older copy of a data folder is
-// noticed before it can vote or acknowledge anything. Servers that were replaced stay known.
+// boots remembers the highest boot count of every server that this node has talked to, so that an older copy of a data directory is
+// detected before it can vote or acknowledge anything. Servers that were replaced stay known.
 type boots struct {
 	file string
-	// alive reports whether another process than run (peer.Peer.Run) was heard on this server just now.
+	// alive reports whether a process other than run (peer.Peer.Run) has recently sent a message as this server.
 	alive func(server string, run uint64) bool
-	// occupied asks the server's known address the same question, which may take a while. Unlike alive, it is right even if this
-	// node was paused and has heard from no process lately. May be nil.
+	// occupied checks the same by probing the server's known address, which may take a while. Unlike alive, it is correct even if
+	// this node was paused and has received nothing lately. May be nil.
 	occupied func(server string, run uint64) bool
 
 	mu     sync.Mutex
-	newest map[string]uint64 // by server id; on the disk before anybody relies on it
+	newest map[string]uint64 // boot counts by server id; written to disk before they are relied on
 	runs   map[string]uint64 // by server id: the process that was admitted last
 }
 
@@ -96,7 +96,7 @@ func (b *boots) succeeds(p peer.Peer) bool {
 	return newest > 0 && (p.Boot > newest || p.Boot == newest && met && run != p.Run)
 }
 
-// outdate makes sure that the server is not heard again, however often it starts: its disk has lost what it had acknowledged.
+// outdate refuses the server from now on, however often it restarts: its disk has lost writes that it had acknowledged.
 func (b *boots) outdate(server string) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -110,7 +110,7 @@ func (b *boots) setLocked(server string, boot uint64) error {
 	if err == nil {
 		err = durable.Replace(b.file, text, 0o600)
 	}
-	if err != nil { // what is not on the disk must not be relied on
+	if err != nil { // roll back: only values on the disk may be relied on
 		if b.newest[server] = before; !known {
 			delete(b.newest, server)
 		}
@@ -119,7 +119,7 @@ func (b *boots) setLocked(server string, boot uint64) error {
 	return nil
 }
 
-// IsOutdated ends this process, whose data folder is an older copy, as others say who have proved that they are of this cluster.
+// IsOutdated stops the node, because an authenticated peer has reported that its data directory is an older copy.
 func (n *Node) IsOutdated(by peer.Peer) {
 	n.log.Error("ALARM: the data directory is an older copy of this node's data; the node will set it aside and rejoin empty", "says", by.String(), "folder", n.cfg.Data)
 	select {
@@ -128,14 +128,14 @@ func (n *Node) IsOutdated(by peer.Peer) {
 	}
 }
 
-// Rewound shuts out a server that has lost what it had acknowledged, until it comes back on another disk.
+// Rewound refuses a server that has lost acknowledged writes, until it returns with another disk.
 func (n *Node) Rewound(id raftgroup.ServerID) {
 	if err := n.boots.outdate(string(id)); err != nil {
 		n.log.Error("cannot record that a server has lost data; check this node's disk, and restart that server on an empty data directory", "server", id, "error", err)
 	}
 }
 
-// OpenBoots reads the record of the peers' starts. It precedes AdmitPeer and Rewound.
+// OpenBoots reads the peers' boot counts. Call it before AdmitPeer and Rewound.
 func (n *Node) OpenBoots(contacts *link.Contacts) (err error) {
 	n.contacts = contacts
 	n.boots, err = openBoots(n.cfg.Data, func(server string, run uint64) bool { return contacts.Another(server, run, aliveWithin) })

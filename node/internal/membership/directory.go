@@ -12,8 +12,8 @@ import (
 // Keys in the registry.Instance.Meta of nodes.
 const (
 	metaZone  = "zone"  // failure domain
-	metaLevel = "level" // the highest cluster level that the binary knows
-	// metaUnborn is set by who waits for the cluster to begin, and by nobody else.
+	metaLevel = "level" // the highest cluster level that the binary supports
+	// metaUnborn is set only by nodes that are waiting to bootstrap the cluster.
 	metaUnborn = "unborn"
 )
 
@@ -83,7 +83,7 @@ func (d *directory) addresses() map[string]string {
 	return maps.Clone(d.links)
 }
 
-// shows reports whether the registry shows a node, or shows nobody at all, which says nothing.
+// shows reports whether the registry lists a node. An empty registry proves nothing, so it counts as listing all.
 func (d *directory) shows(name string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()

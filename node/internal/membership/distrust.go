@@ -6,7 +6,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// distrust makes a certificate worthless for the whole cluster.
+// distrust revokes a certificate across the cluster.
 func (n *Node) distrust(c service.Call[linkpb.Distrust]) {
 	m, reply := c.Body, c.Reply
 	if !n.ServesCoordinator() {

@@ -24,7 +24,7 @@ func (g coordinatorGroup) Request(from string, req *linkpb.Request, reply func(*
 	g.Handle(from, req, reply)
 }
 
-// SessionClosed does nothing: gateways tell the coordinator who is here by cluster.present.
+// SessionClosed does nothing: gateways report their connected players to the coordinator with cluster.present.
 func (g coordinatorGroup) SessionClosed(string, *linkpb.SessionClosed) {}
 
 // shardGroup adapts a shard to the ingress.

@@ -27,8 +27,8 @@ const (
 	membershipEvery = 2 * time.Second
 	// membershipTimeout bounds one such call.
 	membershipTimeout = 5 * time.Second
-	// lostAfter is how long a disk must not have answered before another one may replace it. A new
-	// leader, an election or a slow write cause shorter silences.
+	// lostAfter is how long a server must be unresponsive before another disk may replace its own. A new
+	// leader, an election or a slow write cause shorter gaps.
 	lostAfter = 2 * time.Second
 	// verdictWithin is how long a rejected disk waits for the member list, which says why it is rejected.
 	verdictWithin = time.Second
@@ -41,7 +41,7 @@ func newcomer(birth game.Birth, server string, used bool) bool {
 	return !used && !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == server })
 }
 
-// join asks the coordinator's leader to accept this disk, and waits for the answer. A fresh one may make the node a new member.
+// join asks the coordinator's leader to accept this disk, and waits for the answer. With fresh, the node may become a new member.
 func (n *Node) join(ctx context.Context, fresh bool) error {
 	_, rejoin, err := n.readNote(evictedFile)
 	if err != nil {
@@ -128,7 +128,7 @@ func (n *Node) awaitReplaced(ctx context.Context) error {
 func (n *Node) OnMembers(m *linkpb.Members) {
 	n.heardLevel(state.Level(m))
 	n.roster.Heard(m)
-	n.in.SetMembers(m) // homes go by it, also at a node that does not reach the coordinator
+	n.in.SetMembers(m) // home nodes depend on it, even if this node cannot reach the coordinator
 	if err := n.retired(m); err != nil {
 		select {
 		case n.replaced <- err:
@@ -178,7 +178,7 @@ func (n *Node) explainJoin(req *linkpb.Request, reply func(*linkpb.Response)) fu
 	}
 }
 
-// unsupported says what the members have and the binary of a new node lacks.
+// unsupported explains a rejected join: the level or the games that the new node's binary lacks, or else a duplicate server id.
 func unsupported(m *linkpb.Join, members *linkpb.Members) string {
 	own, level := m.GetVersions(), max(members.GetLevel(), versions.FirstLevel)
 	if level < own.GetMinLevel() || level > own.GetMaxLevel() {
@@ -201,9 +201,9 @@ func unsupported(m *linkpb.Join, members *linkpb.Members) string {
 		m.Name, strings.Join(slices.Sorted(maps.Keys(have)), ", "))
 }
 
-// lost reports whether the disk that asks may replace the present one: the present one has not answered the
-// coordinator's leader for long, or both are the same. A majority must answer, because the server on the
-// present disk ends when it is replaced, and the rest must be able to elect and to accept the new one.
+// lost reports whether the server asks may replace the server present: present has not answered the coordinator's leader for
+// lostAfter, or both are the same. A quorum must be reachable, because the replaced server stops, and the rest must be able to
+// elect a leader and to accept the new one.
 func lost(st raftgroup.Status, present, asks raftgroup.ServerID) bool {
 	if present == asks {
 		return true

@@ -21,7 +21,7 @@ import (
 	"teahouse/registry"
 )
 
-// Bounds for leaving. Together with closing everything afterwards it takes less than five seconds.
+// Time limits for a graceful shutdown. Together with closing everything afterwards, it takes less than five seconds.
 const (
 	// leaveWithin bounds the transfer of all leaderships.
 	leaveWithin = 3 * time.Second
@@ -38,8 +38,7 @@ const (
 	leaveRounds = 3
 	// deregisterTimeout bounds the deregistration.
 	deregisterTimeout = 500 * time.Millisecond
-	// stalledTooLong is how long the log store must have been without finishing a write to make this
-	// node unfit to lead.
+	// stalledTooLong is how long the log store may go without finishing a write before this node declines to lead.
 	stalledTooLong = 100 * time.Millisecond
 )
 
@@ -201,7 +200,7 @@ const (
 	offerIncompatible = wirepb.Code_RULES_INVALID
 )
 
-// offer asks a node whether it could lead a group at once, or keep a replica of it; nil means yes.
+// offer asks a node whether it could lead a group at once, or host a replica of it; nil means yes.
 func (n *Node) offer(ctx context.Context, to string, group game.GroupID, what *linkpb.Yield) error {
 	payload, err := proto.Marshal(what)
 	if err != nil {
@@ -297,7 +296,7 @@ func (r *registered) begin(ctx context.Context, reg registry.Registry, self regi
 	if err != nil {
 		return err
 	}
-	if r.entry.Store(&entry); r.ended.Load() { // meanwhile
+	if r.entry.Store(&entry); r.ended.Load() { // end was called meanwhile
 		r.end()
 	}
 	return nil

@@ -122,7 +122,7 @@ func hostsReplica(v coordinator.View, name string) bool {
 }
 
 // heardLevel handles the cluster's level in a member list from a link. That is needed because a node that does
-// not know the level gets no entries, and so does not learn it from its own log.
+// not support the level gets no entries, and so does not learn it from its own log.
 func (n *Node) heardLevel(level uint32) {
 	for {
 		select {
@@ -138,8 +138,8 @@ func (n *Node) answerLevel(list *linkpb.Members, silent []string, reply func(*li
 	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent, Gateways: n.contacts.GatewayLevels()}))
 }
 
-// unanswered returns the names of the members that do not answer the coordinator's leader now: those that are silent, and those of which that says
-// nothing yet, because it has not been long, or the leader is new.
+// unanswered returns the members that do not currently answer the coordinator's leader. silent ones have not done so for lostAfter.
+// For unheard ones it is too early to tell, because the gap is short or the leader is new.
 func unanswered(st raftgroup.Status, list *linkpb.Members) (silent, unheard []string) {
 	for _, m := range list.GetMembers() {
 		id := raftgroup.ServerID(m.Server)

@@ -21,20 +21,21 @@ import (
 )
 
 const (
-	// loseWithin bounds one attempt to give a shard up. Half of it done would be the worst: players are free, and their table could come back.
+	// loseWithin limits one attempt to abandon a shard. It is long, because stopping halfway is the worst case: players are freed,
+	// and their table could come back.
 	loseWithin = time.Minute
-	// begunAfter is when the operator is told that it has begun, if it takes longer.
+	// begunAfter is how long the operator waits for the result. After that, the reply only confirms that the work has begun.
 	begunAfter = 2 * time.Second
-	// losesAtOnce is how many tables are ended at the same time.
+	// losesAtOnce is how many tables are voided concurrently.
 	losesAtOnce = 16
 )
 
-// refuseLost says why a shard is not given up; "" = it can be. Its replicas could still come back with all that they have acknowledged.
+// refuseLost returns why a shard cannot be abandoned, or "". Its replicas may still come back with all acknowledged writes.
 func (n *Node) refuseLost(id game.GroupID) string {
 	leader, gone := n.peers.Leader(id), n.health.unled(id)
 	switch {
 	case !slices.ContainsFunc(n.coord.View().Shards, func(s coordinator.Shard) bool { return s.ID == id }):
-		return "" // it has been
+		return "" // already abandoned
 	case leader != "":
 		return fmt.Sprintf("shard %d is not lost: %s leads it", id, leader)
 	case gone < n.cfg.GiveUpAfter:
@@ -43,7 +44,7 @@ func (n *Node) refuseLost(id game.GroupID) string {
 	return ""
 }
 
-// lose gives a shard up whose disks are gone, in a job of its own. done is called once that is over, or after begunAfter.
+// lose abandons a shard whose disks are gone, in a background job. done is called when that finishes, or after begunAfter.
 func (n *Node) lose(id game.GroupID, done func(*linkpb.Response)) {
 	var once sync.Once
 	answer := func(r *linkpb.Response) { once.Do(func() { done(r) }) }
@@ -64,7 +65,7 @@ func (n *Node) lose(id game.GroupID, done func(*linkpb.Response)) {
 	}
 }
 
-// previewLoss answers a dry run with what giving a shard up would do.
+// previewLoss answers a dry run with the effects of abandoning a shard.
 func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*linkpb.Response)) {
 	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), begunAfter)
@@ -83,8 +84,9 @@ func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*
 	}
 }
 
-// giveUp voids a shard's live tables, leaves its correspondence matches to the restore, and closes it. Each step follows from the log, so the next leader
-// can continue. The error says what is left when ctx ends. The database comes first, so that returning replicas can settle no hand of a void table.
+// giveUp voids a shard's live tables, leaves its correspondence matches to the restore, and closes the shard. Each step is derived
+// from the log, so the next leader can continue. If ctx ends, the error says what is left. The database is written first, so that
+// returning replicas cannot settle a hand of a voided table.
 func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
@@ -108,16 +110,16 @@ func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 	}
 }
 
-// giveUpMore takes the next step.
+// giveUpMore takes the next step of giveUp.
 func (n *Node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
 	plan, members := n.coord.Planned()
 	open := slices.ContainsFunc(plan.Shards, func(p placement.Shard) bool { return p.ID == uint32(s.ID) && !p.Retiring })
 	switch {
-	case v.Replacing != nil && slices.Contains(v.Replacing.Groups, s.ID): // a new disk waits for it, and others for that disk
+	case v.Replacing != nil && slices.Contains(v.Replacing.Groups, s.ID): // a disk replacement waits for this shard, and blocks others
 		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Replaced(v.Replacing.Server, s.ID, done) })
-	case s.Arranging != 0: // nobody can change its members any more
+	case s.Arranging != 0: // its members can no longer be changed
 		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arranged(s.ID, s.Arranging, done) })
-	case open: // so it gets no new tables
+	case open: // retire it, so that it gets no new tables
 		return logged(ctx, func(done func(*linkpb.Response)) {
 			n.coord.Arrange(placement.Step{Retire: uint32(s.ID)}, members, done)
 		})
@@ -142,7 +144,7 @@ func logged(ctx context.Context, put func(done func(*linkpb.Response))) error {
 	}
 }
 
-// voidTables ends tables, several at a time.
+// voidTables voids tables, several at a time.
 func (n *Node) voidTables(ctx context.Context, tables []game.TableID) error {
 	var running errgroup.Group
 	running.SetLimit(losesAtOnce)

@@ -107,7 +107,7 @@ type Node struct {
 	applicants applicants
 	roll       roster.Roll
 	newLevel   chan uint32 // capacity 1: highest level in member lists from links
-	replaced   chan error  // capacity 1: what retired says of a member list that a link has brought, or ErrOutdated
+	replaced   chan error  // capacity 1: the error of retired for a member list from a link, or ErrOutdated
 	displaced  atomic.Bool // the registry shows another server under this name
 	leaving    atomic.Bool // the node transfers its leaderships and accepts no more
 	hasHalted  atomic.Bool // a halted replica was deleted; a new one would halt too

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// nodes reports which nodes there are and who keeps which shard, or notes what the operator wants of them.
+// nodes reports the members and the placement of the shards, or logs an operator's change to them.
 func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
@@ -32,7 +32,7 @@ func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 		n.answerNodes(group, reply)
 		return
 	}
-	silent, _ := unanswered(n.answering(group), v.Members) // of the others it is not known: one may have just joined
+	silent, _ := unanswered(n.answering(group), v.Members) // ignore the unheard ones: they may have just joined
 	code, why := n.refuseNodes(m, v.Members, silent)
 	if code == wirepb.Code_OK {
 		code, why = n.refuseWish(m, v.Members)
@@ -61,7 +61,7 @@ func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 	})
 }
 
-// change puts into the log what an operator wants; done is called exactly once.
+// change proposes an operator's change to the coordinator's log; done is called exactly once.
 func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	t := &coordpb.Tend{
 		Node: m.Drain + m.Undrain + m.Weigh + m.Zone.GetNode(), Shrink: m.Shrink, Weight: m.Weight, Hold: m.Hold,
@@ -83,7 +83,7 @@ func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 		n.lose(game.GroupID(m.Lost), done)
 	case m.Transfer != 0:
 		step, members := n.lead(m)
-		if step.Empty() { // it is to lead already
+		if step.Empty() { // the node is already the preferred leader
 			done(&linkpb.Response{})
 			return
 		}
@@ -91,7 +91,7 @@ func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	case m.Successor != "" && evicted(n.coord.View().Members, m.Drain) == "":
 		members := n.coord.View().Members.GetMembers()
 		i := slices.IndexFunc(members, func(old *linkpb.Member) bool { return old.Name == m.Drain })
-		if i < 0 { // it has gone this moment
+		if i < 0 { // it has just been removed
 			done(&linkpb.Response{})
 			return
 		}
@@ -107,21 +107,22 @@ func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	}
 }
 
-// lead returns the step by which a shard gets the leader that an operator wants, and the number of the member list that it is for.
+// lead returns the step that gives a shard the leader that an operator has chosen, and the number of the member list it is based on.
 func (n *Node) lead(m *linkpb.Nodes) (placement.Step, uint64) {
 	cluster, number := n.planned()
 	return placement.Lead(cluster, m.Transfer, m.Leader), number
 }
 
-// replaced reports whether a node was a member and has been let go.
+// replaced reports whether a node was a member and has been removed.
 func replaced(members *linkpb.Members, name string) bool {
 	return servers(members)[name] == "" && slices.ContainsFunc(members.GetRetired(), func(server string) bool {
-		i := strings.LastIndexByte(server, '-') // the disk's id is behind it
+		i := strings.LastIndexByte(server, '-') // the disk's id follows
 		return i > 0 && server[:i] == name
 	})
 }
 
-// refuseNodes says why a change cannot be, before the log is asked, which gives no reasons. silent are the members that do not answer.
+// refuseNodes validates a change before it is proposed, because a rejection in the log carries no reason. silent are the unreachable
+// members.
 func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []string) (wirepb.Code, string) {
 	set := slices.DeleteFunc([]string{m.Drain, m.Undrain, m.Weigh, m.Leader, m.Zone.GetNode()}, func(s string) bool { return s == "" })
 	plan, _ := n.coord.Planned()

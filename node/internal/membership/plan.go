@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// plan asks the planner for one step and puts that into the log.
+// plan asks the planner for one step and proposes it.
 func (n *Node) plan(ctx context.Context, v coordinator.View) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || !versions.Scaling.At(state.Level(v.Members)) {
@@ -61,7 +61,7 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) {
 	}
 }
 
-// planned returns the cluster for the planner, and the number of the member list that it is true for.
+// planned returns the planner's input, and the number of the member list that it is based on.
 func (n *Node) planned() (placement.Cluster, uint64) {
 	cluster, number := n.coord.Planned()
 	for i, m := range cluster.Members {
@@ -74,7 +74,8 @@ func isDraining(members *linkpb.Members, name string) bool {
 	return slices.ContainsFunc(members.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name && m.Draining })
 }
 
-// isIdle reports whether a shard has nothing left to do: the coordinator hears of a table's end before its players do.
+// isIdle reports whether a shard has no work left. The coordinator learns of a table's end before its players do, so its count of
+// tables is not enough.
 func (n *Node) isIdle(ctx context.Context, id game.GroupID, v coordinator.View) bool {
 	reply, err := n.stepped(ctx, id, v)
 	return err == nil && reply.Done && !reply.Busy

@@ -15,14 +15,15 @@ import (
 )
 
 const (
-	// releaseEvery is how often a node looks for replicas that it is to keep no longer.
+	// releaseEvery is how often a node looks for replicas that are no longer assigned to it.
 	releaseEvery = time.Second
-	// releaseChecks is how many checks in a row must find the same.
+	// releaseChecks is how many consecutive checks must agree before a replica is deleted.
 	releaseChecks = 3
 )
 
-// releaser returns release for a replica of the coordinator that has just started. Below state.LevelLists no view is on the disk, and while the node replays its log the
-// lists in it are old ones, by which a replica may be another's that is this node's by now: so it waits until all is applied that is in the log now.
+// releaser returns the release task, for a node whose coordinator replica has just started. Below state.LevelLists no view is stored
+// on disk, and replaying the log passes through old member lists, which may assign a current replica of this node elsewhere. So the
+// task waits until all entries that are now in the log are applied.
 func (n *Node) releaser() func(context.Context) error {
 	replayed := func() bool { return true }
 	if coord, runs := n.raft.Group(raftgroup.Coordinator); runs {
@@ -35,7 +36,7 @@ func (n *Node) releaser() func(context.Context) error {
 	return func(ctx context.Context) error { return n.release(ctx, replayed) }
 }
 
-// release ends the replicas that this node is to keep no longer, and deletes them.
+// release stops and deletes the replicas that are no longer assigned to this node.
 func (n *Node) release(ctx context.Context, replayed func() bool) error {
 	seen := make(map[raftgroup.GroupID]int)
 	for {
@@ -65,7 +66,7 @@ func (n *Node) release(ctx context.Context, replayed func() bool) error {
 	}
 }
 
-// forget ends a replica and deletes it, unless the newest list gives it back to this node.
+// forget stops and deletes a replica, unless the newest member list assigns it to this node again.
 func (n *Node) forget(id raftgroup.GroupID) error {
 	n.keeping.Lock()
 	defer n.keeping.Unlock()
@@ -93,8 +94,9 @@ func (n *Node) forget(id raftgroup.GroupID) error {
 	return n.raft.Forget(id)
 }
 
-// keeps says why this node cannot be given a replica yet that the member list with this number wants here; "" = it can. It has read that
-// list and has not deleted what it had of the shard before, nor will it: else the shard's leader would count on entries that are about to go.
+// keeps returns why this node cannot yet receive a replica that the member list with this number assigns to it, or "". The node must
+// have read that list, and must not be about to delete its earlier copy of the shard. Otherwise the shard's leader would rely on
+// entries that are about to be deleted.
 func (n *Node) keeps(id game.GroupID, members uint64) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -111,11 +113,11 @@ func (n *Node) keeps(id game.GroupID, members uint64) string {
 	return ""
 }
 
-// awaited says who of the wanted members is to be added to a shard and cannot be yet, and why; "" = nobody.
+// awaited names a wanted member that cannot be added to the group yet, with the reason; "" = there is none.
 func (n *Node) awaited(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member, members *linkpb.Members) string {
 	st := group.Status()
 	if !st.Leading {
-		return "" // Align says so
+		return "" // Align reports that
 	}
 	for name, server := range servers(members) {
 		wanted := slices.ContainsFunc(want, func(m raftgroup.Member) bool { return m.ID == server })
