@@ -1,12 +1,12 @@
-// Package account answers a player's calls about their own standing: account.profile and
+// Package account answers a player's calls about their own profile and history: account.profile and
 // account.hands, read from the database.
 //
 //	s, err := account.New(account.Config{Results: store, Pool: pool, Derive: signer.Derive, Logger: log})
 //	dispatch.Handle("account.profile", s.Profile)
 //
-// Both have scope SESSION, so the ring owner of the player executes them. The package changes
-// nothing, caches nothing and does not check who owns the player: that is done before a call gets
-// here. Without the database the answer is UNAVAILABLE, unless the store has it cached; Redis is not needed. node/host wires it.
+// Both have scope SESSION, so the player's home node executes them. The package caches nothing, and does not check
+// that this is the home node: that is done before a call gets here. Without the database the answer is UNAVAILABLE,
+// unless the store has it cached; Redis is not needed. node/host wires it.
 package account
 
 import (
@@ -43,13 +43,14 @@ const (
 type Config struct {
 	Results Results   // required
 	Pool    home.Pool // required
-	// Profiles reads the current profiles of several players at once, leaving out those who have not played. Default: Lookup asks Results for each.
+	// Profiles reads the current profiles of several players at once, omitting players who have not played. Default: Lookup asks
+	// Results for each.
 	Profiles func(context.Context, []game.PlayerID) (map[game.PlayerID]game.Profile, error)
 	// Ratings reads the displayed ratings of several players, by mode. Default: LookupIn finds the rating over all modes.
 	Ratings func(context.Context, []game.PlayerID) (map[game.PlayerID]map[string]int64, error)
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
 	Derive func(purpose string) [32]byte
-	// Remembered has the names of players who have no settled hand yet. Default: nobody has one.
+	// Remembered supplies the names of players who have no settled hand yet. Default: they have no name.
 	Remembered home.Remembered
 	Timeout    time.Duration // of one look-up, default 3 s
 	Logger     *slog.Logger  // default none
@@ -83,7 +84,7 @@ func New(cfg Config) (*Service, error) {
 	return s, nil
 }
 
-// Profile answers account.profile. A player without a settled hand has the initial standing.
+// Profile answers account.profile. A player without a settled hand has the initial rating and points.
 func (s *Service) Profile(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	s.calls.Answer(req, &wirepb.ProfileRequest{}, reply, func(ctx context.Context) (proto.Message, error) {
 		p, err := s.cfg.Results.Profile(ctx, game.PlayerID(req.Player))

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/crypto/xtea"
 )
 
-// cursors are the ids of one player's hands as he is told them. The database's count everybody's hands, so two of them would tell
-// how much is played here.
+// cursors encrypts the ids of one player's hands for the client. The database numbers all players' hands in one sequence, so two
+// plain ids would reveal how much is played on the cluster.
 type cursors struct{ cipher *xtea.Cipher }
 
 func (s *Service) cursors(player uint64) (cursors, error) {
@@ -20,7 +20,7 @@ func (s *Service) cursors(player uint64) (cursors, error) {
 
 func (c cursors) seal(id uint64) uint64 { return permute(c.cipher.Encrypt, id) }
 
-// open reports false for nearly all that seal has not made with this key. Zero stays zero.
+// open decrypts a cursor. It returns false for nearly all values that seal has not made with this key. Zero stays zero.
 func (c cursors) open(cursor uint64) (id uint64, ok bool) {
 	if cursor == 0 {
 		return 0, true

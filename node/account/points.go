@@ -32,9 +32,9 @@ type lookup struct {
 	done   func(points, rating int64, err error)
 }
 
-// Lookup finds a player's points, after a refill if they are below least and one is due, and displayed rating. Lookups that arrive together
-// share one query. done is called exactly once, from any goroutine. Its error has the code BUSY if this node or the database is overloaded;
-// any other error means that the database is down.
+// Lookup finds a player's points and displayed rating. If the points are below least and a refill is due, it refills them first.
+// Lookups that arrive together share one query. done is called exactly once, from any goroutine. Its error has the code BUSY if this
+// node or the database is overloaded; any other error means that the database is down.
 func (s *Service) Lookup(player game.PlayerID, least int64, done func(points, rating int64, err error)) {
 	s.LookupIn(player, "", least, done)
 }
@@ -112,7 +112,7 @@ func (s *Service) lookUpOne(l lookup) {
 	}
 }
 
-// errDown answers a lookup that the database has failed.
+// errDown answers a lookup that failed in the database.
 var errDown = game.Errorf(wirepb.Code_UNAVAILABLE, "the database is unavailable")
 
 // query runs f and returns nil, errBusy or errDown.

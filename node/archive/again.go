@@ -16,13 +16,14 @@ import (
 )
 
 const (
-	// maxMoves is how often a player answers in a hand that he plays on. No hand takes as many.
+	// maxMoves limits a player's moves in a hand that is continued from its archive. No real hand needs as many.
 	maxMoves = 200
-	// standsBytes bounds the hands that are kept as they stood at a player's last question.
+	// standsBytes limits the cache of hand snapshots, each taken at a player's last prompt.
 	standsBytes = 16 << 20
 )
 
-// stands keeps hands that are played on, by what was asked for, so that an answer costs what follows it and no more. It is only a shortcut.
+// stands returns the cache of continued hands, keyed by request, so that a move does not replay all earlier ones. It is only an
+// optimization.
 func stands() *memo.Cache[string, []byte] {
 	return memo.New(memo.Options[string, []byte]{
 		MaximumWeight: standsBytes,
@@ -54,13 +55,13 @@ func (s *Service) Again(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 	})
 }
 
-// again plays until the player's next question.
+// again applies the request's moves, and plays the bots until the player's next prompt.
 func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *table.Told, player game.PlayerID) (*wirepb.AgainReply, error) {
 	g, _ := s.games(told.Info.Opened.Game)
 	line := &home.Line{Game: g, Rules: told.Info.Opened.Rules, Seat: int(want.Seat) - 1}
 	answer := new(wirepb.AgainReply)
 
-	// Where the hand stood at the last question, or else at the first one.
+	// Start from the cached state before the last move, or else from the archive.
 	known := len(want.Moves) - 1
 	if known >= 0 {
 		if stood, ok := s.stands.GetIfPresent(standing(want, known, player)); ok {
@@ -106,23 +107,24 @@ func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *ta
 	s.stands.Set(standing(want, len(want.Moves), player), line.Hand.Snapshot())
 	answer.Prompt = line.Hand.Prompt(line.Seat).Payload
 	if adviser, can := g.(game.Adviser); can {
-		answer.Hint, _ = adviser.Advise(line.Rules, line.Hand.View(line.Seat), answer.Prompt) // without one he plays alone
+		answer.Hint, _ = adviser.Advise(line.Rules, line.Hand.View(line.Seat), answer.Prompt) // on an error there is just no hint
 	}
 	return answer, nil
 }
 
-// standing names a hand after the first moves of a request. Whose it is belongs to that: of a daily hand each player has his own.
+// standing returns the cache key of a hand after the first moves of a request. It includes the player, because each player has a
+// separate copy of a daily hand.
 func standing(want *wirepb.AgainRequest, moves int, player game.PlayerID) string {
 	key, err := proto.MarshalOptions{Deterministic: true}.Marshal(&wirepb.AgainRequest{
 		Table: want.Table, Hand: want.Hand, Seat: want.Seat, Step: want.Step, Moves: want.Moves[:moves],
 	})
 	if err != nil {
-		panic(err) // numbers and bytes can be written
+		panic(err) // cannot fail: it has no strings
 	}
 	return string(binary.BigEndian.AppendUint64(key, uint64(player)))
 }
 
-// takenUp is the table as the player takes it up: bots sit where others sat, and nothing has a time limit.
+// takenUp returns the view with which the player continues the hand: bots take the other seats, and there are no time limits.
 func takenUp(l *home.Line, info *wirepb.HandInfo, player game.PlayerID) *wirepb.TableView {
 	opened := proto.CloneOf(info.Opened)
 	opened.Hands, opened.ReserveMs, opened.Limits = info.Hand, 0, nil

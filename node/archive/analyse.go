@@ -17,13 +17,13 @@ import (
 )
 
 const (
-	// analysedBytes bounds the analyses that are kept.
+	// analysedBytes limits the cache of analyses.
 	analysedBytes = 16 << 20
-	// worstMoves is how many of a hand's answers are named.
+	// worstMoves is how many of a seat's moves are marked as the worst.
 	worstMoves = 3
 )
 
-// analysis is of one seat of a hand, as one player may read it.
+// analysis is the cache key for the analysis of one seat of a hand, as one player may read it.
 type analysis struct {
 	reading
 	seat int
@@ -43,7 +43,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 	var want wirepb.AnalyseRequest
 	s.calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
 		player := game.PlayerID(req.Player)
-		told, err := s.told(ctx, want.Table, want.Hand, player) // it knows who sat where, and is at hand: who analyses a hand looks at it
+		told, err := s.told(ctx, want.Table, want.Hand, player) // has the seats, and is usually cached because the player is viewing the hand
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +63,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 		if known, there := s.analysed.GetIfPresent(of); there {
 			return known, nil
 		}
-		leave, err := s.thinkers.Enter(ctx, player) // before Get, where who asks the same waits too
+		leave, err := s.thinkers.Enter(ctx, player) // before Get, so that callers waiting for the same analysis count too
 		if err != nil {
 			return nil, err
 		}
@@ -83,7 +83,7 @@ func (s *Service) Analyse(_ string, req *linkpb.Request, reply func(*linkpb.Resp
 	})
 }
 
-// analyse judges all answers of a seat.
+// analyse evaluates all moves of a seat.
 func analyse(ctx context.Context, record []byte, games func(string) (game.Game, bool), judge game.Reviewer, seat int) (*wirepb.AnalyseReply, error) {
 	decisions, err := table.Decisions(record, games, seat)
 	if err != nil {

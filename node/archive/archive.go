@@ -1,26 +1,27 @@
-// Package archive returns finished hands to who played them: their records (archive.hand), and what happened in them for whoever shows them
-// again (archive.events).
+// Package archive returns finished hands to their players: the records (archive.hand), and the events for a replay viewer
+// (archive.events).
 //
 //	s, err := archive.New(archive.Config{Cluster: id, Results: store, Games: games, Pool: pool, Logger: log})
 //	dispatch.Handle("archive.events", s.Events)
 //
-// A record holds every hidden tile of its hand. So only players of that hand get it, and only once
-// the last hand of the round is settled; the store decides both. Before that, archive.events can show what the caller's own seat was
-// told. The methods have scope SESSION.
+// A record holds all hidden state of its hand. So only players of that hand get it, and only once the last hand of the round is
+// settled; the store decides both. Before that, archive.events can show the events of the caller's own seat. The methods have
+// scope SESSION.
 //
-// Each of them may make a link (archive.share), by which anybody watches as he does: archive.shared.
+// Each player of a hand may create a link (archive.share). With it, any client sees the same replay (archive.shared).
 //
-// archive.analyse has the game's strong bot judge what a seat has answered, as home.Thinkers lets it.
-// archive.again plays a hand on from any moment, by all that its player has answered since: so no table, no log and no other node has to know of it.
+// archive.analyse has the game's strong bot evaluate a seat's moves, within the compute limit of home.Thinkers.
+// archive.again continues a hand against bots from any point. Each request carries all the player's moves since that point, so it
+// needs no table, no log entry and no other node.
 //
-// archive.upload takes a hand from elsewhere. It is played by the rules, and what is kept is the deal and the answers alone: neither names nor ids, of players or of
-// tables, nor anything else that a file may claim. So it can pass as nobody's but the uploader's, and its id says that it was uploaded. Files are not compressed, and play again
-// on the processors that analyses have.
+// archive.upload imports a hand from elsewhere. The hand is replayed by the rules, and only the deal and the moves are stored: no
+// names, no player or table ids, and nothing else that the file claims. So it cannot be attributed to another player, and its id
+// marks it as uploaded. Files are not compressed, and their replay shares the compute limit with analyses.
 //
-// Without the database the answer is UNAVAILABLE; Redis is not needed. A record is kept under its hash and never changes: the name of
-// who has deleted his account is replaced on its way out, and stays in the store until retention ends the record.
+// Without the database the answer is UNAVAILABLE; Redis is not needed. A record is stored under its hash and never changes. The name
+// of a player who has deleted their account is replaced when the record is served, and stays in the store until the record expires.
 //
-// Replays, downloads, analyses and hands that are played on each have a cache that is bounded in bytes. node/host wires the package.
+// Replays, downloads, analyses and continued hands each have a cache that is limited in bytes. node/host wires the package.
 package archive
 
 import (
@@ -45,7 +46,7 @@ type Results interface {
 	game.Uploads
 }
 
-// Daily has the records of hands that were played at no table. It is ErrNotOver until everybody may see them.
+// Daily has the records of daily hands, which are not played on a shard. Record returns ErrNotOver until the day's hand is public.
 type Daily interface {
 	Record(ctx context.Context, day int32, player game.PlayerID) ([]byte, error)
 }
@@ -57,7 +58,7 @@ type Config struct {
 	Daily    Daily                // nil = there are no daily hands
 	Games    map[string]game.Game // by name; required
 	Pool     home.Pool            // required
-	Thinkers *home.Thinkers       // default: nobody else's
+	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
 	Timeout  time.Duration        // of one look-up, default 3 s
 	Logger   *slog.Logger         // default none
 }
@@ -80,7 +81,7 @@ type Service struct {
 	stands   *memo.Cache[string, []byte]
 	thinkers *home.Thinkers
 
-	reads atomic.Uint64 // records that were retold
+	reads atomic.Uint64 // records that were read for a replay
 }
 
 // New checks cfg.
@@ -107,7 +108,7 @@ func New(cfg Config) (*Service, error) {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Retold uint64 `json:"retold"` // records that were read and played again for archive.events
+	Retold uint64 `json:"retold"` // records that were read and replayed for archive.events
 }
 
 func (s *Service) Stats() Stats { return Stats{s.reads.Load()} }

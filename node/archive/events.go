@@ -19,17 +19,17 @@ import (
 )
 
 const (
-	// pageEvents is how many events an answer has.
+	// pageEvents is the most events in one reply.
 	pageEvents = 200
-	// retoldBytes bounds the hands that are kept as they were retold. They never change.
+	// retoldBytes limits the cache of complete replays, which never change.
 	retoldBytes = 32 << 20
 	// longBytes bounds the replays that are under way, or too large to keep whole.
 	longBytes = 12 * budget.Record
-	// eventBytes is what an event takes in memory beside what was told.
+	// eventBytes is an event's overhead in memory, besides its payloads.
 	eventBytes = 300
 )
 
-// reading is a hand as one player may read it.
+// reading identifies a hand and the player who reads it.
 type reading struct {
 	key    game.HandKey
 	reader game.PlayerID
@@ -46,7 +46,7 @@ type variant struct {
 type replayed struct {
 	*retelling
 	bytes int // its weight
-	long  int // unless the first call has made it whole: its weight in Service.long
+	long  int // its weight in Service.long; 0 if the first call has completed the replay
 }
 
 // retellings caches replays, so that further pages and other readers of the same link do not repeat them.
@@ -124,7 +124,7 @@ func (s *Service) retell(ctx context.Context, of variant) (replayed, error) {
 
 // unplayable logs why a replay has failed: the record is damaged, or this build lacks its game or version.
 func (s *Service) unplayable(of variant, err error) error {
-	if err == nil || err == errReplaying || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_NOT_FOUND { // the last after a rollback
+	if err == nil || err == errReplaying || game.CodeOf(err, wirepb.Code_INTERNAL) == wirepb.Code_NOT_FOUND { // NOT_FOUND is expected after a rollback
 		return err
 	}
 	s.calls.Logger().Error("cannot replay a hand's record", "table", of.key.Table, "hand", of.key.Hand, "err", err)
@@ -150,7 +150,7 @@ func page(t *table.Told, total int, from uint32, seat int) *wirepb.EventsReply {
 	return reply
 }
 
-// key refuses numbers that no hand has.
+// key returns the key of a hand. It rejects a table or hand number of 0.
 func (s *Service) key(id uint64, hand uint32) (game.HandKey, error) {
 	if id == 0 || hand == 0 {
 		return game.HandKey{}, game.Errorf(wirepb.Code_BAD_REQUEST, "table and hand numbers start at 1")

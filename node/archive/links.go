@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// maxLinks is how many a player may have.
+	// maxLinks is how many links a player may have.
 	maxLinks = 100
 	// maxToken is longer than any link.
 	maxToken = 64
@@ -75,7 +75,7 @@ func (s *Service) Hide(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	})
 }
 
-// Shared answers archive.shared, also for who is not logged in.
+// Shared answers archive.shared, which needs no login.
 func (s *Service) Shared(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	var want wirepb.SharedRequest
 	s.calls.Login(req, &want, reply, func(ctx context.Context) (proto.Message, error) {
@@ -101,14 +101,14 @@ func (s *Service) Shared(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 				if slices.Contains(hidden, game.PlayerID(seat.Player)) {
 					seat.Name, seat.Rating = "", 0
 				}
-				seat.Player = 0 // by it anybody could look him up
+				seat.Player = 0 // the id would let any viewer look the player up
 			}
 		}
 		return answer, nil
 	})
 }
 
-// refused turns what a store says into what a player is told.
+// refused converts a store's error into the error for the player.
 func refused(err error) error {
 	switch {
 	case errors.Is(err, game.ErrNotFound):

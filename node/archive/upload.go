@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	// maxFile is the most that an uploaded hand may have. It leaves a frame room for the rest of a request.
+	// maxFile is the largest uploaded hand, in bytes. It leaves room in a frame for the rest of the request.
 	maxFile = 40_000
 	// maxAnHour is how many hands a player may upload in an hour, and maxUploads how many are kept.
 	maxAnHour, maxUploads = 60, 100
-	// maxSaid is how much is told of what is wrong with a file.
+	// maxSaid limits the error text for an invalid file, in bytes.
 	maxSaid = 300
 )
 
@@ -53,7 +53,7 @@ func (s *Service) Upload(_ string, req *linkpb.Request, reply func(*linkpb.Respo
 	})
 }
 
-// replayed plays the hand of a file by the rules. What it leaves of the file is the deal and the answers: whoever it names, and as what, is not told to anybody.
+// replayed replays the hand of a file by the rules. The result has only the deal and the moves, and none of the file's names.
 func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandResult, err error) {
 	err = panics.Try(func() error {
 		g, recorded, err := s.read(file)
@@ -64,7 +64,7 @@ func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandRes
 		if err != nil {
 			return err
 		}
-		// The id follows from the hand and the player, so who repeats an upload finds it done.
+		// The id is derived from the hand and the player, so a repeated upload is idempotent.
 		content, err := proto.MarshalOptions{Deterministic: true}.Marshal(record)
 		if err != nil {
 			return err
@@ -90,7 +90,7 @@ func (s *Service) replayed(file []byte, player game.PlayerID) (hand game.HandRes
 	return hand, nil
 }
 
-// read takes any of the forms that a hand is kept in.
+// read decodes a hand in any of the supported file formats.
 func (s *Service) read(file []byte) (game.Game, game.Recorded, error) {
 	if text := bytes.TrimSpace(file); len(text) > 0 && text[0] == '{' {
 		var kept struct {
@@ -119,7 +119,7 @@ func (s *Service) read(file []byte) (game.Game, game.Recorded, error) {
 	return g, recorded, nil
 }
 
-// foreign asks the games that read what other programs write.
+// foreign tries the games that can read other programs' formats (game.Reader).
 func (s *Service) foreign(text []byte) (g game.Game, r game.Recorded, err error) {
 	err = errors.New("no game in this cluster can read this file")
 	for _, name := range s.names {

@@ -1,24 +1,25 @@
-// Package buckets opens the object store to other projects: a subset of S3, which the clients that exist speak.
+// Package buckets offers the object store to other applications, through a subset of S3 that existing clients can use.
 //
 //	s3, err := buckets.New(buckets.Config{Names: store, Objects: objects, Leads: leads})
-//	http.Serve(links, s3.Serve(role))       // requests that gateways, or operators, pass on
-//	err = s3.Run(ctx)                       // deletes what has ended
+//	http.Serve(links, s3.Serve(role)) // requests from gateways or operators
+//	err = s3.Run(ctx)                 // deletes expired objects
 //
-// operations.go lists the supported operations with their query parameters and headers. Whatever else S3 has is refused as NotImplemented, never ignored.
-// Buckets and keys are made by operators.
+// operations.go lists the supported operations with their query parameters and headers. The rest of S3 is rejected as
+// NotImplemented, never ignored. Operators create the buckets and access keys.
 //
-// The object store has neither names nor owners, so they are in the database. An object consists of pieces of 4 MiB, which begin with random bytes: so no two
-// are the same, and each is deleted with its object. A piece is noted before it is put, and counts until it is deleted. What a client has been told to be kept is on the disks
-// of the object store, and noted.
+// The object store has neither names nor owners, so those are in the database. An object consists of pieces of 4 MiB. Each starts
+// with random bytes, so no two are equal, and each can be deleted with its object. A piece is recorded in the database before it is
+// stored, and counts toward the quota until it is deleted. An acknowledged upload is on the object store's disks and in the database.
 //
 // Players' clips are objects of one bucket, with paths of their own: see clips.go.
 //
-// # Bounds
+// # Limits
 //
-// A bucket has a quota. All uploads of a node together hold 96 MiB of memory, those of one owner half of what is left of that; who waits for longer than 10 s is told SlowDown. An object has 50 GiB at most, a
-// name 1024 bytes, what goes with it 4 KiB. Who has no key is refused before anything is read of him, and costs no query.
+// A bucket has a quota. All uploads on a node share 96 MiB of memory, and one owner gets at most half of what the others leave. An
+// upload that waits for memory longer than 10 s gets SlowDown. An object has at most 50 GiB, its name 1024 bytes, and its metadata
+// 4 KiB. A request without a valid key is rejected before its body is read, and costs no query.
 //
-// It knows neither links nor databases. node/host wires it.
+// The package depends on no link and no concrete database. node/host wires it.
 package buckets
 
 import (
@@ -36,23 +37,23 @@ import (
 )
 
 const (
-	// grace is how long the bytes of what is gone are still there, for those who read it.
+	// grace is how long the bytes of a deleted object are kept, for downloads in progress.
 	grace = 10 * time.Minute
-	// unfinished is how long an upload in parts may take from one part to the next, stalled the same for a piece of any other.
+	// unfinished is the longest gap between two parts of a multipart upload. stalled is the same between the pieces of any other upload.
 	unfinished, stalled = 7 * 24 * time.Hour, time.Hour
-	// inMemory bounds what uploads hold of it, in bytes, patience how long one waits for its share.
+	// inMemory limits the memory of all uploads, in bytes. patience is how long an upload waits for its share.
 	inMemory = 96 << 20
 	patience = 10 * time.Second
-	// known bounds the memory for where objects are that were read last, in bytes.
+	// known limits the cache of recently read objects' piece lists, in bytes.
 	known = 16 << 20
 )
 
 type Config struct {
 	Names   game.Buckets    // required
 	Objects blobstore.Store // required
-	// Leads says whether this node deletes what has ended, and since which term. Required.
+	// Leads reports whether this node is the one that deletes expired objects, and in which term. Required.
 	Leads func() (term uint64, leading bool)
-	// Note keeps what an operator has changed. Default: nowhere.
+	// Note records an operator's change in the audit log. Default: it is not recorded.
 	Note   func(r *http.Request, what string, err error)
 	Now    func() time.Time // default time.Now
 	Logger *slog.Logger     // default none
@@ -71,11 +72,11 @@ type extendedNames interface {
 type Server struct {
 	cfg      Config
 	extended extendedNames                      // cfg.Names, or nil
-	places   *memo.Cache[version, []game.Piece] // of objects; they never change
+	places   *memo.Cache[version, []game.Piece] // piece lists of objects, which never change
 	book     book
 	memory   memory
 
-	uploaders sync.Map // the players of whom a clip is on its way through this node
+	uploaders sync.Map // the players that are uploading a clip through this node
 
 	puts, gets, refused, deleted, broken atomic.Int64
 	in, out, clipped                     atomic.Int64
@@ -87,10 +88,10 @@ type Stats struct {
 	Gets    int64 `json:"gets" metric:"counter"`
 	In      int64 `json:"bytes_in" metric:"counter"`
 	Out     int64 `json:"bytes_out" metric:"counter"`
-	Refused int64 `json:"refused" metric:"counter"` // requests of any kind
-	Broken  int64 `json:"broken" metric:"counter"`  // uploads that did not come to their end
-	Deleted int64 `json:"deleted" metric:"counter"` // pieces whose objects were gone
-	Clips   int64 `json:"clips" metric:"counter"`   // that players have uploaded
+	Refused int64 `json:"refused" metric:"counter"` // rejected requests of any kind
+	Broken  int64 `json:"broken" metric:"counter"`  // uploads that failed before completion
+	Deleted int64 `json:"deleted" metric:"counter"` // pieces of deleted objects
+	Clips   int64 `json:"clips" metric:"counter"`   // clips that players have uploaded
 }
 
 // New checks cfg.
@@ -114,7 +115,7 @@ func New(cfg Config) (*Server, error) {
 	return &Server{cfg: cfg, extended: extended, places: places, book: book{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
 }
 
-// Stats returns the present counters.
+// Stats returns the current counters.
 func (s *Server) Stats() Stats {
 	return Stats{
 		Puts: s.puts.Load(), Gets: s.gets.Load(), In: s.in.Load(), Out: s.out.Load(), Refused: s.refused.Load(), Broken: s.broken.Load(), Deleted: s.deleted.Load(),
@@ -122,15 +123,15 @@ func (s *Server) Stats() Stats {
 	}
 }
 
-// memory is what uploads share.
+// memory is the budget that uploads share.
 type memory struct {
 	mu    sync.Mutex
 	left  int64
 	of    map[string]int64 // by owner
-	freed chan struct{}    // closed and replaced when some is given back
+	freed chan struct{}    // closed and replaced whenever memory is returned
 }
 
-// take waits for a share. One owner never has more than others could still get.
+// take waits for a share of the memory. One owner gets at most about half of what the other owners leave.
 func (m *memory) take(ctx context.Context, owner string, size int64) (back func(), err error) {
 	timer := time.NewTimer(patience)
 	defer timer.Stop()

@@ -22,21 +22,21 @@ import (
 )
 
 const (
-	// mostClip bounds one clip, clipBytes and clipCount all of a player.
+	// mostClip limits the bytes of one clip. clipBytes and clipCount limit all clips of a player.
 	mostClip, clipBytes, clipCount = 100_000_000, 200_000_000, 10
-	// mostTitle is in characters.
+	// mostTitle is the longest title, in characters.
 	mostTitle = 80
-	// The bucket begins with these; operators change them.
+	// The initial settings of the clips bucket; operators can change them.
 	clipsOwner, clipsQuota, clipsKept = "teahouse", 5_000_000_000, 7 * 24 * time.Hour
-	// slowest is how many bytes a second a clip must come at, after a minute: it holds memory meanwhile.
+	// slowest is the minimum upload rate in bytes per second, after a first minute, because an upload holds memory.
 	slowest = 100_000
-	// clipGrace is how long a deleted clip still counts, which bounds how fast a player can have the disks write.
+	// clipGrace is how long a deleted clip still counts toward the player's limits, which limits a player's rate of disk writes.
 	clipGrace = time.Minute
 
 	titleHeader = meta + "Title"
 )
 
-// Players' programs read codes as those of the protocol, not those of S3.
+// Errors for clips use the game protocol's codes, not those of S3.
 var (
 	errNoClip    = fault{http.StatusNotFound, "NOT_FOUND", "the clip does not exist"}
 	errTitle     = fault{http.StatusBadRequest, "BAD_REQUEST", "the title must have 1 to 80 characters and no control characters"}
@@ -48,7 +48,7 @@ var (
 	errOneAtOnce = fault{http.StatusServiceUnavailable, "BUSY", "this player is already uploading a clip; retry when it has finished"}
 )
 
-// clip is what a player is told of one.
+// clip is the description of a clip that a player gets.
 type clip struct {
 	ID    string    `json:"id"`
 	Title string    `json:"title"`
@@ -60,13 +60,13 @@ type clip struct {
 
 func clipOf(o game.Object) clip {
 	title, err := url.PathUnescape(o.Headers[titleHeader])
-	if err != nil { // an operator has put it there
+	if err != nil { // an operator has stored the header unescaped
 		title = o.Headers[titleHeader]
 	}
 	return clip{ID: o.Name, Title: title, Type: o.Headers["Content-Type"], Size: o.Size, At: o.At.UTC(), Ends: o.Ends.UTC()}
 }
 
-// forPlayer reports for whom a gateway asks. It takes that header out of all that clients send.
+// forPlayer returns the player for whom a gateway makes a clip request. The gateway strips that header from clients' requests.
 func forPlayer(r *http.Request) (game.PlayerID, bool) {
 	player, err := strconv.ParseUint(r.Header.Get(passage.Asker), 10, 64)
 	return game.PlayerID(player), err == nil && strings.HasPrefix(r.URL.Path, game.ClipsPath)
@@ -98,7 +98,7 @@ func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
 	return errNoClip
 }
 
-// clipsBucket reads the bucket, which is made when it is first wanted.
+// clipsBucket returns the clips bucket, and creates it on first use.
 func (s *Server) clipsBucket(ctx context.Context) (game.Bucket, error) {
 	for made := false; ; made = true {
 		all, err := s.cfg.Names.Buckets(ctx)
@@ -157,7 +157,7 @@ func (s *Server) putClip(a *ask, player game.PlayerID) error {
 	if kind == "" {
 		return errNoVideo
 	}
-	a.r = a.r.WithContext(a.r.Context()) // a copy: net/http looks at the body of its own
+	a.r = a.r.WithContext(a.r.Context()) // a copy, because net/http still uses the original's Body
 	a.r.Body = io.NopCloser(body)
 
 	now, share := s.cfg.Now(), game.Allowance{Prefix: game.ClipsOf(player), Objects: clipCount, Bytes: clipBytes}
@@ -188,7 +188,7 @@ func (s *Server) getClip(a *ask) error {
 	if kind != mp4 && kind != webm || !o.Ends.IsZero() && o.Ends.Before(s.cfg.Now()) {
 		return errNoClip
 	}
-	if strings.Contains(a.r.Header.Get("Range"), ",") { // no player asks so, and each of a thousand ranges would be a read
+	if strings.Contains(a.r.Header.Get("Range"), ",") { // video players never do this, and each of a thousand ranges would cost a read
 		return fault{http.StatusRequestedRangeNotSatisfiable, "BAD_REQUEST", "ask for one range at a time"}
 	}
 	a.w.Header().Set("Content-Type", kind)
@@ -232,7 +232,7 @@ func (s *Server) refuseClip(a *ask, err error) {
 	problem(a.w, f)
 }
 
-// problem refuses as the gateway's API does.
+// problem writes an error in the format of the gateway's HTTP API.
 func problem(w http.ResponseWriter, f fault) {
 	tell(w, f.status, "application/problem+json", map[string]any{"title": http.StatusText(f.status), "status": f.status, "code": f.code, "detail": f.detail})
 }

@@ -21,14 +21,14 @@ import (
 const (
 	// salt is how many random bytes a piece begins with.
 	salt = 16
-	// pieceSize is how many bytes of an object are in one.
+	// pieceSize is how many bytes of an object one piece holds.
 	pieceSize = 4 << 20
-	// atOnce is how many pieces of an upload are on their way into the object store, keepWithin how long one may take.
+	// atOnce is how many pieces of an upload are stored concurrently, and keepWithin the timeout for one.
 	atOnce, keepWithin = 2, time.Minute
 )
 
-// receive takes the body of a request as a part of o. Its last piece is put only once all of the body has turned out to be right. If it fails, o is gone, unless its client
-// has begun it.
+// receive stores the body of a request as a part of o. The last piece is stored only once the whole body is verified. On failure o is
+// deleted, unless it existed before the call, as in a multipart upload.
 func (s *Server) receive(a *ask, o game.Object, p game.Part) (game.Object, game.Part, error) {
 	body, size, err := a.body()
 	if err != nil {
@@ -109,7 +109,7 @@ func (s *Server) receiveFrom(a *ask, body io.Reader, size int64, o game.Object, 
 	return o, p, nil
 }
 
-// cut says that a client has hung up, or sent something else than it has signed.
+// cut returns the error for a body that is truncated, or differs from what the client has signed.
 func cut(err error) error {
 	if errors.Is(err, sigv4.ErrContent) {
 		return err
@@ -117,7 +117,7 @@ func cut(err error) error {
 	return fault{400, "IncompleteBody", "the body is shorter than its declared length; send it again"}
 }
 
-// abandon gives up what nobody will finish.
+// abandon deletes a failed upload.
 func (s *Server) abandon(a *ask, o game.Object) {
 	s.broken.Add(1)
 	if o.ID == 0 {
@@ -125,11 +125,11 @@ func (s *Server) abandon(a *ask, o game.Object) {
 	}
 	ctx := context.WithoutCancel(a.r.Context())
 	if err := s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace)); err != nil {
-		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // at its end
+		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // it will expire
 	}
 }
 
-// content reads an object from any place on.
+// content is a seekable reader of an object.
 type content struct {
 	s      *Server
 	ctx    context.Context
@@ -137,7 +137,7 @@ type content struct {
 	starts []int64 // where in the object each piece begins
 	size   int64
 	at     int64
-	now    io.ReadCloser // nil = at is not open
+	now    io.ReadCloser // the open piece at the position at; nil = none
 	failed error
 }
 
@@ -148,7 +148,7 @@ type version struct {
 	tag  string
 }
 
-// open finds out where an object is.
+// open looks up an object's pieces and returns a reader.
 func (s *Server) open(ctx context.Context, o game.Object) (*content, error) {
 	pieces, err := s.places.Get(ctx, version{o.ID, o.At.UnixMilli(), o.Tag}, func(ctx context.Context, v version) ([]game.Piece, error) {
 		return s.cfg.Names.Pieces(ctx, v.id)
@@ -213,7 +213,7 @@ func (c *content) Read(p []byte) (n int, err error) {
 	return n, c.failed
 }
 
-// Close ends it, or lets it go on from somewhere else.
+// Close closes the open piece. A later Read opens the one at the current position.
 func (c *content) Close() error {
 	if c.now != nil {
 		c.now.Close()

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// fault is a refusal as S3 has it. Clients know the codes, people read the rest.
+// fault is an S3 error. Clients interpret the code; the detail is for humans.
 type fault struct {
 	status       int
 	code, detail string
@@ -40,7 +40,7 @@ func unsupported(what string) fault {
 	return fault{http.StatusNotImplemented, "NotImplemented", what + " is not supported"}
 }
 
-// faultOf says what a client is told of an error. What is not listed is of the cluster's own business, and passes.
+// faultOf returns the S3 error for err. An error that is not listed is internal, and is reported as temporary.
 func faultOf(err error) fault {
 	if f, ok := errors.AsType[fault](err); ok {
 		return f
@@ -89,7 +89,7 @@ func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	refusal(w, f)
 }
 
-// Closed answers where there is no object store.
+// Closed returns the handler for a cluster without an object store.
 func Closed() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, ok := forPlayer(r); ok {
@@ -110,7 +110,7 @@ func refusal(w http.ResponseWriter, f fault) {
 func answer(w http.ResponseWriter, status int, body any) {
 	text, err := xml.Marshal(body)
 	if err != nil {
-		panic(err) // texts and numbers do not fail
+		panic(err) // cannot fail: it has only strings and numbers
 	}
 	w.Header().Set("Content-Type", "application/xml")
 	w.WriteHeader(status)

@@ -78,7 +78,7 @@ type listedPrefix struct{ Prefix string }
 // listEscapes turns query escaping into that of S3 listings.
 var listEscapes = strings.NewReplacer("+", "%20", "%2F", "/")
 
-// shown writes a name as the request wants it: XML cannot have all that names may.
+// shown encodes a name as the request asks, because XML cannot hold every character of a name.
 func (a *ask) shown(name string) string {
 	if a.query.Get("encoding-type") == "url" {
 		return listEscapes.Replace(url.QueryEscape(name))
@@ -174,7 +174,7 @@ func (s *Server) listV1(a *ask) error {
 	return nil
 }
 
-// list is version 2 of it. A continuation token is the name that comes next.
+// list is ListObjectsV2. A continuation token encodes the next name.
 func (s *Server) list(a *ask) error {
 	q := a.query
 	if q.Get("list-type") != "2" {
@@ -223,8 +223,9 @@ func (s *Server) list(a *ask) error {
 	return nil
 }
 
-// names lists so many objects and folders from a name on, and the name that comes next; "" = there is none. What is in folders is passed over, and the more there is, the fewer are
-// asked for at a time: so the database reads a few times as many as are listed, whatever a bucket has.
+// names lists up to most objects and common prefixes (folders), starting at from, and returns the next name; "" = there is none. It
+// skips the contents of folders, and shrinks its queries while most rows are skipped. So the database reads only a small multiple of
+// the listed names, whatever the bucket holds.
 func (s *Server) names(a *ask, from string, most int) (names []game.Object, folders []string, next string, err error) {
 	prefix := a.query.Get("prefix")
 	for atOnce := most + 1; most > 0; {
@@ -235,7 +236,7 @@ func (s *Server) names(a *ask, from string, most int) (names []game.Object, fold
 			return nil, nil, "", err
 		}
 		for _, o := range found {
-			if o.Name < from { // in a folder that is listed
+			if o.Name < from { // inside a folder that is already listed
 				continue
 			}
 			if len(names)+len(folders) == most {

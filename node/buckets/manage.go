@@ -17,15 +17,15 @@ import (
 )
 
 const (
-	// manage begins the paths of what only operators may.
+	// manage is the path prefix of the operators' requests.
 	manage = "/manage/"
-	// mostOwner is in characters.
+	// mostOwner is the longest owner name, in characters.
 	mostOwner = 64
-	// mostBuckets bounds the buckets, and the keys.
+	// mostBuckets limits the number of buckets, and that of access keys.
 	mostBuckets = 1000
 )
 
-// bucketName is what S3 allows, without dots, which certificates of hosts do not cover.
+// bucketName matches S3's bucket names, but without dots, which a wildcard host certificate would not cover.
 var bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
 
 // manage answers GET buckets and keys, PUT and DELETE buckets/NAME, POST keys and DELETE keys/ACCESS.
@@ -75,7 +75,7 @@ func (s *Server) keys(a *ask) ([]game.BucketKey, error) {
 	return all, err
 }
 
-// decode refuses what it does not know.
+// decode reads a JSON body, and rejects unknown fields.
 func (a *ask) decode(to any) error {
 	d := json.NewDecoder(io.LimitReader(a.r.Body, mostMeta))
 	d.DisallowUnknownFields()

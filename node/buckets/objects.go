@@ -20,13 +20,13 @@ import (
 
 const (
 	meta     = "X-Amz-Meta-"
-	mostMeta = 4 << 10 // bytes of what goes with an object
+	mostMeta = 4 << 10 // bytes of an object's headers and metadata
 )
 
-// kept are the headers that an object has from its owner, beside his own.
+// kept are the standard headers that are stored with an object, besides the uploader's x-amz-meta-* headers.
 var kept = []string{"Content-Type", "Content-Disposition", "Content-Encoding", "Content-Language", "Cache-Control", "Expires"}
 
-// headers are what an object is to be served with.
+// headers returns the request's headers that are to be stored and served with the object.
 func (a *ask) headers() (map[string]string, error) {
 	all, size := make(map[string]string), 0
 	add := func(name, value string) {
@@ -35,7 +35,7 @@ func (a *ask) headers() (map[string]string, error) {
 	}
 	for _, name := range kept {
 		value := strings.Join(a.r.Header.Values(name), ",")
-		if name == "Content-Encoding" && strings.Contains(value, "aws-chunked") { // how the request is sent, not what is sent
+		if name == "Content-Encoding" && strings.Contains(value, "aws-chunked") { // describes the transfer, not the content
 			value = strings.Join(slices.DeleteFunc(list(a.r.Header, name), func(coding string) bool { return coding == "aws-chunked" }), ", ")
 		}
 		if value != "" {
@@ -53,7 +53,7 @@ func (a *ask) headers() (map[string]string, error) {
 	return all, nil
 }
 
-// ends is when an object goes that is put now; zero = never.
+// ends returns the expiry of an object that is stored now; zero = never.
 func (s *Server) ends(b game.Bucket, now time.Time) time.Time {
 	if b.Keep == 0 {
 		return time.Time{}
@@ -91,7 +91,7 @@ func (s *Server) store(a *ask, body io.Reader, size int64, headers map[string]st
 	return s.publish(a, o, p, headers)
 }
 
-// publish gives an object of one part its name, or gives it up.
+// publish makes an object of one part visible under its name. On failure it deletes the object.
 func (s *Server) publish(a *ask, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
 	now := s.cfg.Now()
 	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, s.ends(a.in, now)
@@ -177,7 +177,7 @@ func (s *Server) send(a *ask, o game.Object) error {
 	http.ServeContent(passage.Rest(a.w, a.r), a.r, "", o.At, c)
 	if c.failed != nil {
 		s.cfg.Logger.Warn("object download aborted: cannot read a piece", "object", o.ID, "error", c.failed)
-		panic(http.ErrAbortHandler) // else what was sent would look like all
+		panic(http.ErrAbortHandler) // or the partial body would look complete
 	}
 	return nil
 }

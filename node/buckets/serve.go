@@ -13,28 +13,28 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Prefix may begin the path of a request. Clients that know no folder in a server's address leave it out.
+// Prefix is an optional start of a request's path. Clients that cannot put a path in the endpoint's URL omit it.
 const Prefix = "/objects/"
 
 const (
 	mostName   = 1024     // bytes
 	mostObject = 50 << 30 // bytes
-	mostPart   = 5 << 30  // bytes that come in one request
+	mostPart   = 5 << 30  // bytes in one request
 	mostXML    = 2 << 20  // bytes
 )
 
-// ask is a request of somebody who may make it.
+// ask is a request, with the identity and target that admit has resolved.
 type ask struct {
 	w     http.ResponseWriter
 	r     *http.Request
 	query url.Values
-	claim *sigv4.Claim   // nil = an operator's or a player's, who has proved himself otherwise
-	key   game.BucketKey // of an operator: none
+	claim *sigv4.Claim   // nil = an operator or a player, authenticated in another way
+	key   game.BucketKey // zero for an operator
 	in    game.Bucket
 	name  string // of the object; "" = the bucket
 }
 
-// Serve answers those whom a gateway has let in, or, with operator, one who may do everything.
+// Serve returns the handler for requests from gateways or, if operator is set, for operators, who may do everything.
 func (s *Server) Serve(operator bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		a := &ask{w: w, r: r}
@@ -77,7 +77,7 @@ func splitPath(path string) (bucket, name string) {
 	return bucket, name
 }
 
-// admit finds out who asks, and for what. Nothing of the body is read.
+// admit authenticates a request, resolves its bucket and object name, and checks the permissions. It does not read the body.
 func (s *Server) admit(a *ask, operator bool) (err error) {
 	if !operator {
 		if a.claim, err = sigv4.Read(a.r, s.cfg.Now()); err != nil {
@@ -97,7 +97,7 @@ func (s *Server) admit(a *ask, operator bool) (err error) {
 		return err
 	}
 	if a.claim != nil {
-		if err := a.claim.Verify(key.Secret); err != nil || !isKey { // in this order, so that both take equally long
+		if err := a.claim.Verify(key.Secret); err != nil || !isKey { // verify first, so that an unknown key takes as long as a wrong signature
 			return sigv4.ErrWrong
 		}
 	}
@@ -117,7 +117,7 @@ func (s *Server) admit(a *ask, operator bool) (err error) {
 	return checkName(name)
 }
 
-// checkName refuses what somebody on the way, or a folder that it is put into later, could take for another name.
+// checkName rejects names that a proxy, or a directory that the object is later copied to, could interpret as another name.
 func checkName(name string) error {
 	if len(name) > mostName {
 		return fault{http.StatusBadRequest, "KeyTooLongError", "the object key is longer than 1024 bytes"}
@@ -133,7 +133,7 @@ func checkName(name string) error {
 	return nil
 }
 
-// body is the content of a request, and how long it is.
+// body returns the content of a request and its length.
 func (a *ask) body() (io.Reader, int64, error) {
 	if a.claim != nil {
 		return a.claim.Body(a.r)
@@ -144,7 +144,7 @@ func (a *ask) body() (io.Reader, int64, error) {
 	return a.r.Body, a.r.ContentLength, nil
 }
 
-// text reads a body that is a document.
+// text reads an XML request body, and verifies its checksums.
 func (a *ask) text() ([]byte, error) {
 	r, size, err := a.body()
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 )
 
 const (
-	// sweepEvery is how often the node that leads looks for what has ended.
+	// sweepEvery is how often the leading node looks for expired objects.
 	sweepEvery = 10 * time.Second
-	// sweepAtOnce is how many objects it looks at then.
+	// sweepAtOnce is how many objects one query returns.
 	sweepAtOnce = 100
 )
 
@@ -30,7 +30,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}.Run(ctx)
 }
 
-// Sweep deletes what has ended by now.
+// Sweep deletes the objects that have expired.
 func (s *Server) Sweep(ctx context.Context) error {
 	for {
 		ended, err := s.cfg.Names.EndedObjects(ctx, s.cfg.Now(), sweepAtOnce)
@@ -46,7 +46,7 @@ func (s *Server) Sweep(ctx context.Context) error {
 }
 
 func (s *Server) sweep(ctx context.Context, o game.Object) error {
-	if !o.Gone { // somebody may read it
+	if !o.Gone { // downloads may be in progress: keep the pieces for the grace period
 		return s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace))
 	}
 	pieces, err := s.cfg.Names.Pieces(ctx, o.ID)

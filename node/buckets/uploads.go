@@ -21,7 +21,8 @@ import (
 // mostParts bounds the parts of an object.
 const mostParts = 10_000
 
-// begin answers with the id by which parts are put, from any connection and for a week after each. So whoever was interrupted lists what is there, and puts the rest.
+// begin is CreateMultipartUpload. The upload id works from any connection, until a week after the last part. So an interrupted client
+// can list the stored parts and upload the rest.
 func (s *Server) begin(a *ask) error {
 	headers, err := a.headers()
 	if err != nil {
@@ -42,7 +43,7 @@ func (s *Server) begin(a *ask) error {
 
 func uploadID(o game.Object) string { return fmt.Sprintf("%016x", o.Upload) }
 
-// upload is the one that a request names.
+// upload returns the multipart upload that a request names.
 func (s *Server) upload(a *ask) (game.Object, error) {
 	id, err := strconv.ParseUint(a.query.Get("uploadId"), 16, 63)
 	if err != nil {
@@ -98,7 +99,7 @@ type wantedPart struct {
 	} `xml:",any"`
 }
 
-// complete makes one object of the parts. Who did not hear the answer may ask again.
+// complete joins the parts into one object. It is idempotent, so a client that has missed the reply may retry.
 func (s *Server) complete(a *ask) error {
 	whole := takeChecksums(a.r.Header) // they describe the object, not this request's body
 	var in struct{ Part []wantedPart }

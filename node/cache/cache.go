@@ -1,16 +1,16 @@
-// Package cache keeps in memory what nodes read of players again and again: their standing and their names.
+// Package cache keeps players' profiles and names in memory, because nodes read them repeatedly.
 //
 //	c, err := cache.New(cache.Config{Source: store, Tell: tellOtherNodes})
 //	defer c.Close()
 //	p, err := c.Profile(ctx, player)
 //	c.Changed(players...) // after a hand is settled, or a name has changed
-//	c.Forget(players...)  // another node says so
-//	c.Clear()             // a node may have said so in vain
+//	c.Forget(players...)  // on another node's invalidation
+//	c.Clear()             // if invalidations may have been lost
 //
-// What has changed is read again from the next question on, on every node that hears of it; one that does not hear it shows the old for
-// Lifetime at most. So nothing is decided by what is in here: stakes, passwords and settlements ask the database.
+// After a change, every node that receives the invalidation reads the player again. A node that misses it serves the old value for
+// at most Lifetime. So no decision relies on the cache: stakes, passwords and settlements use the database.
 //
-// It is bounded (Size players), and who is asked for seldom is forgotten first. node/host wires it.
+// It holds up to Size players, and evicts the least used first. node/host wires it.
 package cache
 
 import (
@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Source is where it comes from.
+// Source is the store behind the cache.
 type Source interface {
 	Profile(context.Context, game.PlayerID) (game.Profile, error)
 	Names(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
@@ -32,7 +32,7 @@ type Source interface {
 
 type Config struct {
 	Source Source // required
-	// Tell has the other nodes forget players. It must not wait. Required.
+	// Tell invalidates players on the other nodes. It must not block. Required.
 	Tell     func([]game.PlayerID)
 	Size     int           // of players, default 50,000
 	Lifetime time.Duration // default 1 min
@@ -46,7 +46,7 @@ type Cache struct {
 	counter  *stats.Counter
 }
 
-// standing is a profile, or that there is none yet.
+// standing is a cached profile, or the cached fact that the player has none yet.
 type standing struct {
 	profile game.Profile
 	found   bool
@@ -54,7 +54,7 @@ type standing struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Players int    `json:"players"` // that are in it
+	Players int    `json:"players"` // currently cached profiles
 	Hits    uint64 `json:"hits"`
 	Misses  uint64 `json:"misses"`
 }
@@ -83,19 +83,19 @@ func New(cfg Config) (*Cache, error) {
 	return c, nil
 }
 
-// Close ends the goroutines that take out what is old.
+// Close stops the goroutines that remove expired entries.
 func (c *Cache) Close() error {
 	c.profiles.Close()
 	c.names.Close()
 	return nil
 }
 
-// Profile is a player's standing, else game.ErrNotFound.
+// Profile returns a player's profile, or game.ErrNotFound.
 func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (game.Profile, error) {
-	// What is forgotten while it is read is read again.
+	// An entry that is invalidated while it loads is loaded again.
 	s, err := c.profiles.Get(ctx, player, func(ctx context.Context, player game.PlayerID) (standing, error) {
 		p, err := c.cfg.Source.Profile(ctx, player)
-		if errors.Is(err, game.ErrNotFound) { // newcomers look at it most
+		if errors.Is(err, game.ErrNotFound) { // cached too, because new players ask most often
 			return standing{}, nil
 		}
 		return standing{p, true}, err
@@ -106,18 +106,18 @@ func (c *Cache) Profile(ctx context.Context, player game.PlayerID) (game.Profile
 	return s.profile, err
 }
 
-// Names returns what players are called. Who is not known is left out.
+// Names returns the names of players. Unknown players are omitted.
 func (c *Cache) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	return c.names.BulkGet(ctx, players, c.cfg.Source.Names)
 }
 
-// Changed has all nodes forget players.
+// Changed invalidates players on all nodes.
 func (c *Cache) Changed(players ...game.PlayerID) {
 	c.Forget(players...)
 	c.cfg.Tell(players)
 }
 
-// Forget has this node read players again.
+// Forget invalidates players on this node.
 func (c *Cache) Forget(players ...game.PlayerID) {
 	for _, p := range players {
 		c.profiles.Invalidate(p)
@@ -125,7 +125,7 @@ func (c *Cache) Forget(players ...game.PlayerID) {
 	}
 }
 
-// Clear forgets all.
+// Clear empties the cache.
 func (c *Cache) Clear() {
 	c.profiles.InvalidateAll()
 	c.names.InvalidateAll()

@@ -1,15 +1,15 @@
-// Package chat lets players talk in the lobby and with each other, and keeps away whom they do not want to hear: the methods chat.*.
+// Package chat implements the methods chat.*: lobby chat, private messages and blocking.
 //
 //	s, err := chat.New(chat.Config{Talks: store, Blocks: store, Pool: pool, Names: names, Tell: tell, Publish: publish, Logger: log})
 //	handler := s.Handlers()["chat.say"]
 //	err = s.Run(ctx)
 //
-// A home node of the player takes what he says. Lines of the lobby are kept in batches, and published once they have their numbers; without the
-// database they are published without any, are not kept, and each node remembers its own. What is said to one player is in the database before he
-// hears it, so without that it is refused. Without Redis nothing changes. What is pushed may be lost: numbers have no gaps, so that clients see
-// what they lack.
+// A player's home node handles the player's messages. Lobby messages are stored in batches, and published once they have their
+// numbers. Without the database they are published without numbers and are not stored, and each node remembers its own. A private
+// message is stored before it is delivered, so it is rejected without the database. Redis is not needed. Pushes may be lost: message
+// numbers have no gaps, so that clients can detect what they lack.
 //
-// Who talks at tables and in rooms is no matter of this package. node/host wires it; nobody else imports it.
+// Chat at tables and in rooms is delivered elsewhere; this package only checks and reports its messages. Only node/host imports it.
 package chat
 
 import (
@@ -33,12 +33,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Bounds of what players may say and ask for.
+// Limits on players' messages and requests.
 const (
 	freeLines    = 6
 	linesEvery   = 2 * time.Second
-	maxSpeakers  = 50_000 // whose lines are counted; who has been silent for long is forgotten
-	freeLooks    = 10     // at texts for tables and rooms, which count for themselves how many they pass on
+	maxSpeakers  = 50_000 // players with a rate limiter; the least active are evicted
+	freeLooks    = 10     // burst of messages to check for tables and rooms, which have their own delivery limits
 	looksEvery   = time.Second
 	defaultLines = 50
 	maxLines     = 100
@@ -46,12 +46,12 @@ const (
 	maxBlocked   = 500
 	maxReason    = 500
 
-	tellWithin = time.Second // the sender waits for it, and what is lost is found by a look
+	tellWithin = time.Second // the sender waits for the delivery; the recipient can fetch a lost message
 
-	newest = 1<<64 - 1 // before it are all lines
+	newest = 1<<64 - 1 // a number above that of every message
 )
 
-// Blocks stores whom players do not want to hear: a part of game.People.
+// Blocks stores the players that each player has blocked. It is a part of game.People.
 type Blocks interface {
 	Block(ctx context.Context, player, other game.PlayerID, on bool, most int, now time.Time) error
 	Blocked(context.Context, game.PlayerID) ([]game.PlayerID, error)
@@ -60,17 +60,18 @@ type Blocks interface {
 type Config struct {
 	Talks  game.Talks // required
 	Blocks Blocks     // required
-	Pool   home.Pool  // required; for what waits for the database
+	Pool   home.Pool  // required; runs the database calls
 	Names  home.Names // required
 	// Restrictions is optional. Without it, public chat has no limit and refusals do not say when a mute ends.
 	Restrictions Restrictions
 	// ComplainNearby stores reports of messages at tables and in rooms. Default: they are refused.
 	ComplainNearby func(context.Context, game.NearbyComplaint) error
-	// Enforce applies a stored block to what already waits. After an error the player is asked to retry. Optional.
+	// Enforce applies a stored block to pending challenges. After an error the player is asked to retry. Optional.
 	Enforce func(ctx context.Context, player, other game.PlayerID) error
-	// Words are hidden from everybody. Default: none. It is called for each line.
+	// Words returns the chat blocklist. It is called for each message. Default: none.
 	Words func() *chat.Words
-	// Tell brings a notice to players who are there, Publish to all who follow a topic; that must not wait. Default: nobody hears, and all ask.
+	// Tell sends a notice to the players that are online. Publish sends one to all subscribers of a topic, and must not block.
+	// Default: nothing is pushed, and clients must poll.
 	Tell    func(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID
 	Publish func(topic string, n *wirepb.Notice)
 	Now     func() time.Time // default time.Now
@@ -79,10 +80,10 @@ type Config struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Said     uint64 `json:"said"`     // lines in the lobby
-	Unkept   uint64 `json:"unkept"`   // of them those that the database has not taken
-	Whispers uint64 `json:"whispers"` // lines to one player
-	Refused  uint64 `json:"refused"`  // came too fast, from one player or from all
+	Said     uint64 `json:"said"`     // lobby messages
+	Unkept   uint64 `json:"unkept"`   // lobby messages that were not saved to the database
+	Whispers uint64 `json:"whispers"` // private messages
+	Refused  uint64 `json:"refused"`  // messages over a player's or the lobby's rate limit
 }
 
 // Service is safe for concurrent use.
@@ -97,7 +98,7 @@ type Service struct {
 	said, unkept, whispers, refused atomic.Uint64
 }
 
-// limiters count what players say.
+// limiters holds a rate limiter for each player.
 type limiters = *memo.Cache[game.PlayerID, *rate.Limiter]
 
 func newLimiters() limiters {
@@ -133,7 +134,7 @@ func New(cfg Config) (*Service, error) {
 	return s, nil
 }
 
-// Run keeps what is said in the lobby, until ctx ends.
+// Run stores and publishes lobby messages until ctx ends.
 func (s *Service) Run(ctx context.Context) error { return s.lobby.run(ctx) }
 
 // Stats returns the counters.
@@ -144,7 +145,7 @@ func (s *Service) Stats() Stats {
 // Handler answers a request from a gateway once, from any goroutine.
 type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Response))
 
-// Handlers are by method.
+// Handlers returns the handlers by method name.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
 		wirepb.MethodChatEnter:   s.enter,
@@ -172,7 +173,7 @@ func handler[Q any, P interface {
 	}
 }
 
-// often counts what a player says. Its error is for him.
+// often applies a player's rate limit. Its error is meant for the player.
 func (s *Service) often(who limiters, player game.PlayerID, every time.Duration, free int) error {
 	limit := who.GetOrCreate(player, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
 	if limit.AllowN(s.cfg.Now(), 1) {
@@ -186,7 +187,7 @@ func muted() error {
 	return game.Errorf(wirepb.Code_MUTED, "an operator has muted this player")
 }
 
-// say takes what is for the lobby to where it stands in line, and what is for one player to the database.
+// say queues a lobby message, or stores and delivers a private one.
 func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := new(wirepb.SayRequest)
 	if err := proto.Unmarshal(req.Payload, want); err != nil || want.Key == 0 || want.To == req.Player {
@@ -227,7 +228,7 @@ func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response
 	})
 }
 
-// exists is nil if somebody has the id. A talk is kept for good, so nobody begins any number of them with nobody.
+// exists returns nil if a player has this id. Conversations are stored for long, so clients must not start them with invented ids.
 func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 	if s.cfg.Names.Remembered(ctx, player)[player] != "" {
 		return nil
@@ -239,7 +240,7 @@ func (s *Service) exists(ctx context.Context, player game.PlayerID) error {
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "no player has this ID")
 }
 
-// clean makes a line of what a player wants to say.
+// clean validates a player's message and applies the blocklist.
 func (s *Service) clean(player game.PlayerID, want *wirepb.SayRequest, name string) (game.Line, error) {
 	clean, err := s.cfg.Words().Line(want.Text, want.Emote)
 	if err != nil {
@@ -259,7 +260,7 @@ func refuse(reply func(*linkpb.Response), err error) {
 	reply(&linkpb.Response{Code: refusal.Code, Detail: refusal.Detail})
 }
 
-// shown is a line as clients see it.
+// shown converts a message to the form that clients get.
 func shown(l game.Line) *wirepb.ChatLine {
 	return &wirepb.ChatLine{
 		Number: l.Number, Player: uint64(l.Player), Name: l.Name, Text: l.Text, Emote: wirepb.ChatLine_Emote(l.Emote), TimeMs: l.At.UnixMilli(), Key: l.Key,
@@ -276,7 +277,7 @@ func allShown(lines []game.Line) []*wirepb.ChatLine {
 
 func notice(s *wirepb.Said) *wirepb.Notice { return &wirepb.Notice{Body: &wirepb.Notice_Said{Said: s}} }
 
-// leave has nothing to do: the gateway sees its answer.
+// leave does nothing: the gateway unsubscribes the session when it sees the reply.
 func (s *Service) leave(context.Context, game.PlayerID, *wirepb.LeaveChatRequest) (*wirepb.LeaveChatReply, error) {
 	return new(wirepb.LeaveChatReply), nil
 }

@@ -22,36 +22,36 @@ import (
 
 const (
 	maxWaiting = 256 // lines that wait for the database; beyond it BUSY
-	// Everybody in the lobby hears every line, so a node takes only so many from all players together.
+	// Every message goes to all players in the lobby, so a node also limits the rate of all its players together.
 	loudLines, loudEvery = 60, 50 * time.Millisecond
-	// keepWithin is how long the lobby waits for the database before it talks on without it; tryAgain how long until that is asked again.
+	// keepWithin is how long the lobby waits for the database before it continues without it. tryAgain is the pause before a retry.
 	keepWithin = time.Second
 	tryAgain   = 2 * time.Second
 	mutesEvery = 5 * time.Second
-	// newestFor is how long newcomers are shown the same lines. Who lacks some sees that by the next line's number.
+	// newestFor is how long entering players get the same cached history. A client detects missing messages by the next one's number.
 	newestFor = 200 * time.Millisecond
 	maxMuted  = 10_000
 )
 
-// lobby keeps and publishes lines. What comes while a batch is written is the next one.
+// lobby stores and publishes messages. Those that arrive while a batch is written form the next batch.
 type lobby struct {
 	s       *Service
 	waiting chan spoken
 	loud    *rate.Limiter
-	away    atomic.Bool // the database does not answer
+	away    atomic.Bool // the database is unreachable
 
 	mu     sync.Mutex
-	newest *wirepb.EnterChatReply // for a moment, because after a gateway's end all come at once
+	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
 	looked time.Time              // when that was read
-	recent []game.Line            // that this node has published, for when the database is away
-	muted  map[game.PlayerID]bool // as the database has said lately
+	recent []game.Line            // published by this node; the history while the database is unreachable
+	muted  map[game.PlayerID]bool // as last read from the database
 }
 
-// spoken is a line that waits, with its player's call.
+// spoken is a queued message with its pending call.
 type spoken struct {
 	player  game.PlayerID
 	want    *wirepb.SayRequest
-	known   string // the player's name, if nobody else knows it
+	known   string // the name from the player's token, used if the lookup finds none
 	account bool
 	reply   func(*linkpb.Response)
 }
@@ -63,7 +63,7 @@ func newLobby(s *Service) *lobby {
 	}
 }
 
-// take puts a line behind the others, and never waits.
+// take queues a message, or refuses it with BUSY. It never blocks.
 func (l *lobby) take(line spoken) {
 	if l.loud.AllowN(l.s.cfg.Now(), 1) {
 		select {
@@ -135,7 +135,7 @@ func (l *lobby) publish(ctx context.Context, batch []spoken) {
 	}
 }
 
-// keep returns the lines as they are told; those of muted players are empty.
+// keep stores messages if it can, and returns them as they are to be published. Those of muted players are zero.
 func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 	if len(lines) == 0 {
 		return nil
@@ -165,7 +165,7 @@ func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 		same := func(r game.Line) bool { return r.Player == line.Player && r.Key == line.Key }
 		if l.muted[line.Player] {
 			said[i] = game.Line{}
-		} else if j := slices.IndexFunc(l.recent, same); j >= 0 { // sent again
+		} else if j := slices.IndexFunc(l.recent, same); j >= 0 { // a resend
 			said[i] = l.recent[j]
 		} else {
 			l.rememberLocked(line)
@@ -181,7 +181,7 @@ func (l *lobby) rememberLocked(line game.Line) {
 	l.recent = append(l.recent, line)
 }
 
-// lost notes that the database does not answer.
+// lost records that the database is unreachable.
 func (l *lobby) lost(err error) {
 	if !l.away.Swap(true) {
 		l.s.cfg.Logger.Warn("cannot save lobby messages; chat continues without history", "error", err)
@@ -225,8 +225,8 @@ func (l *lobby) mutes(ctx context.Context) (map[game.PlayerID]bool, error) {
 	return muted, err
 }
 
-// Line is what others at a table, or in a room, see of a text or an emote. Who is muted is known from some seconds ago. Play waits while it looks
-// at a text: so it looks at few of a player, and whatever he sends does not end the process.
+// Line returns a text or an emote as the others at a table or in a room will see it. The list of muted players may be a few seconds
+// old. Play waits while Line runs, so each player's calls are rate-limited, and a panic on any input is recovered.
 func (s *Service) Line(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (line *wirepb.ChatLine, err error) {
 	s.lobby.mu.Lock()
 	silent := s.lobby.muted[player]
@@ -248,14 +248,14 @@ func (s *Service) Line(player game.PlayerID, text string, emote wirepb.ChatLine_
 	return line, err
 }
 
-// read returns the newest lines of the database.
+// read returns the newest lobby messages from the database.
 func (l *lobby) read(ctx context.Context, limit int) ([]game.Line, uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
 	return l.s.cfg.Talks.Lines(ctx, 0, 0, 0, newest, limit)
 }
 
-// enter answers chat.enter: the gateway, which sees that, brings the topic to the session.
+// enter answers chat.enter. When the gateway sees the reply, it subscribes the session to the lobby topic.
 func (s *Service) enter(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := new(wirepb.EnterChatRequest)
 	if s.lobby.away.Load() && req.Player != 0 && proto.Unmarshal(req.Payload, want) == nil {
@@ -264,7 +264,7 @@ func (s *Service) enter(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 			refuse(reply, err)
 			return
 		}
-		answer(reply, s.lobby.remembered(limit)) // nothing that waits for the database stands before it
+		answer(reply, s.lobby.remembered(limit)) // bypasses the pool, whose jobs may be waiting for the database
 		return
 	}
 	if newest := s.lobby.justRead(); newest != nil && req.Player != 0 && len(req.Payload) == 0 {
@@ -292,7 +292,7 @@ func (s *Service) enter(_ string, req *linkpb.Request, reply func(*linkpb.Respon
 	})
 }
 
-// justRead is what newcomers who name no limit are shown, if it was read a moment ago.
+// justRead returns the cached reply for requests without a limit, or nil if it is older than newestFor.
 func (l *lobby) justRead() *wirepb.EnterChatReply {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -1,16 +1,16 @@
-// Package daily deals everybody the same hand once a day, against the same strong bots (daily.get, daily.play).
+// Package daily deals every player the same hand once a day, against the same strong bots (daily.get, daily.play).
 //
 //	s, err := daily.New(daily.Config{Dailies: store, Games: games, Pool: pool, Now: time.Now, TimeZone: zone, Names: names, Logger: log})
 //	dispatch.Handle("daily.play", s.Play)
 //
-// A day's secret stands in the database a day before its hand is played, and everybody can read the commitment to it from then on. It is told
-// when the day is open: Grace after its end, and until then nobody gets a record of the hand, not even who has played it. He might have played as
-// somebody else. What a player sees at the table he can tell others; that is a stated limit.
+// A day's secret is stored in the database one day ahead, and the commitment to it is public from then on. The seed is revealed when
+// the day is open, which is Grace after its end. Until then no player gets a record of the hand, even after playing it, because the
+// player might have a second account. Players can still tell others what they saw at the table; that is a known limitation.
 //
-// A hand needs no table of a shard, since nobody but its player moves it on: it is node/table's own, kept in the database between two answers.
-// So any node goes on with it, and an answer that was stored cannot be taken back. Of two answers to one question the first one to be stored counts.
+// A daily hand needs no shard, since only its player advances it. It is a node/table table, stored in the database between moves. So
+// any node can continue it, and a stored move cannot be taken back. Of two answers to one prompt, the first to be stored counts.
 //
-// Bots think as home.Thinkers lets them. node/host wires the package.
+// Bots run within the compute limit of home.Thinkers. node/host wires the package.
 package daily
 
 import (
@@ -31,25 +31,25 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Grace is how long after the end of a day a hand that was begun may still be played to its end.
+// Grace is how long after the end of a day a player may still finish a started hand.
 const Grace = 30 * time.Minute
 
-// beat is what an answer of daily.play takes, or a multiple of it.
+// beat is the granularity to which the response time of daily.play is padded.
 const beat = 50 * time.Millisecond
 
-// recentDays is how many of a player's results are told.
+// recentDays is how many of a player's recent results daily.get returns.
 const recentDays = 30
 
 type Config struct {
 	Dailies  game.Dailies         // required
 	Games    map[string]game.Game // by name; required
-	Game     string               // that is played, default mahjong
+	Game     string               // the game of the daily hand; default mahjong
 	Pool     home.Pool            // required
 	Now      func() time.Time     // required
 	TimeZone *time.Location       // in which days begin; nil = UTC
 	Names    home.Names           // of players
-	Thinkers *home.Thinkers       // default: nobody else's
-	Timeout  time.Duration        // of one answer, default 3 s
+	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
+	Timeout  time.Duration        // of one call, default 3 s
 	Logger   *slog.Logger         // default none
 }
 
@@ -79,7 +79,7 @@ func New(cfg Config) (*Service, error) {
 
 const dayLength = 24 * time.Hour
 
-// today is the day, and when it ends.
+// today returns the current day's number, and when it ends.
 func (s *Service) today() (day int32, ends time.Time) {
 	now := s.cfg.Now()
 	clock := game.DayClock(now, s.cfg.TimeZone)
@@ -87,7 +87,7 @@ func (s *Service) today() (day int32, ends time.Time) {
 	return day, s.ends(day)
 }
 
-// ends is when a day does. Where clocks are changed a day is an hour longer or shorter.
+// ends returns when a day ends. A change to or from daylight saving time makes a day an hour shorter or longer.
 func (s *Service) ends(day int32) time.Time {
 	zone := s.cfg.TimeZone
 	if zone == nil {
@@ -97,10 +97,10 @@ func (s *Service) ends(day int32) time.Time {
 	return time.Date(y, m, d, 0, 0, 0, 0, zone)
 }
 
-// Open reports whether everybody may know the hand of a day.
+// Open reports whether the hand of a day is public.
 func (s *Service) Open(day int32) bool { return !s.cfg.Now().Before(s.ends(day).Add(Grace)) }
 
-// Run has the next day's hand made the day before, whether anybody asks or not: only then is its commitment older than the day.
+// Run creates each day's hand on the day before, even without requests, so that its commitment predates the day.
 func (s *Service) Run(ctx context.Context) error {
 	for tick := time.NewTicker(time.Hour); ; {
 		day, _ := s.today()
@@ -119,7 +119,7 @@ func (s *Service) Run(ctx context.Context) error {
 	}
 }
 
-// deal is the one of a day. Whoever asks first has it made.
+// deal returns the deal of a day. The first call for a day creates it.
 func (s *Service) deal(ctx context.Context, day int32) (game.Daily, error) {
 	g, ok := s.cfg.Games[s.cfg.Game]
 	if !ok {
@@ -134,7 +134,7 @@ func (s *Service) deal(ctx context.Context, day int32) (game.Daily, error) {
 	return s.cfg.Dailies.Daily(ctx, game.Daily{Day: day, Secret: secret, Game: s.cfg.Game, Version: g.Version(), Rules: rules})
 }
 
-// seed is what a day's commitment is to.
+// seed returns the seed that a day's commitment covers.
 func seed(d game.Daily) [fair.SeedLen]byte { return table.HandSeed(d.Secret, 1) }
 
 func commitment(d game.Daily) []byte {
@@ -218,7 +218,7 @@ func result(a game.Attempt) *wirepb.DailyResult {
 	return &wirepb.DailyResult{Day: uint32(a.Day), Done: a.Done, Points: a.Points, Streak: uint32(a.Streak)}
 }
 
-// field compares a result with all others on the same deal. Without one it only counts them.
+// field compares a result with all others on the same deal. Without a finished result it gives only the overall figures.
 func field(scores []game.Scored, mine *wirepb.DailyResult) *wirepb.DailyField {
 	f := new(wirepb.DailyField)
 	sum := int64(0)
@@ -249,7 +249,7 @@ func (s *Service) Play(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		if err != nil {
 			return nil, err
 		}
-		// How long the bots think would tell whether one was asked something that nobody else sees.
+		// Pad the response time: the bots' thinking time would reveal whether one had a secret prompt.
 		defer func() { time.Sleep(beat - time.Since(began)%beat) }()
 		defer leave()
 		return s.play(ctx, want, player)
@@ -305,14 +305,14 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 		g, ok := s.cfg.Games[name]
 		return g, ok
 	}, a.Player)
-	if err != nil { // a newer build has gone on with it, or it is damaged
+	if err != nil { // a newer build has continued it, or it is damaged
 		s.calls.Logger().Error("cannot resume a daily hand", "day", a.Day, "player", a.Player, "err", err)
 		return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 	}
 	return at, nil
 }
 
-// answer stores the player's answer, with all that follows from it. A repetition is answered as the first one was.
+// answer applies the player's move and the bots' replies, and stores the result. A resend changes nothing and succeeds.
 func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *game.Attempt, at *solo) error {
 	if want.Prompt == 0 { // there is no auto-play, and the deal takes no nonce
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "only answers to prompts are accepted")
@@ -342,7 +342,7 @@ func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *
 	return err
 }
 
-// Record is the archive of a player's hand, once its day is open.
+// Record returns the archive of a player's hand, once its day is open.
 func (s *Service) Record(ctx context.Context, day int32, player game.PlayerID) ([]byte, error) {
 	a, err := s.cfg.Dailies.Attempt(ctx, day, player)
 	switch {

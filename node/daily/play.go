@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// The record says how long each answer took, so that whoever watches it can follow.
+	// The durations that the record gives to each move, so that a replay has a watchable pace.
 	playerMs, botMs = 1500, 700
-	// maxSteps is how often all answer together. No hand takes as many.
+	// maxSteps limits the bots' moves and deadlines in one call. No real hand needs as many.
 	maxSteps = 3000
 )
 
-// solo is a table with one player and bots that is moved on by nobody else: there is no log, and time passes as it is told to.
+// solo is a table with one player and bots, outside any shard. It has no Raft log, and its time advances only with its commands.
 type solo struct {
 	table  *table.Table
 	now    uint64
@@ -48,7 +48,7 @@ func sit(g game.Game, d game.Daily, player game.PlayerID, name string) (*solo, e
 	return s, s.do(&tablepb.Command{Body: &tablepb.Command_Attach{Attach: &tablepb.Attach{Player: uint64(player), Epoch: 1, Gateway: "daily", Session: 1}}})
 }
 
-// back is a table as it was stored.
+// back restores a stored table.
 func back(state []byte, games func(string) (game.Game, bool), player game.PlayerID) (*solo, error) {
 	t, err := table.Restore(state, games)
 	if err != nil {
@@ -75,7 +75,7 @@ func (s *solo) do(c *tablepb.Command) error {
 	return nil
 }
 
-// answer is the player's. A repetition changes nothing, and is no error.
+// answer applies the player's move. A resend changes nothing, and is no error.
 func (s *solo) answer(number, prompt uint64, move []byte) error {
 	s.now += playerMs
 	return s.do(&tablepb.Command{Body: &tablepb.Command_Move{Move: &tablepb.Move{
@@ -83,7 +83,7 @@ func (s *solo) answer(number, prompt uint64, move []byte) error {
 	}}})
 }
 
-// goOn plays until only the player is asked, or the hand is over.
+// goOn plays until only the player has a prompt, or the hand is over.
 func (s *solo) goOn(ctx context.Context) error {
 	for range maxSteps {
 		if s.table.Phase() >= tablepb.Phase_SETTLING {
@@ -126,10 +126,10 @@ func (s *solo) asked() bool {
 	return s.table.Phase() == tablepb.Phase_PLAYING && s.table.Hand().Prompt(s.seat).Serial != 0
 }
 
-// result is there once the hand is over.
+// result returns the hand's result once it is over.
 func (s *solo) result() (r game.HandResult, over bool) { return s.table.Result(1) }
 
-// events are what the player was told after a number.
+// events returns the player's events after the given number.
 func (s *solo) events(after uint64) (all []*wirepb.DailyEvent) {
 	for _, e := range s.table.Events(s.seat, after) {
 		all = append(all, &wirepb.DailyEvent{Number: e.Number, Event: e.Payload})

@@ -1,10 +1,12 @@
-// Package home runs the calls of home services: those that block in the database, or burn CPU, so that no link's reader waits for them.
+// Package home runs the calls of the services on a player's home node. They block on the database or need much CPU, so they run in a
+// pool, and no link's reader waits for them.
 //
 //	calls, err := home.New(home.Config{Pool: pool, Logger: log})
 //	calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) { … })
 //
-// It decodes, bounds and answers, and knows no method. An error of game.Errorf is a refusal that its player is told; any other one
-// is the store's, and only the log has it. Home services (node/account, node/archive, node/login, node/rank) import it.
+// It decodes the request, limits the time and sends the reply, and knows no particular method. An error from game.Errorf goes to the
+// player. Any other counts as the store's failure, and its text is only logged. Home services (node/account, node/archive,
+// node/login, node/rank) import it.
 package home
 
 import (
@@ -70,7 +72,7 @@ func (c *Calls) Answer(req *linkpb.Request, want proto.Message, reply func(*link
 	c.Login(req, want, reply, look)
 }
 
-// Login is Answer for whoever has no player yet.
+// Login is Answer for calls that need no logged-in player.
 func (c *Calls) Login(req *linkpb.Request, want proto.Message, reply func(*linkpb.Response), look func(context.Context) (proto.Message, error)) {
 	if err := proto.Unmarshal(req.Payload, want); err != nil {
 		refuse(reply, wirepb.Code_BAD_REQUEST, "the payload is not a valid request for this method")

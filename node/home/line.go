@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxSteps is how often all seats answer together. No hand takes as many.
+// maxSteps limits the steps of one GoOn call. No real hand needs as many.
 const maxSteps = 2000
 
 // Line is a hand without a table, which is played by one player and strong bots.
@@ -16,10 +16,10 @@ type Line struct {
 	Rules  []byte
 	Seat   int // the player's
 	Hand   game.Hand
-	Events [][]byte // that the seat was told
+	Events [][]byte // the events that the player's seat has received
 }
 
-// Answer is the player's.
+// Answer applies the player's move.
 func (l *Line) Answer(move []byte) error {
 	if l.Hand.Prompt(l.Seat).Serial == 0 {
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "the hand is over")
@@ -36,7 +36,7 @@ func (l *Line) took(step game.Step, err error) error {
 	return err
 }
 
-// GoOn lets the bots play until only the player is asked, or the hand ends.
+// GoOn lets the bots play until only the player has a prompt, or the hand ends.
 func (l *Line) GoOn(ctx context.Context) error {
 	for range maxSteps {
 		if _, over := l.Hand.Result(); over {

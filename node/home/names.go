@@ -8,13 +8,13 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Remembered returns the names of those whom the cluster has seen lately. It may have to ask, for half a second at most.
+// Remembered returns the names of players that the cluster has seen recently. It may make a call, which takes at most half a second.
 type Remembered func(context.Context, ...game.PlayerID) map[game.PlayerID]string
 
-// Names says what players are called.
+// Names looks up players' names.
 type Names struct {
 	Remembered Remembered
-	// Stored are those of others.
+	// Stored reads the other players' names from the database.
 	Stored func(context.Context, []game.PlayerID) (map[game.PlayerID]string, error)
 	Logger *slog.Logger
 }
@@ -36,7 +36,7 @@ func (n Names) Of(ctx context.Context, players ...game.PlayerID) map[game.Player
 	return names
 }
 
-// Each makes a Remembered of what knows names without asking; "" = it does not know one.
+// Each makes a Remembered from a local lookup function, which returns "" for an unknown player.
 func Each(name func(game.PlayerID) string) Remembered {
 	return func(_ context.Context, players ...game.PlayerID) map[game.PlayerID]string {
 		names := make(map[game.PlayerID]string, len(players))

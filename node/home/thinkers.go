@@ -12,20 +12,21 @@ import (
 )
 
 const (
-	// mostThinkers bounds the calls that think or wait for it: half of the look-ups that a node has at a time, so that the others go on.
+	// mostThinkers limits the calls that run bots or wait to. It is half of a node's default lookup workers, so other lookups continue.
 	mostThinkers = 16
-	// mostOfOne is the same for one player, who could take all of them otherwise.
+	// mostOfOne is the same limit per player, so that one player cannot take all of them.
 	mostOfOne = 2
 )
 
-// Thinkers share a quarter of the processors among the calls that have bots think, since play needs the others. Who is one too many is told BUSY at once.
+// Thinkers is the bot compute limit. The calls that run bots share a quarter of the CPUs, because play needs the rest. A call beyond
+// mostThinkers or mostOfOne gets BUSY at once.
 // It is safe for concurrent use.
 type Thinkers struct {
 	turns *semaphore.Weighted
 
 	mu  sync.Mutex
 	all int
-	of  map[game.PlayerID]int // only those who have some
+	of  map[game.PlayerID]int // calls by player; without zeros
 }
 
 // NewThinkers makes Thinkers for this machine.
@@ -33,7 +34,7 @@ func NewThinkers() *Thinkers {
 	return &Thinkers{turns: semaphore.NewWeighted(int64(max(1, runtime.GOMAXPROCS(0)/4))), of: make(map[game.PlayerID]int)}
 }
 
-// Enter waits for a player's turn. He has it until leave.
+// Enter waits for a CPU slot for a player's call. The caller must call leave to release it.
 func (t *Thinkers) Enter(ctx context.Context, player game.PlayerID) (leave func(), err error) {
 	if !t.count(player, 1) {
 		return nil, game.Errorf(wirepb.Code_BUSY, "too many concurrent bot requests: retry shortly")
@@ -48,7 +49,7 @@ func (t *Thinkers) Enter(ctx context.Context, player game.PlayerID) (leave func(
 	}, nil
 }
 
-// count adds a call of a player, or takes it away. It reports false if there is no room for one more.
+// count adds (n = 1) or removes (n = -1) a player's call. It returns false if a limit forbids one more.
 func (t *Thinkers) count(player game.PlayerID, n int) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -1,15 +1,15 @@
-// Package leader is what the leaders of all groups have in common: requests wait in a mailbox, one entry at a time is on its way, and what
-// has come meanwhile becomes the next one. A group says what goes into its entries (Work).
+// Package leader is the loop that the leaders of all Raft groups share. Requests wait in a mailbox, one entry at a time is in
+// flight, and the requests that arrive meanwhile become the next entry. Each group supplies the content of its entries (Work).
 //
 //	rt := leader.New(leader.Config[request]{Mailbox: 8192, Begin: begin, Refuse: refuse, …})
 //	go rt.Run(ctx, propose)
 //	rt.Lead(term)      // from Raft
-//	code := rt.Put(r)  // from anybody
+//	code := rt.Put(r) // from any goroutine
 //
-// A reign is a time in which a replica leads and all that it has proposed has been applied, or may still be. It ends with the term, or with an entry
-// that fails; then the next one begins from the applied state, as another replica's would.
+// A reign is a period in which a replica leads and none of its proposals has failed. It ends with the Raft term, or when an entry
+// fails. The next reign then starts from the applied state, as another replica's would.
 //
-// The package knows no command and no state. node/shard and node/coordinator may import it, and whoever gives them their log.
+// The package knows no command and no state. node/shard and node/coordinator may import it, as may code that supplies their log.
 package leader
 
 import (
@@ -31,14 +31,14 @@ type Future interface {
 	Result() (result any, index, term uint64, err error)
 }
 
-// Config describes a Runtime, whose requests are of type R. All of it is required, and none of its functions may block.
+// Config describes a Runtime whose requests have type R. All fields are required, and none of the functions may block.
 type Config[R any] struct {
 	Mailbox int           // requests that may wait; more are BUSY
-	Pause   time.Duration // after an entry was not taken, or has failed
+	Pause   time.Duration // wait after an entry was rejected or has failed
 
-	// Begin begins a reign's work. ctx ends with it.
+	// Begin creates the Work for a new reign. ctx ends with the reign.
 	Begin func(ctx context.Context, r *Reign) Work
-	// Refuse answers a request that waited when the term ended, and is in no log.
+	// Refuse answers a request that was still in the mailbox when the leadership ended, and so is in no log.
 	Refuse func(R)
 	// Announce says that this node leads in a term, or no longer does. It must not call the Runtime.
 	Announce func(term uint64, leading bool)
@@ -61,7 +61,7 @@ type Runtime[R any] struct {
 	busy      uint64
 }
 
-// New makes one whose replica does not lead.
+// New returns a Runtime whose replica does not lead yet.
 func New[R any](cfg Config[R]) *Runtime[R] {
 	return &Runtime[R]{cfg: cfg, wake: make(chan struct{}, 1)}
 }
@@ -69,11 +69,11 @@ func New[R any](cfg Config[R]) *Runtime[R] {
 func (rt *Runtime[R]) notify() {
 	select {
 	case rt.wake <- struct{}{}:
-	default: // the loop has not got the last one yet
+	default: // a wake-up is already pending
 	}
 }
 
-// Lead records in which term this replica leads; 0 = it does not, and all requests that wait are refused.
+// Lead records the term in which this replica leads. 0 means that it does not lead, and refuses all waiting requests.
 func (rt *Runtime[R]) Lead(term uint64) {
 	var unsent []R
 	rt.mu.Lock()
@@ -93,7 +93,7 @@ func (rt *Runtime[R]) Lead(term uint64) {
 	}
 }
 
-// Term is that in which this replica leads; 0 = it does not.
+// Term returns the term in which this replica leads; 0 = it does not.
 func (rt *Runtime[R]) Term() uint64 {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
@@ -132,7 +132,7 @@ func (rt *Runtime[R]) WakeAt(n int) {
 	rt.wakeAt = n
 }
 
-// Note is Put without the bound, for what must not get lost and is bounded by its sender.
+// Note is Put without the mailbox limit, for requests that must not be lost and whose sender limits their number.
 func (rt *Runtime[R]) Note(r R) game.Code { return rt.put(r, false, true) }
 
 func (rt *Runtime[R]) put(r R, bounded, urgent bool) game.Code {
@@ -152,7 +152,7 @@ func (rt *Runtime[R]) put(r R, bounded, urgent bool) game.Code {
 	return wirepb.Code_OK
 }
 
-// Take shows take the requests that wait, oldest first. It returns those that are to wait on, and must not call the Runtime.
+// Take calls take with the waiting requests, oldest first. take returns those that keep waiting, and must not call the Runtime.
 func (rt *Runtime[R]) Take(take func(waiting []R) (left []R)) {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
@@ -166,7 +166,7 @@ type Status struct {
 	Busy      uint64 // requests that were refused because it was full
 }
 
-// Status returns the current one.
+// Status returns the Runtime's current status.
 func (rt *Runtime[R]) Status() Status {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()

@@ -11,7 +11,8 @@ const (
 	// maxTick is the most log time that one turn adds: if the process was paused, the rest of the pause does not count, so
 	// players lose no time to answer.
 	maxTick = 200 * time.Millisecond
-	// TickEvery is the longest that a Work may wait while anything depends on log time: well below maxTick, so that a turn that comes late loses none.
+	// TickEvery is the longest that a Work may wait while anything depends on log time. It is well below maxTick, so that a late turn
+	// loses no time.
 	TickEvery = maxTick / 2
 	// Idle is the wait of a Work that needs no turn until something happens.
 	Idle = time.Hour
@@ -21,11 +22,11 @@ const (
 type Work interface {
 	// Turn does what is due; passed is the log time since the last turn.
 	Turn(passed time.Duration)
-	// Next returns the next entry, or nil. It is called after Turn if none is on its way.
+	// Next returns the next entry, or nil. It is called after Turn if no entry is in flight.
 	Next() *Entry
-	// Wait returns after how long the next turn is due at the latest. There is one earlier at each request, Post and outcome.
+	// Wait returns the longest time until the next turn. A request, a Post or an entry's outcome causes one earlier.
 	Wait() time.Duration
-	// End is the last call, but for the outcome of an entry.
+	// End is the last call for a reign. Only an Entry.Done may follow.
 	End()
 }
 
@@ -36,16 +37,16 @@ type Entry struct {
 	Done func(Outcome)
 }
 
-// Outcome is what became of an entry.
+// Outcome is the result of proposing an entry.
 type Outcome struct {
 	Code   game.Code // OK, NOT_LEADER if it is in no log and never will be, or OUTCOME_UNKNOWN
-	Result any       // with OK: of the machine's Apply
-	Term   uint64    // with OK: of the entry
-	// Reigns says that the reign goes on. It does not with any code but OK.
+	Result any       // with OK: the result of the machine's Apply
+	Term   uint64    // with OK: the entry's term
+	// Reigns reports that the reign continues. It is false for every code but OK.
 	Reigns bool
 }
 
-// Reign is what the Runtime knows of one. But for Post, only its Work may use it.
+// Reign is the Runtime's state for one reign. Only its Work may use it, except for Post.
 type Reign struct {
 	Term uint64
 
@@ -78,11 +79,11 @@ func (r *Reign) Sleep(d time.Duration) time.Duration {
 	return d
 }
 
-// Proposing reports whether an entry is on its way.
+// Proposing reports whether an entry is in flight.
 func (r *Reign) Proposing() bool { return r.flying != nil }
 
-// Post has f called before the next Turn, unless the reign is over. It may be called from any goroutine, and has no bound of its own: it is for
-// the Work's workers, whose number is bounded.
+// Post schedules f to run before the next Turn, unless the reign is over. It may be called from any goroutine. Its queue has no limit:
+// it is meant for the Work's workers, whose number is limited.
 func (r *Reign) Post(f func()) {
 	r.mu.Lock()
 	r.posts = append(r.posts, f)

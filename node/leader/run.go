@@ -10,7 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Run does the work until ctx ends. Then the replica leads no more, and all that has no outcome yet gets one. It may be called once, and not beside Steps.
+// Run runs the loop until ctx ends. The replica then stops leading, and all pending requests and entries get an outcome. Call it
+// at most once, and do not combine it with Steps.
 func (rt *Runtime[R]) Run(ctx context.Context, propose Propose) {
 	l := &loop[R]{rt: rt, propose: propose}
 	defer l.stop()
@@ -35,14 +36,14 @@ func (rt *Runtime[R]) Run(ctx context.Context, propose Propose) {
 	}
 }
 
-// Step does what is due, and returns after how long to call it again at the latest. Call it also after all that may have reached the Runtime, and once
-// a proposal has an outcome.
+// Step runs one turn, and returns the longest time until the next call. Also call it after anything that may have reached the
+// Runtime, and when a proposal gets its outcome.
 type Step func(ctx context.Context) time.Duration
 
-// Steps does the work instead of Run, turn by turn on the caller's goroutine: for simulations that control when anything happens.
+// Steps replaces Run in simulations that control all timing: the returned Step runs each turn on the caller's goroutine.
 func (rt *Runtime[R]) Steps(propose Propose) Step { return (&loop[R]{rt: rt, propose: propose}).turn }
 
-// loop takes the turns. It starts no goroutine and never blocks.
+// loop runs the turns. It starts no goroutine and never blocks.
 type loop[R any] struct {
 	rt      *Runtime[R]
 	propose Propose
@@ -50,17 +51,17 @@ type loop[R any] struct {
 	reign   *Reign // nil while there is none
 	work    Work
 	cancel  context.CancelFunc
-	orphans []*flight // of reigns that have ended
-	resume  time.Time // no reign begins and nothing is proposed before
+	orphans []*flight // entries still in flight from reigns that have ended
+	resume  time.Time // until then, no reign begins and nothing is proposed
 }
 
 // flight is an entry without an outcome.
 type flight struct {
 	*Entry
-	future Future // nil = the log was busy: it is in none, and to be proposed again
+	future Future // nil = the log was busy: the entry must be proposed again
 }
 
-// outcome returns what became of it, if that is known.
+// outcome returns the entry's outcome, if it is known yet.
 func (f *flight) outcome() (o Outcome, known bool, err error) {
 	if f.future == nil {
 		return o, false, nil
@@ -118,7 +119,7 @@ func (l *loop[R]) turn(ctx context.Context) time.Duration {
 	return l.work.Wait()
 }
 
-// land handles the outcome of the entry that is on its way, if it has one.
+// land handles the outcome of the entry in flight, if it has one.
 func (l *loop[R]) land(now time.Time) {
 	if l.reign == nil || l.reign.flying == nil {
 		return
@@ -130,7 +131,7 @@ func (l *loop[R]) land(now time.Time) {
 	case err == nil:
 		l.reign.flying, o.Reigns = nil, true
 		f.Done(o)
-	case errors.Is(err, raftgroup.ErrBusy): // the lead may be about to move, or not
+	case errors.Is(err, raftgroup.ErrBusy): // a leadership transfer is under way, and may still fail
 		f.future, l.resume = nil, now.Add(l.rt.cfg.Pause)
 	default:
 		l.rt.cfg.Logger.Info("a log entry failed", "error", err)

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// spread moves a replica out of a zone that has another one of the same shard, if there is a zone without.
+// spread moves a replica out of a zone that has two of the same shard, if another zone has none.
 func (p *planner) spread() Step {
 	for _, s := range p.Shards {
 		before := p.clashes(s.Replicas)
@@ -28,7 +28,7 @@ func (p *planner) spread() Step {
 	return Step{}
 }
 
-// balance moves a replica from a member that keeps much to one that keeps little.
+// balance moves a replica from a member that hosts many to one that hosts few.
 func (p *planner) balance() Step {
 	byLoad := slices.Clone(p.active) // least first
 	slices.SortStableFunc(byLoad, func(a, b string) int { return p.keeps[a].more(p.keeps[b]) })
@@ -50,8 +50,8 @@ func (p *planner) balance() Step {
 	return Step{}
 }
 
-// movable returns the shard of which from can give its replica to to at the least cost: one that it does not lead, with
-// few tables.
+// movable returns the shard whose replica is the cheapest to move between two members: preferably one that from does not lead,
+// and with few tables.
 func (p *planner) movable(from, to string) (best Shard, ok bool) {
 	for _, s := range p.Shards {
 		if s.Moving || s.Retiring || !slices.Contains(s.Replicas, from) || slices.Contains(s.Replicas, to) || slices.Contains(s.Barred, to) {
@@ -67,8 +67,8 @@ func (p *planner) movable(from, to string) (best Shard, ok bool) {
 	return best, ok
 }
 
-// lead evens out who leads. No table moves for it: the replicas are there. Often no shard has both the member that leads
-// too much and the one that leads too little, so leaderships may be handed on along a chain, all in one step.
+// lead balances the preferred leaderships. No table moves, because the replicas are in place. Often no shard has both the member that
+// leads too many and the one that leads too few, so leaderships may be passed along a chain, all in one step.
 func (p *planner) lead() Step {
 	for _, from := range p.stay {
 		chain := p.chain(from)
@@ -80,8 +80,7 @@ func (p *planner) lead() Step {
 	return Step{}
 }
 
-// chain returns the shards that are to get other leaders so that from leads one fewer, and a member for which
-// that is better one more; nil if there is no such way.
+// chain returns the leader changes by which from leads one shard fewer, and a less loaded member one more; nil if there are none.
 func (p *planner) chain(from string) []Replicas {
 	type hop struct {
 		before string

@@ -15,8 +15,8 @@ type Member struct {
 	Name     string
 	Zone     string // failure domain; "" = not known
 	Weight   int    // share of replicas and leaderships; 0 = 1
-	Draining bool   // is to keep nothing in the end
-	Fit      bool   // answers and is up to date, so it may be given something
+	Draining bool   // must end up without replicas
+	Fit      bool   // responsive and up to date, so it may get replicas and leaderships
 	Starting bool   // not fit yet, but has just joined or is catching up
 	Failed   bool   // unfit for longer than the grace period
 	Halted   bool   // unfit because a replica has halted
@@ -24,14 +24,14 @@ type Member struct {
 	Probation Cause // it gets nothing but as a last resort, and its replicas move elsewhere
 }
 
-// Shard is a group of tables and who is to keep it.
+// Shard is a Raft group of tables, with the nodes that are assigned to host it.
 type Shard struct {
 	ID       uint32   // 1 and above
-	Replicas []string // names of members; the first leads by preference
+	Replicas []string // names of members; the first is the preferred leader
 	Filling  []string // those among them that are not members of the group yet
 	Moving   bool     // its group does not have exactly these replicas yet
-	Retiring bool     // gets no tables any more
-	Ending   bool     // likewise, and never again
+	Retiring bool     // gets no new tables
+	Ending   bool     // gets no new tables, permanently
 	Tables   int      // including Matches
 	Matches  int      // correspondence matches
 
@@ -45,30 +45,30 @@ type Shard struct {
 type Cluster struct {
 	Members  []Member // the order does not matter
 	Voters   []string // names of the members that vote in the coordinator's group
-	Votes    int      // how many are to; 0, or more than there are members = as Voters has it
+	Votes    int      // the wanted number of voters; 0, or more than there are members = see func Voters
 	Electing bool     // the group does not have exactly these voters yet
-	Shards   []Shard  // likewise
-	Last     uint32   // id of the newest shard, even if that has ended: none is used twice
-	Led      int      // shards for each member
-	Replicas int      // of a shard, fewer in a smaller cluster
+	Shards   []Shard  // the order does not matter
+	Last     uint32   // id of the newest shard, even if that is closed: ids are never reused
+	Led      int      // wanted number of shards per member
+	Replicas int      // replicas per shard; a smaller cluster has fewer
 
 	Replacing string // member whose new disk is receiving its replicas; "" = none
 }
 
-// Replicas says which nodes are to keep a group.
+// Replicas assigns a group to nodes.
 type Replicas struct {
 	Group uint32   // 0 = the coordinator's, of which these are the voters; one above Cluster.Last = a new shard
-	Nodes []string // the first leads by preference
+	Nodes []string // the first is the preferred leader
 }
 
-// Step is what to do next. At most one of its fields but Why is set.
+// Step is the planner's next action. Apart from Why, at most one field is set.
 type Step struct {
 	Replicas []Replicas
 	Retire   uint32 // shard that gets no new tables from now on
 	Restore  uint32 // retiring shard that gets tables again
-	Close    uint32 // retiring shard without tables, which can end
-	Dismiss  string // draining member that keeps nothing any more
-	Why      string // for the operator; with nothing else set: what the planner waits for, "" = nothing is to be done
+	Close    uint32 // retiring shard without tables, to be closed
+	Dismiss  string // draining member without replicas, to be removed
+	Why      string // for the operator; in an empty step, what the planner waits for ("" = nothing)
 }
 
 // Empty reports whether there is nothing to do now.
@@ -76,25 +76,25 @@ func (s Step) Empty() bool {
 	return len(s.Replicas) == 0 && s.Retire == 0 && s.Restore == 0 && s.Close == 0 && s.Dismiss == ""
 }
 
-// Voters is how many of n nodes vote in the coordinator's group, of which now do.
+// Voters returns how many of n nodes should vote in the coordinator's group, given that now of them do.
 func Voters(n, now int) int {
 	switch {
-	case n >= 7, n == 6 && now >= 5: // so that one node more or less does not change it each time
+	case n >= 7, n == 6 && now >= 5: // hysteresis, so that one node joining and leaving changes nothing
 		return 5
 	default:
 		return min(n, 3)
 	}
 }
 
-// load is what a member has of something, for its weight.
+// load is a member's number of replicas or leaderships, with its weight.
 type load struct{ count, weight int }
 
-// more compares by how much the sum of squares grows if each gets one more.
+// more compares two loads by how much one more unit would add to the weighted sum of squares.
 func (l load) more(o load) int {
 	return cmp.Compare((2*l.count+1)*o.weight, (2*o.count+1)*l.weight)
 }
 
-// relieves reports whether the sum of squares falls if one goes from l to o.
+// relieves reports whether moving one unit from l to o lowers the weighted sum of squares.
 func (l load) relieves(o load) bool {
 	if planted.Is(planted.NeverRests) {
 		return 2*l.count*o.weight > (2*o.count+1)*l.weight
@@ -105,17 +105,17 @@ func (l load) relieves(o load) bool {
 	return (2*l.count-1)*o.weight > (2*o.count+1)*l.weight
 }
 
-// planner is one call of Next.
+// planner is the working state of one call of Next.
 type planner struct {
 	Cluster
 	members map[string]Member
 	stay    []string        // members that are not draining, by name
 	active  []string        // the fit ones among them that are not on probation
-	reserve []string        // the fit ones that are
+	reserve []string        // the fit ones on probation
 	keeps   map[string]load // replicas
 	leads   map[string]load // preferred leaderships
-	filling map[string]bool // gets a replica now
-	moving  int             // shards
+	filling map[string]bool // members that are receiving a replica
+	moving  int             // number of shards that are moving
 	copying int             // those of them that are not stuck
 	wanted  int             // replicas of a shard
 }
@@ -174,7 +174,7 @@ func (p *planner) stays(name string) bool {
 	return ok && !m.Draining
 }
 
-// fit reports whether a member may be given something.
+// fit reports whether a member may get replicas and leaderships.
 func (p *planner) fit(name string) bool {
 	return p.stays(name) && p.members[name].Fit && p.members[name].Probation == ""
 }
@@ -234,7 +234,7 @@ func (p *planner) bestOf(candidates []string, s Shard, others []string) string {
 	return best
 }
 
-// leader returns the one of nodes that should lead one more shard: fit if possible, then the one that leads the least; "" of none.
+// leader chooses a shard's preferred leader among nodes: a fit one if possible, then the one that leads the fewest; "" if nodes is empty.
 func (p *planner) leader(nodes []string) string {
 	var best string
 	for _, name := range nodes {
@@ -245,12 +245,12 @@ func (p *planner) leader(nodes []string) string {
 	return best
 }
 
-// preference spreads what is equal otherwise, so that a shard's nodes are not the next one's.
+// preference is a hash that breaks ties, so that consecutive shards get different nodes.
 func preference(shard uint32, name string) uint64 {
 	return xxhash.Sum64(append(binary.BigEndian.AppendUint32(nil, shard), name...))
 }
 
-// led returns nodes with name, which is one of them, in front.
+// led returns nodes with name, which must be one of them, moved to the front as the preferred leader.
 func led(nodes []string, name string) []string {
 	out := []string{name}
 	for _, n := range nodes {

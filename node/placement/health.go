@@ -17,21 +17,21 @@ const (
 	spareAfter = 5 * time.Second
 	// catchUpWithin replaces repairAfter for a replica that is catching up, perhaps from a large snapshot.
 	catchUpWithin = 10 * time.Minute
-	// maxPause is the most that the time between two looks counts for: a leader that was paused has observed nothing.
+	// maxPause caps the time that counts between two calls of Look: a leader that was paused has observed nothing.
 	maxPause = 10 * time.Second
 )
 
-// Sight is how a member looks to the coordinator's leader.
+// Sight is one observation of a member by the coordinator's leader.
 type Sight struct {
 	Name     string
 	Draining bool
-	Answers  bool    // and is up to date
-	Gone     bool    // does not answer, and the registry shows others but not it
+	Answers  bool    // responds, and is up to date
+	Gone     bool    // does not respond, and the registry lists other nodes but not this one
 	Report   *Report // nil = the member has not reported recently
 }
 
-// Health remembers how the members have looked to one leader. The next leader begins with a new Health and inherits only the
-// records, so an election never shortens a grace period. Times are of one monotonic clock.
+// Health is one leader's history of observations of the members. The next leader starts with a new Health and inherits only the
+// records, so an election never shortens a grace period. All times must come from one monotonic clock.
 type Health struct {
 	// Inherited are the previous leader's Records. The first Look continues them.
 	Inherited []Record
@@ -85,7 +85,7 @@ func (o outage) ended(d time.Duration) outage {
 	return outage{wasInSync: true, earlier: decay(o.earlier, d, troubleHalfLife) + max(0, o.down-shortestOutage)}
 }
 
-// Look records how all members look now.
+// Look records the current observations of all members.
 func (h *Health) Look(now time.Time, members []Sight) {
 	if h.looked.IsZero() {
 		h.began, h.looked = now, now
@@ -253,7 +253,7 @@ func (h *Health) assessReplicas(m *history, shards []Shard, grace, barredFor tim
 	}
 }
 
-// Knows reports whether the leader has looked for so long that something is wrong with a member that is not fit.
+// Knows reports whether the leader has observed the members long enough that one which is not fit really has a problem.
 func (h *Health) Knows(now time.Time) bool { return !h.looked.IsZero() && now.Sub(h.began) >= fitAfter }
 
 // Fit reports whether a member has been responding and up to date for long enough. It may still be on probation.
@@ -262,7 +262,7 @@ func (h *Health) Fit(now time.Time, name string) bool {
 	return m != nil && !m.healthy.IsZero() && now.Sub(m.healthy) >= fitAfter
 }
 
-// Gone is for how long a member has been gone; 0 = it is not.
+// Gone returns how long a member has been gone (see Sight.Gone); 0 = it is not.
 func (h *Health) Gone(now time.Time, name string) time.Duration {
 	if m := h.members[name]; m != nil && !m.gone.IsZero() {
 		return now.Sub(m.gone)

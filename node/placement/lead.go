@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Lead returns the step by which a member leads a shard that it keeps. Its other shards may go to members that lead less by then, so that Next
-// finds nothing to take back. An empty step says why it cannot be; with Why = "" too, the member leads it already.
+// Lead returns the step that makes a member the preferred leader of a shard that it hosts. The step may also move the member's other
+// leaderships, so that Next does not undo it. In an empty step, Why gives the reason; "" means that the member already is the leader.
 func Lead(c Cluster, shard uint32, name string) Step {
 	i := slices.IndexFunc(c.Shards, func(s Shard) bool { return s.ID == shard })
 	if i < 0 {
@@ -31,8 +31,8 @@ func Lead(c Cluster, shard uint32, name string) Step {
 	return step
 }
 
-// Move returns the step by which a member keeps a shard in the place of another one, or votes in the coordinator's group, which is shard 0. Another
-// shard may go the other way, so that Next finds nothing to take back. An empty step says why it cannot be.
+// Move returns the step that moves a shard's replica from one member to another; shard 0 means a vote in the coordinator's group. The
+// step may also move another shard the opposite way, so that Next does not undo it. In an empty step, Why gives the reason.
 func Move(c Cluster, shard uint32, from, to string) Step {
 	p := newPlanner(c)
 	nodes, what := c.Voters, "the coordinator's vote"
@@ -74,8 +74,8 @@ func Move(c Cluster, shard uint32, from, to string) Step {
 	return step
 }
 
-// evened returns the step that gives a shard other nodes, and with it whatever the rules then want of other shards. stays is false if they would
-// take the first change back.
+// evened returns the step that applies first, together with the changes to other shards that the rules then ask for. stays is false
+// if the rules would undo first.
 func evened(c Cluster, first Replicas, rules ...func(*planner) Step) (step Step, stays bool) {
 	next := func() []Replicas {
 		for _, rule := range rules {
@@ -93,13 +93,13 @@ func evened(c Cluster, first Replicas, rules ...func(*planner) Step) (step Step,
 			c.Shards[at].Replicas = r.Nodes
 			step.Replicas = append(slices.DeleteFunc(step.Replicas, func(old Replicas) bool { return old.Group == r.Group }), r)
 		}
-		c.Shards[i].Moving = true // so it stays where it is while the others are evened out
+		c.Shards[i].Moving = true // pins it while the other shards are balanced
 	}
 	c.Shards[i].Moving = false
 	return step, len(next()) == 0
 }
 
-// fillable reports whether a step gives each node one replica at most, and moves no more shards than may move at a time.
+// fillable reports whether a step gives each node at most one new replica, and moves at most maxMoving shards.
 func fillable(c Cluster, step Step) bool {
 	filled, moved := make(map[string]bool), 0
 	for _, r := range step.Replicas {

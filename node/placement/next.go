@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// maxMoving is how many shards get other nodes at the same time, and each node is filled with one at a time: copies take
-// from the same disks and lines as play does.
+// maxMoving is how many shards may move at the same time. Each node also receives only one replica at a time, because copying
+// competes with play for disks and network.
 const maxMoving = 4
 
 // Next returns the most urgent step.
@@ -107,8 +107,8 @@ func (p *planner) leave() (wait Step) {
 	return wait
 }
 
-// complete adds replicas where there are fewer than there could be, all of a shard at once: two replicas, of which both are needed, stand still more
-// often than one.
+// complete adds the replicas that a shard lacks, all in one step: a group of two needs both, and so stalls more often than a group
+// of one.
 func (p *planner) complete() (wait Step) {
 	for _, s := range p.Shards {
 		if len(s.Replicas) >= p.wanted || s.Moving || s.Leaderless {
@@ -149,8 +149,7 @@ func (p *planner) dismiss() Step {
 	return Step{}
 }
 
-// close ends retiring shards once their last table has ended, but not the only one before there is another, and none
-// that a new disk may still have to join.
+// close closes a retiring shard that has no tables left, unless it is the only shard or a new disk may still have to join it.
 func (p *planner) close() Step {
 	for _, s := range p.Shards {
 		if s.Retiring && s.Tables == 0 && !s.Moving && len(p.Shards) > 1 && p.Replacing == "" {
@@ -191,7 +190,7 @@ func (p *planner) count() Step {
 	return Step{}
 }
 
-// shorten drops replicas that are more than wanted.
+// shorten drops surplus replicas.
 func (p *planner) shorten() Step {
 	for _, s := range p.Shards {
 		if len(s.Replicas) <= p.wanted || s.Moving {
@@ -205,21 +204,21 @@ func (p *planner) shorten() Step {
 	return Step{}
 }
 
-// busy reports whether a node cannot be filled with another replica now.
+// busy reports whether a node cannot receive another replica now.
 func (p *planner) busy(name string) bool { return p.filling[name] || p.copying >= maxMoving }
 
 // set makes nodes the replicas of a shard.
 func (p *planner) set(s Shard, nodes []string, why string) Step {
 	if !slices.Contains(nodes, s.Replicas[0]) || !p.stays(s.Replicas[0]) {
 		old := slices.DeleteFunc(slices.Clone(nodes), func(n string) bool { return !slices.Contains(s.Replicas, n) || !p.stays(n) })
-		if first := cmp.Or(p.leader(old), p.leader(nodes)); first != "" { // one that has the tables already, if possible
+		if first := cmp.Or(p.leader(old), p.leader(nodes)); first != "" { // prefer a node that already has the tables
 			nodes = led(nodes, first)
 		}
 	}
 	return Step{Replicas: []Replicas{{s.ID, nodes}}, Why: why}
 }
 
-// replace puts next into the place of a replica.
+// replace moves the replica on name to next.
 func (p *planner) replace(s Shard, name, next, why string) Step {
 	nodes := slices.Clone(s.Replicas)
 	nodes[slices.Index(nodes, name)] = next

@@ -11,7 +11,7 @@ const (
 	troubleLimit = 50 * time.Second
 	// troubleHalfLife is the healthy time in which a score halves.
 	troubleHalfLife = 2 * time.Minute
-	// shortestOutage is the shortest silence that counts. An election or a busy CPU causes shorter ones.
+	// shortestOutage is the shortest outage that counts. An election or a busy CPU causes shorter ones.
 	shortestOutage = 2 * time.Second
 	// outageCost is added to the downtime of each outage, because even a short one costs elections.
 	outageCost = 15 * time.Second

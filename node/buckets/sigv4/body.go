@@ -18,7 +18,7 @@ import (
 	"github.com/minio/crc64nvme"
 )
 
-// How a body may be covered, beside by the SHA-256 of it.
+// Values of x-amz-content-sha256, other than the SHA-256 of the body.
 const (
 	unsigned        = "UNSIGNED-PAYLOAD"
 	chunked         = "STREAMING-AWS4-HMAC-SHA256-PAYLOAD"
@@ -28,19 +28,20 @@ const (
 
 const (
 	checksum = "x-amz-checksum-"
-	// mostLine bounds a line between the chunks of a body, mostTrailers how many follow it.
+	// mostLine limits a line between the chunks of a body, and mostTrailers the lines after the last chunk.
 	mostLine     = 512
 	mostTrailers = 4
 )
 
-// Body returns the content of a verified request, and how long it is. Its end is io.EOF only if all of it is as was signed, and as its checksum says.
+// Body returns the content of a verified request and its length. The reader ends with io.EOF only if the whole content matches its
+// signature and checksums.
 func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 	if c.key == nil {
 		return nil, 0, ErrWrong
 	}
 	size := r.ContentLength
 	streamed := strings.HasPrefix(c.content, "STREAMING-")
-	if streamed { // clients send this of an empty one without a length
+	if streamed { // clients may send an empty streamed body without Content-Length
 		var err error
 		if size, err = strconv.ParseInt(r.Header.Get("X-Amz-Decoded-Content-Length"), 10, 64); err != nil || r.ContentLength >= 0 && size > r.ContentLength {
 			return nil, 0, fmt.Errorf("%w: x-amz-decoded-content-length is missing or exceeds Content-Length", ErrMalformed)
@@ -84,18 +85,18 @@ func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 	return b, size, nil
 }
 
-// body checks what is read against all that was said of it.
+// body verifies the content against its declared length, hash and checksums while it is read.
 type body struct {
 	r         io.Reader
 	left      int64
-	whole     hash.Hash // nil = the parts are signed, or nothing is
+	whole     hash.Hash // nil = the chunks are signed, or the body is unsigned
 	wholeWant string
 	sums      map[string]hash.Hash // by the names of their headers
-	want      [][2]string          // such a name, and base64
+	want      [][2]string          // pairs of header name and base64 checksum
 	end       error
 }
 
-// add has a checksum computed, if it is known.
+// add starts computing the checksum that a header names, and reports whether its algorithm is supported.
 func (b *body) add(name string) bool {
 	h := NewChecksum(strings.TrimPrefix(name, checksum))
 	if h != nil {
@@ -165,17 +166,17 @@ func (b *body) finish() error {
 	return io.EOF
 }
 
-// stream takes the chunks of a body apart: SIZE;chunk-signature=…, the bytes, and after an empty one perhaps trailers. What is read is not checked before
-// its chunk has ended.
+// stream decodes a chunked body: each chunk is SIZE;chunk-signature=… and its bytes, and trailers may follow an empty chunk. Bytes are
+// returned before their chunk is verified, which happens at its end.
 type stream struct {
 	*body
 	r               *bufio.Reader
 	claim           *Claim
 	signed, trailed bool
 	before          string // signature of the chunk before this one
-	now             string // that this one says to have
+	now             string // signature that the current chunk claims
 	hash            hash.Hash
-	rest            int64 // bytes of this chunk
+	rest            int64 // bytes left in the current chunk
 	begun           bool
 	done            bool
 }
@@ -200,7 +201,7 @@ func (s *stream) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// next ends a chunk and begins another one.
+// next verifies the current chunk and starts the next.
 func (s *stream) next() error {
 	if s.begun {
 		if line, err := s.line(); err != nil {
@@ -237,7 +238,7 @@ func (s *stream) next() error {
 
 const emptySum = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 
-// check compares the signature of what was hashed since the last one.
+// check verifies the signature of the bytes that were hashed since the last check.
 func (s *stream) check(kind, middle string) error {
 	if !s.signed {
 		return nil
@@ -282,7 +283,7 @@ func (s *stream) trailers() error {
 	return fmt.Errorf("%w: too many trailers", ErrContent)
 }
 
-// line reads one that ends with a line feed, perhaps behind a carriage return.
+// line reads a line that ends with LF or CRLF.
 func (s *stream) line() (string, error) {
 	var text []byte
 	for len(text) <= mostLine {

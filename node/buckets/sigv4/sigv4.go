@@ -1,11 +1,11 @@
-// Package sigv4 checks requests that are signed as S3 has it, with Signature Version 4, and takes their bodies out of what they are sent in.
+// Package sigv4 verifies S3 requests that are signed with AWS Signature Version 4, and decodes their bodies.
 //
-//	claim, err := sigv4.Read(r, time.Now())     // whose it says to be; costs nothing
+//	claim, err := sigv4.Read(r, time.Now()) // the claimed signer; cheap
 //	err = claim.Verify(secret)
-//	body, size, err := claim.Body(r)            // the content; ends with an error if it is not what was signed
+//	body, size, err := claim.Body(r)        // the content; ends with an error if it is not what was signed
 //
-// A request is signed in a header, for a quarter of an hour, or in its URL, for as long as that says. Within that time whoever has seen it can send it again,
-// as with S3: TLS keeps others from seeing it. It is pure but for the body that it reads.
+// A signature in a header is valid for 15 minutes, and one in the URL for as long as the URL says. Within that time a captured request
+// can be replayed, as with S3; TLS prevents the capture. The package does no I/O except reading the body.
 package sigv4
 
 import (
@@ -24,17 +24,17 @@ import (
 )
 
 var (
-	// ErrUnsigned means that the request says nobody's.
+	// ErrUnsigned means that the request has no signature.
 	ErrUnsigned = errors.New("the request is not signed")
 	// ErrVersion means that the request is signed with Signature Version 2 or 4A. It is also an ErrUnsigned.
 	ErrVersion = fmt.Errorf("%w with Signature Version 4; configure the client for SigV4 (AWS4-HMAC-SHA256)", ErrUnsigned)
 	// ErrMalformed means that the signature cannot be read, or leaves out what it must cover.
 	ErrMalformed = errors.New("malformed Signature Version 4 signature")
-	// ErrSkewed means that the request was signed too long ago, or will be.
+	// ErrSkewed means that the time of the signature is too far in the past or the future.
 	ErrSkewed = errors.New("the request time differs from the server's by more than 15 minutes; check the client's clock")
-	// ErrExpired means that a signed URL has ended.
+	// ErrExpired means that a signed URL has expired.
 	ErrExpired = errors.New("the signed URL has expired")
-	// ErrWrong means that the signature is not that of the secret.
+	// ErrWrong means that the signature does not match the secret.
 	ErrWrong = errors.New("the access key is unknown or the signature does not match; check the access key and the secret")
 	// ErrContent means that the body is not what was signed.
 	ErrContent = errors.New("the body does not match its signature or checksum")
@@ -43,7 +43,7 @@ var (
 const (
 	// Skew is how far a client's clock may be off.
 	Skew = 15 * time.Minute
-	// Longest is for how long a URL may be signed.
+	// Longest is the longest validity of a signed URL.
 	Longest = 7 * 24 * time.Hour
 
 	algorithm = "AWS4-HMAC-SHA256"
@@ -51,25 +51,25 @@ const (
 	mostNames = 64 // signed headers
 )
 
-// Claim is what a request says of who has signed it. It is nobody's until Verify.
+// Claim is the signer that a request claims. It must not be trusted until Verify has succeeded.
 type Claim struct {
 	Access string // the id of the key
 	URL    bool   // signed in the URL
 
 	at        string // as in stamp
 	scope     string // date/region/s3/aws4_request
-	content   string // how the body is covered
+	content   string // x-amz-content-sha256: how the body is signed
 	canonical string
 	signature []byte
-	key       []byte // for the parts of a body; after Verify
+	key       []byte // signing key for the chunks of a body; set by Verify
 }
 
-// Signed reports whether a request says to be signed this way: nobody else's look like this.
+// Signed reports whether a request claims a Signature Version 4 signature. No other kind of request has these markers.
 func Signed(r *http.Request) bool {
 	return strings.HasPrefix(r.Header.Get("Authorization"), algorithm+" ") || strings.Contains(r.URL.RawQuery, "X-Amz-Signature=")
 }
 
-// Read finds out what the request claims, and whether it may at this time.
+// Read parses the request's signature, and checks that it is valid at this time.
 func Read(r *http.Request, now time.Time) (*Claim, error) {
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
@@ -113,7 +113,7 @@ func Read(r *http.Request, now time.Time) (*Claim, error) {
 				signature = value
 			}
 		}
-		c.at, c.content = r.Header.Get("X-Amz-Date"), cmp.Or(r.Header.Get("X-Amz-Content-Sha256"), emptySum) // some leave it out where there is no body
+		c.at, c.content = r.Header.Get("X-Amz-Date"), cmp.Or(r.Header.Get("X-Amz-Content-Sha256"), emptySum) // some clients omit the hash if there is no body
 	}
 	if c.signature, err = hex.DecodeString(signature); err != nil || len(c.signature) != sha256.Size {
 		return nil, ErrMalformed
@@ -134,7 +134,7 @@ func Read(r *http.Request, now time.Time) (*Claim, error) {
 	return c, nil
 }
 
-// readScope reads KEY/DATE/REGION/s3/aws4_request. Any region is this one.
+// readScope parses KEY/DATE/REGION/s3/aws4_request. Any region is accepted.
 func (c *Claim) readScope(credential string) error {
 	access, scope, _ := strings.Cut(credential, "/")
 	parts := strings.Split(scope, "/")
@@ -169,7 +169,8 @@ func (c *Claim) inTime(query url.Values, now time.Time) error {
 	return nil
 }
 
-// canonicalHeaders returns the signed ones. Whatever means something here must be among them, else somebody on the way could add it.
+// canonicalHeaders returns the signed headers in canonical form. They must include host and the x-amz-* headers, or else an
+// intermediary could add one.
 func canonicalHeaders(r *http.Request, names string, inURL bool) (string, error) {
 	all := strings.Split(names, ";")
 	if len(all) > mostNames || !slices.IsSorted(all) || !slices.Contains(all, "host") {
@@ -201,7 +202,7 @@ func canonicalHeaders(r *http.Request, names string, inURL bool) (string, error)
 	return text.String(), nil
 }
 
-// Verify reports whether the request was signed with secret. It takes equally long whatever is wrong.
+// Verify returns nil if the request was signed with secret. Its timing does not reveal where a signature differs.
 func (c *Claim) Verify(secret string) error {
 	date, rest, _ := strings.Cut(c.scope, "/")
 	key := sum([]byte("AWS4"+secret), date)
@@ -222,7 +223,7 @@ func sum(key []byte, text string) []byte {
 	return h.Sum(nil)
 }
 
-// escape writes a path as it is signed, whichever way the client has sent it.
+// escape returns the canonical encoding of a path, however the client has encoded it.
 func escape(path string) string {
 	var text strings.Builder
 	for i := range len(path) {

@@ -12,7 +12,7 @@ const (
 	keepUpChecks = 2
 	// maxHeldChecks is for how many checks the other replicas of a starting node can delay its leaderships. One of them may never catch up.
 	maxHeldChecks = 60
-	// matchPoll is how often a leader looks whether its successor has the log.
+	// matchPoll is how often a leader checks whether its successor has the log.
 	matchPoll = 5 * time.Millisecond
 )
 

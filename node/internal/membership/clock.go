@@ -28,7 +28,7 @@ type clocks struct {
 }
 
 type offset struct {
-	ahead    time.Duration // by how much this node's clock is
+	ahead    time.Duration // how far this node's clock is ahead
 	measured time.Time
 }
 
@@ -38,7 +38,7 @@ func (c *clocks) follow(reg registry.Registry) {
 	c.registry, _ = reg.(interface{ ClockSkewed() bool })
 }
 
-// note records another node's clock; 0 = its release does not tell.
+// note records another node's clock; 0 = its release does not report it.
 func (c *clocks) note(name string, unixMS int64, now time.Time) {
 	if unixMS == 0 {
 		return

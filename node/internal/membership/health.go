@@ -33,9 +33,9 @@ type health struct {
 
 type observed struct {
 	seen     placement.Health
-	led      placement.Health // the same of the shards: one without a leader is gone
+	led      placement.Health // the same for shards: one without a leader counts as gone
 	reports  map[string]*placement.Report
-	starting []string // members that are about to become fit
+	starting []string // members that are about to become fit (healthy and caught up)
 	progress placement.Progress
 	next     string // what the planner does or waits for
 	idleAt   uint64 // number of the member list for which the planner has no step in sight; 0 = it has one
@@ -120,7 +120,7 @@ func (h *health) lookAtMembers(c *placement.Cluster, st raftgroup.Status, member
 	return h.seen.Lost(now, after), knows
 }
 
-// unled is for how long a shard has had no leader.
+// unled returns how long a shard has had no leader.
 func (h *health) unled(id game.GroupID) time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -30,7 +30,7 @@ func (r *records) message() *linkpb.Records { return r.newest.Load() }
 
 func (r *records) receive(m *linkpb.Records) { r.newest.Store(m) }
 
-// set replaces the copy with the worst of all.
+// set replaces the copy with the maxRecords worst of the given records.
 func (r *records) set(all []placement.Record) {
 	slices.SortStableFunc(all, func(a, b placement.Record) int {
 		return cmp.Or(truth(b.Probation != "")-truth(a.Probation != ""), cmp.Compare(b.Trouble, a.Trouble))

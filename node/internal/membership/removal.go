@@ -21,9 +21,9 @@ const (
 
 // The reasons why a node's disk is no longer a member's.
 var (
-	// ErrLetGo ends a node that is removed while it runs.
+	// ErrLetGo stops a node that is decommissioned while it runs.
 	ErrLetGo = errors.New("the node was decommissioned and hosts no replicas; to add it again, start it with an empty data directory")
-	// ErrRemoved ends a node that was removed before it started.
+	// ErrRemoved stops a node that was removed before it started.
 	ErrRemoved = errors.New("the node was removed from the cluster and does not rejoin by itself; to add it again, start it with an empty data directory")
 
 	errEvicted   = errors.New("the node was evicted while it was unreachable; it sets its data directory aside and rejoins on probation")

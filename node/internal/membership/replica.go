@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// founders returns the members with which the coordinator's group begins.
+// founders returns the initial members of the coordinator's group.
 func founders(birth game.Birth) (members []raftgroup.Member) {
 	voters := placement.Voters(len(birth.Voters), 0)
 	for i, s := range birth.Voters {
@@ -27,7 +27,8 @@ func founders(birth game.Birth) (members []raftgroup.Member) {
 	return members
 }
 
-// beginsWithReplica reports whether this node runs a replica of the coordinator before a view says so. One too many is deleted again.
+// beginsWithReplica reports whether this node starts a replica of the coordinator before a view assigns it one. An unneeded replica
+// is deleted later.
 func (n *Node) beginsWithReplica() bool {
 	founder := slices.ContainsFunc(founders(n.birth), func(m raftgroup.Member) bool { return m.ID == n.server })
 	return n.onDisk(game.Coordinator) || n.roster.View().Cluster == "" && (founder || !versions.Voters.At(n.raft.Level()))
@@ -37,21 +38,21 @@ func (n *Node) onDisk(id game.GroupID) bool {
 	return slices.Contains(n.disk.Groups(), raftgroup.GroupID(id))
 }
 
-// startCoordinator starts this node's replica of the coordinator, unless it runs.
+// startCoordinator starts this node's replica of the coordinator, unless it is running.
 func (n *Node) startCoordinator() error {
 	n.keeping.Lock()
 	defer n.keeping.Unlock()
 	if _, runs := n.raft.Group(raftgroup.Coordinator); runs {
 		return nil
 	}
-	// A cluster that is begun anew has higher terms than the former one, which had fewer elections than its log had milliseconds.
+	// After gives a renewed cluster higher terms than the former one, which had fewer elections than its log had milliseconds.
 	_, err := n.raft.Start(raftgroup.GroupConfig{
 		ID: raftgroup.Coordinator, Machine: n.coord, Bootstrap: founders(n.birth), After: n.birth.Log, OnState: n.coord.OnState,
 	})
 	return err
 }
 
-// fetched answers cluster.fetch. A disk that is no member's learns nothing by it, so it starts no replica before it is let in.
+// fetched handles cluster.fetch. A server that is not a member gets no view, so it starts no replica before it is admitted.
 func (n *Node) fetched(from string, req *linkpb.Request) *linkpb.Response {
 	m := new(coordpb.Fetch)
 	if err := proto.Unmarshal(req.Payload, m); err != nil {
@@ -69,7 +70,7 @@ func (n *Node) fetched(from string, req *linkpb.Request) *linkpb.Response {
 	return n.coord.Fetch(m)
 }
 
-// answering is the status of the coordinator's leader, with all members of the cluster in it.
+// answering returns the Raft status of the coordinator's leader, completed with the cluster's members that are not in its group.
 func (n *Node) answering(group *raftgroup.Group) raftgroup.Status {
 	list := n.coord.View().Members
 	if !versions.Voters.At(state.Level(list)) {

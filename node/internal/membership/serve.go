@@ -27,7 +27,7 @@ import (
 type Replica struct {
 	Shard *shard.Shard
 	Group *raftgroup.Group
-	stop  func() // ends what runs for it, and waits for that
+	stop  func() // stops the shard's goroutine, and waits for it
 
 	aligning atomic.Bool // its members are being changed
 }
@@ -164,7 +164,7 @@ func (n *Node) learn(s registry.Snapshot) {
 	n.displaced.Store(displaced(s, n.name, n.server))
 }
 
-// dial changes what the directory knows, and whom this node connects to.
+// dial applies a change to the directory, and updates the nodes that this one connects to.
 func (n *Node) dial(change func()) {
 	n.dialing.Lock()
 	defer n.dialing.Unlock()
@@ -172,8 +172,8 @@ func (n *Node) dial(change func()) {
 	n.peers.SetTargets(n.directory.addresses())
 }
 
-// OnView passes a view to follow. It is called while an entry is being applied, so it must not block. The level
-// is set at once: what this node proposes next may be of the new level, and must say so.
+// OnView passes a view to follow. It is called while an entry is being applied, so it must not block. The level is set at once,
+// because this node's next proposal may use the new level, and must be marked with it.
 func (n *Node) OnView(v coordinator.View) {
 	if v.Cluster != "" {
 		n.raft.SetLevel(state.Level(v.Members))
@@ -213,7 +213,7 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 				cache.SetMembers(slices.Collect(maps.Keys(servers(v.Members))))
 			}
 			n.transport.Revoke(link.Revoked(v.Members))
-			if v.KeptBy(n.name, false) { // else it runs since the start, for as long as the others need it
+			if v.KeptBy(n.name, false) { // a replica that runs since startup is left to release
 				if err := n.startCoordinator(); err != nil {
 					return err
 				}
@@ -261,8 +261,8 @@ func (n *Node) startShard(ctx context.Context, running *sync.WaitGroup, s coordi
 	return nil
 }
 
-// first returns the members with which a shard's group begins. Only the servers that are listed there do begin it, and only on a
-// disk that has nothing of it; every other one waits to be added.
+// first returns the initial members of a shard's group. Only those servers bootstrap it, and only on a disk that has no data of it;
+// all others wait to be added.
 func (n *Node) first(s coordinator.Shard) (members []raftgroup.Member) {
 	for _, server := range s.First {
 		if i := slices.IndexFunc(n.birth.Voters, func(s game.Server) bool { return s.Name == server }); i >= 0 {
@@ -273,7 +273,7 @@ func (n *Node) first(s coordinator.Shard) (members []raftgroup.Member) {
 	return members
 }
 
-// Preferred returns the name of the node that leads a shard by preference, or "".
+// Preferred returns the name of a shard's preferred leader, or "".
 func (n *Node) Preferred(id game.GroupID) string {
 	for _, s := range n.View().Shards {
 		if s.ID == id {
@@ -332,7 +332,7 @@ func (n *Node) Replicas() []*Replica {
 	return all
 }
 
-// moving tells the gateways that this node is about to give a group's leadership away.
+// moving notifies the gateways that this node is about to transfer a group's leadership.
 func (n *Node) moving(group game.GroupID, term uint64) {
 	n.in.Announce(&linkpb.Announce{Group: uint32(group), Term: term, Moving: true})
 }
@@ -345,7 +345,7 @@ func (n *Node) Announce(group game.GroupID, term uint64, leading bool) {
 	n.in.Announce(a)
 }
 
-// LeadsCoordinator says whether this node leads the coordinator, and since which term.
+// LeadsCoordinator reports whether this node leads the coordinator, and in which term.
 func (n *Node) LeadsCoordinator() (term uint64, leading bool) {
 	group, ok := n.raft.Group(raftgroup.Coordinator)
 	if !ok || !n.Serves(group) {

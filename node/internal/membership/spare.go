@@ -11,7 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// spare tells an operator whether a group that this node leads would go on at once without a node, which may be this one.
+// spare is the safe-to-stop check: it reports whether a group that this node leads would continue at once without a given node, which
+// may be this one.
 func (n *Node) spare(c service.Call[linkpb.Spare]) {
 	m, reply := c.Body, c.Reply
 	group, ok := n.raft.Group(raftgroup.GroupID(c.Request.Group))

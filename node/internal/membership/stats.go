@@ -15,19 +15,19 @@ type Stats struct {
 	Gateways []GatewayHealth `json:"gateways,omitempty"`
 }
 
-// GatewayHealth is that of a gateway with a link to this node.
+// GatewayHealth is the health of a gateway with a link to this node.
 type GatewayHealth struct {
 	Gateway  string `json:"gateway" metric:"label=gateway"`
 	Outdated bool   `json:"outdated" help:"1 while the gateway is not known to support the cluster's level, else 0. Only the coordinator's leader exports it."`
 }
 
-// GroupHealth is that of a Raft group.
+// GroupHealth is the health of a Raft group.
 type GroupHealth struct {
 	Group    uint32 `json:"group" metric:"label=group"`
 	Degraded bool   `json:"degraded" help:"1 while the group has fewer replicas in sync than it should, else 0. Only the coordinator's leader exports it."`
 }
 
-// NodeHealth is that of a member.
+// NodeHealth is the health of a member.
 type NodeHealth struct {
 	Node      string `json:"node" metric:"label=node"`
 	Probation string `json:"probation" metric:"said" help:"1 while the node is on probation, else 0. Only the coordinator's leader exports it."`

@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// unled hears from a gateway of groups whose leader it does not know. Mostly an election is under way. But if a group has a leader that only
-// this gateway does not reach, its players would stand still for as long as that lasts: then this node asks for the lead.
+// unled handles a gateway's report of groups whose leader it does not know. Usually an election is under way. But if a group has a
+// leader that only this gateway cannot reach, its players would stall for as long as that lasts. So this node requests the leadership.
 func (n *Node) unled(c service.Call[linkpb.Unled]) {
 	m, reply := c.Body, c.Reply
 	reply(&linkpb.Response{})
@@ -31,12 +31,12 @@ func (n *Node) unled(c service.Call[linkpb.Unled]) {
 			n.ask(context.Background(), game.GroupID(id))
 		})
 		if err != nil {
-			n.asking.Delete(id) // the gateway will say it again
+			n.asking.Delete(id) // the gateway will report it again
 		}
 	}
 }
 
-// ask requests a group's leadership from its leader, and reports whether that has agreed. See yield.
+// ask requests a group's leadership from its leader, and reports whether the leader agreed. See yield.
 func (n *Node) ask(ctx context.Context, group game.GroupID) bool {
 	ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
 	defer cancel()

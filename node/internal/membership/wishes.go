@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refuseWish says why a change cannot be that node/placement or state.LevelWishes has to allow.
+// refuseWish validates an operator's placement override, against node/placement and the cluster level (state.LevelWishes).
 func (n *Node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
 	if m.Move != nil {
 		if step, _ := n.move(m.Move); step.Empty() {
@@ -51,13 +51,13 @@ func (n *Node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code
 	return wirepb.Code_OK, ""
 }
 
-// move returns the step by which a node keeps a shard in the place of another one, and the number of the member list that it is for.
+// move returns the step that moves a shard's replica from one node to another, and the number of the member list it is based on.
 func (n *Node) move(m *linkpb.Nodes_Move) (placement.Step, uint64) {
 	cluster, number := n.planned()
 	return placement.Move(cluster, m.Shard, m.From, m.To), number
 }
 
-// admit lets a node in that waits for it. What it has asked for goes into the log, so its next question finds that it is a member.
+// admit approves a node that is waiting to join. It proposes the node's stored request, so that its next attempt finds it a member.
 func (n *Node) admit(name string, done func(*linkpb.Response)) {
 	join := n.applicants.find(name)
 	if join == nil { // it is a member already
@@ -74,14 +74,14 @@ func (n *Node) admit(name string, done func(*linkpb.Response)) {
 }
 
 const (
-	// maxApplicants bounds who is remembered; each has a certificate of the cluster.
+	// maxApplicants limits the remembered nodes. Each of them has a certificate of the cluster.
 	maxApplicants = 100
-	// asksWithin is for how long somebody is remembered who does not ask again. Nodes ask at least every two seconds.
+	// asksWithin is how long a node is remembered after its last request. Nodes repeat theirs at least every two seconds.
 	asksWithin = 10 * time.Second
 )
 
-// applicants are the nodes that have asked this one, while it leads the coordinator, to be let in, and need an operator's word for it. At its bound the
-// one that asked first gives way, until it asks again. The zero value is ready.
+// applicants are the nodes that have asked this node, as the coordinator's leader, to join, and that need an operator's approval.
+// At maxApplicants, the one with the oldest request is dropped until it asks again. The zero value is ready to use.
 type applicants struct {
 	mu    sync.Mutex
 	joins map[string]applicant // by name
@@ -106,7 +106,7 @@ func (a *applicants) note(join *linkpb.Join) {
 	a.joins[join.Name] = applicant{join, now}
 }
 
-// find returns what a node has asked for, or nil.
+// find returns a node's join request, or nil.
 func (a *applicants) find(name string) *linkpb.Join {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -116,7 +116,7 @@ func (a *applicants) find(name string) *linkpb.Join {
 	return nil
 }
 
-// all lists those who are no members, by name.
+// all lists the applicants that are not members yet, by name.
 func (a *applicants) all(members *linkpb.Members) (list []*linkpb.Applicant) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -5,14 +5,14 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Fault is what this replica has found wrong with a table. It is not replicated.
+// Fault is a problem that this replica has found at a table. It is not replicated.
 type Fault struct {
 	Table game.TableID
 	Game  string
 	table.Fault
 }
 
-// Faults returns the findings since the last call.
+// Faults returns the faults that were found since the last call.
 func (st *State) Faults() []Fault {
 	faults := st.faults
 	st.faults = nil

@@ -58,7 +58,7 @@ func (st *State) insert(t *table.Table) {
 	st.noteFault(t)
 }
 
-// index follows a change of a table.
+// index updates the deadlines and the other indexes after a table has changed.
 func (st *State) index(t *table.Table) {
 	if !t.Correspondence() {
 		st.deadlines.set(t)

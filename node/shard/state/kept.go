@@ -16,7 +16,7 @@ import (
 // replica keeps each decoded match as it was when it last agreed with the leader, and all later commands. Once the match has
 // stalled, snapshots store these too, and the next process replays them.
 
-// maxKept bounds the bytes of one match's kept commands. Beyond it the replica gives the open hand up, as at a live table.
+// maxKept limits the bytes of one match's kept commands. Beyond it the replica loses the open hand, as at a live table.
 const maxKept = 4 << 20
 
 // kept is a tablepb.Kept that grows. Snapshots share its bytes and commands, which are never modified.
@@ -40,7 +40,7 @@ func (st *State) keepCreation(t *table.Table, c *tablepb.Create, nowMS uint64) {
 	}
 }
 
-// keepCommand follows a command that was applied to a table, in an entry of the given executable.
+// keepCommand records a command that was applied to a table, in an entry of the given executable.
 func (st *State) keepCommand(t *table.Table, e table.Entry, executable uint64) {
 	if !t.Recoverable() {
 		return

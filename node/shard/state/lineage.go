@@ -29,7 +29,7 @@ func executableOf(identity string) uint64 {
 	return xxhash.Sum64String(build) | 1
 }
 
-// noteLeader takes the executable of an entry; 0 = it names none.
+// noteLeader records the executable of an entry; 0 = it names none.
 func (st *State) noteLeader(executable uint64) {
 	st.leader = executable
 	if executable != 0 && !slices.Contains(st.executables, executable) {
@@ -52,7 +52,7 @@ func (st *State) lineage(executable uint64) table.Lineage {
 	return table.OtherBuild
 }
 
-// anyLineage is that of a table whose writer is not recorded. It is the newest leader's, unless that is this executable.
+// anyLineage returns the lineage of a table whose writer is not recorded. It is the newest leader's, unless that is this executable.
 func (st *State) anyLineage() table.Lineage {
 	if n := len(st.executables); n > 0 && st.lineage(st.executables[n-1]) == table.LaterBuild {
 		return table.LaterBuild
@@ -60,7 +60,7 @@ func (st *State) anyLineage() table.Lineage {
 	return table.OtherBuild
 }
 
-// snapshotLineage is that of a snapshot's tables.
+// snapshotLineage returns the lineage of a snapshot's tables.
 func (st *State) snapshotLineage(writer string) table.Lineage {
 	switch own := st.identity(); {
 	case own == "":

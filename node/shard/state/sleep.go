@@ -114,7 +114,7 @@ func (st *State) Rest(named ...game.TableID) {
 	st.stirred = st.stirred[:0]
 }
 
-// stir has Rest look at a match.
+// stir marks a match for the next Rest.
 func (st *State) stir(id game.TableID) {
 	if n := len(st.stirred); n == 0 || st.stirred[n-1] != id {
 		st.stirred = append(st.stirred, id)

@@ -34,9 +34,10 @@ type snapshot struct {
 	err      error
 }
 
-// Snapshot returns the state as it is now, to be written once while it goes on. guard must call its function at a time when no other method of the state runs.
+// Snapshot captures the current state. The result can be written once, while the state keeps changing. guard must call its function
+// while no other method of the state runs.
 func (st *State) Snapshot(guard func(func())) io.WriterTo {
-	if earlier := st.snapshot; earlier != nil { // it hears of no more changes
+	if earlier := st.snapshot; earlier != nil { // it gets no more copy-on-write calls, so copy the rest now
 		for id := range earlier.uncopied {
 			earlier.copy(id)
 		}
@@ -210,7 +211,7 @@ func (st *State) restoreTable(data []byte, from table.Lineage) (unknown string, 
 	return "", nil
 }
 
-// Succeed lets a restored state take the place of another one.
+// Succeed prepares a restored state to replace old: it keeps old's count of refusals, and reports the missing tables through Came.
 func (st *State) Succeed(old *State) {
 	st.refusals = old.refusals
 	for id := range old.all {

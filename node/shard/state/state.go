@@ -1,4 +1,4 @@
-// Package state is the replicated state of a shard: its tables, and which creations it has had.
+// Package state is the replicated state of a shard: its tables, and which table creations it has applied.
 //
 //	s := state.New(group, games)
 //	batch, commands, unknown := games.Read(entry)
@@ -35,7 +35,7 @@ const (
 	MaxAdvanceMS = 60_000
 )
 
-// State is that of one replica.
+// State is one replica's state.
 type State struct {
 	group game.GroupID
 	games Games
@@ -51,12 +51,12 @@ type State struct {
 	created  uint64                        // sequence number of the last creation
 	refused  []uint64                      // sequence numbers of the last refused creations, ascending
 	parts    []byte                        // of a checkpoint, since the last creation
-	bound    int                           // of unsettled hands, from the last TookOver
+	bound    int                           // limit on unsettled hands, from the last TookOver
 	tables   map[game.TableID]*table.Table // the decoded ones
 	load                                   // of all tables
 	pinned   load                          // of the pinned ones
 	declared load                          // of the pinned tables, according to the current entry
-	hands    int                           // unsettled, whatever their size
+	hands    int                           // number of unsettled hands, not weighted by size
 	refusals uint64                        // counted since the process started; not in snapshots
 
 	live  map[game.TableID]bool // the tables that are not correspondence matches
@@ -104,7 +104,7 @@ func (st *State) Came() []game.TableID {
 	return came
 }
 
-// NextDeadline returns the log time of the earliest one.
+// NextDeadline returns the log time of the earliest deadline.
 func (st *State) NextDeadline() (due uint64, ok bool) {
 	due, ok = st.deadlines.next()
 	turn, some := st.turns.next()
@@ -127,12 +127,12 @@ func (st *State) Due(now uint64, n int) (due []*table.Table) {
 type Counts struct {
 	Tables, Deserted int    // Tables are the live ones
 	Unsettled        int    // finished hands that are not known to be in the database
-	Delayed          bool   // these are at their bound
+	Delayed          bool   // the limit on unsettled hands is reached
 	Refusals         uint64 // of creations, since the process started
 	Matches          int    // correspondence matches
 }
 
-// Counts returns the current ones.
+// Counts returns the current counts.
 func (st *State) Counts() Counts {
 	return Counts{len(st.live), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals, len(st.sizes) + len(st.sleepers)}
 }
@@ -140,8 +140,8 @@ func (st *State) Counts() Counts {
 // Advance adds an entry's time, before its commands are applied.
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
-// Apply applies one command, to a single table or to all live ones; done is called for each table. Unheard is that of
-// table.Entry.
+// Apply applies one command, to a single table or to all live ones, and calls done for each table. For unheard, see
+// table.Entry.Unheard.
 func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_TookOver:
@@ -280,7 +280,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	if why == "" {
 		var err error
 		if t, err = newTable(st.games.forTable(c.GetSpec().GetGame(), c.GetScript())[c.GetSpec().GetGame()], c, now); err != nil {
-			why, permanent = err.Error(), kind != creation.Restore // a checkpoint is never given up
+			why, permanent = err.Error(), kind != creation.Restore // another leader may be able to read the checkpoint
 		}
 	}
 	if why != "" {
@@ -292,8 +292,8 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	return t, created(false, "", false)
 }
 
-// previous returns the number of the shard's creation before this one. Numbers follow the coordinator's time, so that
-// they do not tell how many tables there are.
+// previous returns the number of the shard's creation before this one. Numbers are derived from the coordinator's time, so that
+// they do not reveal how many tables there are.
 func previous(spec *linkpb.CreateTable) uint64 {
 	if spec != nil && spec.After != nil {
 		return spec.GetAfter()

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Games are those that this binary plays, by name.
+// Games are the games that this binary can play, by name.
 type Games map[string]game.Game
 
 func (gs Games) find(name string) (game.Game, bool) {
@@ -108,7 +108,7 @@ func (gs Games) forTable(name string, description []byte) Games {
 	return gs
 }
 
-// unknownTable does the same for a table in a snapshot.
+// unknownTable is like unknown, for a table in a snapshot.
 func (gs Games) unknownTable(m *tablepb.Table) string {
 	if what := gs.forTable(m.GetGame(), m.GetScript()).unknownGame(m.GetGame(), m.GetGameVersion()); what != "" && m.GetTiming().GetPinned() == nil {
 		return what

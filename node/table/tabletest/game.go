@@ -97,7 +97,7 @@ func (Game) Think(_, _, prompt []byte, _ game.Strength) ([]byte, error) {
 	return []byte{1}, nil
 }
 
-// Follow implements game.Game. Views of this game tell more than its events.
+// Follow implements game.Game. It always fails, because this game's views show more than its events.
 func (Game) Follow(int, []byte, []byte) (game.Follower, error) {
 	return nil, errors.New("nobody can follow this game")
 }

@@ -55,7 +55,7 @@ func (c *Clock) Absent(seat int) bool {
 	return c.Policy.MaxMissed != 0 && uint64(c.Seats[seat].Unattended) >= c.Policy.MaxMissed
 }
 
-// Resigns reports whether a seat that has missed its deadline gives up the round, instead of getting the game's timeout.
+// Resigns reports whether a seat that has missed its deadline resigns, instead of getting the game's timeout.
 func (c *Clock) Resigns(seat int) bool {
 	s := c.Seats[seat]
 	if s.Bot || s.Gone() || s.Finished != 0 {
@@ -67,7 +67,7 @@ func (c *Clock) Resigns(seat int) bool {
 	return ruledOut || c.Absent(seat)
 }
 
-// Gone reports whether the seat's player has resigned or left.
+// Gone reports whether the seat's player has resigned or departed.
 func (s *Seat) Gone() bool { return s.Resigned != 0 || s.Departed }
 
 // People counts the seats of players.

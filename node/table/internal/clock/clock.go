@@ -58,7 +58,7 @@ type Seat struct {
 	Attached bool
 	Resigned uint32 // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
 	Finished uint32 // the hand in which the rules have finished the seat; 0 = none
-	Departed bool   // the player has left a finished seat or an open table
+	Departed bool   // the player has departed from a finished seat or an open table
 
 	Prompt  Prompt
 	Reserve uint32 // time bank left in this hand
@@ -150,7 +150,7 @@ func (c *Clock) FullReserve() uint32 {
 	return c.Policy.Reserve
 }
 
-// Hear notes a seat's round-trip time.
+// Hear records a seat's round-trip time.
 func (c *Clock) Hear(seat int, lag uint32) {
 	if c.Policy.Grace != policy.NoGrace {
 		c.Seats[seat].Grace = min(lag, MaxGrace)

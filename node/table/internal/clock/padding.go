@@ -9,10 +9,10 @@ import (
 	"teahouse/pkg/game"
 )
 
-// maxSlower bounds how much slower or quicker than the queue's people a hold may make a player seem.
+// maxSlower limits the factor by which padding is scaled to a player's pace, relative to the queue's mean.
 const maxSlower = 2
 
-// Pad returns how long a hold lasts that the game wants to last at least so long. It may last as long as a player would
+// Pad returns the padded length of a hold for which the game asks at least least ms. The hold may last as long as a player would
 // take over a secret prompt, so that a long hold reveals none. Bots and auto-play count as not prompted, because they answer
 // within the game's time. Some holds with a prompt are padded too: otherwise a player who answers at once would see whether
 // another is still thinking.
@@ -70,7 +70,7 @@ func (c *Clock) concealed(hand game.Hand) (share uint32, like []int, possible bo
 	return share, like, possible
 }
 
-// quantile returns the length that a part u/2³² of the lengths do not exceed.
+// quantile returns the u/2³² quantile of the ascending lengths, with linear interpolation.
 func quantile(lengths []uint32, u uint32) uint32 {
 	at := uint64(u) * uint64(len(lengths)-1)
 	i, part := at>>32, at&(1<<32-1)
