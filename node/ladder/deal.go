@@ -10,13 +10,14 @@ import (
 )
 
 const (
-	// leastDeals is from when on a bot is listed, and lastDeals how many count: its maker improves it.
+	// leastDeals is how many deals a bot needs to be listed. Only the newest lastDeals count, because its author may improve it.
 	leastDeals, lastDeals = 50, 1000
-	// z95 is the 97.5 % quantile of the normal distribution, that of a mean over many deals.
+	// z95 is the 97.5% quantile of the normal distribution, which a mean over many deals follows.
 	z95 = 1.959964
 )
 
-// advance plays the bot's move, if it has a hand, and goes on until its next question.
+// advance applies the ladder bot's move, if it has an open hand, and plays until its next prompt. It scores finished deals and starts
+// new ones on the way.
 func (s *Service) advance(ctx context.Context, r *game.Rung, line *home.Line, move []byte) error {
 	leave, err := s.cfg.Thinkers.Enter(ctx, r.Player)
 	if err != nil {
@@ -52,13 +53,13 @@ func (s *Service) advance(ctx context.Context, r *game.Rung, line *home.Line, mo
 	}
 }
 
-// deal begins the hand of a rung's seed. The dealer goes round.
+// deal deals the hand of a rung's seed. The dealer rotates with each deal.
 func (s *Service) deal(r game.Rung) (game.Hand, error) {
 	g := s.cfg.Game
 	return g.Deal(game.Setup{Rules: s.rules, Seed: r.Seed, Dealer: int(r.Deals % uint64(g.Seats())), Version: g.Version()})
 }
 
-// par is what the strong bot makes of a rung's deal.
+// par returns the strong bot's score on a rung's deal, in the same seat.
 func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
 	hand, err := s.deal(r)
 	if err != nil {
@@ -81,7 +82,8 @@ func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
 	}
 }
 
-// count adds a deal. The order is by what is sure, so that a few lucky deals lead nobody to the top.
+// count adds a deal's lead over par to the statistics. Bots are ranked by Sure, the lower end of the 95% confidence interval, so that
+// a few lucky deals take no bot to the top.
 func count(r *game.Rung, lead int64) {
 	r.Deals++
 	r.Leads = append(r.Leads[max(0, len(r.Leads)+1-lastDeals):], lead)

@@ -3,9 +3,9 @@
 //	s, err := ladder.New(ladder.Config{Ladder: store, Account: store.Account, Game: mahjong, Pool: pool, Thinkers: thinkers, Names: names})
 //	dispatch.Handle("ladder.play", s.Play)
 //
-// A bot plays a deal against strong bots; then a strong bot plays the same deal in its seat, and the difference counts. No two bots get the
-// same deal: a maker could have one look at it for the other. The hand is kept in the database between two answers, so any node goes on with it, no
-// answer can be taken back, and a bad deal cannot be left for the next.
+// A bot plays a deal against strong bots. Then a strong bot plays the same deal in its seat, and the difference is the score. No two
+// bots get the same deal, or an author could use one to preview it for another. The hand is stored in the database between moves, so
+// any node can continue it, no move can be taken back, and a bad deal cannot be skipped.
 //
 // It needs no Redis. Without the database both methods answer UNAVAILABLE. node/host wires the package.
 package ladder
@@ -27,18 +27,18 @@ import (
 )
 
 const (
-	// beat is what an answer takes, or a multiple of it: how long the others think would tell whether one was asked in secret.
+	// beat is the granularity to which response times are padded: the other bots' thinking time would reveal a secret prompt.
 	beat = 50 * time.Millisecond
-	// maxPlaying bounds the calls that a node has at a time. Programs never tire, and people need look-ups and thinkers too.
+	// maxPlaying limits a node's concurrent ladder calls. Bots call nonstop, and players need the lookup workers and bot compute too.
 	maxPlaying = 8
-	// maxRungs is how many are listed.
+	// maxRungs is how many bots ladder.show lists.
 	maxRungs = 100
 )
 
 type Config struct {
 	Ladder   game.Ladder                                                // required
 	Account  func(context.Context, game.PlayerID) (game.Account, error) // required
-	Game     game.Game                                                  // played by its default rules; nil = nobody can play
+	Game     game.Game                                                  // played by its default rules; nil = there is no ladder
 	Pool     home.Pool                                                  // required
 	Thinkers *home.Thinkers                                             // required
 	Names    home.Names
@@ -104,7 +104,7 @@ func (s *Service) Play(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		defer s.leave(player)
 		r, err := s.rung(ctx, player)
 		if err != nil {
-			return nil, err // at once, so that guests hold no bot's place
+			return nil, err // without padding, so that callers that are no bots do not occupy a slot
 		}
 		defer func() { time.Sleep(beat - time.Since(began)%beat) }()
 		return s.play(ctx, r, want)
@@ -127,7 +127,7 @@ func (s *Service) leave(player game.PlayerID) {
 	delete(s.playing, player)
 }
 
-// rung is a bot's, at turn 0 if it has not begun.
+// rung returns a bot's ladder record. For a bot that has not played yet, it is at turn 0.
 func (s *Service) rung(ctx context.Context, player game.PlayerID) (game.Rung, error) {
 	if s.cfg.Game == nil {
 		return game.Rung{}, game.Errorf(wirepb.Code_NOT_FOUND, "this cluster has no ladder")
@@ -147,7 +147,7 @@ func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlay
 	line := &home.Line{Game: s.cfg.Game, Rules: s.rules}
 	if r.Turn > 0 {
 		hand, err := s.cfg.Game.Restore(r.Hand)
-		if err != nil { // it is a newer build's, or damaged. Without another deal the bot could never go on
+		if err != nil { // from a newer build, or damaged; without a new deal the bot would be stuck
 			s.calls.Logger().Error("cannot resume a ladder hand; it does not count", "player", r.Player, "err", err)
 		} else {
 			line.Hand = hand
@@ -157,7 +157,7 @@ func (s *Service) play(ctx context.Context, r game.Rung, want *wirepb.LadderPlay
 		if err := s.advance(ctx, &r, line, want.Move); err != nil {
 			return nil, err
 		}
-		// Nothing is told that is not stored: else a bot could try two answers at two nodes.
+		// Store before replying, or a bot could try two moves on two nodes.
 		if err := s.cfg.Ladder.Climb(ctx, r); errors.Is(err, game.ErrReplaced) {
 			return nil, game.Errorf(wirepb.Code_BUSY, "the prompt was answered from another session: request the state again")
 		} else if err != nil {

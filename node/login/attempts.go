@@ -12,23 +12,23 @@ import (
 	"teahouse/node/internal/memo"
 )
 
-// Attempts are allowed so many at once, and then one in this time. Wrong passwords count by account; by address everything that takes a
-// hash, so that nobody spends all processors, or tries one password with many names.
+// Rate limits, each as a burst and a refill interval. Wrong passwords are limited per account. Every call that needs a password hash
+// is limited per address, so that one client can neither use all CPUs nor try one password with many names.
 const (
 	freeAttempts  = 10
 	attemptsEvery = time.Minute
 	freeHashes    = 30
 	hashesEvery   = 2 * time.Second
-	maxWatched    = 10_000 // accounts and addresses that are remembered; the ones that are seldom tried are forgotten
-	// triesWithin bounds how long a log-in waits for Tries. Without them this node counts by itself.
+	maxWatched    = 10_000 // accounts and addresses with a limiter; the least used are evicted
+	// triesWithin limits how long a login waits for Tries. After that, only this node's own count applies.
 	triesWithin = 100 * time.Millisecond
 )
 
-// Tries counts for all nodes together. It may forget, or be away.
+// Tries counts attempts across all nodes. It may lose its counts, or be unreachable.
 type Tries interface {
-	// Try counts one more under key, and returns how many there were within that time of the first one.
+	// Try counts an attempt under key, and returns the number of attempts in the window that the first one started.
 	Try(ctx context.Context, key string, within time.Duration) (n int64, err error)
-	// Forget begins anew.
+	// Forget resets the count.
 	Forget(ctx context.Context, key string) error
 }
 
@@ -38,16 +38,17 @@ type Buckets interface {
 	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
 }
 
-// who tries: all strangers together, one address that is known to the account, or its player, who is in.
+// who is the key of a rate limit. An account has separate limits for each address that it knows, for its logged-in player, and for
+// all other clients together.
 type who struct {
-	key string // of the account's name
-	one uint64 // 0 = strangers
+	key string // the key of the account's name; "" = the limit of an address
+	one uint64 // an address or a player id; 0 = all other clients
 }
 
-// address is all that comes from one, whatever the name.
+// address returns the key for all attempts from one address, under any name.
 func address(origin uint64) who { return who{"", origin} }
 
-// limits are how many attempts are free, and when there is another one.
+// limits returns the burst and the refill interval.
 func (w who) limits() (free int, every time.Duration) {
 	if w.key == "" {
 		return freeHashes, hashesEvery
@@ -55,15 +56,15 @@ func (w who) limits() (free int, every time.Duration) {
 	return freeAttempts, attemptsEvery
 }
 
-// name is how others know it: names are people's, and may be long.
+// name returns the key for Tries. It is a hash, because names are personal data and may be long.
 func (w who) name() string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d %s", w.one, w.key))
 	return base64.RawURLEncoding.EncodeToString(sum[:18])
 }
 
-// attempts counts them.
+// attempts applies the rate limits.
 type attempts struct {
-	all      Tries // nil = there are none
+	all      Tries // nil = there is no shared count
 	failures *memo.Cache[who, *rate.Limiter]
 }
 
@@ -71,8 +72,8 @@ func newAttempts(all Tries) attempts {
 	return attempts{all, memo.New(memo.Options[who, *rate.Limiter]{MaximumSize: maxWatched})}
 }
 
-// take counts an attempt, as a failure before anybody knows; ok is false if there were too many. That way many at once count, too. It
-// counts here in any case, so that who has tried often cannot begin anew when the others are away.
+// take counts an attempt, and returns false if the limit is exceeded. It counts before the outcome is known, so that concurrent
+// attempts count too. It always counts locally as well, so that an outage of Tries does not reset the limit.
 func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
 	free, every := w.limits()
 	limit := a.failures.GetOrCreate(w, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
@@ -98,6 +99,6 @@ func (a attempts) succeeded(ctx context.Context, w who) {
 	if a.all != nil {
 		ctx, cancel := context.WithTimeout(ctx, triesWithin)
 		defer cancel()
-		a.all.Forget(ctx, w.name()) // else they are forgotten in a few minutes
+		a.all.Forget(ctx, w.name()) // on an error, the count expires in a few minutes
 	}
 }

@@ -14,13 +14,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// newBots is by what those that an account makes are counted. No name has a control character.
+// newBots is the rate-limit key for the bots that an account creates. No name can collide with it, because of the control character.
 const newBots = "\x00new bots"
 
-// machine is how a stored key of a bot begins. Nobody can guess one, so it needs no costly hash, and a bot that logs in takes no turn from people.
+// machine is the prefix of a bot's stored key. Keys are random, so a fast hash is enough, and bots use none of the hashing slots.
 const machine = "sha256:"
 
-// botName returns the name of a bot account, which everybody can tell by its beginning.
+// botName returns the name of a bot account. It starts with game.BotName, so that players can recognize bots.
 func botName(name string) (shown, key string, err error) {
 	name = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(name), game.BotName))
 	return readName(game.BotName + name)
@@ -36,7 +36,7 @@ func keep(key string) string {
 	return machine + hex.EncodeToString(sum[:])
 }
 
-// bot lets in a program that has a bot's key.
+// bot logs in a client that has a bot's key.
 func (s *Service) bot(ctx context.Context, v visit, want *wirepb.LoginRequest) (*wirepb.LoginReply, error) {
 	name := lookup(want.Name)
 	key := keyOf(name)
@@ -71,7 +71,7 @@ func (s *Service) bots(ctx context.Context, req *linkpb.Request, _ *wirepb.BotsR
 	return out, err
 }
 
-// makeBot makes a bot, or gives one of the player's own another key, which ends its log-ins.
+// makeBot creates a bot. For an existing bot of the player, it replaces the key and revokes the bot's logins.
 func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb.MakeBotRequest) (*wirepb.MakeBotReply, error) {
 	owner, err := s.own(ctx, req)
 	if err != nil {
@@ -101,11 +101,11 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	} else if len(all) >= game.MaxBots {
 		return nil, full
 	}
-	// Each is a new player, whom the cluster remembers for a while in place of another one.
+	// Each bot is a new player, which may displace another from the coordinator's memory.
 	if !s.attempts.take(ctx, who{newBots, uint64(owner.Player)}, s.cfg.Now()) {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many new bots: wait a minute")
 	}
-	// A player begins with a log-in. Nobody has this one's token.
+	// The coordinator assigns a player id only with a login. This login's token is discarded.
 	b := game.Account{Name: name, Key: key, Look: lookOf(name), Password: stored, Owner: owner.Player, Created: s.cfg.Now()}
 	in, err := s.enter(ctx, visit{Request: &linkpb.Request{Origin: req.Origin}}, b)
 	if err != nil {

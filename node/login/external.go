@@ -38,7 +38,7 @@ type Ways struct {
 	Providers []*wirepb.OidcProvider
 	// Times returns the age of a token that Verify has accepted. nil = every token counts as new.
 	Times func(idToken string) game.TokenTimes
-	// Traits describes the user of such a token. nil = the subject says all.
+	// Traits describes the user of such a token. nil = only the subject is used.
 	Traits func(idToken string) idp.Traits
 }
 
@@ -99,7 +99,7 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 	guest := v.Player != 0 && v.Family.GetEndsUnix() == 0
 	accountless := guest || v.Player == 0
 	a, err := s.accountOf(ctx, user)
-	var own game.Account // the guest that the user has as an anonymous one
+	var own game.Account // the guest player of a user who was anonymous before
 	unknown := errors.Is(err, game.ErrNotFound)
 	if unknown {
 		if own, err = s.guestOf(ctx, v, user); err != nil {

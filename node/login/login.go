@@ -23,10 +23,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxLogins bounds the log-ins of an account. A new one ends the oldest.
+// maxLogins limits the logins of an account. A new one revokes the oldest.
 const maxLogins = 16
 
-// maxOrigins is how many addresses an account still knows when their log-ins have ended.
+// maxOrigins is how many addresses an account remembers after their logins have ended.
 const maxOrigins = 4
 
 type Config struct {
@@ -36,16 +36,16 @@ type Config struct {
 	Coordinator func(context.Context, *linkpb.Request) (*linkpb.Response, error)
 	// Disabled names the features that are switched off, for auth.options.
 	Disabled []string
-	// Ended reports whether a log-in is known to have been ended before its time. Default: none is. It must not block.
+	// Ended reports whether a login is known to be revoked. Default: none is. It must not block.
 	Ended func(player, family uint64) bool
 	// Blocked reports whether a name contains a word from the blocklist. Default: none does. It must not block.
 	Blocked func(name string) bool
 	// Names returns the names that the coordinator has for players. nil = a guest who links an external login gets a new name.
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
-	Level   func() uint32    // of the cluster; default 0
-	Ways    Ways             // of logging in
-	Cost    Cost             // of a password's hash
-	Tries   Tries            // counts failures for all nodes; nil = each counts by itself
+	Level   func() uint32    // the cluster level; default 0
+	Ways    Ways             // the enabled login methods
+	Cost    Cost             // of hashing a password
+	Tries   Tries            // counts failures across all nodes; nil = each node counts its own
 	Timeout time.Duration    // of one call, default 5 s
 	Now     func() time.Time // default time.Now
 	Logger  *slog.Logger     // default none
@@ -96,7 +96,7 @@ func New(cfg Config) (*Service, error) {
 // Handler answers a request from a gateway once, from any goroutine.
 type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Response))
 
-// Handlers are by method.
+// Handlers returns the handlers by method name.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
 		wirepb.MethodAuthRegister:    entry(s, s.register),
@@ -116,7 +116,7 @@ func (s *Service) Handlers() map[string]Handler {
 	}
 }
 
-// visit is a request of whoever wants to come in.
+// visit is a client's request to log in.
 type visit struct {
 	*linkpb.Request
 	gateway string
@@ -187,7 +187,7 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 	if err != nil {
 		return nil, err
 	}
-	// A new player exists from his first log-in on; should the name be taken meanwhile, he is forgotten like a guest who left.
+	// A new player is created by its first login. If the name is taken meanwhile, the player is forgotten like a guest who left.
 	a := game.Account{Player: game.PlayerID(v.Player), Name: name, Key: key, Look: lookOf(name), Password: hash, Created: s.cfg.Now()}
 	var in *wirepb.LoginReply
 	if v.Player == 0 {
@@ -211,14 +211,15 @@ func (s *Service) register(ctx context.Context, v visit, want *wirepb.RegisterRe
 	if in, err = s.admit(ctx, v, a); err != nil {
 		return nil, err
 	}
-	return in, s.leave(ctx, a.Player, v.Family.GetNumber()) // the guest's token is good for nothing any more
+	return in, s.leave(ctx, a.Player, v.Family.GetNumber()) // revokes the guest's token
 }
 
 func taken() error {
 	return game.Errorf(wirepb.Code_NAME_TAKEN, "a registered player has this name or one that looks like it; choose another name")
 }
 
-// again is for who registers a name that exists: whoever did it himself, and has heard no answer, is let in.
+// again handles the registration of a name that exists. With the right password it logs in, because the client may be retrying after
+// a lost reply.
 func (s *Service) again(ctx context.Context, v visit, name, password string) (*wirepb.LoginReply, error) {
 	a, err := s.prove(ctx, v, name, password)
 	switch {
@@ -226,13 +227,13 @@ func (s *Service) again(ctx context.Context, v visit, name, password string) (*w
 		return nil, taken()
 	case err != nil:
 		return nil, err
-	case v.Player != 0 && a.Player != game.PlayerID(v.Player): // his other account: what the guest has won would be lost without a word
+	case v.Player != 0 && a.Player != game.PlayerID(v.Player): // another account of this user: logging in would silently lose the guest's progress
 		return nil, taken()
 	}
 	return s.admit(ctx, v, a)
 }
 
-// login lets in who knows the password.
+// login handles auth.login.
 func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest) (*wirepb.LoginReply, error) {
 	if strings.HasPrefix(strings.TrimSpace(want.Name), game.BotName) {
 		return s.bot(ctx, v, want)
@@ -242,7 +243,7 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 	}
 	password, err := cleanPassword(want.Password, "")
 	if err != nil {
-		password = "" // no account has it, which is to take as long as any other wrong one
+		password = "" // matches no account, and takes as long as any other wrong password
 	}
 	a, err := s.prove(ctx, v, typed(want.Name), password)
 	if err != nil {
@@ -251,7 +252,7 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 	return s.admit(ctx, v, a)
 }
 
-// prove returns the account if the password is its own. That there is none takes as long as a wrong password, and says the same.
+// prove returns the account if the password is right. An unknown name takes as long as a wrong password, and gives the same error.
 func (s *Service) prove(ctx context.Context, v visit, name, password string) (game.Account, error) {
 	a, err := s.named(ctx, name)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
@@ -286,7 +287,7 @@ func (s *Service) prove(ctx context.Context, v visit, name, password string) (ga
 		}
 		return nil
 	})
-	if err == nil && a.Password != hash { // somebody was faster, perhaps with another password
+	if err == nil && a.Password != hash { // a concurrent change won, and may have set another password
 		return s.prove(ctx, v, name, password)
 	}
 	return a, err
@@ -296,9 +297,9 @@ func wrong() error {
 	return game.Errorf(wirepb.Code_LOGIN_WRONG, "wrong name or password")
 }
 
-// from says who tries: one who is in, one whose address the account knows, or a stranger.
+// from returns the rate-limit key of an attempt: the logged-in player, an address that the account knows, or any other client.
 func from(v visit, key string, a game.Account) who {
-	key = cmp.Or(a.Key, key) // an older account is found by several
+	key = cmp.Or(a.Key, key) // an older account can be found by several keys
 	if v.Player != 0 && game.PlayerID(v.Player) == a.Player {
 		return who{key, v.Player}
 	}
@@ -308,7 +309,7 @@ func from(v visit, key string, a game.Account) who {
 	return who{key, 0}
 }
 
-// recover lets in who has a recovery code. It is used up, and all other log-ins end.
+// recover sets a new password and logs in with a recovery code. The code is consumed, and all other logins are revoked.
 func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequest) (*wirepb.LoginReply, error) {
 	if s.cfg.Ways.NoPasswords {
 		return nil, disabled("password")
@@ -326,7 +327,7 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 	if !s.attempts.take(ctx, w, s.cfg.Now()) {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many wrong codes for this name: wait a minute")
 	}
-	hash, err := s.hasher.hash(ctx, password) // also if there is no account: it takes as long
+	hash, err := s.hasher.hash(ctx, password) // also without an account, so that it takes as long
 	if err != nil {
 		return nil, err
 	}
@@ -339,7 +340,7 @@ func (s *Service) recover(ctx context.Context, v visit, want *wirepb.RecoverRequ
 			a.Password, a.Reset = hash, game.Reset{}
 			return nil
 		}
-		i := slices.IndexFunc(a.Codes, func(c []byte) bool { return string(c) == string(code[:]) }) // of hashes: time tells nothing
+		i := slices.IndexFunc(a.Codes, func(c []byte) bool { return string(c) == string(code[:]) }) // compares hashes, so timing reveals nothing
 		if i < 0 {
 			return wrong()
 		}
@@ -374,7 +375,7 @@ func (s *Service) secure(ctx context.Context, a game.Account, out []game.Login, 
 	})...)
 }
 
-// admit begins a session of an account, and notes it.
+// admit starts a session for an account, and records the login in the account.
 func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.LoginReply, error) {
 	revoked, err := s.revokedLogins(ctx, a)
 	if err != nil {
@@ -385,7 +386,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 		return nil, err
 	}
 	now, err := s.change(ctx, a.Player, func(now *game.Account) error {
-		if now.Password != a.Password { // since he has shown it
+		if now.Password != a.Password { // changed since the client proved it
 			return wrong()
 		}
 		now.Logins = without(now.Logins, revoked)
@@ -395,27 +396,27 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 	if errors.Is(err, game.ErrNotFound) { // deleted meanwhile, and enter has given the coordinator its name again
 		err = errors.Join(wrong(), s.setName(ctx, a.Player, deleted))
 	}
-	if err != nil { // his list would lack a log-in that nobody could end
+	if err != nil { // or a login would exist that the owner can neither see nor revoke
 		return nil, errors.Join(err, s.leave(ctx, a.Player, in.Epoch))
 	}
 	return in, s.end(ctx, a.Player, now.Logins[:max(0, len(now.Logins)-maxLogins)]...)
 }
 
-// good lists the log-ins of an account that have not ended, by their age or by somebody.
+// good lists the logins of an account that have neither expired nor been revoked.
 func (s *Service) good(a game.Account) []game.Login {
 	return slices.DeleteFunc(slices.Clone(a.Logins), func(l game.Login) bool {
 		return s.cfg.Now().Sub(l.Since) >= token.AccountLifetime || s.cfg.Ended(uint64(a.Player), l.Family)
 	})
 }
 
-// begin notes a log-in in its account.
+// begin records a login in its account.
 func (s *Service) begin(a *game.Account, v visit, in *wirepb.LoginReply) {
 	a.Logins = append(s.good(*a), game.Login{Family: in.Epoch, Device: v.device, Origin: v.Origin, Since: s.cfg.Now(), TokenTimes: v.idToken})
 	others := slices.DeleteFunc(slices.Clone(a.Origins), func(o uint64) bool { return o == v.Origin })
 	a.Origins = append(others[max(0, len(others)+1-maxOrigins):], v.Origin)
 }
 
-// enter has the coordinator begin a session; a player 0 is a new one.
+// enter has the coordinator start a session. If a.Player is 0, the coordinator creates a player.
 func (s *Service) enter(ctx context.Context, v visit, a game.Account) (*wirepb.LoginReply, error) {
 	in := new(wirepb.LoginReply)
 	return in, s.ask(ctx, &linkpb.Request{
@@ -424,7 +425,7 @@ func (s *Service) enter(ctx context.Context, v visit, a game.Account) (*wirepb.L
 	}, &linkpb.Enter{Gateway: v.gateway}, in)
 }
 
-// leave has the coordinator end a log-in.
+// leave has the coordinator revoke a login.
 func (s *Service) leave(ctx context.Context, player game.PlayerID, family uint64) error {
 	return s.ask(ctx, &linkpb.Request{
 		Method: link.MethodLeave, Player: uint64(player),
@@ -454,7 +455,7 @@ func (s *Service) end(ctx context.Context, player game.PlayerID, logins ...game.
 	return err
 }
 
-// ask is a call to the coordinator's leader. What that refuses, the player is told.
+// ask calls the coordinator's leader. A refusal is returned as an error for the player.
 func (s *Service) ask(ctx context.Context, req *linkpb.Request, what, answer proto.Message) (err error) {
 	if req.Payload, err = proto.Marshal(what); err != nil {
 		return err

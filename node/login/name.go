@@ -48,7 +48,7 @@ func (s *Service) unblocked(shown, key string, err error) (string, string, error
 	return shown, key, err
 }
 
-// cleanName returns a person's name as others will see it, and the key that all names have which look like it.
+// cleanName returns a person's name as others will see it, and the key that it shares with all look-alike names.
 func cleanName(name string) (shown, key string, err error) {
 	if shown, key, err = readName(name); err != nil {
 		return "", "", err
@@ -93,12 +93,12 @@ func wordsOf(name string) (words []string) {
 	return words
 }
 
-// normalize makes equal what different keyboards write for the same name.
+// normalize unifies the forms in which different keyboards write the same name.
 func normalize(name string) string {
 	return strings.Join(strings.Fields(norm.NFC.String(width.Fold.String(name))), " ")
 }
 
-// readName is cleanName for names of all kinds. The key is by UTS 39.
+// readName is cleanName without the check for reserved names. The key is a skeleton as in UTS 39.
 func readName(name string) (shown, key string, err error) {
 	if !utf8.ValidString(name) || strings.ContainsFunc(strings.TrimSpace(name), unicode.IsControl) {
 		return invalid("a name must not contain control or invisible characters")
@@ -144,14 +144,14 @@ func withoutSelectors(text string) string {
 // plain replaces decorated letters, such as circled ones. It changes no name that RFC 8265 allows, so stored keys hold.
 func plain(name string) string { return norm.NFKC.String(withoutSelectors(name)) }
 
-// keyOf is the same for a name in any case. It cannot also be what each case looks like: the Greek Ν looks like N, and ν like v.
-// So an account takes both keys.
-func keyOf(name string) string { return skeleton(strings.ToLower(strings.ToUpper(plain(name)))) } // by way of capitals, because ς and σ are one letter
+// keyOf returns a name's case-insensitive key. One key cannot also cover the look-alikes of both cases: the Greek Ν looks like N, but
+// ν like v. So an account also holds a second key, lookOf.
+func keyOf(name string) string { return skeleton(strings.ToLower(strings.ToUpper(plain(name)))) } // through upper case, because ς and σ are one letter
 
 func lookOf(name string) string { return skeleton(plain(name)) }
 
-// skeleton takes the skeleton of both cases, because what a letter looks like depends on its case. A capital i looks like a small L, so
-// these are one.
+// skeleton applies the confusable mapping twice, because a letter's look-alikes depend on its case. A capital i looks like a small L,
+// so the two are merged.
 func skeleton(name string) string {
 	for range 2 {
 		name = strings.ToLower(confusable.Skeleton(name))
@@ -159,7 +159,7 @@ func skeleton(name string) string {
 	return strings.ReplaceAll(name, "i", "l")
 }
 
-// cleanPassword makes equal what different keyboards write for the same characters, and refuses what is easily guessed.
+// cleanPassword unifies the forms in which different keyboards write the same characters, and rejects weak passwords.
 // For a password that RFC 8265 allows, the result is that of its OpaqueString profile, so stored hashes hold.
 func cleanPassword(password, name string) (string, error) {
 	if !utf8.ValidString(password) || strings.ContainsFunc(password, unicode.IsControl) {
@@ -180,7 +180,7 @@ func cleanPassword(password, name string) (string, error) {
 	return clean, nil
 }
 
-// cleanDevice cuts what a client calls itself; it is shown to the account's owner only.
+// cleanDevice sanitizes and truncates a client's device name, which only the account's owner sees.
 func cleanDevice(name string) string {
 	name = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) {

@@ -11,7 +11,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Close keeps an account and its bots out, or no longer. It ends no session or correspondence match but the bots'. The error is game.ErrNotFound for a guest.
+// Close bans an account and its bots, or lifts the ban. It ends the sessions and correspondence matches of the bots only. The error
+// is game.ErrNotFound for a guest.
 func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) error {
 	return s.setClosed(ctx, player, closed, s.resign)
 }
@@ -46,10 +47,11 @@ func (s *Service) setClosed(ctx context.Context, player game.PlayerID, closed bo
 	return err
 }
 
-// resetLasts is short, because such a code is sent by mail or chat, and stays there.
+// resetLasts is short, because such a code is sent by mail or chat, where it remains readable.
 const resetLasts = 24 * time.Hour
 
-// Reset makes a recovery code for whoever has lost his password and all codes. It is good once, for a day, and until the account has other codes or another password.
+// Reset creates a recovery code for a player who has lost the password and all codes. It works once, within a day, and only until
+// the account gets new codes or a new password.
 // The error is game.ErrNotFound for a guest.
 func (s *Service) Reset(ctx context.Context, player game.PlayerID) (code string, err error) {
 	code, hash := newCode()
@@ -60,7 +62,7 @@ func (s *Service) Reset(ctx context.Context, player game.PlayerID) (code string,
 	return code, err
 }
 
-// newCode makes a recovery code as people read it, and what is kept of it.
+// newCode returns a new recovery code in its display form, and the hash to store.
 func newCode() (code string, hash []byte) {
 	text := rand.Text()[:codeLen]
 	sum := sha256.Sum256([]byte(text))

@@ -14,14 +14,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Cost is what one hash of a password takes, on one processor. Zero fields are 19 MiB and two passes, OWASP's first choice for argon2id.
-// Who logs in gets his hash anew if it was made at another cost.
+// Cost is the cost of one password hash, on one CPU. Zero fields mean 19 MiB and two passes, OWASP's first choice for argon2id.
+// A password that was hashed at another cost is rehashed at its next login.
 type Cost struct {
 	MiB    int
 	Passes int
 }
 
-// Bounds of Cost. Below them a hash is soon guessed, beyond them nobody gets in.
+// Limits of Cost. Below them a hash is quickly cracked; above them logins time out.
 const (
 	leastMiB, mostMiB = 7, 1024
 	mostPasses        = 64
@@ -41,11 +41,11 @@ func (c Cost) params() (argon2id.Params, error) {
 	return argon2id.Params{Memory: uint32(c.MiB) << 10, Iterations: uint32(c.Passes), Parallelism: 1, SaltLength: 16, KeyLength: 32}, nil
 }
 
-// hasher hashes and checks passwords, a few at a time: half of the processors are left to play.
+// hasher hashes and checks passwords, a few at a time, so that half of the CPUs are left for play.
 type hasher struct {
 	cost  argon2id.Params
 	slots chan struct{}
-	decoy string // nobody's hash, for names that no account has
+	decoy string // a hash that matches no password, checked for unknown names
 }
 
 func newHasher(cost argon2id.Params) *hasher {
@@ -78,7 +78,8 @@ func (h *hasher) hash(ctx context.Context, password string) (string, error) {
 	return argon2id.CreateHash(password, &h.cost)
 }
 
-// fits reports whether hash is the password's; with hash "" it takes as long, and none fits. old = the hash was made at another cost.
+// fits reports whether a password matches a hash. The hash "" matches nothing, but takes as long. old means that the hash was made at
+// another cost.
 func (h *hasher) fits(ctx context.Context, password, hash string) (ok, old bool, err error) {
 	done, err := h.turn(ctx)
 	if err != nil {

@@ -18,15 +18,15 @@ import (
 )
 
 const (
-	// renewWithin bounds how long a renewal waits for the database. Without it a token is renewed as it is.
+	// renewWithin limits how long a renewal waits for the database. After that, the token is renewed without rotation.
 	renewWithin = 500 * time.Millisecond
-	// together is how long after a token was given for another one the latter may be shown again: by a second tab, or by who heard no answer.
-	// There is no other one meanwhile, so a browser that was killed before it had written down its last cookie is one turn late at most.
+	// together is how long a renewed token may be presented again: by a second tab, or by a client that has missed the reply. No other
+	// token is issued meanwhile, so a browser that was killed before it saved its last cookie is at most one generation behind.
 	together = time.Minute
 )
 
-// Renew makes the handler of cluster.renew, in which sign signs the token for the family of the request. An account's token gets the next
-// turn, and one that was used up ends the login: two have it, and nobody knows who is the owner.
+// Renew returns the handler of cluster.renew; sign signs the token for the request's family. An account's token is rotated: it gets
+// the next generation (Turn). Reusing an invalidated token revokes the login, because two clients have it and either may be the owner.
 func (s *Service) Renew(sign Handler) Handler {
 	return func(gateway string, req *linkpb.Request, reply func(*linkpb.Response)) {
 		if req.Player == 0 || req.Family.GetEndsUnix() == 0 || req.Family.GetTurn() == 0 {
@@ -44,7 +44,7 @@ func (s *Service) Renew(sign Handler) Handler {
 			case stolen && err == nil:
 				reply(&linkpb.Response{Code: wirepb.Code_LOGGED_OUT, Detail: "the token was reused or its account no longer exists; log in again"})
 				return
-			case stolen: // it could not be ended, and gets nothing either
+			case stolen: // the revocation has failed; issue no token either
 				reply(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE})
 				return
 			case err != nil:
@@ -61,8 +61,8 @@ func (s *Service) Renew(sign Handler) Handler {
 	}
 }
 
-// next returns the family with the turn of its next token. A stolen one, or one whose account was deleted, has ended, unless there is
-// an error. One whose account a restore has lost continues as a guest's.
+// next returns the family with the generation of its next token. If the token was reused or its account deleted, stolen is true, and
+// the login is revoked unless there is an error. A login whose account a restore has lost continues as a guest's.
 func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Family, stolen bool, err error) {
 	ctx, cancel := context.WithDeadline(context.Background(), deadline)
 	defer cancel()
@@ -79,7 +79,7 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 			stolen = true
 			return nil
 		}
-		if i < 0 { // the database has lost it; unlisted, its owner could not see it
+		if i < 0 { // the database has lost the login; list it again so that its owner can see it
 			i = len(a.Logins)
 			a.Logins = append(a.Logins, game.Login{Family: req.Family.Number, Since: began})
 		}
@@ -114,15 +114,16 @@ func deviceOf(a game.Account, family uint64) string {
 	return ""
 }
 
-// turn takes in that a token was shown to be renewed. Those of the next turn are good from then on, and once one of them has been shown,
-// all others are used up. Who heard no answer shows the same one again and gets another one, so the last one that arrived always counts.
+// turn records that a token was presented for renewal, and reports whether it is valid. The tokens of the next generation are valid
+// from then on, and presenting one of them invalidates all others. A client that has missed the reply presents the same token again
+// and gets another one, so the last token that it has received always works.
 func turn(l *game.Login, shown uint32, id, fresh uint64, now time.Time) (good bool) {
 	lately := now.Sub(l.Given) < together
 	switch {
-	case lately && shown > l.Turn && id != l.Next: // somebody has just shown the one before, long after it was renewed: he gets no such minute again
+	case lately && shown > l.Turn && id != l.Next: // another client has just presented the old token, long after its renewal: it gets no second grace period
 		l.Turn, l.Token, l.Before, l.Next, l.Given = shown, id, 0, fresh, time.Time{}
 		return true
-	case lately: // all get the same, also who shows that one
+	case lately: // within the grace period, all callers get the same token, even one that presents it
 		return shown > l.Turn || shown == l.Turn && id == l.Token || shown+1 == l.Turn && id == l.Before
 	case shown > l.Turn:
 		l.Turn, l.Token, l.Before = shown, id, l.Token

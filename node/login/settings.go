@@ -40,7 +40,7 @@ func setting[Q any, P interface {
 	}
 }
 
-// own returns the account of the player who asks.
+// own returns the caller's account.
 func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, error) {
 	a, err := s.cfg.Accounts.Account(ctx, game.PlayerID(req.Player))
 	if errors.Is(err, game.ErrNotFound) {
@@ -52,7 +52,8 @@ func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, e
 	return a, err
 }
 
-// sure returns it if the password is right: whoever finds an open page must not take the account over.
+// sure returns the caller's account if the password is right, so that an unattended session is not enough to take the account over.
+// An account without a password needs a recent login instead.
 func (s *Service) sure(ctx context.Context, req *linkpb.Request, password string) (game.Account, error) {
 	a, err := s.own(ctx, req)
 	if err != nil {
@@ -153,7 +154,7 @@ func (s *Service) password(ctx context.Context, req *linkpb.Request, want *wirep
 	return new(wirepb.PasswordReply), err
 }
 
-// others are the account's log-ins but the one that asks.
+// others returns the account's logins except the caller's.
 func others(a game.Account, req *linkpb.Request) []game.Login {
 	return slices.DeleteFunc(slices.Clone(a.Logins), func(l game.Login) bool { return l.Family == req.Family.GetNumber() })
 }
@@ -196,7 +197,7 @@ func (s *Service) codes(ctx context.Context, req *linkpb.Request, want *wirepb.C
 	return out, err
 }
 
-// cleanCode takes a recovery code as people type it.
+// cleanCode normalizes a recovery code as a user has typed it.
 func cleanCode(code string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '-' || unicode.IsSpace(r) {

@@ -1,9 +1,9 @@
 package match
 
-// Company is how far a waiting ticket has come.
+// Company is a waiting ticket's progress toward a full table.
 type Company struct {
 	Ticket uint64
-	People int // who could sit down together within the ticket's window, its player among them: 1 to Settings.Seats
+	People int // players that could share a table within the ticket's rating window, including its own: 1 to Settings.Seats
 }
 
 // Companies returns the company of each waiting ticket as of nowMs, oldest ticket first; none without seats. It
@@ -21,8 +21,8 @@ func Companies(waiting []Ticket, nowMs uint64, s Settings) []Company {
 		}
 		return all
 	}
-	// Tickets with equal ratings and windows have equally many, and most have those in common with the one
-	// of their class before.
+	// Tickets with the same rating and window have the same company, and most have the same window as the previous ticket of
+	// their class, so reuse its result.
 	type last struct {
 		window uint64
 		people int // 0 = none yet

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// candidate is a ticket that could sit down with a choosing one.
+// candidate is a ticket that could share a table with the ticket that is choosing.
 type candidate struct {
 	pick
 	rating int64
 }
 
-// partyWithin reports whether a party that leaves a seat at a table is as near to a rating as spread. One that is further away cannot
-// make a table of single tickets narrower, so most tickets of a long queue with few parties need not look at them.
+// partyWithin reports whether a party smaller than the table is within spread of a rating. A party further away cannot give a
+// narrower rating spread than a table of single tickets, so in a long queue with few parties most tickets can ignore them.
 func (p *pool) partyWithin(rating int64, people int, spread uint64) bool {
 	for size := 2; size < people && size <= len(p.shelves); size++ {
 		for _, c := range p.shelves[size-1].around(nil, size, rating, 1, pick{}) {
@@ -24,8 +24,8 @@ func (p *pool) partyWithin(rating int64, people int, spread uint64) bool {
 	return false
 }
 
-// chooseParties is choose where some tickets are of several people. A table needs few of each size, and of those that are
-// further away than these none could make it narrower; so there are few windows to try.
+// chooseParties is choose for a queue with parties. A table needs only a few tickets of each size, and none beyond the nearest ones
+// could narrow its rating spread, so there are few windows to try.
 func (p *pool) chooseParties(ticket, people int) (group, bool) {
 	t := p.tickets[ticket]
 	own := pick{t.people(), p.class[ticket]}
@@ -74,7 +74,7 @@ func (s shelf) around(near []candidate, size int, rating int64, n int, own pick)
 		}
 	}
 	before := at - 1
-	if own.size == size { // others may have been emptied one by one, which makes a long way
+	if own.size == size { // avoids a long walk over classes that have been emptied
 		before = s[own.class].prev
 	}
 	side(before, func(c class) int { return c.prev })
@@ -82,8 +82,8 @@ func (s shelf) around(near []candidate, size int, rating int64, n int, own pick)
 	return near
 }
 
-// fill finds tickets for exactly so many people that fits accepts, or returns nil. It tries large parties first, because they have the
-// fewest chances.
+// fill finds tickets for exactly this many players that fits accepts, or returns nil. It tries large parties first, because they
+// are the hardest to place.
 func fill(from []candidate, people int, fits func([]pick) bool) []pick {
 	var try func(picks []pick, size, people int) []pick
 	try = func(picks []pick, size, people int) []pick {

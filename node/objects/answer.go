@@ -15,20 +15,20 @@ import (
 const (
 	// maxList bounds the objects of one answer.
 	maxList = 4096
-	// maxUploads bounds the objects that come in parts at the same time; one whose next part does not come within idle is given up.
+	// maxUploads limits the concurrent multi-chunk uploads. One whose next chunk does not arrive within idle is aborted.
 	maxUploads = 32
 	idle       = 30 * time.Second
 )
 
-// upload is an object that comes in parts.
+// upload is an object that arrives in chunks.
 type upload struct {
-	next uint64 // offset of the part that must come now
+	next uint64 // offset of the next expected chunk
 	to   *io.PipeWriter
 	done chan error // capacity 1
 	idle *time.Timer
 }
 
-// Answer tells another node what this one has, or keeps something for it. It waits for the disk.
+// Answer executes another node's object request on the local disk. It blocks.
 func (s *Store) Answer(ctx context.Context, m *linkpb.Object) *linkpb.ObjectReply {
 	out, err := s.answer(ctx, m)
 	if err == nil {
@@ -73,7 +73,7 @@ func (s *Store) answer(ctx context.Context, m *linkpb.Object) (*linkpb.ObjectRep
 	return nil, errors.New("unknown object request; the node may run an older release")
 }
 
-// show returns a part of an object. One that turns out to be damaged is shown to nobody, and repaired.
+// show returns a part of an object. A copy that is found damaged is no longer served, and is repaired.
 func (s *Store) show(ctx context.Context, id blobstore.ID, m *linkpb.Object) (*linkpb.ObjectReply, error) {
 	if s.isBad(id) {
 		return nil, blobstore.ErrDamaged
@@ -95,7 +95,7 @@ func (s *Store) show(ctx context.Context, id blobstore.ID, m *linkpb.Object) (*l
 	return &linkpb.ObjectReply{Size: uint64(info.Size), Data: data}, err
 }
 
-// found notes that a copy is damaged.
+// found records that the local copy is damaged, and triggers a repair.
 func (s *Store) found(id blobstore.ID) {
 	s.keeping.Lock()
 	known := s.bad[id]
@@ -114,7 +114,7 @@ func (s *Store) isBad(id blobstore.ID) bool {
 	return s.bad[id]
 }
 
-// mended keeps a copy, whole.
+// mended stores a whole copy, and clears its damaged mark.
 func (s *Store) mended(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
 	if err := s.cfg.Disk.Put(ctx, id, size, content); err != nil {
 		return err
@@ -125,7 +125,7 @@ func (s *Store) mended(ctx context.Context, id blobstore.ID, size int64, content
 	return nil
 }
 
-// take keeps a part of an object. Most objects have one.
+// take stores one chunk of an object. Most objects have only one.
 func (s *Store) take(ctx context.Context, id blobstore.ID, m *linkpb.Object) error {
 	end := m.Offset + uint64(len(m.Data))
 	if len(m.Data) > chunk || end > m.Size || end < m.Size && len(m.Data) == 0 {
@@ -147,7 +147,7 @@ func (s *Store) take(ctx context.Context, id blobstore.ID, m *linkpb.Object) err
 	return nil
 }
 
-// part finds the upload that a part belongs to, or begins it.
+// part finds the upload that a chunk belongs to, or starts it.
 func (s *Store) part(id blobstore.ID, m *linkpb.Object) (*upload, error) {
 	if m.Offset == 0 {
 		if err := s.cfg.Disk.Room(int64(m.Size)); err != nil {
@@ -191,7 +191,7 @@ func (s *Store) forget(upload uint64) {
 	}
 }
 
-// list says what this node has, and by which member list it keeps that.
+// list returns a page of this node's intact objects, and the number of the member list that the node uses.
 func (s *Store) list(ctx context.Context, after blobstore.ID, limit int) (*linkpb.ObjectReply, error) {
 	s.keeping.RLock()
 	defer s.keeping.RUnlock()

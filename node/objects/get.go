@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// sources lists who is asked for an object: this node costs nothing.
+// sources lists the nodes to ask for an object, in order. This node comes first, because it needs no network.
 func (s *Store) sources(id blobstore.ID) ([]string, error) {
 	l, err := s.current()
 	if err != nil {
@@ -26,7 +26,7 @@ func (s *Store) sources(id blobstore.ID) ([]string, error) {
 	return order, nil
 }
 
-// first asks one node after the other, and returns the first that has an answer. It is ErrNotFound only if all of them say so.
+// first asks the nodes in turn, and returns the first successful reply and its node. The error is ErrNotFound only if all say so.
 func (s *Store) first(ctx context.Context, from []string, m *linkpb.Object) (*linkpb.ObjectReply, string, error) {
 	var why []error
 	for _, node := range from {
@@ -74,7 +74,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 	return s.get(ctx, from, id, offset, length)
 }
 
-// own reads this node's copy, without messages. If that turns out to be damaged, the others' are read from there on.
+// own reads this node's copy directly. If that fails, as when it is damaged, it continues from the other nodes' copies.
 type own struct {
 	s          *Store
 	ctx        context.Context
@@ -116,7 +116,7 @@ func (s *Store) get(ctx context.Context, from []string, id blobstore.ID, offset,
 	if length >= 0 && length < math.MaxInt64-offset {
 		r.end = offset + length
 	}
-	if err := r.next(); err != nil { // which also says whether it is there
+	if err := r.next(); err != nil { // also checks that the object exists
 		return nil, err
 	}
 	if offset == 0 && r.end == r.size {
@@ -125,7 +125,7 @@ func (s *Store) get(ctx context.Context, from []string, id blobstore.ID, offset,
 	return io.NopCloser(r), nil
 }
 
-// parts reads an object part by part, from whoever has it: one that dies meanwhile is replaced.
+// parts reads an object chunk by chunk from any node that has it, and fails over to the next node.
 type parts struct {
 	s             *Store
 	ctx           context.Context

@@ -9,15 +9,15 @@ import (
 	"teahouse/pkg/ring"
 )
 
-// most is how many nodes keep an object, if there are as many.
+// most is the replication factor, in a cluster with enough nodes.
 const most = 3
 
-// layout says who is to keep what, by one member list. It is never changed.
+// layout assigns objects to nodes, for one member list. It is immutable.
 type layout struct {
 	number   uint64 // of the member list
 	members  []string
 	draining []string
-	ring     *ring.Ring // without those that are being emptied
+	ring     *ring.Ring // without the draining members
 }
 
 func newLayout(m *linkpb.Members) (*layout, error) {
@@ -38,10 +38,10 @@ func newLayout(m *linkpb.Members) (*layout, error) {
 
 func key(id blobstore.ID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 
-// holders are the members that are to keep an object: of different zones, if possible.
+// holders returns the members that should store an object, in different zones if possible.
 func (l *layout) holders(id blobstore.ID) []string { return l.ring.Successors(key(id), most) }
 
-// order lists all members: the holders first, then who takes their place while they cannot.
+// order lists all members: the holders first, then their substitutes in order.
 func (l *layout) order(id blobstore.ID) []string {
 	order := l.ring.Successors(key(id), l.ring.Len())
 	for _, name := range l.members {
@@ -58,10 +58,10 @@ func (l *layout) actingHolders(id blobstore.ID, replaced func(string) bool) []st
 	return order[:min(most, len(order))]
 }
 
-// enough is how many copies must be on disks before an object counts as kept: a majority of its holders.
+// enough is how many copies must be on disk before a write succeeds: a majority of the holders.
 func (l *layout) enough() int { return l.copies()/2 + 1 }
 
-// copies is how many there are to be of each object.
+// copies is the wanted number of copies of each object.
 func (l *layout) copies() int { return max(1, min(most, l.ring.Len())) }
 
 // action is what a node does about one object.
@@ -69,13 +69,13 @@ type action int
 
 const (
 	nothing action = iota
-	fetch          // it is to have it, and does not
-	drop           // it has it, and need not
+	fetch          // it should have the object, and does not
+	drop           // it has the object, and need not
 )
 
-// decide says that for the node self. has names the nodes that have the object intact, by what they have said while they went by the same member list as
-// self; self must still do so when it drops its copy. Then no two nodes ever drop theirs because of each other's: a holder of this list keeps its copy until it
-// goes by a newer one, and until the holders of that one have theirs.
+// decide returns the action for the node self. has reports which nodes have listed an intact copy while using the same member list as
+// self, and self must still use that list when it drops its copy. Then two nodes never both drop their copies because the other has
+// one: a holder under this list keeps its copy until it uses a newer list, and the holders under that list have theirs.
 func decide(self string, holders []string, has func(string) bool) action {
 	if slices.Contains(holders, self) {
 		if has(self) {

@@ -3,16 +3,17 @@
 //	s, err := objects.New(objects.Config{Self: "node-1", Disk: folder, Ask: ask})
 //	s.SetMembers(members)                  // from the coordinator's log
 //	err = s.Run(ctx)                       // repairs and scrubs
-//	err = s.Put(ctx, id, size, content)    // and all else of blobstore.Store
+//	err = s.Put(ctx, id, size, content) // and the rest of blobstore.Store
 //
-// Three nodes keep each object, by its place on the ring and of different zones if there are some. It counts as kept once a majority of them has it on
-// its disk. Any node can be asked: each part that it hands out is checked where it is read, and the whole by its id. Who is away, or full, is
-// replaced by the next one on the ring, until repairs bring all to its place.
+// Three nodes store each object, chosen by its position on the hash ring, and in different zones if possible. A write succeeds once a
+// majority of them has it on disk. Any node can be asked for an object: each chunk is verified on the node that reads it, and the whole
+// object against its id. The next node on the ring substitutes for one that is unreachable or full, until a repair moves the copy.
 //
-// Objects never change, so there is nothing to agree about: no log, no versions, no leader. Two copies may be lost at different times; two at the same time
-// are one too many while the third is not there yet: a stated limit, as is that a deletion needs all members. Nobody may ask but nodes of the cluster.
+// Objects are immutable, so no consensus is needed: no log, no versions, no leader. Two copies may be lost at different times. Losing
+// two at once while the third is still missing loses the object. That is a known limitation, as is that a deletion needs all members.
+// Only nodes of the cluster may call it.
 //
-// It knows neither links nor flags. node/host wires it.
+// The package depends on neither links nor flags. node/host wires it.
 package objects
 
 import (
@@ -31,22 +32,23 @@ import (
 )
 
 const (
-	// chunk bounds the part of an object in one message, in bytes. Each is waited for, so small ones take long; but others share the links between nodes.
+	// chunk limits the bytes of an object in one message. Each chunk costs a round trip, so small ones are slow, but large ones delay
+	// other traffic on the links between nodes.
 	chunk = 1 << 20
-	// patience is how long a node is waited for, for each message.
+	// patience is the timeout for each message to another node.
 	patience = 10 * time.Second
 )
 
 type Config struct {
 	Self string // name of this node; required with Disk
-	// Disk is where this node keeps its part; nil = it keeps none, and only asks others.
+	// Disk holds this node's objects; nil = it stores none, and only asks other nodes.
 	Disk *folder.Store
-	// Ask has another node answer, once. Required.
+	// Ask sends a request to another node, without retries. Required.
 	Ask func(ctx context.Context, node string, m *linkpb.Object) (*linkpb.ObjectReply, error)
 	// Vacated reports whether a member hosts no shards. While such a member is unreachable, the next nodes on the ring hold its
 	// objects. Default: no member is vacated.
 	Vacated func(node string) bool
-	// Rate bounds what repairs copy and scrubs read, in bytes a second: play goes first. Default 8 MiB.
+	// Rate limits the bytes per second that repairs copy and scrubs read, because play has priority. Default 8 MiB.
 	Rate int
 	// Every is the time between two repairs when nothing seems to have changed, default 1 min; ScrubEvery that between two scrubs, default 1 day.
 	Every, ScrubEvery time.Duration
@@ -59,7 +61,7 @@ type Store struct {
 	limit   *rate.Limiter
 	changed chan struct{} // capacity 1: there is something to repair
 
-	// keeping is held for reading while this node says what it has, for writing while that or the layout changes.
+	// keeping is read-locked while this node lists its objects, and write-locked while they are deleted or the layout changes.
 	keeping sync.RWMutex
 	layout  *layout // nil = there are no members yet
 	bad     map[blobstore.ID]bool
@@ -74,12 +76,12 @@ type Store struct {
 type Stats struct {
 	folder.Usage
 	Thin     int64 `json:"thin"`                      // objects here that lacked a copy elsewhere at the last repair
-	Fetched  int64 `json:"fetched" metric:"counter"`  // copies that repairs have brought here
-	Dropped  int64 `json:"dropped" metric:"counter"`  // copies that others keep now
-	Damaged  int64 `json:"damaged" metric:"counter"`  // copies here that were found damaged, and that nobody was shown
-	Scrubbed int64 `json:"scrubbed" metric:"counter"` // copies that were read to see whether they are intact
-	Passes   int64 `json:"repairs" metric:"counter"`  // that came to their end
-	Failed   int64 `json:"failures" metric:"counter"` // copies that could not be brought here
+	Fetched  int64 `json:"fetched" metric:"counter"`  // copies that repairs have fetched
+	Dropped  int64 `json:"dropped" metric:"counter"`  // copies that were deleted because other nodes hold them
+	Damaged  int64 `json:"damaged" metric:"counter"`  // local copies that were found damaged, and were not served
+	Scrubbed int64 `json:"scrubbed" metric:"counter"` // copies that were read to verify them
+	Passes   int64 `json:"repairs" metric:"counter"`  // completed repair passes
+	Failed   int64 `json:"failures" metric:"counter"` // copies that could not be fetched
 }
 
 var _ blobstore.Store = (*Store)(nil)
@@ -113,7 +115,7 @@ func New(cfg Config) (*Store, error) {
 	}, nil
 }
 
-// SetMembers says by which member list objects are kept from now on. The same one again changes nothing.
+// SetMembers sets the member list by which objects are placed. Setting the same one again changes nothing.
 func (s *Store) SetMembers(m *linkpb.Members) {
 	if l, err := s.current(); err == nil && l.number == m.GetNumber() {
 		return
@@ -129,7 +131,7 @@ func (s *Store) SetMembers(m *linkpb.Members) {
 	s.wake()
 }
 
-// wake has repairs begin soon.
+// wake triggers a repair soon.
 func (s *Store) wake() {
 	select {
 	case s.changed <- struct{}{}:
@@ -146,7 +148,7 @@ func (s *Store) current() (*layout, error) {
 	return s.layout, nil
 }
 
-// Stats returns the present counters.
+// Stats returns the current counters.
 func (s *Store) Stats() Stats {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -173,7 +175,7 @@ func (s *Store) ask(ctx context.Context, node string, m *linkpb.Object) (*linkpb
 	return s.cfg.Ask(ctx, node, m)
 }
 
-// failed is what an answer means; nil = all is well.
+// failed converts a node's reply to an error; nil = success.
 func failed(node string, r *linkpb.ObjectReply, err error) error {
 	switch {
 	case err != nil:

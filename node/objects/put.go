@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Put implements blobstore.Store. The first part finds out who takes the object, in the order of the ring; the others go to the same nodes.
+// Put implements blobstore.Store. The first chunk goes to nodes in ring order until enough accept it; the rest go to the same nodes.
 func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
 	l, err := s.current()
 	if err != nil {
@@ -29,7 +29,7 @@ func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io
 		if _, err := io.ReadFull(source, part); err != nil {
 			return err
 		}
-		if offset+int64(len(part)) == size { // what is behind the last byte says whether all of them were right
+		if offset+int64(len(part)) == size { // the read after the last byte verifies the content against the id
 			if _, err := source.Read(make([]byte, 1)); err != io.EOF {
 				return err
 			}
@@ -58,7 +58,7 @@ func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io
 	}
 }
 
-// send tells several nodes the same at once, and returns who has taken it, and why others have not.
+// send sends one request to several nodes concurrently. It returns the nodes that have accepted it, and the others' errors.
 func (s *Store) send(ctx context.Context, to []string, m *linkpb.Object) (took []string, refused []error) {
 	errs := make([]error, len(to))
 	var wg sync.WaitGroup
@@ -79,7 +79,7 @@ func (s *Store) send(ctx context.Context, to []string, m *linkpb.Object) (took [
 	return took, refused
 }
 
-// Delete implements blobstore.Store. All members must answer, else one that was away would bring the object back.
+// Delete implements blobstore.Store. All members must confirm, or a repair would restore the object from one that was unreachable.
 func (s *Store) Delete(ctx context.Context, id blobstore.ID) error {
 	l, err := s.current()
 	if err != nil {
@@ -91,7 +91,7 @@ func (s *Store) Delete(ctx context.Context, id blobstore.ID) error {
 	return nil
 }
 
-// List implements blobstore.Store. As long as fewer members are away than have every object, the others know of all.
+// List implements blobstore.Store. The list is complete while fewer members are unreachable than a write needs copies.
 func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) ([]blobstore.Info, error) {
 	l, err := s.current()
 	if err != nil || limit <= 0 {
@@ -109,7 +109,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) ([]blob
 	wg.Wait()
 	away := 0
 	found := make(map[blobstore.ID]blobstore.Info)
-	end := blobstore.ID(bytes.Repeat([]byte{0xff}, len(blobstore.ID{}))) // behind it a list that was cut says nothing
+	end := blobstore.ID(bytes.Repeat([]byte{0xff}, len(blobstore.ID{}))) // beyond the end of a truncated page, the merged list would be incomplete
 	for i, r := range answers {
 		if errs[i] != nil {
 			away++

@@ -16,11 +16,11 @@ import (
 )
 
 const (
-	// soon is the pause between a change and the repair that follows it. It doubles until nothing changes any more.
+	// soon is the pause between a change and the next repair. Without further changes the pause doubles, up to Config.Every.
 	soon = time.Second
-	// share is how many times longer than a repair the pause behind it is, at least.
+	// share is the minimum pause after a repair, as a multiple of the repair's duration.
 	share = 20
-	// page is how many objects of each node a repair looks at together.
+	// page is how many objects a repair lists from a node at a time.
 	page = 1000
 )
 
@@ -44,7 +44,7 @@ func (s *Store) runRepairs(ctx context.Context) error {
 			return nil
 		case <-s.changed:
 			timer.Stop()
-			if pause > soon { // else it is soon enough, whatever else changes
+			if pause > soon { // otherwise do not restart the wait, or constant changes would postpone the repair
 				pause = soon
 				continue
 			}
@@ -61,17 +61,17 @@ func (s *Store) runRepairs(ctx context.Context) error {
 	}
 }
 
-// walk goes through what a node has, in the order of ids.
+// walk iterates over a node's objects, in the order of their ids.
 type walk struct {
 	node    string
 	page    []blobstore.Info
 	after   blobstore.ID
 	more    bool
-	members uint64 // number of the list by which it has answered
+	members uint64 // number of the member list that the node has used for its reply
 	away    bool
 }
 
-// at reports whether the node has an object, once all before it are passed.
+// at reports whether the node has an object. All smaller ids must have been consumed.
 func (w *walk) at(id blobstore.ID) bool { return len(w.page) > 0 && w.page[0].ID == id }
 
 func (s *Store) fill(ctx context.Context, w *walk) {
@@ -181,7 +181,7 @@ func (s *Store) Settled(members uint64) bool {
 	return s.settled >= members
 }
 
-// bring copies an object here.
+// bring fetches a copy of an object to this node.
 func (s *Store) bring(ctx context.Context, from []string, o blobstore.Info) {
 	err := s.cfg.Disk.Room(o.Size)
 	if err == nil {
@@ -198,7 +198,7 @@ func (s *Store) bring(ctx context.Context, from []string, o blobstore.Info) {
 	s.note(func(st *Stats) { st.Fetched++ })
 }
 
-// drop deletes a copy, unless the node goes by another member list by now.
+// drop deletes the local copy, unless the member list has changed since l.
 func (s *Store) drop(ctx context.Context, l *layout, id blobstore.ID) error {
 	s.keeping.Lock()
 	defer s.keeping.Unlock()
@@ -213,7 +213,7 @@ func (s *Store) drop(ctx context.Context, l *layout, id blobstore.ID) error {
 	return nil
 }
 
-// slow reads no faster than repairs may.
+// slow is a reader that is limited to Config.Rate.
 type slow struct {
 	s   *Store
 	ctx context.Context
@@ -229,7 +229,7 @@ func (r *slow) Read(p []byte) (int, error) {
 }
 
 func (s *Store) runScrubs(ctx context.Context) error {
-	for pause := min(time.Hour, s.cfg.ScrubEvery); retry.Sleep(ctx, pause); pause = s.cfg.ScrubEvery { // a node that restarts every day scrubs too
+	for pause := min(time.Hour, s.cfg.ScrubEvery); retry.Sleep(ctx, pause); pause = s.cfg.ScrubEvery { // the first is early, so that a node that restarts daily scrubs too
 		if err := s.scrub(ctx); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("cannot scrub objects", "error", err)
 		}
@@ -237,7 +237,7 @@ func (s *Store) runScrubs(ctx context.Context) error {
 	return nil
 }
 
-// scrub reads all that is here: a disk does not say what it has forgotten until it is asked.
+// scrub reads all local objects, because corruption on a disk shows only when the data is read.
 func (s *Store) scrub(ctx context.Context) error {
 	for after := (blobstore.ID{}); ; {
 		list, err := s.cfg.Disk.List(ctx, after, page)
@@ -261,7 +261,7 @@ func (s *Store) scrub(ctx context.Context) error {
 	}
 }
 
-// Keeps reports whether a node has any objects: one that is let go should have none.
+// Keeps reports whether a node has any objects. A node should have none before it is decommissioned.
 func (s *Store) Keeps(ctx context.Context, node string) (bool, error) {
 	r, err := s.ask(ctx, node, &linkpb.Object{Verb: linkpb.Object_LIST, Id: make([]byte, len(blobstore.ID{})), Limit: 1})
 	if err = failed(node, r, err); err != nil {

@@ -14,7 +14,7 @@ import (
 // page is how many objects, and packs, are listed at a time.
 const page = 500
 
-// list reads one page after the other of something that is in the order of ids.
+// list iterates over a paged listing that is ordered by id.
 type list[T any] struct {
 	read func(after [32]byte) ([]T, error)
 	id   func(T) [32]byte
@@ -24,7 +24,7 @@ type list[T any] struct {
 	end  bool
 }
 
-// next returns the first that was not taken yet; nil = there are no more.
+// next returns the first item that has not been taken yet; nil = there are no more.
 func (l *list[T]) next() (*T, error) {
 	if len(l.page) == 0 && !l.end {
 		var err error
@@ -49,16 +49,16 @@ type other struct {
 	kept bool
 }
 
-// verdict is what has to happen with an object and its note, of which one may be missing.
+// verdict is what to do about an object and its row in the database, one of which may be missing.
 type verdict int
 
 const (
 	keep    verdict = iota
-	sweep           // nobody needs it: the object goes, then its note
-	missing         // somebody needs it, and it is not there
+	sweep           // unreferenced: delete the object, then its row
+	missing         // referenced, but not in the store
 )
 
-// judge decides that. What is young may be about to be noted, or listed.
+// judge returns the verdict. A recent object may be about to get its row, and the object of a recent row may not be listed yet.
 func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.Duration) verdict {
 	switch {
 	case noted == nil && now.Sub(object.Modified) < grace:
@@ -71,7 +71,7 @@ func judge(object *blobstore.Info, noted *game.Pack, now time.Time, grace time.D
 	return keep
 }
 
-// compare goes through all objects and all notes of them.
+// compare reconciles all objects in the store with their rows in the database.
 func (k *Keeper) compare(ctx context.Context, term uint64) error {
 	objects := list[blobstore.Info]{id: func(o blobstore.Info) [32]byte { return o.ID }, read: func(after [32]byte) ([]blobstore.Info, error) {
 		ctx, cancel := context.WithTimeout(ctx, atOnce)
@@ -103,7 +103,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 			return fmt.Errorf("packs: others: %w", err)
 		}
 		if theirs != nil && (object == nil || bytes.Compare(theirs.id[:], object.ID[:]) <= 0) {
-			// Whoever has noted it deletes it, too.
+			// Another package owns this object, and deletes it too.
 			if theirs.kept && (object == nil || theirs.id != object.ID) {
 				gone, err := k.gone(ctx, theirs.id)
 				if err != nil {
@@ -166,7 +166,7 @@ func (k *Keeper) compare(ctx context.Context, term uint64) error {
 	return nil
 }
 
-// sweep deletes the object first: a note without one is swept again, and an object without a note only after the grace.
+// sweep deletes the object before its row: a row without an object is swept again, but an object without a row only after Grace.
 func (k *Keeper) sweep(ctx context.Context, term uint64, id [32]byte, noted bool) error {
 	deleting, cancel := context.WithTimeout(ctx, atOnce)
 	defer cancel()
@@ -180,7 +180,7 @@ func (k *Keeper) sweep(ctx context.Context, term uint64, id [32]byte, noted bool
 	return k.cfg.Packs.Forget(ctx, term, id)
 }
 
-// gone asks for an object by itself: a list may have been read before it was put.
+// gone checks one object directly, because the listing may have been read before the object was stored.
 func (k *Keeper) gone(ctx context.Context, id [32]byte) (bool, error) {
 	ctx, cancel := context.WithTimeout(ctx, atOnce)
 	defer cancel()

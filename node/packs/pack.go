@@ -12,19 +12,20 @@ import (
 )
 
 const (
-	// maxPack bounds what a pack unpacks to, in bytes: whoever reads a hand has all of it in memory.
+	// maxPack limits the uncompressed bytes of a pack, because reading one hand holds the whole pack in memory.
 	maxPack = 4 << 20
 	// maxRecord bounds one archive, which may be alone in a pack. Earlier releases stored up to 16 MiB.
 	maxRecord = max(budget.Record, 16<<20)
 
-	skippable = 0x184D2A50 // a frame of zstd that means nothing to it
+	skippable = 0x184D2A50 // magic number of a zstd skippable frame
 	saltSize  = 8
 )
 
-// pack makes one object of archives, in order of ids, as long as they fit. Hands are alike, so together they take 0.6 KB each where alone they take 1.5.
+// pack compresses archives into one object, in the order of ids, as long as they fit. Hands are similar, so each takes about 0.6 KB
+// in a pack, against 1.5 KB alone.
 //
-// Random bytes before them make each object new. So one that nobody has noted will never be noted, and may be deleted: no pack with the same id can be
-// under way.
+// A random prefix gives each object a unique id. So an old object without a row in the database will never get one, and may be
+// deleted: no pack with the same id can be in progress.
 func pack(ids []uint64, records map[uint64][]byte) (object []byte, at []game.InPack, err error) {
 	var text []byte
 	for _, id := range ids {
@@ -50,7 +51,7 @@ func pack(ids []uint64, records map[uint64][]byte) (object []byte, at []game.InP
 	return z.EncodeAll(text, object), at, nil
 }
 
-// unpack returns all archives of a pack, one behind the other.
+// unpack returns the concatenated archives of a pack.
 func unpack(object []byte) ([]byte, error) {
 	z, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxRecord+1<<20))
 	if err != nil {
@@ -60,7 +61,7 @@ func unpack(object []byte) ([]byte, error) {
 	return z.DecodeAll(object, nil)
 }
 
-// cut returns one of them.
+// cut returns one archive of an unpacked pack.
 func cut(text []byte, at game.InPack) ([]byte, error) {
 	if at.Start < 0 || at.Length < 0 || at.Start > len(text) || at.Length > len(text)-at.Start {
 		return nil, fmt.Errorf("packs: hand %d is not in its pack, which has %d bytes", at.ID, len(text))

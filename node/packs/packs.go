@@ -1,17 +1,17 @@
-// Package packs moves the archives of hands out of the database, many in one object of the object store, and finds them there.
+// Package packs moves the archives of hands from the database to the object store, many to an object (a pack), and reads them back.
 //
 //	k, err := packs.New(packs.Config{Packs: store, Objects: objects, Leads: leads})
-//	err = k.Run(ctx)                        // on every node; the one that leads the coordinator works
-//	record, err := k.Read(ctx, pack, place) // wherever it is, see gormstore.Config.Packed
+//	err = k.Run(ctx)                        // on every node; only the coordinator's leader does the work
+//	record, err := k.Read(ctx, pack, place) // on any node; see gormstore.Config.Packed
 //
-// A hand is settled exactly once, with its archive, in one transaction that needs no other store. Afterwards the archive is kept in the object store at
-// least once, and only then taken out of the database. So whatever ends in between, it is in one of them; a store that is away costs a backlog, which
-// Stats counts. What earlier versions left in the database goes the same way.
+// A hand is settled exactly once, with its archive, in one transaction that needs no other store. Later the archive is written to the
+// object store at least once, and only then removed from the database. So after a crash at any point it is in one of the two. An
+// unreachable store causes a backlog, which Stats reports. Archives that earlier releases left in the database are moved too.
 //
-// Once a day the two are compared: objects that nobody has noted are deleted, and packs that no hand needs any more, with their objects. An object
-// that is missing is counted: it takes a person, and a backup.
+// Once a day the two are reconciled. Objects without a row in the database are deleted, as are packs that no hand refers to any more.
+// A missing object is only counted and logged: an operator must restore it from a backup.
 //
-// It knows neither database nor store. node/host wires it.
+// The package depends on no concrete database or store. node/host wires it.
 package packs
 
 import (
@@ -33,44 +33,45 @@ import (
 )
 
 const (
-	// lookEvery is how often a node looks whether it leads, and what waits.
+	// lookEvery is how often a node checks whether it leads, and which archives are waiting.
 	lookEvery = 10 * time.Second
-	// mostPause is the longest one behind failures.
+	// mostPause is the longest backoff after failures.
 	mostPause = 5 * time.Minute
-	// counted is how many waiting hands are looked at, and so counted at most.
+	// counted is the most waiting hands that one query returns, and so the most that Stats counts.
 	counted = 1000
-	// patience is how many times longer than others an archive waits at most until its pack is full.
+	// patience is the longest that an archive waits for its pack to fill, as a multiple of Config.After.
 	patience = 6
-	// rest is how many times longer than a pack the pause behind it is.
+	// rest is the pause after a pack, as a multiple of the time that the pack took.
 	rest = 4
-	// atOnce bounds a call to the object store.
+	// atOnce is the timeout of a call to the object store.
 	atOnce = time.Minute
-	// sweepAfter is the time from the beginning of a reign to the first comparison, sweepEvery that to the next one, sweepAgain the same
-	// after a failure.
+	// sweepAfter is the time from the start of a leadership term to the first reconciliation. sweepEvery is the interval after that, and
+	// sweepAgain the interval after a failure.
 	sweepAfter, sweepEvery, sweepAgain = 30 * time.Minute, 24 * time.Hour, time.Hour
-	// recent bounds the memory for packs that were read last, in bytes: who looks at one of his hands looks at others of that evening.
+	// recent limits the cache of unpacked packs, in bytes. A player who views one hand often views others from the same evening.
 	recent = 32 << 20
 )
 
 type Config struct {
 	Packs   game.Packs      // required
-	Objects blobstore.Store // required; nobody's objects are in it but those of Others
-	Place   string          // where that is, for people
-	// Leads says whether this node leads the coordinator, and since which term. Required.
+	Objects blobstore.Store // required; must hold only packs and the objects that Others lists
+	Place   string          // the store's address, for operators
+	// Leads reports whether this node leads the coordinator, and in which term. Required.
 	Leads func() (term uint64, leading bool)
-	// After is how long an archive stays in the database, where it is read fastest, while people look at it; default 1 h.
+	// After is how long an archive stays in the database, where reads are fastest, while players are likely to view it; default 1 h.
 	After time.Duration
-	// Others lists whatever else is in the store, or about to be, above after and in the order of ids, and which of it must be there. Default: nothing.
+	// Others lists the other objects that are in the store or about to be, in the order of their ids, starting above after. kept says
+	// which of them must exist. Default: there are none.
 	Others func(ctx context.Context, after [32]byte, limit int) (objects []game.Piece, kept []bool, err error)
-	Hands  int // of a pack, default 256
-	// Grace is the age from which on an object must have been noted, or be there; default 7 days: so long a database that was restored from
-	// a backup may be behind.
+	Hands  int // hands per pack, default 256
+	// Grace is the age at which an object without a row in the database is deleted; default 7 days. A database that was restored from
+	// a backup may be that far behind.
 	Grace  time.Duration
 	Now    func() time.Time // default time.Now
 	Logger *slog.Logger     // default none
 }
 
-// Keeper is what moves them. It is safe for concurrent use.
+// Keeper moves and reads archives. It is safe for concurrent use.
 type Keeper struct {
 	cfg    Config
 	recent *memo.Cache[[32]byte, []byte]
@@ -83,14 +84,14 @@ type Keeper struct {
 type Stats struct {
 	Place   string    `json:"place"`           // "" = archives stay in the database
 	Waiting int       `json:"waiting"`         // archives in the database; 1000 = or more
-	Oldest  time.Time `json:"oldest,omitzero"` // when the hand of the first of them ended
+	Oldest  time.Time `json:"oldest,omitzero"` // when the oldest waiting hand ended
 	Moved   int64     `json:"moved" metric:"counter"`
-	Packs   int64     `json:"packs" metric:"counter"`    // that were made of them
-	Bytes   int64     `json:"bytes" metric:"counter"`    // of these
-	Failed  int64     `json:"failures" metric:"counter"` // tries to move some
-	Read    int64     `json:"read" metric:"counter"`     // packs that were fetched for somebody
-	Swept   int64     `json:"swept" metric:"counter"`    // objects that nobody needed, deleted
-	Missing int64     `json:"missing"`                   // ALARM: objects that are noted, and were not there at the last comparison
+	Packs   int64     `json:"packs" metric:"counter"`    // packs that were written
+	Bytes   int64     `json:"bytes" metric:"counter"`    // total size of those packs
+	Failed  int64     `json:"failures" metric:"counter"` // failed attempts to move archives
+	Read    int64     `json:"read" metric:"counter"`     // packs that were fetched from the store
+	Swept   int64     `json:"swept" metric:"counter"`    // unreferenced objects that were deleted
+	Missing int64     `json:"missing"`                   // ALARM: objects that the database refers to, and that were missing at the last reconciliation
 	Compare time.Time `json:"compared,omitzero"`
 }
 
@@ -126,7 +127,7 @@ func New(cfg Config) (*Keeper, error) {
 	return &Keeper{cfg: cfg, recent: cache, stats: Stats{Place: cfg.Place}}, nil
 }
 
-// Stats returns the present counters.
+// Stats returns the current counters.
 func (k *Keeper) Stats() Stats {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -139,7 +140,7 @@ func (k *Keeper) note(f func(*Stats)) {
 	f(&k.stats)
 }
 
-// Read returns an archive that is in a pack. The store is asked once for whoever wants a hand of the same pack.
+// Read returns an archive that is in a pack. Readers of hands in the same pack share one cached fetch.
 func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte, error) {
 	text, err := k.recent.Get(ctx, p.Object, func(ctx context.Context, id [32]byte) ([]byte, error) {
 		k.note(func(s *Stats) { s.Read++ })
@@ -150,7 +151,7 @@ func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte,
 		return unpack(object)
 	})
 	if err != nil {
-		// It is no answer that the hand does not exist.
+		// This is a failure of the store, and does not mean that the hand does not exist.
 		return nil, fmt.Errorf("packs: object %x, put into %s: %w", p.Object, p.Place, err)
 	}
 	return cut(text, at)
@@ -229,7 +230,7 @@ func (k *Keeper) move(ctx context.Context, term uint64) (more bool, err error) {
 		return false, err
 	}
 	object, at, err := pack(ids, records)
-	if err != nil || len(at) == 0 { // all of them have grown old meanwhile
+	if err != nil || len(at) == 0 { // all of them have expired meanwhile
 		return false, err
 	}
 	id := blobstore.Sum(object)
@@ -239,7 +240,7 @@ func (k *Keeper) move(ctx context.Context, term uint64) (more bool, err error) {
 		return false, err
 	}
 	if err := k.cfg.Packs.Packed(ctx, term, game.Pack{Object: id, Size: int64(len(object)), Place: k.cfg.Place, Made: k.cfg.Now()}, at); err != nil {
-		return false, err // if it has happened all the same, they are not waiting any more
+		return false, err // if the write has succeeded anyway, the hands are no longer waiting
 	}
 	k.note(func(s *Stats) {
 		s.Moved += int64(len(at))
@@ -269,7 +270,7 @@ func (k *Keeper) records(ctx context.Context, ids []uint64) (map[uint64][]byte, 
 	return all, nil
 }
 
-// due returns the hands of the next pack, nil = it is too early for one: a cluster with few players would make many small ones.
+// due returns the hands of the next pack; nil = it is too early. Without that wait, a quiet cluster would make many small packs.
 func (k *Keeper) due(waiting []game.Unpacked) (ids []uint64) {
 	now := k.cfg.Now()
 	for _, w := range waiting {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// listNews answers news.list, also for who is not logged in.
+// listNews answers news.list, which needs no login.
 func (s *Service) listNews(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	s.calls.Login(req, new(wirepb.NewsRequest), reply, func(ctx context.Context) (proto.Message, error) {
 		s.mu.Lock()
@@ -57,7 +57,7 @@ func newsOf(a game.Announcement) *wirepb.News {
 	return n
 }
 
-// Announce keeps what an operator tells everybody, and tells those who are there. Each text is cleaned as a line of a chat is.
+// Announce stores an operator's announcement, and pushes it to the players that are online. Its texts are cleaned like chat messages.
 func (s *Service) Announce(ctx context.Context, a game.Announcement) (game.Announcement, error) {
 	a.At = s.cfg.Now().Truncate(time.Millisecond)
 	if a.En == "" && a.Zh == "" || !a.Until.IsZero() && !a.Until.After(a.At) {

@@ -1,15 +1,15 @@
-// Package people lets players find each other again: friends with their presence, invitations, what everybody may know of a player, and what operators
-// tell all: the methods friend.*, player.profile and news.list.
+// Package people implements friends with their presence, invitations, public profiles and operators' announcements: the methods
+// friend.*, player.profile and news.list.
 //
 //	s, err := people.New(people.Config{People: store, News: store, Results: store, Standings: store, Names: names, Pool: pool, Tell: tell, Logger: log})
 //	handler := s.Handlers()["friend.list"]
-//	s.Moved(player, wirepb.Friend_PLAYING) // his friends hear of it
+//	s.Moved(player, wirepb.Friend_PLAYING) // notifies the player's friends
 //
-// Without the database there are no lists, and nothing of this changes; the news are those that were read last. Without Redis nothing is missing. What is
-// pushed are hints, and lists have the truth.
+// Without the database, lists are unavailable and nothing can be changed; news.list returns the announcements that were read last.
+// Redis is not needed. Pushes are only hints; the lists are authoritative.
 //
-// Whom a player has asked is in no list of his, and asking a name is answered before anybody looks for it: so nobody finds out by it who is
-// there, and who has blocked him. node/host wires the package; nobody else imports it.
+// A player's list omits outgoing friend requests, and a request by name is answered before the name is looked up. So requests reveal
+// neither which names exist nor which players have blocked the sender. Only node/host imports the package.
 package people
 
 import (
@@ -36,9 +36,9 @@ const (
 	maxFriends = 200
 	freeAsks   = 10
 	asksEvery  = 10 * time.Second
-	maxAskers  = 10_000 // who are counted; who has not asked for long is forgotten
+	maxAskers  = 10_000 // players with a rate limiter; the least active are evicted
 	maxRecent  = 10
-	maxRead    = 50 // hands that are looked through for those that are public
+	maxRead    = 50 // recent hands that are searched for public ones
 	maxNews    = 20
 	newsEvery  = 5 * time.Second
 	maxRoom    = 999_999 // codes have six digits
@@ -62,16 +62,16 @@ type Config struct {
 	Find func(ctx context.Context, name string) (game.PlayerID, error)
 	// FriendsOf returns the friends of several players, without open requests. Default: one call of People.Friends for each player.
 	FriendsOf func(ctx context.Context, players []game.PlayerID) (map[game.PlayerID][]game.PlayerID, error)
-	// Public lists the queues of whose hands everybody may see what came of them. Default: none.
+	// Public lists the queues whose results appear in public profiles. Default: none.
 	Public func() []string
-	// Tell brings a notice to players who are there, and returns those. Here says what those do. Default: nobody is there.
+	// Tell sends a notice to the given players that are online, and returns those. Here returns their presence. Default: all are offline.
 	Tell func(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) []game.PlayerID
 	Here func(ctx context.Context, players []game.PlayerID) map[game.PlayerID]wirepb.Friend_Presence
-	// Tables says where players sit, as far as that is known.
+	// Tables returns the tables at which players sit, as far as that is known.
 	Tables func(context.Context, ...game.PlayerID) map[game.PlayerID]game.TableID
 	// Seated reports whether a player has a seat at a live table, even one that cannot be watched. Default: no player has.
 	Seated func(context.Context, game.PlayerID) bool
-	// Publish brings a notice to everybody who follows a topic. Default: nobody does.
+	// Publish sends a notice to all subscribers of a topic. Default: it is dropped.
 	Publish func(topic string, n *wirepb.Notice)
 	Now     func() time.Time // default time.Now
 	Logger  *slog.Logger     // default none
@@ -84,7 +84,7 @@ type Service struct {
 	askers *memo.Cache[game.PlayerID, *rate.Limiter]
 	moves  [presenceLanes]home.Batcher[move]
 
-	mu   sync.Mutex // held while the news are read: others wait for the same
+	mu   sync.Mutex // held while announcements are read, so that concurrent callers share the query
 	news *wirepb.NewsReply
 	read time.Time
 }
@@ -132,7 +132,7 @@ func New(cfg Config) (*Service, error) {
 // Handler answers a request from a gateway once, from any goroutine.
 type Handler = func(gateway string, req *linkpb.Request, reply func(*linkpb.Response))
 
-// Handlers are by method.
+// Handlers returns the handlers by method name.
 func (s *Service) Handlers() map[string]Handler {
 	return map[string]Handler{
 		wirepb.MethodFriendList:    handler(s, s.friends),
@@ -156,7 +156,7 @@ func handler[Q any, P interface {
 	}
 }
 
-// often counts what a player wants of others.
+// often applies a player's rate limit for friend requests and invitations.
 func (s *Service) often(player game.PlayerID) error {
 	limit := s.askers.GetOrCreate(player, func() *rate.Limiter {
 		return rate.NewLimiter(rate.Every(asksEvery), freeAsks)
@@ -167,7 +167,7 @@ func (s *Service) often(player game.PlayerID) error {
 	return nil
 }
 
-// stateOf is how a friendship is told.
+// stateOf converts a friendship's state to the protocol's.
 func stateOf(s game.FriendState) wirepb.Friend_State {
 	switch s {
 	case game.AskedFriend:
@@ -216,7 +216,7 @@ func (s *Service) ask(ctx context.Context, player game.PlayerID, want *wirepb.As
 	if want.Player != 0 {
 		return new(wirepb.AskFriendReply), s.befriend(ctx, player, game.PlayerID(want.Player))
 	}
-	// The answer does not wait, so neither it nor its time tells whether somebody has the name.
+	// Reply at once, so that neither the reply nor its timing reveals whether the name exists.
 	err := s.cfg.Pool.Submit(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), withinPush)
 		defer cancel()
@@ -251,7 +251,7 @@ func (s *Service) befriend(ctx context.Context, player, other game.PlayerID) err
 	return nil
 }
 
-// tell shows a player how another one stands with him now.
+// tell notifies a player of the new state of the friendship with another player.
 func (s *Service) tell(ctx context.Context, player, about game.PlayerID, state wirepb.Friend_State) {
 	f := &wirepb.Friend{Player: uint64(about), Name: s.cfg.Names.Of(ctx, about)[about], State: state}
 	if state == wirepb.Friend_FRIENDS {
@@ -265,7 +265,7 @@ func (s *Service) drop(ctx context.Context, player game.PlayerID, want *wirepb.D
 	return new(wirepb.DropFriendReply), s.cfg.People.Drop(ctx, player, game.PlayerID(want.Player))
 }
 
-// standing is how another player stands with one.
+// standing returns the state of a player's friendship with another.
 func (s *Service) standing(ctx context.Context, player, other game.PlayerID) (game.FriendState, error) {
 	all, err := s.cfg.People.Friends(ctx, player)
 	for _, f := range all {
@@ -296,7 +296,7 @@ func (s *Service) invite(ctx context.Context, player game.PlayerID, want *wirepb
 	return &wirepb.InviteReply{There: len(reached) > 0}, nil
 }
 
-// seat fills in where those of the friends sit who play.
+// seat fills in the tables of the friends who are playing.
 func (s *Service) seat(ctx context.Context, friends ...*wirepb.Friend) {
 	var playing []game.PlayerID
 	for _, f := range friends {

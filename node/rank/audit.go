@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	// auditEvery is the number of looks between two audit steps while no difference is suspected.
+	// auditEvery is the number of looks (calls of Keeper.look) between two audit steps while no difference is suspected.
 	auditEvery = 3
-	// auditFor is how long the audit keeps going in each look while one is.
+	// auditFor is how long the audit runs in each look while a difference is suspected.
 	auditFor = 250 * time.Millisecond
 	// maxRecent is how many recently written players the audit revisits. A database failover loses their rows first.
 	maxRecent = 3000

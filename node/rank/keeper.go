@@ -12,13 +12,13 @@ import (
 )
 
 const (
-	// lookEvery is how often the boards are brought up to date.
+	// lookEvery is how often the leaderboards are updated.
 	lookEvery = time.Second
 	// batch is how many players one write has.
 	batch = 500
-	// fillBatch is the same where all seasons are written: each player may have a year of days.
+	// fillBatch is the batch size for writing all periods, where each player may have a year of daily rows.
 	fillBatch = 100
-	// batchTimeout bounds each step of one.
+	// batchTimeout limits each call that a batch makes.
 	batchTimeout = 5 * time.Second
 	// yieldFor is how many looks the keeper waits when the mark has a higher term than its own. A deposed leader steps down
 	// well before; one that still leads has found the mark of a cluster from before a restore.
@@ -34,18 +34,18 @@ type Keeper struct {
 	now       func() time.Time
 	log       *slog.Logger
 
-	again    atomic.Bool // an operator wants all of it anew
+	again    atomic.Bool // an operator has requested a rebuild
 	written  atomic.Uint64
 	repaired atomic.Uint64
 
 	// owned by Run
-	at, tried mark          // what the boards should have; zero = not known
-	filled    game.PlayerID // up to him the players are there, of boards that are being made anew
+	at, tried mark          // the marks of the last successful and the last attempted write; zero = unknown
+	filled    game.PlayerID // the last player that a rebuild has written
 	yielded   int           // consecutive looks that found a higher term
 	audit     audit
 }
 
-// Rebuild makes all boards anew soon.
+// Rebuild schedules a rebuild of all leaderboards.
 func (k *Keeper) Rebuild() { k.again.Store(true) }
 
 // Run updates the boards while this node leads, until ctx ends.
@@ -57,7 +57,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 	}.Run(ctx)
 }
 
-// look writes what has changed, or everything if the boards are not what the last write has left.
+// look writes the changes. It rebuilds all leaderboards if their mark is not the one that the last write has left.
 func (k *Keeper) look(ctx context.Context) error {
 	term, leading := k.leads()
 	if !leading {
@@ -71,7 +71,7 @@ func (k *Keeper) look(ctx context.Context) error {
 	found := parseMark(text)
 	if found.term > term && k.yielded < yieldFor {
 		k.yielded++
-		return nil // another node leads, and this one is about to hear of it
+		return nil // another node leads, and this one is about to learn that
 	}
 	k.yielded = 0
 	// A new leader keeps serving complete boards while it audits them.
@@ -86,7 +86,7 @@ func (k *Keeper) look(ctx context.Context) error {
 	}
 	if !k.at.whole {
 		if err := k.fill(ctx, term); err != nil {
-			return err // the next look goes on from there
+			return err // the next look continues the rebuild
 		}
 	}
 	if err := k.catchUp(ctx, term); err != nil {
@@ -116,7 +116,7 @@ func (k *Keeper) catchUp(ctx context.Context, term uint64) error {
 	}
 }
 
-// clear begins to make all boards anew.
+// clear starts a rebuild by emptying all leaderboards.
 func (k *Keeper) clear(ctx context.Context, term uint64, found mark) error {
 	k.log.Info("rebuilding all leaderboards", "found", found.String(), "expected", k.at.String())
 	next := mark{term, max(found.write, k.at.write, k.tried.write) + 1, false}
@@ -157,7 +157,7 @@ func firstDay(in []season) int {
 	return since
 }
 
-// write puts how players stand onto the boards. With replace, it first takes them off all boards.
+// write writes the players' standings to the leaderboards. With replace, it first removes the players from all of them.
 func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season, next mark, replace bool) error {
 	standings, err := within(ctx, func(ctx context.Context) ([]game.Standing, error) {
 		return k.standings.Standings(ctx, players, firstDay(in))
@@ -166,7 +166,7 @@ func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season
 		return err
 	}
 	var all []game.BoardUpdate
-	for _, p := range players { // a guest who was forgotten
+	for _, p := range players { // one without a standing is a guest who has expired
 		if replace || !slices.ContainsFunc(standings, func(s game.Standing) bool { return s.Player == p }) {
 			all = append(all, game.BoardUpdate{Player: p, Gone: true})
 		}
@@ -179,7 +179,7 @@ func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season
 		return nil, k.boards.Write(ctx, k.at.String(), next.String(), all)
 	})
 	if err != nil {
-		return err // the next look finds out what the boards have
+		return err // the next look reads the mark to learn the outcome
 	}
 	k.at = next
 	k.written.Add(uint64(len(standings)))

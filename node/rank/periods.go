@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// The boards that players may ask for. Each stands once for all modes together and once for each.
+// The leaderboards that players can request. Each exists once for all modes together, and once per mode.
 const (
 	byRating  = "rating"
 	byPoints  = "points"
@@ -18,7 +18,7 @@ const (
 	lastMonth = "last-month"
 )
 
-// period is a time that has boards of its own: days since 1970, without the last. Times are those of game.DayClock.
+// period is a time span with its own leaderboards, in days since 1970; end is exclusive. Times are those of game.DayClock.
 type period struct {
 	name      string // of its boards
 	from, end int
@@ -30,7 +30,7 @@ func dayOf(t time.Time) int { return int(t.Unix() / int64(day/time.Second)) }
 
 func startOf(d int) time.Time { return time.Unix(int64(d)*int64(day/time.Second), 0).UTC() }
 
-// week returns the week of t, from Monday on, or the one so many before.
+// week returns the week of t, which starts on Monday, or the given number of weeks before it.
 func week(t time.Time, before int) period {
 	from := dayOf(t)
 	from -= (from+3)%7 + 7*before // 1970 began on a Thursday
@@ -50,16 +50,18 @@ type seasons struct{ weeks, months int }
 // maxSeasons bounds both: Redis has each board in memory.
 const maxSeasons = 12
 
-// seasonsWithin returns those of which a database that keeps so many days has all, so that their boards can be made anew; 0 = it keeps them for good.
+// seasonsWithin returns the closed periods that fit completely into the database's retention, so that their leaderboards can be
+// rebuilt. 0 days means unlimited retention.
 func seasonsWithin(days int) seasons {
 	if days == 0 {
 		return seasons{maxSeasons, maxSeasons}
 	}
-	// Months in a row are less than three days longer than 30.5 each. The present one counts too.
+	// Consecutive months exceed 30.5 days each by less than three days in total. The current month counts too.
 	return seasons{min(days/7-1, maxSeasons), min((days-3)*2/61-1, maxSeasons)}
 }
 
-// shown returns what a player asks for, and how many before it are kept. What never closes is a period without days.
+// shown returns the period that a player asks for, and how many earlier ones are kept. An all-time leaderboard has a period
+// without days.
 func (s seasons) shown(board string, before int, now time.Time) (p period, earlier int, known bool) {
 	if board == lastWeek || board == lastMonth {
 		before++
@@ -88,10 +90,10 @@ func modeOf(name string) string {
 // season is a period whose boards are written.
 type season struct {
 	period
-	until time.Time // then nobody can ask for them any more, in any time zone
+	until time.Time // after this its leaderboards can no longer be requested, in any time zone
 }
 
-// periods returns the present week and month, and of those that are kept at most so many before each.
+// periods returns the current week and month, and up to closed of the kept periods before each.
 func (s seasons) periods(now time.Time, closed int) (all []season) {
 	for before := range min(closed, s.weeks) + 1 {
 		all = append(all, season{week(now, before), startOf(week(now, before-s.weeks).end + 1)})
@@ -116,7 +118,7 @@ func closing(now time.Time) bool {
 	return today == week(now, 0).from || today == month(now, 0).from
 }
 
-// updates returns what boards say of a player.
+// updates returns a player's entries on the leaderboards.
 func updates(s game.Standing, in []season) (all []game.BoardUpdate) {
 	add := func(board string, value int64, reached, until time.Time) {
 		all = append(all, game.BoardUpdate{Board: board, Player: s.Player, Value: value, Reached: reached, Until: until})
@@ -151,7 +153,7 @@ func updates(s game.Standing, in []season) (all []game.BoardUpdate) {
 	return all
 }
 
-// mark is what a write of boards leaves: who has written, and whether all players are there.
+// mark is stored with each write to the leaderboards: the writer's term, the write's number, and whether all players are present.
 type mark struct {
 	term, write uint64
 	whole       bool
@@ -159,10 +161,10 @@ type mark struct {
 
 func (m mark) String() string { return fmt.Sprintf("%d.%d.%t", m.term, m.write, m.whole) }
 
-// parseMark returns the zero mark for what is none.
+// parseMark parses a mark. It returns the zero mark for invalid text.
 func parseMark(text string) (m mark) {
 	fmt.Sscanf(strings.ReplaceAll(text, ".", " "), "%d %d %t", &m.term, &m.write, &m.whole)
-	if m.String() != text { // it reads less than it should, too
+	if m.String() != text { // also catches a partial parse
 		return mark{}
 	}
 	return m

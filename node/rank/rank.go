@@ -2,12 +2,12 @@
 //
 //	s, err := rank.New(rank.Config{Standings: store, Boards: redis, Pool: pool, Leads: leads, Logger: log})
 //	dispatch.Handle("board.show", s.Show)
-//	err = s.Keeper.Run(ctx) // on every node; the one that leads the coordinator works
+//	err = s.Keeper.Run(ctx) // on every node; only the coordinator's leader does the work
 //
-// The database knows how players stand, by the transaction that settles a hand. The boards only put that in order, and play asks them
-// nothing. So without Redis people play, are rated and see their own standing, and only board.show answers UNAVAILABLE; when it comes
-// back, what has changed meanwhile is written, and all of it if Redis has lost anything. Without the database boards are shown as they
-// are, with no names.
+// The database has the players' standings, written by the transaction that settles a hand. The leaderboards are only a sorted index,
+// which play never reads. So without Redis, players still play, are rated and see their own standing, and only board.show answers
+// UNAVAILABLE. When Redis returns, the changes are written, or everything if it has lost data. Without the database, leaderboards are
+// served as they are, without names.
 //
 // The keeper also compares both sides continuously (see Inspector), so the boards converge after either side loses data or goes
 // back in time.
@@ -45,13 +45,13 @@ const amongFriends = "friends"
 type Config struct {
 	Standings game.Standings // required
 	Boards    game.Boards    // nil = there are none
-	// Friends says whom a player knows. Default: nobody.
+	// Friends returns a player's friendships. Default: none.
 	Friends func(context.Context, game.PlayerID) ([]game.Friendship, error)
-	Pool    home.Pool // required; for nothing else, so that a hanging Redis delays nobody else
-	// Leads says whether this node leads the coordinator, and since which term. Required.
+	Pool    home.Pool // required; used for nothing else, so that a hanging Redis delays no other service
+	// Leads reports whether this node leads the coordinator, and in which term. Required.
 	Leads    func() (term uint64, leading bool)
 	TimeZone *time.Location   // in which weeks and months begin; nil = UTC
-	Days     int              // for how many days Standings has what was won on each, which bounds the closed weeks and months; 0 = for good
+	Days     int              // retention of the daily gains in Standings, which limits the closed weeks and months; 0 = forever
 	Timeout  time.Duration    // of one look-up, default 2 s
 	Now      func() time.Time // default time.Now
 	Logger   *slog.Logger     // default none
@@ -60,7 +60,7 @@ type Config struct {
 // Stats counts since the start of the process.
 type Stats struct {
 	Shown    uint64 `json:"shown"`
-	Busy     uint64 `json:"busy"` // refused, because too many looked at boards
+	Busy     uint64 `json:"busy"` // requests refused because the pool was full
 	Failed   uint64 `json:"failed"`
 	Written  uint64 `json:"written"` // standings that this node has put onto boards
 	Repaired uint64 `json:"repaired" metric:"counter" help:"Players whose leaderboard entries differed from the database and were corrected."`
@@ -104,7 +104,7 @@ func New(cfg Config) (*Service, error) {
 	return s, nil
 }
 
-// counted is the pool, with a count of what it refuses.
+// counted wraps the pool, and counts the tasks that it refuses.
 type counted struct{ s *Service }
 
 func (c counted) Submit(task func()) error {
@@ -158,7 +158,7 @@ func (s *Service) Show(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	})
 }
 
-// friends are the places of a player and his friends.
+// friends returns the places of a player and of the player's friends.
 func (s *Service) friends(ctx context.Context, board string, player game.PlayerID) ([]game.Place, error) {
 	all, err := s.cfg.Friends(ctx, player)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Why one attempt was given up.
+// The reasons for abandoning one attempt.
 var (
 	errLeaderChanged = errors.New("another leader")
 	errNoResponse    = errors.New("no response")
@@ -54,7 +54,7 @@ func (p *Peers) CallInOrder(ctx context.Context, group game.GroupID, req *linkpb
 		default:
 			last = fmt.Sprintf("%s: %v %s", route.Node, response.Code, response.Detail)
 		}
-		// The same leader again only after a pause, another one at once.
+		// Retry the same leader only after a pause, and a new one at once.
 		if now, _ := p.route(group); now == route {
 			failures++
 			p.pause(ctx, changed, backoff.After(failures))

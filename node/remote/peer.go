@@ -100,7 +100,7 @@ func (p *Peers) SetTargets(addrs map[string]string) {
 
 func (p *Peers) self() string { return p.cfg.Link.Transport.Self().Name }
 
-// Announce takes in what this node itself announces on its links.
+// Announce records an announcement that this node itself makes on its links.
 func (p *Peers) Announce(a *linkpb.Announce) { p.announced(p.self(), a) }
 
 // Leader is the node that leads group, "" if unknown.
@@ -127,7 +127,7 @@ func (p *Peers) Await(ctx context.Context, group game.GroupID, node string) erro
 	}
 }
 
-// Ask has one node answer a request, once. An error says that it has not answered.
+// Ask sends a request to one node, without retries. An error means that no response has arrived.
 func (p *Peers) Ask(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error) {
 	c := p.pool.Conn(node)
 	if c == nil {

@@ -1,16 +1,16 @@
-// Package retention deletes what is old: on one node at a time, in small batches and beside play.
+// Package retention deletes expired data: on one node at a time, in small batches, while the cluster is serving.
 //
 //	k, err := retention.New(retention.Config{Store: store, Leads: leads, Known: known, Keep: retention.Days{"chat": 30}})
-//	err = k.Run(ctx)          // on every node; the one that leads the coordinator works
-//	counts, err := k.Due(ctx) // what would go now
+//	err = k.Run(ctx)          // on every node; only the coordinator's leader does the work
+//	counts, err := k.Due(ctx) // what would be deleted now
 //
-// A pass goes through everything once a day. Each batch is a transaction that first makes sure that nobody with a higher term has deleted,
-// so a leader that was replaced does no more; one that dies in the midst of a batch has not begun it, and the next one begins anew. What is
-// deleted takes nothing from anybody's points or rating, which are sums of their own.
+// A pass covers all kinds of data once a day. Each batch is a transaction that first checks that no leader with a higher term has
+// started deleting, which fences a replaced leader. If a leader dies during a batch, that is rolled back, and the next leader starts a
+// new pass. Deleting never changes a player's points or rating, which are stored as separate sums.
 //
-// The first pass waits for a while: shards settle results again that they do not know to be settled, and must find them.
+// The first pass is delayed: shards repeat the settlements that they have not seen confirmed, and must still find those results.
 //
-// It knows no database. node/host wires it.
+// The package depends on no concrete database. node/host wires it.
 package retention
 
 import (
@@ -30,13 +30,13 @@ import (
 	"teahouse/pkg/token"
 )
 
-// Days says for how many days something is kept, by its name in package game; 0 = for good, absent = as usual.
+// Days is the retention in days for each kind of data, by its name in package game; 0 = forever, absent = the default.
 type Days map[string]int
 
-// kind is something that is deleted. Without usual days it goes once it has ended.
+// kind is a kind of data that expires. One without a default retention is deleted when its own lifetime ends.
 type kind struct {
 	what         string
-	usual, least int // days
+	usual, least int // default and minimum retention, in days
 	lasts        time.Duration
 }
 
@@ -44,8 +44,8 @@ func kinds() []kind {
 	return []kind{
 		{what: game.OldArchives, usual: 90, least: 1},
 		{what: game.OldHands, usual: 400, least: 30},                     // a shard that comes back must find what it has settled
-		{what: game.OldDailies, usual: 90, least: 2},                     // one that is begun today is played on tomorrow, and says how many days in a row it were
-		{what: game.OldDays, usual: 400, least: 70},                      // boards show the last month at least
+		{what: game.OldDailies, usual: 90, least: 2},                     // today's hand may be finished tomorrow, and carries the streak
+		{what: game.OldDays, usual: 400, least: 70},                      // leaderboards show at least the last month
 		{what: game.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // a visit is saved once a day
 		{what: game.OldRevocations, usual: 400, least: 1},                // a guest's expired token returns to a correspondence match
 		{what: game.OldGuests, usual: 90, least: 31},                     // their tokens last for 30 days
@@ -56,7 +56,7 @@ func kinds() []kind {
 		{what: game.OldReports, usual: 400, least: 1},
 		{what: game.OldComplaints, usual: 400, least: 1},
 		{what: game.OldLines, usual: 90, least: 1},
-		{what: game.OldTalks, usual: 400, least: 91},  // their numbers begin anew, so no client may remember one: a login lasts for 90 days
+		{what: game.OldTalks, usual: 400, least: 91},  // message numbers then restart, so no client may still know one: a login lasts 90 days
 		{what: game.OldMatches, usual: 90, least: 30}, // a shard that comes back must find that its match has ended
 		{what: game.OldMutes},
 		{what: game.OldAnnouncements},
@@ -64,15 +64,15 @@ func kinds() []kind {
 }
 
 const (
-	// lookEvery is how often a node looks whether it leads.
+	// lookEvery is how often a node checks whether it leads.
 	lookEvery = 10 * time.Second
 	// passEvery is the time from the end of one pass to the next.
 	passEvery = 24 * time.Hour
-	// again is how long after a failure the next one begins.
+	// again is the time from a failed pass to the next.
 	again = 10 * time.Minute
-	// batch is how many rows a transaction looks at.
+	// batch is how many rows a transaction examines.
 	batch = 200
-	// rest is how many times longer than a batch the pause behind it is: a tenth of the time is for deleting, at most.
+	// rest is the pause after a batch, as a multiple of the batch's duration. So deleting takes at most a tenth of the time.
 	rest = 9
 )
 
@@ -80,15 +80,15 @@ type Config struct {
 	Store game.Retention // required
 	// Leads says whether this node leads the coordinator, and since which term. Required.
 	Leads func() (term uint64, leading bool)
-	// Known reports whether the cluster remembers a guest, because he is about or was lately. Required.
+	// Known reports whether the cluster still remembers a guest, who is online or was recently. Required.
 	Known  func(game.PlayerID) bool
 	Keep   Days
-	Delay  time.Duration    // from the beginning of a reign to the first pass, default 10 min
+	Delay  time.Duration    // from the start of a leadership term to the first pass, default 10 min
 	Now    func() time.Time // default time.Now
 	Logger *slog.Logger     // default none
 }
 
-// Keeper is what deletes.
+// Keeper deletes the expired data.
 type Keeper struct {
 	cfg   Config
 	kinds []kind // with days as configured
@@ -100,8 +100,8 @@ type Keeper struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Gone   map[string]int64 `json:"gone"`   // by kind
-	Passes uint64           `json:"passes"` // that came to their end
+	Gone   map[string]int64 `json:"gone"`   // deleted rows, by kind
+	Passes uint64           `json:"passes"` // completed passes
 	Failed uint64           `json:"failed"`
 	Last   time.Time        `json:"last,omitzero"` // end of the last one; zero = there was none
 }
@@ -168,7 +168,7 @@ func (k kind) wants() string {
 	return fmt.Sprintf("%d or more, or 0 to keep it forever", k.least)
 }
 
-// Days is for how long something is kept; 0 = for good.
+// Days returns the retention of a kind of data; 0 = forever.
 func (k *Keeper) Days(what string) int {
 	for _, one := range k.kinds {
 		if one.what == what {
@@ -178,7 +178,7 @@ func (k *Keeper) Days(what string) int {
 	return 0
 }
 
-// Stats returns the present counters.
+// Stats returns the current counters.
 func (k *Keeper) Stats() Stats {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -217,7 +217,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 	return duty.Poll{Every: lookEvery, Leads: leads, Step: step, Idle: func() { ledIn = 0 }}.Run(ctx)
 }
 
-// pass deletes all that is old now.
+// pass deletes all data that has expired.
 func (k *Keeper) pass(ctx context.Context, term uint64) error {
 	err := k.each(ctx, game.Expiry{Term: term}, func(what string, out game.Expired, took time.Duration) error {
 		k.mu.Lock()
@@ -241,15 +241,15 @@ func (k *Keeper) pass(ctx context.Context, term uint64) error {
 	return nil
 }
 
-// Count is how much of something would go now.
+// Count is how much of one kind of data would be deleted now.
 type Count struct {
 	What string
-	Days int // for which it is kept; 0 = until it has ended
+	Days int // its retention; 0 = until its own lifetime ends
 	Due  int64
-	More bool // it was not counted to its end
+	More bool // the count is incomplete
 }
 
-// Kept lists what does not stay for good, without counting it.
+// Kept lists the kinds of data that expire, without counting them.
 func (k *Keeper) Kept() []Count {
 	all := make([]Count, len(k.kinds))
 	for i, one := range k.kinds {

@@ -15,14 +15,15 @@ import (
 )
 
 const (
-	// keepNames is for how long at most a name that was fetched is not fetched again; beyond maxNames none is kept.
+	// keepNames is the longest that a fetched name is cached, and maxNames the size of that cache.
 	keepNames = 5 * time.Second
 	maxNames  = 10_000
-	// whoWithin is how long players wait for names, which they can do without.
+	// whoWithin is the timeout for fetching names, which players can do without.
 	whoWithin = 500 * time.Millisecond
 )
 
-// Replicates reports whether this node's replica follows the coordinator's log, and has come as far as the member list.
+// Replicates reports whether this node has a replica that follows the coordinator's log, and has caught up enough to list this node
+// as a voter.
 func (r *Roster) Replicates() bool {
 	own := r.cfg.Replica.View()
 	r.mu.Lock()
@@ -30,12 +31,12 @@ func (r *Roster) Replicates() bool {
 	return !versions.Voters.At(r.level) || slices.Contains(r.newest.Voters, r.cfg.Node) && slices.Contains(own.Voters, r.cfg.Node)
 }
 
-// Informed reports whether Ended can be believed. It cannot at a node without a replica that has not reached the coordinator since its start.
+// Informed reports whether Ended is reliable. It is not on a node without a replica that has not reached the coordinator since it started.
 func (r *Roster) Informed() bool {
 	return r.revoked.Filled() || r.Replicates()
 }
 
-// Ended reports whether a login is known to have ended before its time.
+// Ended reports whether a login is known to be revoked.
 func (r *Roster) Ended(player, family uint64) bool {
 	return r.revoked.Reason(player, family) != "" || r.cfg.Replica.Ended(player, family)
 }
@@ -48,7 +49,7 @@ func (r *Roster) RevocationReason(player, family uint64) string {
 // Revocations returns the revocations that this node has fetched.
 func (r *Roster) Revocations() *revocation.Copy { return &r.revoked }
 
-// PublicQueues lists the queues in which people play with each other.
+// PublicQueues lists the queues in which players play against each other.
 func (r *Roster) PublicQueues() []string {
 	if r.Replicates() {
 		return r.cfg.Replica.PublicQueues()
@@ -58,7 +59,7 @@ func (r *Roster) PublicQueues() []string {
 	return r.queues
 }
 
-// Name returns a player's name if nobody has to be asked for it.
+// Name returns a player's name if it is known without a remote call.
 func (r *Roster) Name(player game.PlayerID) (name string, known bool) {
 	if r.Replicates() {
 		name = r.cfg.Replica.Who(player).Name
@@ -77,7 +78,7 @@ func (r *Roster) ForgetName(player game.PlayerID) {
 	delete(r.names, player)
 }
 
-// Names returns those of the players that are remembered. While the coordinator does not answer, some are missing.
+// Names returns the names of the players that the coordinator remembers. While it is unreachable, some are missing.
 func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]string {
 	names := make(map[game.PlayerID]string, len(players))
 	var others []game.PlayerID
@@ -110,10 +111,10 @@ func (r *Roster) Seated(ctx context.Context, player game.PlayerID) bool {
 	return r.who(ctx, []game.PlayerID{player})[player].Table != 0
 }
 
-// who looks up those of the players that are remembered.
+// who looks up the players that the coordinator remembers.
 func (r *Roster) who(ctx context.Context, players []game.PlayerID) map[game.PlayerID]state.Who {
 	all := make(map[game.PlayerID]state.Who, len(players))
-	if r.Replicates() { // it is a moment behind, so whom it does not know may have just come
+	if r.Replicates() { // the replica lags a little, so ask the leader about players that it does not know
 		players = slices.DeleteFunc(slices.Clone(players), func(p game.PlayerID) bool {
 			who := r.cfg.Replica.Who(p)
 			if who.Name != "" {

@@ -10,11 +10,11 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// answersFor is how long a node counts as answering after it has fetched.
+// answersFor is how long a node counts as responsive after a fetch.
 const answersFor = 3 * fetchEvery
 
-// Roll is who has fetched from this node while it leads the coordinator. Raft does not know the members without a vote, so it is by this that they are fit, or
-// silent. The zero value is ready, and safe for concurrent use.
+// Roll records which members have fetched from this node while it leads the coordinator. Raft does not know the members that are not
+// voters, so their fetches serve as heartbeats. The zero value is ready, and safe for concurrent use.
 type Roll struct {
 	mu    sync.Mutex
 	term  uint64
@@ -23,18 +23,18 @@ type Roll struct {
 
 type call struct {
 	at     time.Time
-	told   uint64 // number of the view that there was then
-	behind bool   // it did not follow what it had been told the time before
+	told   uint64 // number of the view that was current at the fetch
+	behind bool   // the member had not applied the view from its previous fetch
 }
 
-// inTermLocked begins anew in a new term: nobody has been silent towards a new leader.
+// inTermLocked resets the roll in a new term, so that a new leader starts with no member overdue.
 func (r *Roll) inTermLocked(term uint64) {
 	if term > r.term {
 		r.term, r.calls = term, make(map[raftgroup.ServerID]call)
 	}
 }
 
-// Note notes that a member has fetched, which follows the view with one number, and is told of that with another.
+// Note records a member's fetch. follows is the number of the view that the member uses, and told that of the current view.
 func (r *Roll) Note(term uint64, server raftgroup.ServerID, follows, told uint64, now time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -42,14 +42,14 @@ func (r *Roll) Note(term uint64, server raftgroup.ServerID, follows, told uint64
 		return
 	}
 	before := r.calls[server]
-	if follows < before.told && now.Sub(before.at) < fetchEvery/2 { // it has had no time for that
+	if follows < before.told && now.Sub(before.at) < fetchEvery/2 { // too soon for the member to have applied it
 		return
 	}
 	r.calls[server] = call{at: now, told: told, behind: follows < before.told}
 }
 
-// Complete returns the status of the coordinator's leader as if the members that are not in its group were there without a vote. linked reports
-// whether this node reaches one: who only calls it cannot be given anything.
+// Complete returns the Raft status of the coordinator's leader, with the members outside its group added as non-voters. linked reports
+// whether this node has a link to a member. One that only fetches, and cannot be reached, does not count as up to date.
 func (r *Roll) Complete(st raftgroup.Status, list *linkpb.Members, linked func(name string) bool, now time.Time) raftgroup.Status {
 	if !st.Leading {
 		return st
@@ -57,7 +57,7 @@ func (r *Roll) Complete(st raftgroup.Status, list *linkpb.Members, linked func(n
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.inTermLocked(st.Term)
-	calls := make(map[raftgroup.ServerID]call, len(list.GetMembers())) // without those who have gone
+	calls := make(map[raftgroup.ServerID]call, len(list.GetMembers())) // drops former members
 	st.Members, st.Matched, st.Silent = slices.Clone(st.Members), maps.Clone(st.Matched), maps.Clone(st.Silent)
 	for _, m := range list.GetMembers() {
 		id := raftgroup.ServerID(m.Server)

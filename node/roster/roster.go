@@ -1,14 +1,16 @@
-// Package roster is what a node knows of that which the coordinator decides: members and shards, logins that have ended, and players. A voter has it from its
-// own replica. From level 9 on the other nodes have none, and fetch it from the coordinator's leader: so what an entry costs does not grow with the cluster.
+// Package roster is a node's cached copy of the coordinator's metadata: members and shards, revoked logins, and players. A voter reads
+// it from its own replica. From cluster level 9 on, the other nodes have no replica and fetch it from the coordinator's leader, so that
+// the cost of a log entry does not grow with the cluster.
 //
 //	r, err := roster.Open(roster.Config{Server: server, File: file, Replica: replica, Call: call})
 //	go r.Run(ctx)
 //	<-r.Changed()
 //	view, err := r.Take()
 //
-// Views never go back, not by a restart either: a node acts only on what is on its disk, so it also starts its shards while the coordinator has no leader.
+// A node's view never goes back, even across a restart: the node acts only on a view that is on its disk. So it can also start its
+// shards while the coordinator has no leader.
 //
-// The package starts and ends no replica. Only node/host may import it.
+// The package starts and stops no replica. Only node/host may import it.
 package roster
 
 import (
@@ -36,7 +38,7 @@ import (
 )
 
 const (
-	// fetchEvery is how often a node asks. A login that has ended is good for so long at a node without a replica, as at a gateway.
+	// fetchEvery is how often a node fetches. A revoked login stays valid for that long on a node without a replica, as on a gateway.
 	fetchEvery = 500 * time.Millisecond
 	// fetchWithin bounds one call.
 	fetchWithin = 2 * time.Second
@@ -44,7 +46,7 @@ const (
 	maxFile = 16 << 20
 )
 
-// Replica is this node's replica of the coordinator, which is empty where it does not run; *coordinator.Coordinator is one.
+// Replica is this node's replica of the coordinator, such as a *coordinator.Coordinator. It is empty on a node that runs none.
 type Replica interface {
 	View() coordinator.View
 	Ended(player, family uint64) bool
@@ -54,12 +56,12 @@ type Replica interface {
 
 // Config describes a Roster. All of it is required.
 type Config struct {
-	Node, Server string // this one's name, and its Raft server id
-	File         string // in the data folder
-	Level        uint32 // of the cluster at its birth
+	Node, Server string // this node's name, and its Raft server id
+	File         string // in the data directory
+	Level        uint32 // the cluster's level at bootstrap
 	Levels       versions.Range
 	Replica      Replica
-	// Call has the coordinator's leader answer; an error says that it has not, or has refused.
+	// Call calls the coordinator's leader. An error means that it has not answered, or has refused.
 	Call   func(ctx context.Context, method string, ask, answer proto.Message) error
 	Logger *slog.Logger
 }
@@ -76,10 +78,10 @@ type Roster struct {
 	newest   coordinator.View
 	lastView uint64 // number of the last view that Take returned
 	queues   []string
-	names    map[game.PlayerID]string // fetched lately
+	names    map[game.PlayerID]string // recently fetched
 }
 
-// Open begins with the view in the file, if that is of this server.
+// Open returns a Roster that starts with the view in the file, if this server has written it.
 func Open(cfg Config) (*Roster, error) {
 	r := &Roster{cfg: cfg, level: cfg.Level, changed: make(chan struct{}, 1), due: make(chan struct{}, 1), names: make(map[game.PlayerID]string)}
 	data, err := keyfile.ReadPublic(cfg.File, maxFile)
@@ -106,7 +108,7 @@ func signal(c chan struct{}) {
 	}
 }
 
-// take offers a view that another process has made, unless this binary would have to guess.
+// take offers a view from another process, unless it has a level or fields that this binary does not support.
 func (r *Roster) take(m *coordpb.View) {
 	r.mu.Lock()
 	r.level = max(r.level, state.Level(m.GetMembers()))
@@ -116,7 +118,7 @@ func (r *Roster) take(m *coordpb.View) {
 	}
 }
 
-// Offer takes a view, unless there is a newer one: a replica that replays its log passes through old ones. It does not block.
+// Offer adopts a view unless a newer one is known: a replica that replays its log passes through old ones. It does not block.
 func (r *Roster) Offer(v coordinator.View) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -127,7 +129,7 @@ func (r *Roster) Offer(v coordinator.View) {
 	}
 }
 
-// Heard takes notice of a member list that a link has brought. If the view is older, it is fetched at once.
+// Heard handles a member list from a link. If the node's view is older, it triggers a fetch.
 func (r *Roster) Heard(m *linkpb.Members) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -136,7 +138,7 @@ func (r *Roster) Heard(m *linkpb.Members) {
 	}
 }
 
-// View is the newest one. Its Cluster is "" while there is none.
+// View returns the newest view. Its Cluster is "" while there is none.
 func (r *Roster) View() coordinator.View {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -146,7 +148,7 @@ func (r *Roster) View() coordinator.View {
 // Changed has a value when there is a view to Take.
 func (r *Roster) Changed() <-chan struct{} { return r.changed }
 
-// Take returns the newest view once it is on the disk. One goroutine may call it.
+// Take writes the newest view to disk and returns it. Only one goroutine may call it.
 func (r *Roster) Take() (coordinator.View, error) {
 	v := r.View()
 	if versions.Voters.At(state.Level(v.Members)) {
@@ -164,7 +166,7 @@ func (r *Roster) Take() (coordinator.View, error) {
 	return v, nil
 }
 
-// Run fetches until ctx ends. Voters do it too: who loses his vote hears no more of the log.
+// Run fetches until ctx ends. Voters fetch too, because a node that loses its vote receives no more log entries.
 func (r *Roster) Run(ctx context.Context) error {
 	stale := time.NewTicker(keepNames)
 	defer stale.Stop()

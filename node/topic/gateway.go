@@ -15,11 +15,11 @@ import (
 // maxAnswer bounds the notices in one answer, in bytes, so that play does not wait behind them on the link.
 const maxAnswer = 64 << 10
 
-// gateway is one that follows.
+// gateway is a subscribed gateway process.
 type gateway struct {
 	run     uint64
 	number  uint64                 // of its last call
-	reply   func(*linkpb.Response) // answers the call that is open; nil = none is
+	reply   func(*linkpb.Response) // answers the open call; nil = there is none
 	topics  []string
 	pending []*linkpb.Told
 	bytes   int // of pending
@@ -27,7 +27,7 @@ type gateway struct {
 
 func (g *gateway) follows(topic string) bool { return slices.Contains(g.topics, topic) }
 
-// Accepted reports whether all gateways accept session tokens of a key. Who does not say which ones he accepts is not counted.
+// Accepted reports whether all gateways accept the session tokens of a key. A gateway that does not report its keys is ignored.
 func (t *Topics) Accepted(key string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -40,7 +40,7 @@ func (t *Topics) Accepted(key string) bool {
 	return true
 }
 
-// Follow takes the call of a gateway's process, which is answered once there is something to hear, or with the next one.
+// Follow handles a gateway's long poll. It is answered when there are notices, or when the gateway's next poll arrives.
 func (t *Topics) Follow(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := new(linkpb.Follow)
 	if err := proto.Unmarshal(req.Payload, m); err != nil {
@@ -71,14 +71,14 @@ func (t *Topics) Follow(from string, req *linkpb.Request, reply func(*linkpb.Res
 	g.answer()
 }
 
-// Unlinked means that there is no link to a gateway any more.
+// Unlinked handles the loss of the link to a gateway.
 func (t *Topics) Unlinked(name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.leaveLocked(name, time.Now())
 }
 
-// leaveLocked forgets a gateway. Its players have gone, unless they are heard of again soon.
+// leaveLocked forgets a gateway. Its players count as offline unless a gateway reports them again within Config.Grace.
 func (t *Topics) leaveLocked(name string, now time.Time) {
 	g := t.gateways[name]
 	if g == nil {
@@ -95,12 +95,12 @@ func (t *Topics) leaveLocked(name string, now time.Time) {
 	}
 }
 
-// postLocked has a gateway hear something.
+// postLocked queues a notice for a gateway.
 func (t *Topics) postLocked(g *gateway, told *linkpb.Told) {
 	g.pending = append(g.pending, told)
 	g.bytes += size(told)
 	if g.bytes > t.cfg.MaxPending {
-		// It has not called for a long time. Its next call has the wrong number, and so begins anew.
+		// The gateway has not polled for a long time. Its next poll now has the wrong number, which makes it subscribe again.
 		t.dropped.Add(1)
 		g.pending, g.bytes, g.number = nil, 0, 0
 		return
@@ -110,7 +110,7 @@ func (t *Topics) postLocked(g *gateway, told *linkpb.Told) {
 
 func size(told *linkpb.Told) int { return len(told.Notice) + 10*len(told.Players) + 16 }
 
-// answer answers the open call, if there is something to hear.
+// answer answers the open call, if any notices are pending.
 func (g *gateway) answer() {
 	if g.reply == nil || len(g.pending) == 0 {
 		return

@@ -8,15 +8,15 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// player is one who is there, or was a moment ago.
+// player is a player that is online, or was a moment ago.
 type player struct {
 	gateway string
 	epoch   uint64
-	doing   linkpb.Doing // AWAY = his connection has closed
-	told    linkpb.Doing // by Config.Changed
+	doing   linkpb.Doing // AWAY = the connection has closed
+	told    linkpb.Doing // last passed to Config.Changed
 }
 
-// hearLocked takes in what a gateway says of a player. Of two sessions the newer one counts.
+// hearLocked applies a gateway's report about a player. Of two sessions, the newer one counts.
 func (t *Topics) hearLocked(from string, f *linkpb.Follower, now time.Time) {
 	id := game.PlayerID(f.Player)
 	p := t.players[id]
@@ -45,7 +45,7 @@ func (t *Topics) goneLocked(id game.PlayerID, p *player, now time.Time) {
 	}
 }
 
-// changes returns what has to be told now, and forgets who is away.
+// changes returns the presence changes that are due, and forgets the players that are offline.
 func (t *Topics) changes(now time.Time) map[game.PlayerID]linkpb.Doing {
 	t.mu.Lock()
 	defer t.mu.Unlock()

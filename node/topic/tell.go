@@ -16,10 +16,10 @@ import (
 // maxPlayers bounds the players in one call between nodes.
 const maxPlayers = 1000
 
-// find brings a notice, if there is one, to those of the players who are there, and returns them.
+// find returns those of the players that are online, and sends them the notice, if there is one.
 //
-// A gateway that does not reach a player's home has taken the next one, and a gateway with an older member list may have too. So whoever is not
-// at the first is looked for at the second.
+// A gateway that cannot reach a player's home node uses the next one on the ring, as may a gateway with an older member list. So a
+// player that is not found on the first node is looked for on the second.
 func (t *Topics) find(ctx context.Context, players []game.PlayerID, notice []byte) (here []*linkpb.Follower) {
 	tried := make(map[game.PlayerID]string)
 	left := slices.Clone(players)
@@ -42,7 +42,7 @@ func (t *Topics) find(ctx context.Context, players []game.PlayerID, notice []byt
 	return here
 }
 
-// home is the first node from a player's own on that can be asked, but for one.
+// home returns the first reachable node on the ring, starting at a player's home node and skipping the node named but.
 func (t *Topics) home(id game.PlayerID, but string) string {
 	homes := t.homes.Load()
 	if homes == nil {
@@ -93,7 +93,7 @@ func (t *Topics) ask(ctx context.Context, node string, m *linkpb.Tell) []*linkpb
 	return reply.Here
 }
 
-// Told takes another node's notice for players whose home is here.
+// Told handles another node's notice for players whose home is this node.
 func (t *Topics) Told(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := new(linkpb.Tell)
 	if err := proto.Unmarshal(req.Payload, m); err != nil || len(m.Players) > maxPlayers {
@@ -103,7 +103,7 @@ func (t *Topics) Told(_ string, req *linkpb.Request, reply func(*linkpb.Response
 	respond(reply, &linkpb.TellReply{Here: t.deliver(m.Players, m.Notice)})
 }
 
-// deliver gives the players' gateways the notice, once each.
+// deliver sends the notice to the players' gateways, once per gateway, and returns the players that are online.
 func (t *Topics) deliver(players []uint64, notice []byte) (here []*linkpb.Follower) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -20,20 +20,21 @@ import (
 
 // Topics that gateways follow.
 const (
-	News  = "news"  // for everybody who is logged in
-	Lobby = "lobby" // for whoever has entered it
+	News  = "news"  // for all logged-in players
+	Lobby = "lobby" // for the players that have entered the lobby
 )
 
 // Config has no defaults for Node, Ask and Linked.
 type Config struct {
 	Node string
-	// Ask has another node answer a request; Linked reports whether it could be asked.
+	// Ask sends a request to another node. Linked reports whether there is a link to it.
 	Ask    func(ctx context.Context, node string, req *linkpb.Request) (*linkpb.Response, error)
 	Linked func(node string) bool
-	// Changed is told what a player does now whose home this node is. Who has gone for Grace is away; who comes back before has not been. It
-	// is called on one goroutine, and must not wait for anything. A new home tells what the one before has told already. May be nil.
+	// Changed receives the presence changes of the players whose home is this node. A player counts as away after Grace offline; a
+	// shorter absence is not reported. A new home node repeats what the previous one has reported. Changed is called on one goroutine,
+	// and must not block. May be nil.
 	Changed func(player game.PlayerID, doing linkpb.Doing)
-	// Grace is how long a player may be gone before he is away. Default 5 s.
+	// Grace is how long a player may be disconnected before counting as away. Default 5 s.
 	Grace time.Duration
 	// MaxPending bounds the bytes that wait for one gateway. Default 4 MiB.
 	MaxPending int
@@ -42,10 +43,10 @@ type Config struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Players   int    `json:"players"`   // that are there now, and have their home here
-	Gateways  int    `json:"gateways"`  // that follow
+	Players   int    `json:"players"`   // online players whose home is this node
+	Gateways  int    `json:"gateways"`  // subscribed gateways
 	Published uint64 `json:"published"` // notices for topics
-	Told      uint64 `json:"told"`      // notices for players, counted once a player
+	Told      uint64 `json:"told"`      // notices for players, counted once per player
 	Dropped   uint64 `json:"dropped"`   // times that a gateway did not keep up
 }
 
@@ -59,7 +60,7 @@ type Topics struct {
 	mu       sync.Mutex
 	gateways map[string]*gateway
 	players  map[game.PlayerID]*player
-	news     map[game.PlayerID]time.Time // whose state may have to be told, and when
+	news     map[game.PlayerID]time.Time // when to report each player's pending presence change
 }
 
 // New checks cfg.
@@ -84,7 +85,7 @@ func New(cfg Config) (*Topics, error) {
 	}, nil
 }
 
-// SetMembers takes in a member list, which says whose home is where.
+// SetMembers sets the member list, which determines the players' home nodes.
 func (t *Topics) SetMembers(list *linkpb.Members) {
 	homes, err := link.Homes(list)
 	if err != nil {
@@ -103,7 +104,7 @@ func (t *Topics) Stats() Stats {
 	}
 }
 
-// Publish brings a notice to everybody who follows a topic. It does not wait.
+// Publish sends a notice to all subscribers of a topic. It does not block.
 func (t *Topics) Publish(topic string, n *wirepb.Notice) {
 	notice, err := proto.Marshal(n)
 	if err != nil {
@@ -120,7 +121,7 @@ func (t *Topics) Publish(topic string, n *wirepb.Notice) {
 	}
 }
 
-// Tell brings a notice to those of the players who are connected, and returns them.
+// Tell sends a notice to the given players that are connected, and returns those.
 func (t *Topics) Tell(ctx context.Context, players []game.PlayerID, n *wirepb.Notice) (reached []game.PlayerID) {
 	notice, err := proto.Marshal(n)
 	if err != nil || len(notice) == 0 {
@@ -133,7 +134,7 @@ func (t *Topics) Tell(ctx context.Context, players []game.PlayerID, n *wirepb.No
 	return reached
 }
 
-// Here says what those of the players do who are connected.
+// Here returns the activity of the given players that are connected.
 func (t *Topics) Here(ctx context.Context, players []game.PlayerID) map[game.PlayerID]linkpb.Doing {
 	here := make(map[game.PlayerID]linkpb.Doing)
 	for _, f := range t.find(ctx, players, nil) {
@@ -142,10 +143,10 @@ func (t *Topics) Here(ctx context.Context, players []game.PlayerID) map[game.Pla
 	return here
 }
 
-// sweepEvery is how soon a change is told.
+// sweepEvery is how often presence changes are reported.
 const sweepEvery = 250 * time.Millisecond
 
-// Run tells what players do until ctx ends.
+// Run reports presence changes to Config.Changed until ctx ends.
 func (t *Topics) Run(ctx context.Context) error {
 	for {
 		select {
