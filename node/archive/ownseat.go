@@ -31,8 +31,8 @@ func (s *Service) source(ctx context.Context, of variant) ([]byte, *seatFilter, 
 	return data, &seatFilter{seat: uint32(seat)}, refused(err)
 }
 
-// seatFilter reduces a replay to what one seat was told. It also hides which seats were told the same, and how many steps the seat
-// did not notice, because either may reveal a secret prompt.
+// seatFilter reduces a replay to the events of one seat. It also hides which seats received the same payload, and how many steps
+// had no event for the seat, because either may reveal a secret prompt.
 type seatFilter struct {
 	seat     uint32
 	original uint32 // the step of the last event that has passed

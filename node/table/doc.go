@@ -32,9 +32,9 @@
 //     settled (phase ENDED).
 //   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, or
 //     when all players of an unrated table have resigned. The open hand is discarded; earlier hands keep their results,
-//     unless the replicas disagree about them.
+//     unless a fault has made them untrustworthy (see adopt).
 //   - It is aborted if it is voided by or because of a player who has not moved yet.
-//   - An open table closes when its round is over in the normal way. There may be no hand that was known to be the last.
+//   - An open table closes when its round is over without being voided, as when it has stayed empty for too long.
 //
 // A player:
 //

@@ -21,7 +21,7 @@ type Queues interface {
 	SetQueues([]state.Queue, func(*linkpb.Response)) error
 }
 
-// setQueues reports the cluster's queues, or replaces them. What cannot be used is refused as a whole.
+// setQueues reports the cluster's queues, or replaces them. If any part is invalid, nothing changes.
 func (s *Service) setQueues(c service.Call[linkpb.Queues]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }

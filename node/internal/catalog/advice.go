@@ -23,7 +23,7 @@ func (c Games) AdviseAuthor(own []game.Game, notice func(string)) {
 	}
 }
 
-// resigns reports whether a game's rules react to a resignation. Of a game that implements game.Hand itself, only a hand can tell.
+// resigns reports whether a game's rules react to a resignation. For a game that implements game.Hand itself, it has to deal a hand.
 func (c Games) resigns(g game.Game) (reacts bool) {
 	if declared, ok := g.(interface{ Resigns() bool }); ok {
 		return declared.Resigns()

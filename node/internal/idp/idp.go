@@ -34,7 +34,7 @@ const MaxName = 255
 // maxSkew is how far a provider's clock may be ahead. go-oidc allows the same for nbf.
 const maxSkew = 5 * time.Minute
 
-// algorithms are all asymmetric: with HMAC, anybody who knows the public key could sign.
+// algorithms are all asymmetric: with HMAC, the public key would be enough to sign a token.
 var algorithms = []jose.SignatureAlgorithm{
 	jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512, jose.ES256, jose.ES384, jose.ES512, jose.EdDSA,
 }

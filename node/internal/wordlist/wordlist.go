@@ -1,4 +1,4 @@
-// Package wordlist follows the file of words that chat hides.
+// Package wordlist loads the chat blocklist, and reloads it when its file changes.
 package wordlist
 
 import (

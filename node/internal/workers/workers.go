@@ -20,17 +20,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// usualWorkers are the pools in which runs what blocks or needs much CPU, and their sizes. Each kind has its own: if the database
-// hangs, look-ups fill theirs, and bots can still think.
+// usualWorkers returns the default size of each pool. Each kind of work has its own pool, so that if the database hangs and lookups
+// fill theirs, bots still run.
 func usualWorkers() map[string]int {
 	return map[string]int{
 		"tables":  64, // settlements (a few for each led shard), outbox calls, bots
 		"lookups": 32, // players' queries to the database
-		"boards":  32, // players' looks at leaderboards
-		"talks":   32, // what players say to each other, and look up about each other
-		"logins":  64, // by password, most of which wait for a processor
+		"boards":  32, // leaderboard reads
+		"talks":   32, // chat, friends and players' profiles
+		"logins":  64, // password logins, most of which wait for a hashing slot
 		"setups":  4,  // games that validate the setup of private tables
-		"objects": 32, // what other nodes ask of this one's objects
+		"objects": 32, // other nodes' object requests
 	}
 }
 
@@ -41,9 +41,9 @@ const (
 	stalledAfter = 2 * time.Second
 )
 
-// Pool queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, for which a player
-// is told BUSY; an accepted job always runs. If somebody waits for a job, its submitter must turn a panic into a failure of the job, as answer
-// does; any other panic ends only the job and is logged.
+// Pool queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, and the
+// player then gets BUSY; an accepted job always runs. If a caller waits for a job's result, the submitter must turn a panic into a
+// failure, as Answer does. Any other panic ends only the job, and is logged.
 type Pool struct {
 	pool              *ants.Pool
 	log               *slog.Logger
@@ -120,7 +120,7 @@ func (w *Pool) next() (job func()) {
 	return job
 }
 
-// Answer submits a job that answers a request, by the function that it is given. If it panics before, the answer is INTERNAL.
+// Answer submits a job that answers a request through the function passed to it. If the job panics first, the answer is INTERNAL.
 // If it has waited too long for a worker, it does not run and the answer is BUSY.
 func (w *Pool) Answer(reply func(*linkpb.Response), job func(reply func(*linkpb.Response))) error {
 	var answered atomic.Bool
@@ -149,10 +149,10 @@ func (w *Pool) Answer(reply func(*linkpb.Response), job func(reply func(*linkpb.
 // Go is Submit, for shard.Pool.
 func (w *Pool) Go(job func()) error { return w.Submit(job) }
 
-// Pools are by name.
+// Pools holds the pools by name.
 type Pools map[string]*Pool
 
-// New takes sizes as Config.Workers has them.
+// New creates the pools. sizes overrides the defaults, as in host.Config.Workers.
 func New(sizes map[string]int, log *slog.Logger) (Pools, error) {
 	if err := Check(sizes); err != nil {
 		return nil, err
