@@ -14,14 +14,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxBody bounds a body, in bytes; the longest is a queues.json, which nodes bound to the same.
+// maxBody limits a request body, in bytes. The largest is queues.json, for which nodes have the same limit.
 const maxBody = 256 << 10
 
-// problem says why there is no answer, as RFC 9457 has it.
+// problem is an error response in the format of RFC 9457.
 type problem struct {
 	Title  string `json:"title"`
 	Status int    `json:"status"`
-	Code   string `json:"code,omitempty"` // of the cluster, if it has refused
+	Code   string `json:"code,omitempty"` // the cluster's error code, if it rejected the request
 	Detail string `json:"detail,omitempty"`
 }
 
@@ -36,7 +36,7 @@ func (p problem) write(w http.ResponseWriter) {
 	json.NewEncoder(w).Encode(p)
 }
 
-// body reads the JSON of a request. Forms of other pages cannot send that type.
+// body reads a request's JSON body. Requiring that content type keeps out cross-site HTML forms.
 func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
 		return nil, problem{Status: http.StatusUnsupportedMediaType, Detail: "the request body must have Content-Type application/json"}
@@ -54,7 +54,7 @@ func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	return text, nil
 }
 
-// decode refuses what it does not know: a misspelled dry_run must not do the thing.
+// decode rejects unknown fields, so that a request with a misspelled dry_run is not executed.
 func decode(text []byte, to any) error {
 	if err := textfile.JSON("", text, to, textfile.JSONOptions{}); err != nil {
 		return badRequest(err.Error())
@@ -62,7 +62,7 @@ func decode(text []byte, to any) error {
 	return nil
 }
 
-// Answer is for Config.Also: it writes out, or says what is wrong.
+// Answer writes out as JSON, or err as an error response. It is for handlers added by Config.Also.
 func Answer(w http.ResponseWriter, out any, err error) { answer(w, out, err) }
 
 func answer(w http.ResponseWriter, out any, err error) {
@@ -71,7 +71,7 @@ func answer(w http.ResponseWriter, out any, err error) {
 		return
 	}
 	w.Header().Set("Content-Type", "application/json")
-	if file, ok := out.(json.RawMessage); ok { // as it was written, for people
+	if file, ok := out.(json.RawMessage); ok { // keep the file's formatting
 		w.Write(file)
 		return
 	}

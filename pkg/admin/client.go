@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Client asks a Server. Its errors are those of operator.Links.
+// Client calls a Server. It returns the same errors as operator.Links.
 type Client struct {
 	Addr  string // host:port, or a URL
 	Token string // "" = none
@@ -27,7 +27,7 @@ type Client struct {
 
 var _ Cluster = Client{}
 
-// maxAnswer is far above what the largest cluster has to say, in bytes.
+// maxAnswer limits a response, in bytes. It is far above what the largest cluster returns.
 const maxAnswer = 16 << 20
 
 // Nodes is as in operator.Links.
@@ -121,8 +121,7 @@ func (c Client) Rebuild(ctx context.Context) error {
 	return c.post(ctx, "boards/rebuild", struct{}{}, new(struct{}))
 }
 
-// RestartGateway has the gateway that is asked start anew from the program on its disk, without losing its clients. It returns the process id that
-// the gateway has then.
+// RestartGateway hot-restarts the gateway at Addr from the binary on its disk. It returns the new process ID.
 func (c Client) RestartGateway(ctx context.Context) (pid int, err error) {
 	var out restarted
 	err = c.post(ctx, restartPath, struct{}{}, &out)

@@ -1,15 +1,17 @@
-// Package admin serves what an operator may do with a cluster as JSON over HTTP, at an address of its own:
+// Package admin serves the operator API, as JSON over HTTP on a separate listener:
 //
 //	server, err := admin.New(ctx, admin.Config{Listen: "127.0.0.1:7710", Cluster: links})
 //	err = server.Run(ctx)
 //
-// and Client asks for it. There is GET /admin/api/v1/ for nodes, shards, moves, plan, check/NODE, level, queues, audit, retention, why/PLAYER and bundle; POST for drain, undrain,
-// replace, transfer, lost, weigh, hold, level/raise and ban; PUT for queues. All that changes something takes dry_run, but ban. Refusals are as RFC 9457 has them.
+// Client is its client. Under /admin/api/v1/, the routes include GET for nodes, shards, moves, plan, check/NODE, level, queues,
+// audit, retention, why/PLAYER and bundle; POST for drain, undrain, replace, transfer, lost, weigh, hold, level/raise and ban;
+// and PUT for queues. Each of these changes except ban accepts dry_run. Errors follow RFC 9457.
 //
-// What stands below GET /admin/api/v1/dashboard/ is package dashboard's, of the gateway.
+// The gateway's dashboard package serves the routes below GET /admin/api/v1/dashboard/.
 //
-// Whoever reaches the address can do all of it, so without tokens it is of this machine only, and no page of the Web gets
-// through: neither under a name of its own for this address, nor from another origin.
+// Without tokens, any caller that reaches the listener has full rights, so it must then be a loopback address. The server
+// rejects cross-origin requests, and unknown host names to prevent DNS rebinding.
 //
-// It knows the cluster by an interface, and nothing of clients. Package edge serves it; package cli asks.
+// The package reaches the cluster through an interface and knows nothing of game clients. Package edge runs the server,
+// and package cli calls it.
 package admin

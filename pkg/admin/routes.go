@@ -21,17 +21,17 @@ import (
 	"teahouse/pkg/value"
 )
 
-// Prefix begins the paths of the API.
+// Prefix is the common prefix of the API's paths.
 const Prefix = "/admin/api/v1/"
 
 const prefix = Prefix
 
-// The bodies of what changes something.
+// Request and response bodies of the mutating routes.
 type (
 	drain struct {
 		Node   string `json:"node"`
-		Shrink bool   `json:"shrink,omitempty"` // also if shards then have fewer replicas
-		Dead   bool   `json:"dead,omitempty"`   // also if the node does not answer
+		Shrink bool   `json:"shrink,omitempty"` // proceed even if shards end up with fewer replicas
+		Dead   bool   `json:"dead,omitempty"`   // proceed even if the node is unreachable
 		DryRun bool   `json:"dry_run,omitempty"`
 	}
 	replace struct {
@@ -53,7 +53,7 @@ type (
 		DryRun bool   `json:"dry_run,omitempty"`
 	}
 	move struct {
-		Shard  *uint32 `json:"shard"` // 0 = the coordinator's vote
+		Shard  *uint32 `json:"shard"` // 0 = the coordinator group
 		From   string  `json:"from"`
 		To     string  `json:"to"`
 		DryRun bool    `json:"dry_run,omitempty"`
@@ -64,7 +64,7 @@ type (
 		DryRun bool   `json:"dry_run,omitempty"`
 	}
 	voters struct {
-		Voters *uint32 `json:"voters"` // 3 or 5; 0 = as many as the cluster's size takes
+		Voters *uint32 `json:"voters"` // 3 or 5; 0 = chosen by cluster size
 		DryRun bool    `json:"dry_run,omitempty"`
 	}
 	admission struct {
@@ -73,7 +73,7 @@ type (
 	}
 	logLevel struct {
 		Level     string   `json:"level"`
-		LastsMS   int64    `json:"lasts_ms,omitempty"`  // 0 = as long as the processes
+		LastsMS   int64    `json:"lasts_ms,omitempty"`  // 0 = until the processes exit
 		Processes []string `json:"processes,omitempty"` // none = all
 	}
 	admit struct {
@@ -95,19 +95,19 @@ type (
 	}
 	raise struct {
 		Level   uint32   `json:"level"`
-		Without []string `json:"without,omitempty"` // nodes that need not know it
+		Without []string `json:"without,omitempty"` // nodes and gateways that need not support the level
 		DryRun  bool     `json:"dry_run,omitempty"`
 	}
 	ban struct {
-		Player game.PlayerID `json:"player,string"` // as text, because scripts of pages have no such large numbers
+		Player game.PlayerID `json:"player,string"` // a string, because JavaScript numbers cannot hold 64 bits
 	}
 	maintenance struct {
-		In      string   `json:"in,omitempty"` // as value.Duration reads it
+		In      string   `json:"in,omitempty"` // in the syntax of value.Duration
 		End     bool     `json:"end,omitempty"`
-		Testers []string `json:"testers,omitempty"` // players, as text
+		Testers []string `json:"testers,omitempty"` // player IDs
 	}
 	place struct {
-		Players []string `json:"players"` // as text
+		Players []string `json:"players"` // player IDs
 		Queue   string   `json:"queue"`
 		Mode    string   `json:"mode,omitempty"`
 		Stake   uint32   `json:"stake,omitempty"`
@@ -118,7 +118,7 @@ type (
 	}
 	mute struct {
 		Player  game.PlayerID `json:"player,string"`
-		LastsMS int64         `json:"lasts_ms,omitempty"` // 0 = for good
+		LastsMS int64         `json:"lasts_ms,omitempty"` // 0 = indefinitely
 	}
 	revoke struct {
 		Serial string    `json:"serial"` // hexadecimal
@@ -127,7 +127,7 @@ type (
 	announce struct {
 		En          string `json:"en,omitempty"`
 		Zh          string `json:"zh,omitempty"`
-		UntilUnixMS int64  `json:"until_unix_ms,omitempty"` // 0 = for good
+		UntilUnixMS int64  `json:"until_unix_ms,omitempty"` // 0 = never expires
 		AtLogin     bool   `json:"at_login,omitempty"`
 	}
 	restarted struct {
@@ -179,7 +179,7 @@ func (s *Server) routes() *http.ServeMux {
 		w.Header().Set("Content-Type", "application/gzip")
 		w.Header().Set("Content-Disposition", `attachment; filename="teahouse.tar.gz"`)
 		if c.Bundle(r.Context(), w) != nil {
-			panic(http.ErrAbortHandler) // else the half of it would look like all
+			panic(http.ErrAbortHandler) // otherwise a truncated bundle would look complete
 		}
 	})
 	mux.HandleFunc("GET "+prefix+"why/{player}", func(w http.ResponseWriter, r *http.Request) {
@@ -215,7 +215,7 @@ func (s *Server) routes() *http.ServeMux {
 	})
 
 	change := func(ctx context.Context, says bool, change *linkpb.Nodes) (any, error) {
-		if !says { // else it would be a question
+		if !says { // the cluster would treat an empty change as a query
 			return nil, badRequest("the body specifies no change")
 		}
 		return c.Nodes(ctx, change)
@@ -287,7 +287,7 @@ func (s *Server) routes() *http.ServeMux {
 		if !ok || b.Until.IsZero() {
 			return nil, badRequest("want the certificate's serial number and expiry time")
 		}
-		return struct{}{}, c.Revoke(ctx, serial.Text(16), b.Until) // as processes write it: others have capitals, and zeros in front
+		return struct{}{}, c.Revoke(ctx, serial.Text(16), b.Until) // normalized as the processes write it: lower case, no leading zeros
 	})
 	post(mux, "announce", func(ctx context.Context, b announce) (any, error) {
 		id, err := c.Announce(ctx, &linkpb.Announcement{En: b.En, Zh: b.Zh, UntilUnixMs: b.UntilUnixMS, AtLogin: b.AtLogin})
@@ -341,13 +341,13 @@ func (s *Server) routes() *http.ServeMux {
 	return mux
 }
 
-// restartPath is what takes longer than the cluster's answers do, restartWithin at most.
+// A hot restart takes longer than other requests, so its route has its own timeout.
 const (
 	restartPath   = "gateway/restart"
 	restartWithin = 2 * time.Minute
 )
 
-// playerIDs reads the ids that clients are told.
+// playerIDs parses decimal player IDs, as clients see them.
 func playerIDs(texts []string) (all []game.PlayerID, err error) {
 	for _, text := range texts {
 		id, err := strconv.ParseUint(text, 10, 64)
@@ -359,7 +359,8 @@ func playerIDs(texts []string) (all []game.PlayerID, err error) {
 	return all, nil
 }
 
-// forObjects begins the paths of the nodes' own door for objects, which are too large to be answers of this API. No mux may see them: it would tidy names up.
+// forObjects is the path prefix that is proxied to the nodes' object storage endpoint; objects are too large for this API's
+// responses. These requests must bypass the mux, whose path cleaning would change object names.
 const forObjects = prefix + "objects"
 
 func (s *Server) objects(w http.ResponseWriter, r *http.Request) {
@@ -380,7 +381,7 @@ type asker func(*http.Request) (*http.Response, error)
 
 func (a asker) RoundTrip(r *http.Request) (*http.Response, error) { return a(r) }
 
-// page reads which part of a list is wanted: entries before one, 0 = the newest, and how many.
+// page parses the pagination parameters: the entry to list before (0 = start at the newest) and the page size.
 func page(q url.Values) (before uint64, limit int, err error) {
 	limit = usualLimit
 	if text := q.Get("before"); text != "" {
@@ -395,7 +396,7 @@ func page(q url.Values) (before uint64, limit int, err error) {
 	return before, limit, nil
 }
 
-// download is how long a bundle may take: each node that does not answer holds it up for operator.Timeout.
+// download is the write timeout of a support bundle. Each unreachable node delays it by operator.Timeout.
 const download = 5 * time.Minute
 
 const usualLimit, mostLimit = 100, 1000
@@ -407,7 +408,7 @@ func get(mux *http.ServeMux, path string, read func(context.Context) (any, error
 	})
 }
 
-// Post is for Config.Also: it has a path below Prefix do something with the JSON of a body, which no page elsewhere can send.
+// Post registers a POST route below Prefix, for use in Config.Also. It requires a JSON body, which cross-site forms cannot send.
 func Post[Body any](mux *http.ServeMux, path string, do func(context.Context, Body) (any, error)) {
 	post(mux, path, do)
 }

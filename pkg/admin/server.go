@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// Cluster is asked for what an operator may; operator.Links describes the methods, and is one.
+// Cluster performs the operator's requests. operator.Links implements it and documents the methods.
 type Cluster interface {
 	Nodes(ctx context.Context, change *linkpb.Nodes) (operator.Nodes, error)
 	Check(ctx context.Context, node string) (operator.Check, error)
@@ -44,24 +44,24 @@ type Cluster interface {
 // Config is what a Server needs.
 type Config struct {
 	Listen string // host:port
-	// Listener is used in place of one at Listen, if another process has it already.
+	// Listener, if set, is used instead of Listen, for a socket inherited from another process.
 	Listener net.Listener
-	// TokenFile has a token for each operator, see tokens. Default: there are none, and Listen is of this machine.
+	// TokenFile holds one token per operator; see tokens. Without it, Listen must be a loopback address.
 	TokenFile string
-	// Names are the hosts under which the server may be asked, beside localhost and addresses.
+	// Names are the allowed Host names, besides localhost and IP addresses.
 	Names   []string
 	Cluster Cluster
-	// Restart has the gateway that answers start anew without losing its clients, and returns the process id that it has then.
+	// Restart hot-restarts this gateway and returns the new process ID.
 	Restart func(context.Context) (pid int, err error)
-	// Also adds to what is answered, for the same people, under Prefix. May be nil.
+	// Also registers more routes under Prefix, behind the same authentication. May be nil.
 	Also func(*http.ServeMux)
-	// Page is what stands beside the API for browsers. Everybody who reaches the server gets it, also by a link from elsewhere: it has no secrets, and no
-	// other page may embed it. May be nil.
+	// Page serves the browser UI beside the API. It is served without authentication, even through a link from another site,
+	// so it must hold no secrets. Other sites cannot embed it. May be nil.
 	Page   http.Handler
 	Logger *slog.Logger
 }
 
-// Server answers operators.
+// Server serves the operator API.
 type Server struct {
 	cfg  Config
 	ln   net.Listener
@@ -90,13 +90,13 @@ func New(ctx context.Context, cfg Config) (*Server, error) {
 	return &Server{cfg: cfg, ln: ln}, nil
 }
 
-// Listener is for a process that takes this one's place.
+// Listener returns the listener, to hand over in a hot restart.
 func (s *Server) Listener() net.Listener { return s.ln }
 
 // Addr is the bound address.
 func (s *Server) Addr() string { return s.ln.Addr().String() }
 
-// Stats counts who came.
+// Stats returns the port's counters.
 func (s *Server) Stats() status.Stats { return s.port.Stats() }
 
 // Close closes the port if Run has not done so.
@@ -107,7 +107,7 @@ func (s *Server) Close() error {
 	return nil
 }
 
-// Run answers until ctx ends, and closes the port.
+// Run serves until ctx is done, then closes the port.
 func (s *Server) Run(ctx context.Context) error {
 	mux := s.routes()
 	return s.port.Serve(ctx, s.ln, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -153,7 +153,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}))
 }
 
-// patience is how long a request may take: the cluster's answer, and the client's reading.
+// patience is the timeout of a request, covering the cluster's reply and the client's read of the response.
 const patience = 2 * operator.Timeout
 
 // admit authorizes a request, and names its sender for the audit log. The problem is zero if the request may proceed.
@@ -188,8 +188,8 @@ func (s *Server) admit(r *http.Request) (who holder, p problem) {
 	return who, p
 }
 
-// isName reports whether a request's Host is one of this server's. A page of the Web can give its own name this address, but not a
-// name or an address that it does not own.
+// isName reports whether a request's Host is allowed. This prevents DNS rebinding: a website can point its own name at this
+// address, but cannot send a Host that it does not own.
 func (s *Server) isName(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -199,7 +199,7 @@ func (s *Server) isName(host string) bool {
 		slices.ContainsFunc(s.cfg.Names, func(name string) bool { return strings.EqualFold(host, name) })
 }
 
-// sameOrigin reports whether a request is from no page, or from one of this server. It holds for reading too: nothing here is for others.
+// sameOrigin reports whether a request comes from a non-browser client or from this server's own page. Reads are checked too.
 func sameOrigin(r *http.Request) bool {
 	if site := r.Header.Get("Sec-Fetch-Site"); site != "" && site != "same-origin" && site != "none" {
 		return false

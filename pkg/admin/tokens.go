@@ -26,7 +26,7 @@ type holder struct {
 	backend string // of an admitted request with scopeTables: the owner of the tables that it creates
 }
 
-// held are the holders by the hashes of their tokens.
+// held maps the hash of each token to its holder.
 type held map[[sha256.Size]byte]holder
 
 // tokens reads a file whose lines are "[NAME] TOKEN [scope=SCOPE] [# comment]". It is read for each request, so
@@ -127,7 +127,8 @@ func tokenLine(line string) (name, token string, err error) {
 	return name, token, err
 }
 
-// owner finds whose token a header shows. It compares hashes, each of them, so that neither the time nor the length tells anything.
+// owner finds the holder of the token in an Authorization header. It compares against every hash, so that timing reveals
+// neither a token's content nor its length.
 func (h held) owner(authorization string) (who holder, ok bool) {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum := sha256.Sum256([]byte(token))

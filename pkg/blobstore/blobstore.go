@@ -1,14 +1,14 @@
-// Package blobstore is the contract of the object store: bytes that never change, under the SHA-256 of themselves.
+// Package blobstore defines the object store: immutable blobs, addressed by the SHA-256 of their content.
 //
 //	id := blobstore.Sum(data)
 //	err := store.Put(ctx, id, int64(len(data)), bytes.NewReader(data))
 //	data, err = blobstore.Read(ctx, store, id, most)
 //
-// Three implementations pass one suite (blobstoretest): a folder of one host, S3, and the cluster's own disks (node/objects).
-// A store knows no names and no owners: who puts something keeps its id, and deletes it. Nothing is ever written over, so there is nothing
-// that two could disagree about; that is what makes a store small.
+// Three implementations pass one suite (blobstoretest): a local directory, S3, and the cluster's own disks (node/objects).
+// A store has no names or owners: the caller that puts an object must remember its ID and delete it. An ID's content never
+// changes, so writers cannot conflict, which keeps the implementations small.
 //
-// It is no database: it has neither transactions nor an order of events. Anybody may import the contract; only packages that choose
+// There are no transactions and no ordering guarantees. Any package may import this one; only packages that choose
 // technologies import an implementation.
 package blobstore
 
@@ -26,9 +26,9 @@ import (
 var (
 	// ErrNotFound means that the store has no such object.
 	ErrNotFound = errors.New("blobstore: no such object")
-	// ErrDamaged means that the bytes are not those that the id names. None of them is lost by asking again.
+	// ErrDamaged means that the content does not match the ID. Retrying is safe.
 	ErrDamaged = errors.New("blobstore: the content does not match its SHA-256 ID")
-	// ErrFull means that a bound on space is reached: what is there can be read and deleted.
+	// ErrFull means that a space limit is reached. Reads and deletes still work.
 	ErrFull = errors.New("blobstore: the store is full")
 )
 
@@ -51,29 +51,29 @@ func ParseID(text string) (id ID, err error) {
 
 func (id ID) String() string { return hex.EncodeToString(id[:]) }
 
-// Info is what a store knows of an object.
+// Info is an object's metadata.
 type Info struct {
 	ID       ID
 	Size     int64
-	Modified time.Time // when it was put last, by the store's clock, to the second
+	Modified time.Time // time of the last Put, by the store's clock, accurate to a second
 }
 
-// Store keeps objects. Implementations are safe for concurrent use. What they cannot do now and may do later is any other error than those above.
+// Store stores objects. Implementations are safe for concurrent use. They report transient failures with errors other than those above.
 type Store interface {
-	// Put keeps the next size bytes of content, which must be those of id, else it is ErrDamaged and nothing is kept. When it returns nil
-	// the object outlives a power cut. To repeat it does no harm, and mends a damaged copy.
+	// Put stores the next size bytes of content. If they do not match id, it stores nothing and returns ErrDamaged. Once it
+	// returns nil, the object survives a power failure. Put is idempotent, and repairs a damaged copy.
 	Put(ctx context.Context, id ID, size int64, content io.Reader) error
-	// Get reads length bytes from offset on, or all from there if length is below zero; what lies behind the end is left out. Damage is found
-	// before it is handed out: the reader fails with ErrDamaged instead. The reader must be closed, and ends with ctx.
+	// Get reads up to length bytes from offset, or to the end if length is negative. On damage, the reader fails with
+	// ErrDamaged. The caller must close the reader, which also fails once ctx is done.
 	Get(ctx context.Context, id ID, offset, length int64) (io.ReadCloser, error)
 	Head(ctx context.Context, id ID) (Info, error)
-	// Delete forgets an object; one that is not there counts as forgotten.
+	// Delete removes an object. Deleting a missing object succeeds.
 	Delete(ctx context.Context, id ID) error
-	// List returns at most limit objects with ids above after, in their order; the zero ID comes before all.
+	// List returns at most limit objects with IDs above after, in ID order. The zero ID starts at the beginning.
 	List(ctx context.Context, after ID, limit int) ([]Info, error)
 }
 
-// Read returns a whole object of at most so many bytes.
+// Read returns a whole object, or an error if it is larger than most bytes.
 func Read(ctx context.Context, s Store, id ID, most int64) ([]byte, error) {
 	r, err := s.Get(ctx, id, 0, -1)
 	if err != nil {
@@ -89,8 +89,8 @@ func Read(ctx context.Context, s Store, id ID, most int64) ([]byte, error) {
 	return data, nil
 }
 
-// Check returns a reader of the next size bytes of content. It holds the last ones back until it knows that all are those of id, and fails with
-// ErrDamaged instead: so whoever waits for the end never takes wrong bytes for an object.
+// Check returns a reader of the next size bytes of content. It withholds the final read until it has verified the hash, and
+// fails with ErrDamaged on a mismatch, so a caller that reads to the end never accepts wrong content.
 func Check(content io.Reader, id ID, size int64) io.Reader {
 	return &checked{content: content, id: id, left: size, hash: sha256.New()}
 }
@@ -100,7 +100,7 @@ type checked struct {
 	id      ID
 	left    int64
 	hash    hash.Hash
-	end     error // how it has ended; nil = it has not
+	end     error // final result of Read; nil until then
 }
 
 func (c *checked) Read(p []byte) (n int, err error) {

@@ -9,22 +9,22 @@ import (
 
 // Advice evaluates a hand without a tile to discard.
 type Advice struct {
-	Discard mahjong.Kind // what was discarded to get there; NoKind if nothing
+	Discard mahjong.Kind // the discard that leads to this hand, or NoKind
 	Shanten int          // tiles away from waiting: 0 = waiting
 	Useful  mahjong.KindSet
-	Tiles   int // of the useful kinds, less those in the own hand
+	Tiles   int // tiles of the useful kinds, excluding those that the hand holds
 }
 
-// Advise evaluates a hand of 13 tiles, a meld counted as three: how far it is from waiting, and
-// which kinds help. Tiles of the void suit count for nothing; if none is chosen, the best one is
-// assumed. It sees no tiles but the hand's.
+// Advise evaluates a hand of 13 tiles, counting a meld as three: how far it is from waiting, and
+// which kinds help. Tiles of the void suit are ignored; if no void suit is chosen, the best one is
+// assumed. It considers only the hand's own tiles.
 func Advise(s mahjong.Shape) Advice {
 	o := outlook{strong: &strong{memo: new(memo)}, sight: new(sight)}
 	return o.advise(s, mahjong.NoKind)
 }
 
 // AdviseDiscards gives the advice for each kind that a hand of 14 tiles may discard, best first.
-// While there are tiles of the void suit only those may go.
+// While the hand holds tiles of the void suit, only those may be discarded.
 func AdviseDiscards(s mahjong.Shape) []Advice {
 	o := outlook{strong: &strong{memo: new(memo)}, sight: new(sight)}
 	voids := s.Void.Valid() && s.Concealed.InSuit(s.Void) > 0

@@ -2,7 +2,7 @@ package bot
 
 import "teahouse/pkg/mahjong"
 
-// form is what a hand aims to become.
+// form is a type of winning hand.
 type form uint8
 
 const (
@@ -11,22 +11,22 @@ const (
 	sevenPairs
 )
 
-// fan of the forms, and of a hand of one suit.
+// Fan (scoring doubles) of each form, and of a one-suit hand.
 var formFan = [...]int{plain: 0, triplets: 1, sevenPairs: 2}
 
 const oneSuitFan = 2
 
-// target is a form out of some suits (one bit each) that a hand may aim for.
+// target is a winning hand to aim for: a form built from a set of suits (one bit each).
 type target struct {
 	form    form
 	suits   int
 	shanten int
 }
 
-// detour is how many more tiles than the nearest win a better one may need to be considered.
+// detour is how many more tiles than the nearest win a better target may need and still be considered.
 const detour = 3
 
-// goals lists what the hand may become besides the nearest win.
+// goals lists the hand's possible targets other than the nearest win.
 func (o *outlook) goals() []target {
 	var found []target
 	least := o.shanten()
@@ -52,7 +52,7 @@ func (o *outlook) goals() []target {
 	return found
 }
 
-// open gives the suits that the hand may be made of.
+// open returns the bit set of the suits other than the void suit.
 func (o *outlook) open() int {
 	if o.missing.Valid() {
 		return 7 &^ (1 << o.missing)
@@ -60,7 +60,7 @@ func (o *outlook) open() int {
 	return 7
 }
 
-// goal values going for a target.
+// goal returns the expected value of aiming for a target.
 func (o *outlook) goal(f form, suits, shanten, rounds int) float64 {
 	fan := formFan[f] + o.roots(suits)
 	if suits&(suits-1) == 0 {
@@ -73,7 +73,7 @@ func (o *outlook) goal(f form, suits, shanten, rounds int) float64 {
 // ladders are cached by form, by whether they are for one suit, and by fan.
 type ladders [len(paces)][2][maxFan + 1]*ladder
 
-// ladder returns the ladder of a form out of some suits that scores fan.
+// ladder returns the ladder of a form that is built from suits and scores fan.
 func (o *outlook) ladder(f form, suits, fan, rounds int) *ladder {
 	fan = min(fan, maxFan)
 	p, one := &paces[f], 0
@@ -146,7 +146,7 @@ func (o *outlook) roots(suits int) int {
 	return n
 }
 
-// The shanten of each form out of the tiles of some suits.
+// The following functions return the shanten (tiles away from waiting) of each form, using only the given suits.
 
 func (o *outlook) plainShanten(suits int) int {
 	all := noTiles()

@@ -6,29 +6,28 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Reason is why the strong player gives an answer. Each says what its evaluation has found; the fields of Hint that go
-// with it are named here.
+// Reason explains the strong player's choice. Each constant's comment starts with the Hint fields that it sets.
 type Reason uint8
 
 // The reasons.
 const (
-	Promising Reason = iota + 1 // of all answers this one promises most, for several reasons at once
+	Promising Reason = iota + 1 // the best answer overall, with no single reason
 	Forced                      // there is no other answer
-	Locked                      // the hand has won and cannot change, so what it is offered costs nothing
-	LeastSuit                   // Suit, Tiles: of the suits that may go, the hand needs this one least; so many tiles of it are held
-	VoidFirst                   // Tiles: so many tiles of the void suit are held, and they have to go first
-	Safer                       // Instead: the hand needs that tile less, but the others may win by it sooner
-	Ready                       // Waits, Tiles: the hand then waits for these kinds, of which so many tiles are unseen
-	Nearer                      // Away, Tiles: the hand is then so many tiles away from waiting, and so many unseen tiles bring it nearer
-	Higher                      // Aim: the hand goes for a win with these, which is worth the longer way
-	WinNow                      // Later: the win is certain, and to play on would bring so much on average, which is not clearly more
-	PlayOn                      // Now, Later: to play on brings more on average than this win
+	Locked                      // the hand has won and is fixed, so accepting an offer costs nothing
+	LeastSuit                   // Suit, Tiles: the least needed of the eligible suits, and the number of its tiles held
+	VoidFirst                   // Tiles: the number of void-suit tiles held, which must be discarded first
+	Safer                       // Instead: a tile that the hand needs less, but that is more likely to give an opponent a win
+	Ready                       // Waits, Tiles: the kinds that the hand then waits for, and the number of those tiles unseen
+	Nearer                      // Away, Tiles: the resulting distance from waiting, and the number of unseen tiles that reduce it
+	Higher                      // Aim: the scoring patterns that justify a slower win
+	WinNow                      // Later: the expected value of playing on, which is not clearly above the certain win
+	PlayOn                      // Now, Later: the value of this win, and the higher expected value of playing on
 	FreeGang                    // the gang costs the hand nothing and brings another draw
-	PaidGang                    // the hand loses less by the gang than that pays
+	PaidGang                    // the gang pays more than the hand loses by it
 	Closed                      // the hand is worth more without the meld
 )
 
-// Hint is what the strong player answers, and why.
+// Hint is the strong player's answer and its reason.
 type Hint struct {
 	Command mahjong.Command
 	Why     Reason
@@ -42,8 +41,8 @@ type Hint struct {
 	Now, Later float64 // points, before a table's stake
 }
 
-// Hint answers the open prompt of view as Choose does, and says why. Without one, and for players that are not strong,
-// it returns the zero Hint. It takes up to three times as long as Choose.
+// Hint answers the open prompt of view as Choose does, and gives the reason. It returns the zero Hint if no prompt is
+// open or p is not a strong player. It takes up to three times as long as Choose.
 func (p *Player) Hint(view *mahjong.View) Hint {
 	s, is := p.style.(*strong)
 	if !is || view.Prompt.Kind == mahjong.PromptNone {
@@ -82,10 +81,10 @@ func (h *Hint) needsLeast(view *mahjong.View, suit mahjong.Suit) {
 	h.Why, h.Suit, h.Tiles = LeastSuit, suit, counts.InSuit(suit)
 }
 
-// points turns units of the base into points.
+// points converts multiples of the base score to points.
 func (o *outlook) points(units float64) float64 { return units * float64(o.rules.Base) }
 
-// without is what the hand is worth if a win, or a gang, is not taken.
+// without returns the hand's value if it declines the offered win or gang.
 func (o *outlook) without(view *mahjong.View) float64 {
 	if view.Prompt.Kind == mahjong.PromptTurn {
 		_, v := o.discard(view.Prompt.Discard)
@@ -126,7 +125,7 @@ func (o *outlook) whyDiscard(view *mahjong.View, h *Hint) {
 	o.whyHand(least, h)
 }
 
-// leastNeeded is what would be discarded if nobody could win by it.
+// leastNeeded returns the best discard if the risk of an opponent's win is ignored.
 func (o *outlook) leastNeeded(may []mahjong.Tile) mahjong.Kind {
 	calm := *o
 	calm.sight = new(sight)
@@ -139,7 +138,7 @@ func (o *outlook) leastNeeded(may []mahjong.Tile) mahjong.Kind {
 	return t.Kind()
 }
 
-// whyHand says what is good about a hand that has nothing to discard. At best it could be least tiles away from waiting.
+// whyHand sets the reason from the hand after its discard. least is the baseline shanten that it is compared with.
 func (o *outlook) whyHand(least int, h *Hint) {
 	shape := mahjong.Shape{Concealed: o.counts, Melds: o.melds, Void: o.missing}
 	if h.Waits = shape.Waits(); h.Waits != 0 {
@@ -171,7 +170,7 @@ func (o *outlook) whyHand(least int, h *Hint) {
 	}
 }
 
-// aim returns what the hand goes for if that is worth more than the nearest win.
+// aim returns the scoring patterns of the best target, if that is worth more than the nearest win.
 func (o *outlook) aim() (fans []mahjong.FanID) {
 	rounds := min(o.rounds(), longest)
 	var best float64

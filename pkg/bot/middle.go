@@ -2,8 +2,8 @@ package bot
 
 import "teahouse/pkg/mahjong"
 
-// middle goes for the nearest win by the widest way: it counts the missing tiles and the unseen
-// ones that help, and considers neither what a win is worth nor the others.
+// middle aims for the nearest win with the most useful tiles: it counts the missing tiles and the
+// unseen ones that help, and ignores both the value of a win and the opponents.
 type middle struct{ memo *memo }
 
 func (*middle) swap(view *mahjong.View) [3]mahjong.Tile { return chooseSwap(view.Hand) }

@@ -2,7 +2,7 @@ package bot
 
 import "teahouse/pkg/mahjong"
 
-// outlook values hands of one seat at one moment, in units of the base.
+// outlook evaluates one seat's possible hands at one moment, in multiples of the base score.
 type outlook struct {
 	*strong
 	*sight
@@ -21,8 +21,8 @@ type climbs [longest + 1]float64
 // doubt is the weight that the nearest win keeps when the hand aims for a better one.
 const doubt = 0.2
 
-// value is what the hand, with no tile to discard, can be expected to earn in the rounds left,
-// going for the best of what it may become.
+// value returns the expected earnings of the hand, after its discard, over the remaining rounds if it
+// aims for its best target.
 func (o *outlook) value(rounds int) float64 {
 	rounds = min(rounds, longest)
 	var best float64

@@ -13,7 +13,7 @@ type sight struct {
 	missing mahjong.Suit // the own void suit
 	wall    int
 	unseen  mahjong.Counts
-	rivals  []rival // in play
+	rivals  []rival // opponents still in play
 	room    [mahjong.Seats]rival
 
 	draw [mahjong.NumKinds]float64 // chance that a draw is of the kind
@@ -47,8 +47,8 @@ func newSight(view *mahjong.View) *sight {
 	return s
 }
 
-// countUnseen subtracts the visible tiles, each once: a claimed tile stays in the river that
-// it was discarded to, so a meld or a win adds only what came from elsewhere.
+// countUnseen subtracts each visible tile once. A claimed tile stays in the discarder's river (discard
+// pile), so a meld or a win adds only its other tiles.
 func (s *sight) countUnseen(view *mahjong.View) {
 	for k := range s.unseen {
 		s.unseen[k] = 4
@@ -92,7 +92,7 @@ func (s *sight) countUnseen(view *mahjong.View) {
 	}
 }
 
-// newRival judges a seat by what it shows.
+// newRival estimates an opponent's state from its public tiles.
 func newRival(i int, seat *mahjong.SeatView) rival {
 	r := rival{seat: i, void: seat.Void, locked: seat.Locked, concealed: seat.Concealed}
 	playing := 0 // discards since the void suit ran out
@@ -113,8 +113,8 @@ func newRival(i int, seat *mahjong.SeatView) rival {
 	return r
 }
 
-// readyChance is the share of seats that were waiting, of those that had discarded so many tiles of
-// the suits they keep and had so many melds. Measured over hands between such players.
+// readyChance returns the probability that a seat is waiting, given its number of discards outside the
+// void suit and its number of melds. The figures were measured in hands between these bots.
 func readyChance(playing, melds int) float64 {
 	byDiscards := [...]float64{0.01, 0.1, 0.27, 0.43, 0.55, 0.65, 0.74, 0.79, 0.84, 0.87, 0.9}
 	chance := byDiscards[min(playing, len(byDiscards)-1)]
@@ -127,7 +127,7 @@ func readyChance(playing, melds int) float64 {
 	return chance
 }
 
-// lossTo is the average cost of a seat's win by a discard, by its melds.
+// lossTo estimates from a seat's melds the average cost of discarding its winning tile.
 func lossTo(seat *mahjong.SeatView) float64 {
 	suits, gangs := 0, 0
 	for _, m := range seat.Melds {
@@ -153,7 +153,7 @@ func lossTo(seat *mahjong.SeatView) float64 {
 	return loss * math.Exp2(0.7*float64(gangs))
 }
 
-// What a waiting seat wins per round from each of the others.
+// A waiting seat's expected winnings per round from each opponent.
 const (
 	drawCost = 0.07 * 2.5     // its draws: a small win and the bonus for it
 	feedCost = 0.12 / 3 * 1.5 // a third of what it gets from discards
@@ -166,12 +166,12 @@ func (s *sight) prospects(rules mahjong.Rules) prospects {
 		p.penalty = 1.2 * others
 	}
 	if p.again {
-		return p // the others win as much whatever this seat does
+		return p // the opponents' winnings do not depend on this seat's play
 	}
 	ready := 0.0
 	for i := range s.rivals {
 		now := s.rivals[i].ready
-		ready += now + 0.3*(1-now) // and more soon
+		ready += now + 0.3*(1-now) // it may become ready soon
 	}
 	p.cost = ready * (drawCost + feedCost)
 	if others > 0 {
@@ -225,8 +225,7 @@ func (s *sight) danger(k mahjong.Kind) float64 {
 	return cost
 }
 
-// waits is the chance that a waiting seat waits for kind k, of which the player cannot see unseen
-// tiles.
+// waits returns the probability that a waiting seat waits for kind k.
 func (r *rival) waits(k mahjong.Kind, unseen uint8) float64 {
 	if k.Suit() == r.void {
 		return 0

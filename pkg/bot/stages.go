@@ -7,32 +7,31 @@ const (
 	longest  = 28 // the most rounds looked ahead
 )
 
-// pace is what a round, from one own draw to the next, brings a hand on average.
+// pace holds a hand's average chances in one round, which runs from one of its draws to the next.
 type pace struct {
-	draw, feed float64               // a waiting hand draws its tile; one of three others discards it
+	draw, feed float64               // chance that a waiting hand draws its tile, and that one of three opponents discards it
 	progress   [farthest + 1]float64 // chance that a hand of the shanten gets nearer
 }
 
-// The paces toward each form out of two suits. That of the plain form is measured over hands
-// between such players; the others follow from the number of helpful tiles.
+// paces holds the pace toward each form with two suits. The plain form's was measured in hands
+// between these bots; the others are derived from the number of helpful tiles.
 var paces = [...]pace{
 	plain:      {0.07, 0.12, [...]float64{0, 0.25, 0.39, 0.49, 0.54, 0.6, 0.65, 0.7, 0.75}},
 	triplets:   {0.05, 0.1, [...]float64{0, 0.22, 0.28, 0.32, 0.32, 0.32, 0.32, 0.32, 0.32}},
 	sevenPairs: {0.035, 0.06, [...]float64{0, 0.12, 0.19, 0.26, 0.33, 0.4, 0.45, 0.5, 0.55}},
 }
 
-// How much slower it is with tiles of one suit only, while waiting and before.
+// Factors by which a one-suit hand is slower, while waiting and before that.
 const oneSuitWait, oneSuitProgress = 0.95, 0.75
 
-// ladder is what hands of each shanten can be expected to earn in a number of rounds, if they end
-// as wins of a given worth.
+// ladder holds a hand's expected earnings by shanten and by rounds left, for wins of a given value.
 type ladder [farthest + 1][longest + 1]float64
 
-// prospects is what does not depend on the own hand: what the coming rounds bring and cost.
+// prospects holds the gains and costs of future rounds that do not depend on the bot's own hand.
 type prospects struct {
 	again   bool    // a win does not end the play
-	keep    float64 // the share of the next round's value that is still there then
-	cost    float64 // of a round without having won: the others' wins
+	keep    float64 // discount factor for the next round's value
+	cost    float64 // expected loss to opponents' wins in each round before winning
 	penalty float64 // for a hand that is not waiting when the wall is empty
 }
 
@@ -42,14 +41,14 @@ func (p *prospects) climb(q, better, same float64) float64 {
 	return p.keep*(q*better+(1-q)*same) - p.cost
 }
 
-// wait is a chance to win in each round, and what such wins bring.
+// wait holds the chances of winning in one round, and the value of those wins.
 type wait struct {
 	draw, feed float64
-	drawn, fed float64 // points for a win by an own draw and by a discard
+	drawn, fed float64 // points for a win by self-draw, and by a discard
 }
 
-// earn is what waits bring in this round and afterwards; later is what they bring from the next
-// round on. A win by a discard that is worth less than continuing to wait is passed up.
+// earn returns the expected value of waits from this round on, given later, their value from the next
+// round on. A win by a discard is declined if waiting is worth more.
 func (p *prospects) earn(waits []wait, later float64) float64 {
 	v, drawn, fed := 0.0, 0.0, 0.0
 	if p.again {
@@ -71,7 +70,7 @@ func (p *prospects) earn(waits []wait, later float64) float64 {
 	return v + (1-min(drawn, 1))*(claims+(1-min(fed, 1))*later) - p.cost
 }
 
-// ladder is for hands with the given progress that win by w.
+// ladder builds the ladder for hands that advance at the given progress and win by w.
 func (p *prospects) ladder(w wait, progress *[farthest + 1]float64, slower float64, rounds int) *ladder {
 	var l ladder
 	waits := []wait{w}
@@ -87,7 +86,7 @@ func (p *prospects) ladder(w wait, progress *[farthest + 1]float64, slower float
 	return &l
 }
 
-// from is the outlook of a hand of the shanten, above 0, that a round brings nearer with chance q.
+// from returns the expected value of a hand at shanten (above 0) that improves with chance q per round.
 func (l *ladder) from(p *prospects, shanten int, q float64, rounds int) float64 {
 	shanten = min(shanten, farthest)
 	v := l[shanten][0]

@@ -10,7 +10,7 @@ import (
 type strong struct {
 	rules mahjong.Rules
 	memo  *memo
-	di    float64 // what a self-draw adds per payer
+	di    float64 // bonus per payer for a self-draw
 	zimo  int     // fan of a self-draw
 }
 
@@ -25,7 +25,7 @@ func newStrong(rules mahjong.Rules, m *memo) *strong {
 	return s
 }
 
-// worth is what one payer owes for a win of so much fan.
+// worth returns the amount that one payer owes for a win with the given fan.
 func (s *strong) worth(fan int) float64 {
 	if s.rules.Cap > 0 {
 		fan = min(fan, s.rules.Cap)
@@ -33,7 +33,7 @@ func (s *strong) worth(fan int) float64 {
 	return float64(int64(1) << fan)
 }
 
-// drawn is the gain of a self-draw with so much fan, not counting that for the draw.
+// drawn returns the gain of a self-drawn win. fan excludes the self-draw bonus.
 func (o *outlook) drawn(fan int) float64 {
 	return float64(len(o.rivals)) * (o.worth(fan+o.zimo) + o.di)
 }
@@ -98,7 +98,7 @@ func (s *strong) lockedTurn(p *mahjong.Prompt, c *mahjong.Command) {
 	}
 }
 
-// discard returns the best of the tiles that may go, and the expected gain then.
+// discard returns the best discard among may, and the expected gain after it.
 func (o *outlook) discard(may []mahjong.Tile) (mahjong.Tile, float64) {
 	rounds := o.rounds()
 	choice, best := may[0], 0.0
@@ -200,7 +200,7 @@ func (o *outlook) peng(view *mahjong.View) float64 {
 	return v
 }
 
-// discards returns the tiles that may go after a peng of kind k.
+// discards returns the legal discards after a peng of kind k.
 func (o *outlook) discards(hand []mahjong.Tile, k mahjong.Kind) []mahjong.Tile {
 	var void, others []mahjong.Tile
 	gone := 2

@@ -7,15 +7,15 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Option is a legal answer, and what the strong player expects of it.
+// Option is a legal answer with the strong player's evaluation.
 type Option struct {
 	Command mahjong.Command
-	Value   float64 // points that it brings on average until the end of the hand, before a table's stake
-	Danger  float64 // of a discard: points that it may cost at once; Value is without them
+	Value   float64 // expected points until the end of the hand, before the table's stake
+	Danger  float64 // expected immediate loss of a discard, in points; already subtracted from Value
 }
 
-// Weigh returns the answers to the open prompt of view, the one that Choose gives first and then by their value. There are none for secret
-// choices before the first turn, which the strong player makes by rules of thumb, nor where a hand is locked, nor from other players.
+// Weigh returns the answers to the open prompt of view: Choose's first, then the rest by value. It returns nil for the secret
+// choices before the first turn, which are made by heuristics, for a locked hand, and if p is not a strong player.
 func (p *Player) Weigh(view *mahjong.View) []Option {
 	s, is := p.style.(*strong)
 	if !is || view.Seats[view.Seat].Locked {
@@ -72,7 +72,7 @@ func (p *Player) Weigh(view *mahjong.View) []Option {
 	return slices.Insert(slices.Delete(all, i, i+1), 0, best)
 }
 
-// same reports whether two answers to one prompt are alike but for which of equal tiles they name.
+// same reports whether two answers to one prompt are equal, ignoring which copy of a tile they name.
 func same(a, b mahjong.Command) bool {
 	return a.Action == b.Action && (a.Action != mahjong.ActDiscard || a.Tile.Kind() == b.Tile.Kind()) &&
 		(a.Action != mahjong.ActAnGang && a.Action != mahjong.ActBuGang || a.Kind == b.Kind)

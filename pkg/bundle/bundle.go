@@ -1,11 +1,11 @@
-// Package bundle collects what is needed to find out what is wrong with a cluster, without its secrets:
+// Package bundle builds a support bundle: the data needed to diagnose a cluster, without its secrets.
 //
 //	w := bundle.NewWriter(out) // a tar.gz
 //	w.Add(bundle.Process{Name: "node-1", Settings: cfg, Status: status, LogFile: "node-1.log", KeyFiles: keys}.Files()...)
 //	err := w.Close()
 //
-// Each process scrubs what it tells, because it knows its own keys; see Scrubber. It knows no role. Whatever assembles a
-// process may import it, and whoever collects.
+// Each process scrubs its own files, because only it knows its keys; see Scrubber. The package is independent of roles. Packages
+// that assemble a process or collect a bundle may import it.
 package bundle
 
 import (
@@ -22,24 +22,24 @@ import (
 
 // File is a part of a bundle.
 type File struct {
-	Name string // with / between folders
+	Name string // slash-separated path
 	Data []byte
 }
 
-// maxLog is how much of a log's end is told, in bytes.
+// maxLog is the number of bytes included from the end of a log.
 const maxLog = 1 << 20
 
-// Process is what one process tells of itself.
+// Process is one process's contribution to a bundle.
 type Process struct {
 	Name     string
 	Version  string
-	Settings any    // a struct; of its exported fields those are told that are texts, numbers and the like
+	Settings any    // a struct; its exported fields of plain types (strings, numbers and so on) are included
 	Status   any    // its status page
 	LogFile  string // "" = it has none
 	KeyFiles []string
 }
 
-// Files returns it without secrets.
+// Files returns the process's files, scrubbed of secrets.
 func (p Process) Files() []File {
 	scrub := NewScrubber(p.KeyFiles)
 	files := []File{
@@ -90,7 +90,7 @@ func tail(file string) ([]byte, error) {
 	return io.ReadAll(io.NewSectionReader(f, max(0, info.Size()-maxLog), maxLog))
 }
 
-// settings returns what JSON can say of a configuration; nil = nothing.
+// settings converts a configuration to a value that JSON can encode, or to nil if it must be omitted.
 func settings(v reflect.Value) any {
 	if !v.IsValid() {
 		return nil
@@ -110,7 +110,7 @@ func settings(v reflect.Value) any {
 		}
 		return all
 	case reflect.Slice:
-		if v.Type().Elem().Kind() == reflect.Uint8 { // as numbers no scrubber would know it
+		if v.Type().Elem().Kind() == reflect.Uint8 { // the scrubber would not recognize a key written as numbers
 			return fmt.Sprintf("%d bytes", v.Len())
 		}
 		all := []any{}
@@ -137,7 +137,7 @@ func NewWriter(w io.Writer) *Writer {
 	return &Writer{compressed: compressed, archive: tar.NewWriter(compressed)}
 }
 
-// Add writes files; Close tells of errors.
+// Add writes files. Close reports any error.
 func (w *Writer) Add(files ...File) {
 	for _, f := range files {
 		if w.err == nil {
@@ -149,7 +149,7 @@ func (w *Writer) Add(files ...File) {
 	}
 }
 
-// Close ends the archive. The error is the first that there was.
+// Close finishes the archive and returns the first error that occurred.
 func (w *Writer) Close() error {
 	if w.err != nil {
 		return w.err

@@ -9,14 +9,14 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// Scrubber takes secrets out of texts: those that it knows, and what looks like one. No process writes secrets into its log or its
-// status page; this is for the day that one does.
+// Scrubber removes known secrets, and anything that looks like a secret, from text. It is a safety net: no process should
+// write secrets to its log or status endpoint.
 type Scrubber struct{ known [][]byte }
 
-// minKnown is the length of the shortest secret that a key file can hold, in bytes. What is shorter are names and words.
+// minKnown is the length of the shortest secret in a key file, in bytes. Shorter fields are names or ordinary words.
 const minKnown = 12
 
-// NewScrubber knows what stands in the files. One that cannot be read has told nobody anything.
+// NewScrubber returns a Scrubber for the secrets in keyFiles and more. It skips unreadable files, whose secrets cannot have leaked.
 func NewScrubber(keyFiles []string, more ...string) *Scrubber {
 	s := new(Scrubber)
 	for _, file := range keyFiles {
@@ -37,12 +37,12 @@ func NewScrubber(keyFiles []string, more ...string) *Scrubber {
 	return s
 }
 
-// gone is what stands where a secret was.
+// gone replaces a secret.
 const gone = "(scrubbed)"
 
 const names = `(?:token|secret|password|passwd|pwd|cookie|authorization|seed|nonce)`
 
-// patterns are what secrets look like, and what is left of them.
+// patterns match likely secrets, each with its replacement.
 var patterns = []struct {
 	looks *regexp.Regexp
 	left  string
@@ -50,7 +50,7 @@ var patterns = []struct {
 	{regexp.MustCompile(`(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*PRIVATE KEY-----|$)`), gone},
 	{regexp.MustCompile(`v4\.(public|local)\.[\w.-]+`), gone}, // session tokens
 	{regexp.MustCompile(`(?i)\b(bearer|basic) +[^\s"',;]+`), "$1 " + gone},
-	// A value under a name that says what it is, in a log line, in JSON or in a URL: quoted within a quoted text, quoted, a number, a word.
+	// Values of fields with secret names, in a log line, JSON or a URL. In order: escaped quotes, quotes, a number, a bare word.
 	{regexp.MustCompile(`(?i)(` + names + `(?:\\*")?\s*[:=]\s*)\\+"(?:[^"\\]|\\.)*`), "${1}" + gone},
 	{regexp.MustCompile(`(?i)(` + names + `"?\s*[:=]\s*)"(?:[^"\\]|\\.)*"`), `${1}"` + gone + `"`},
 	{regexp.MustCompile(`(?i)(` + names + `"\s*:\s*)[\d.eE+-]+`), `${1}"` + gone + `"`},
@@ -59,7 +59,7 @@ var patterns = []struct {
 	{regexp.MustCompile(`(?:\\{1,2}(?:x[0-9a-fA-F]{2}|u00[0-9a-fA-F]{2}|[0-7]{3})[^"\\\s]{0,8}){6,}`), gone}, // bytes as a quoted text
 }
 
-// long is what a key could be, in hexadecimal or base64; hexa is what is one.
+// long matches a possible key in hexadecimal or base64. A match of hexa is always treated as a key.
 var (
 	long = regexp.MustCompile(`[A-Za-z0-9+/_-]{32,}={0,2}`)
 	hexa = regexp.MustCompile(`^[0-9a-fA-F]+$`)
@@ -112,12 +112,12 @@ func (s *Scrubber) Scrub(text []byte) []byte {
 	})
 }
 
-// isRandom tells keys from paths and names: their characters change between digits, small and large letters all the time.
+// isRandom distinguishes keys from paths and names: keys switch often between digits, lower case and upper case.
 func isRandom(word []byte) bool {
 	if hexa.Match(word) {
 		return true
 	}
-	if bytes.HasPrefix(word, []byte("teahouse-")) { // a name in the registry, with the cluster's id
+	if bytes.HasPrefix(word, []byte("teahouse-")) { // a service name in the registry, which contains the cluster ID
 		return false
 	}
 	// A UUID alone may be a Consul token. Within a path it names a volume or a pod.

@@ -11,15 +11,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Bounds of a circle.
+// Limits of a circle.
 const (
-	CircleLines = 20 // that are remembered
-	circleBurst = 5  // lines of a player at once, then one every
+	CircleLines = 20 // messages retained
+	circleBurst = 5  // rate limit per player: a burst of this many, then one per circleEvery
 	circleEvery = 2 * time.Second
-	circleMany  = 1000 // speakers whose lines are counted; where more talk, all begin anew
+	circleMany  = 1000 // rate limiters per circle; beyond that, all are reset
 )
 
-// Circles remembers what is said where few sit together, for whoever passes it on himself: at tables, or in rooms. The zero value remembers nothing.
+// Circles retains the recent messages of small chats, such as tables or rooms. The caller delivers them. The zero value is empty.
 type Circles[K comparable] struct {
 	all map[K]*circle
 }
@@ -34,8 +34,9 @@ type heard struct {
 	by   []game.PlayerID
 }
 
-// Say takes what a player says, and who may hear it, he himself too. The line gets a number: least or the next one, so numbers rise over a change of owners if least
-// does. fresh is false for what its client has sent before, which stays as it was. It is TOO_OFTEN for who says too much.
+// Say records a message and its recipients, which include the sender. The message gets the next number, but at least least,
+// so numbers keep rising across a change of owner if least does. For a client's retry, Say returns the original message and
+// fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
 func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, least uint64, now time.Time) (_ *wirepb.ChatLine, fresh bool, err error) {
 	at := c.all[in]
 	if at == nil {
@@ -71,7 +72,7 @@ func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, l
 	return line, true, nil
 }
 
-// After lists the lines with higher numbers that a player may know.
+// After returns the messages above number that player is a recipient of.
 func (c *Circles[K]) After(in K, player game.PlayerID, number uint64) (lines []*wirepb.ChatLine) {
 	if at := c.all[in]; at != nil {
 		for _, h := range at.lines {
@@ -94,7 +95,7 @@ func (c *Circles[K]) Remove(player game.PlayerID) {
 	}
 }
 
-// Keep forgets circles that are no more, once there are twice as many as open.
+// Keep drops the circles for which is returns false, once there are more than twice as many circles as open.
 func (c *Circles[K]) Keep(open int, is func(K) bool) {
 	if len(c.all) > 2*open {
 		maps.DeleteFunc(c.all, func(in K, _ *circle) bool { return !is(in) })

@@ -12,29 +12,29 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Bounds of what is said at once.
+// Limits of one message.
 const (
-	MaxText   = 200 // characters, as people count them
+	MaxText   = 200 // user-perceived characters (grapheme clusters)
 	maxPoints = 4 * MaxText
 	maxBytes  = 4 * maxPoints // before it is cleaned
 )
 
-// Marks that may follow one letter: those of any script, of which towers are built; and all that take no room of their own.
+// Limits on combining marks after one letter: script-independent accents, which can be stacked, and all non-spacing marks.
 const (
 	maxAccents = 2
 	maxMarks   = 4
-	maxSpacing = 8 // those that do take room
+	maxSpacing = 8 // spacing marks
 )
 
-// Clean returns text as others may see it: one line of plain characters, in Unicode's form C. It is BAD_REQUEST if nothing is left, or more
-// than MaxText.
+// Clean returns text in a form that is safe to show: one line of plain characters, in Unicode NFC. It returns BAD_REQUEST if
+// the result is empty or longer than MaxText.
 func Clean(text string) (string, error) {
 	if len(text) > maxBytes {
 		return "", tooLong()
 	}
-	// What an escape sequence has hidden may end another one; the bare control characters go in any case.
+	// Stripping one escape sequence may complete another, but bare control characters are removed below in any case.
 	text = norm.NFC.String(ansi.Strip(strings.ToValidUTF8(text, "")))
-	// A character that goes may have kept others apart, so it takes another look. Two are enough but for what was made to need more.
+	// Removing a character can bring others together, so repeat. Only crafted input needs more than two passes.
 	for range 8 {
 		clean := norm.NFC.String(visible([]rune(text)))
 		if clean == text {
@@ -55,10 +55,10 @@ func tooLong() error {
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "the text exceeds %d characters", MaxText)
 }
 
-// visible leaves out what shows nothing by itself but changes how other things look, and what takes the room of other lines.
+// visible drops invisible characters that affect the rendering of others, and marks that would spill into adjacent lines.
 func visible(text []rune) string {
 	var b strings.Builder
-	var last rune // that was kept; 0 = none
+	var last rune // the last rune kept; 0 = none
 	var accents, marks, spacing int
 	for i, r := range text {
 		var next rune
@@ -66,12 +66,12 @@ func visible(text []rune) string {
 			next = text[i+1]
 		}
 		switch {
-		case unicode.IsSpace(r), r == '\u2800': // an empty pattern of Braille
+		case unicode.IsSpace(r), r == '\u2800': // blank Braille pattern
 			if last == 0 || last == ' ' {
 				continue
 			}
 			r = ' '
-		case r == '\ufe0f': // makes a picture of a sign
+		case r == '\ufe0f': // emoji presentation selector
 			if !unicode.In(last, unicode.So, unicode.Sm, unicode.Po, unicode.Nd) {
 				continue
 			}
@@ -101,10 +101,10 @@ func visible(text []rune) string {
 	return strings.TrimSuffix(b.String(), " ")
 }
 
-const virama = 9 // the combining class of signs that take a letter's vowel away
+const virama = 9 // combining class of the signs that suppress a letter's vowel
 
-// joins reports whether a joiner, or what prevents joining, changes what is seen between last and next: in pictures of several parts, and
-// in scripts whose letters are tied.
+// joins reports whether r, a zero-width joiner or non-joiner, has a visible effect between last and next, as in emoji
+// sequences and in scripts with connected letters.
 func joins(last, r, next rune) bool {
 	if last == 0 || next == 0 {
 		return false
@@ -115,6 +115,6 @@ func joins(last, r, next rune) bool {
 	if r == '\u200c' {
 		return unicode.Is(unicode.Arabic, last) && unicode.Is(unicode.Arabic, next)
 	}
-	picture := last == '\ufe0f' || unicode.Is(unicode.So, last) || last >= 0x1f3fb && last <= 0x1f3ff // colours of skin
+	picture := last == '\ufe0f' || unicode.Is(unicode.So, last) || last >= 0x1f3fb && last <= 0x1f3ff // skin tones
 	return picture && unicode.Is(unicode.So, next)
 }

@@ -1,10 +1,10 @@
-// Package chat says what players may say to each other, wherever they do.
+// Package chat validates and filters players' chat messages.
 //
-//	words, err := chat.Parse(file)                 // hidden words, a line each
-//	line, err := words.Line("茶 anybody?", 0)       // as all will see it
+//	words, err := chat.Parse(file)            // the blocklist, one entry per line
+//	line, err := words.Line("茶 anybody?", 0) // the message as others will see it
 //
-// Texts are cleaned of what would change more than their own room on a screen or a terminal, and words of a list are hidden. It is pure: it
-// reads no file, keeps nothing, and knows neither players nor places. Whoever passes words on imports it.
+// It removes characters that could affect the rest of a screen or terminal, and masks the words on a blocklist. It opens no
+// files and has no global state. Packages that relay chat import it.
 package chat
 
 import (
@@ -26,7 +26,7 @@ func Seal(e wirepb.ChatLine_Emote) string {
 	return seals[e]
 }
 
-// Line returns what others see of a text, or an emote without one. Anything else is BAD_REQUEST.
+// Line builds the message that others see from either a text or an emote. Anything else is BAD_REQUEST.
 func (w *Words) Line(text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 	switch {
 	case emote == wirepb.ChatLine_EMOTE_UNSPECIFIED:

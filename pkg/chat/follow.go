@@ -7,27 +7,27 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxKept bounds the lines that a Follower has.
+// maxKept limits the messages that a Follower retains.
 const maxKept = 200
 
-// Follower keeps what is said in one place as a client hears it: pushed, in any order and with losses, and read. Each line is there once.
-// The zero Follower has heard nothing. gateway/web does the same, in src/ui/people/talk.ts.
+// Follower is a client's view of one chat. It merges pushed messages, which may be reordered or lost, with fetched ones, and
+// removes duplicates. The zero value is empty. gateway/web does the same, in src/ui/people/talk.ts.
 type Follower struct {
-	Lines []*wirepb.ChatLine // by number; those without one stand where they were heard. The newest 200
-	Until uint64             // all up to this number is known, or lies before the first line
+	Lines []*wirepb.ChatLine // the newest 200, by number; unnumbered ones stay where they arrived
+	Until uint64             // every message up to this number is known, or precedes the first line
 }
 
-// Heard takes a line that was pushed. If others are missing before it, lacks is true: read what is behind Until, and give it to Read.
+// Heard adds a pushed message. If it reports a gap, the caller should fetch the messages after Until and pass them to Read.
 func (f *Follower) Heard(line *wirepb.ChatLine) (lacks bool) {
 	if f.Until == 0 && len(f.Lines) == 0 && line.Number > 0 {
-		f.Until = line.Number - 1 // what was before is history
+		f.Until = line.Number - 1 // earlier messages are history, not a gap
 	}
 	f.add(line)
 	f.grow()
 	return line.Number > f.Until
 }
 
-// Read takes lines that were read, and the number up to which the answer has all.
+// Read adds fetched messages. until is the number up to which the reply is complete.
 func (f *Follower) Read(lines []*wirepb.ChatLine, until uint64) {
 	for _, line := range lines {
 		f.add(line)
@@ -44,7 +44,7 @@ func (f *Follower) add(line *wirepb.ChatLine) {
 		if f.Lines[i].Number != 0 || line.Number == 0 {
 			return
 		}
-		f.Lines = slices.Delete(f.Lines, i, i+1) // it has been kept after all
+		f.Lines = slices.Delete(f.Lines, i, i+1) // replace the unnumbered copy: the message was stored after all
 	}
 	at := len(f.Lines)
 	if line.Number > 0 {
@@ -58,7 +58,7 @@ func (f *Follower) add(line *wirepb.ChatLine) {
 	}
 }
 
-// grow moves Until on over the lines that follow it.
+// grow advances Until over consecutively numbered messages.
 func (f *Follower) grow() {
 	for _, l := range f.Lines {
 		if l.Number == f.Until+1 {

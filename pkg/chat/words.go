@@ -15,19 +15,19 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// Bounds of a list of words.
+// Limits of a blocklist.
 const (
 	maxWords    = 100_000
-	maxLetter   = 64 // of a word
+	maxLetter   = 64 // letters per entry
 	maxWarnings = 20
 )
 
-// Words are what nobody is to read. A nil *Words hides nothing. It is immutable.
+// Words is an immutable chat blocklist. A nil *Words hides nothing.
 //
-// They are found by the automaton of Aho and Corasick, in time that does not depend on how many they are. It is written out here because what
-// libraries offer works on bytes with full tables: 68 MiB for 20,000 Chinese words.
+// It matches with an Aho-Corasick automaton, in time independent of the number of entries. The available libraries work on
+// bytes with full transition tables, which take 68 MiB for 20,000 Chinese words, so it is implemented here.
 type Words struct {
-	next map[edge]int32 // the words as a tree; node 0 is its root
+	next map[edge]int32 // trie of the entries; node 0 is the root
 	node []node
 
 	// symbols has the entries with emoji, or is nil. They need their own pass, because the others must match across an emoji.
@@ -41,16 +41,17 @@ type edge struct {
 }
 
 type node struct {
-	fail   int32  // the longest end of this node's letters that begins a word
-	ends   int32  // the longest such end that is a word; 0 = none
-	length int16  // if it is a word itself: of how many letters
-	inside bool   // and it is hidden as a part of longer words too
-	whole  bool   // and by itself
+	fail   int32  // node of the longest proper suffix that is a prefix of an entry
+	ends   int32  // node of the longest proper suffix that is an entry; 0 = none
+	length int16  // letters in the entry that ends here, if any
+	inside bool   // the entry also matches within longer words
+	whole  bool   // an entry ends here
 	spaces uint64 // a bit for each letter before which the list has a space
 }
 
-// Parse reads a list with one word or phrase on each line, or several words separated by commas. A # starts a comment. A word of an alphabet is hidden where it stands by itself,
-// and with a * before or behind it also as a part of longer ones; one in Chinese, Japanese or Korean, which put no spaces, everywhere.
+// Parse reads a list with one word or phrase on each line, or several words separated by commas. A # starts a comment.
+// An entry in an alphabetic script matches only whole words, unless it starts or ends with *. An entry in Chinese, Japanese
+// or Korean matches anywhere.
 // An entry that cannot be matched is skipped, see Warnings, unless the list has no other.
 func Parse(r io.Reader) (*Words, error) {
 	text, err := textfile.ReadAll("", r, maxList)
@@ -125,7 +126,7 @@ func (w *Words) add(letters []letter, inside bool) {
 	}
 }
 
-// link finds each node's ends, shorter ones first.
+// link sets each node's fail and ends, breadth first.
 func (w *Words) link() {
 	children := make([][]edge, len(w.node))
 	for e := range w.next {
@@ -150,7 +151,7 @@ func (w *Words) link() {
 	}
 }
 
-// step goes on from a node by a letter.
+// step returns the automaton's next node for the letter r.
 func (w *Words) step(at int32, r rune) int32 {
 	for {
 		if to, ok := w.next[edge{at, r}]; ok {
@@ -212,16 +213,16 @@ func (w *Words) Hide(text string) string {
 	return b.String()
 }
 
-// letter is one that words are compared by, and where it comes from.
+// letter is a normalized character with its position in the original text.
 type letter struct {
 	r         rune
-	at        int  // the byte where its character begins
+	at        int  // byte offset of the original character
 	connected bool // there is nothing between it and the letter before
 	spaced    bool // there is a space between them
 	alphabet  bool // its script puts spaces between words
 }
 
-// fits reports whether letters[from:to] are a word as people would read it, not parts of others.
+// fits reports whether letters[from:to] reads as the word, rather than as parts of other words.
 func fits(letters []letter, from, to int, word node) bool {
 	if !word.inside {
 		if from > 0 && letters[from].connected && letters[from].alphabet && letters[from-1].alphabet {
@@ -231,7 +232,7 @@ func fits(letters []letter, from, to int, word node) bool {
 			return false
 		}
 	}
-	// "The pen is mine": spaces are seen through only where the list has them, or a word is spelled.
+	// A match may span spaces only where the entry has them, or if it is spelled letter by letter. "The pen is mine" is harmless.
 	spaces, listed := 0, true
 	for i := from + 1; i < to; i++ {
 		if letters[i].spaced && letters[i].alphabet && letters[i-1].alphabet {
@@ -256,7 +257,7 @@ func fold(text string, symbols bool) []letter {
 	connected, spaced := false, false
 	for at, r := range text {
 		plain := lookalike(r)
-		if r == '!' || r == '|' { // between letters only: else they end a word
+		if r == '!' || r == '|' { // a letter only between letters; otherwise punctuation
 			if next, _ := utf8.DecodeRuneInString(text[at+1:]); !connected || !unicode.IsLetter(next) {
 				plain = ""
 			}
@@ -271,7 +272,7 @@ func fold(text string, symbols bool) []letter {
 			continue
 		}
 		if plain == "" {
-			if !unicode.Is(unicode.M, r) { // accents do not part letters
+			if !unicode.Is(unicode.M, r) { // accents do not separate letters
 				connected, spaced = false, spaced || unicode.IsSpace(r)
 			}
 			continue
@@ -287,13 +288,13 @@ func fold(text string, symbols bool) []letter {
 	return letters
 }
 
-// signs are written in the place of letters.
+// signs maps characters that are commonly substituted for letters.
 var signs = map[rune]string{
 	'0': "o", '1': "l", '3': "e", '4': "a", '5': "s", '7': "t", '@': "a", '$': "s", '!': "l", '|': "l", 'i': "l", 'I': "l", 'ı': "l",
 }
 
-// lookalike returns what letters r stands for, "" = none: without accents, width and case, and in other scripts the Latin letter that looks
-// like it.
+// lookalike returns the letters that r stands for, or "". It removes accents, width and case, and maps a letter of another
+// script to the Latin letter that it resembles.
 func lookalike(r rune) string {
 	if plain, ok := signs[r]; ok {
 		return plain
@@ -310,7 +311,7 @@ func lookalike(r rune) string {
 			continue
 		}
 		if p >= utf8.RuneSelf && !unicode.Is(unicode.Han, p) {
-			p = unicode.ToLower(p) // first: capitals look like others than small letters do
+			p = unicode.ToLower(p) // lower the case first, because capitals have different look-alikes
 			if like := confusable.Skeleton(string(p)); len(like) == 1 {
 				p = rune(like[0])
 			}

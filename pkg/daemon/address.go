@@ -7,31 +7,32 @@ import (
 	"strconv"
 )
 
-// Ports that no system gives out by itself: on Linux those begin at 32768, elsewhere later.
+// This range lies below the ephemeral ports, which start at 32768 on Linux and higher elsewhere.
 const (
 	lowestPort  = 15000
 	highestPort = 32000
 )
 
-// Ports keeps TCP addresses for processes that bind them later, perhaps several times. Meanwhile no other Ports, of whatever process, gets them: it holds
-// the UDP port of the same number, which also ends with its process. The zero value is ready; it is not for concurrent use.
+// Ports reserves TCP addresses for processes that bind them later, possibly several times. It excludes other Ports, in any
+// process, by holding the UDP port of the same number, which the OS releases on exit. The zero value is ready to use. It is
+// not safe for concurrent use.
 type Ports struct{ held []net.PacketConn }
 
-// Keep keeps addr, which has a port other than 0, and returns it as the system spells it. The error is syscall.EADDRINUSE if somebody listens
-// there or keeps it.
+// Keep reserves addr, whose port must not be 0, and returns it in canonical form. The error is syscall.EADDRINUSE if the
+// address is in use or reserved.
 func (p *Ports) Keep(addr string) (string, error) {
 	at, err := net.ResolveUDPAddr("udp", addr)
 	if err != nil {
 		return "", err
 	}
 	if at.IP == nil || at.IP.IsUnspecified() {
-		at.IP = net.IPv4(127, 0, 0, 1) // nothing is opened to strangers
+		at.IP = net.IPv4(127, 0, 0, 1) // do not expose the reservation to other machines
 	}
 	held, err := net.ListenUDP("udp", at)
 	if err != nil {
 		return "", err
 	}
-	l, err := net.Listen("tcp", addr) // without SO_REUSEPORT, with which two clusters would share an address and not notice
+	l, err := net.Listen("tcp", addr) // no SO_REUSEPORT: two clusters would silently share the address
 	if err != nil {
 		return "", errors.Join(err, held.Close())
 	}
@@ -39,8 +40,8 @@ func (p *Ports) Keep(addr string) (string, error) {
 	return l.Addr().String(), l.Close()
 }
 
-// Free keeps any address of host. Port 0 would not do: the system may give the same port to a connection or to another listener meanwhile.
-// The port is even, and the one above comes with it, for who needs UDP too.
+// Free reserves a random free port of host. Port 0 would be unsafe, because the OS could reassign an ephemeral port before
+// it is bound. The port is even, and the caller may also use the next one, for example if it needs UDP.
 func (p *Ports) Free(host string) (addr string, err error) {
 	for range 100 {
 		port := lowestPort + 2*rand.IntN((highestPort-lowestPort)/2)
@@ -51,7 +52,7 @@ func (p *Ports) Free(host string) (addr string, err error) {
 	return addr, err
 }
 
-// Close gives up all that is kept.
+// Close releases all reservations.
 func (p *Ports) Close() {
 	for _, held := range p.held {
 		held.Close()

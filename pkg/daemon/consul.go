@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// Consul is a running Consul agent in development mode: a server for itself that
-// keeps nothing, so that a new start knows nobody.
+// Consul is a running Consul agent in development mode: a single server that
+// stores nothing, so a restart loses all registrations.
 type Consul struct {
 	*Daemon
 	addr string
@@ -36,7 +36,7 @@ func StartConsul(ctx context.Context, dir, addr string) (*Consul, error) {
 		return nil, err
 	}
 	var kept Ports
-	defer kept.Close() // by then it has bound them
+	defer kept.Close() // Consul has bound the ports by then
 	ports, err := consulPorts(&kept, addr)
 	if err != nil {
 		return nil, fmt.Errorf("daemon: %w", err)
@@ -55,7 +55,7 @@ func StartConsul(ctx context.Context, dir, addr string) (*Consul, error) {
 // Addr is the address of the HTTP API.
 func (c *Consul) Addr() string { return c.addr }
 
-// led says whether the agent has elected itself; until then it answers no query.
+// led returns nil once the agent has elected itself leader. Until then it answers no query.
 func (c *Consul) led(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
@@ -78,13 +78,13 @@ func (c *Consul) led(ctx context.Context) error {
 	return nil
 }
 
-// consulPorts returns the port of addr, which nobody listens on now, and two others; the last is good for UDP too.
+// consulPorts checks that addr is free, and returns its port and two others. The last is also free for UDP.
 func consulPorts(kept *Ports, addr string) (ports [3]int, err error) {
 	tcp, err := net.ResolveTCPAddr("tcp", addr)
 	if err != nil {
 		return ports, err
 	}
-	if ports[0] = tcp.Port; tcp.Port != 0 { // the caller keeps it
+	if ports[0] = tcp.Port; tcp.Port != 0 { // reserved by the caller
 		l, err := net.Listen("tcp", addr)
 		if err != nil {
 			return ports, err

@@ -1,5 +1,5 @@
-// Package daemon runs a server that Teahouse can use, MariaDB, MySQL, Consul or Redis, as a
-// private process of this program: for tests and for clusters on one machine.
+// Package daemon runs MariaDB, MySQL, Consul or Redis as a child process, for tests and
+// single-machine clusters.
 //
 //	db, err := daemon.StartMariaDB(ctx, dir) // errors.Is(err, daemon.ErrNotInstalled)
 //	defer db.Stop()
@@ -7,9 +7,9 @@
 //	db.Kill()
 //	db, err = daemon.StartMariaDB(ctx, dir)  // the same data again
 //
-// Nothing of it is reachable from other machines, and nothing is installed or
-// downloaded. It is no way to run a server that matters. Ports keeps addresses for such
-// processes. Only deploy, bench and tests import it.
+// The servers are not reachable from other machines, and nothing is installed or
+// downloaded. They are not meant for production. Ports reserves addresses for such
+// processes. Only deploy, bench and tests import this package.
 package daemon
 
 import (
@@ -24,14 +24,14 @@ import (
 	"time"
 )
 
-// ErrNotInstalled says that the server's program is not on this machine; the
-// text names the package that brings it.
+// ErrNotInstalled means that the server's binary is missing. The wrapping error says
+// how to install it.
 var ErrNotInstalled = errors.New("not installed")
 
 const (
-	// readyEvery is how often a starting server is asked whether it serves.
+	// readyEvery is the interval between readiness checks of a starting server.
 	readyEvery = 20 * time.Millisecond
-	// grace is how long a server may take to end by itself.
+	// grace is how long a server may take to exit after SIGTERM.
 	grace = 3 * time.Second
 )
 
@@ -41,8 +41,8 @@ type Daemon struct {
 	done    chan struct{} // closed when the process has been waited for
 }
 
-// start runs cmd and waits until ready has no error any more. What the server
-// says is appended to the file log.
+// start runs cmd and waits until ready returns nil. The server's output is appended
+// to the file log.
 func start(ctx context.Context, cmd *exec.Cmd, log string, ready func(context.Context) error) (*Daemon, error) {
 	out, err := os.OpenFile(log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -76,19 +76,19 @@ func start(ctx context.Context, cmd *exec.Cmd, log string, ready func(context.Co
 	}
 }
 
-// Done is closed when the server has ended, by itself or not.
+// Done is closed when the server has exited, for any reason.
 func (d *Daemon) Done() <-chan struct{} { return d.done }
 
-// Signal sends a signal, such as SIGSTOP; to one that has ended it is an error.
+// Signal sends a signal, such as SIGSTOP. It fails if the server has exited.
 func (d *Daemon) Signal(s syscall.Signal) error { return d.process.Signal(s) }
 
-// Kill ends the server as kill -9 does, and waits.
+// Kill sends SIGKILL and waits for the server to exit.
 func (d *Daemon) Kill() {
 	d.process.Kill()
 	<-d.done
 }
 
-// Stop lets the server end by itself for a moment, then kills it, and waits.
+// Stop sends SIGTERM, kills the server after a grace period, and waits for it to exit.
 func (d *Daemon) Stop() {
 	d.process.Signal(syscall.SIGTERM)
 	timer := time.NewTimer(grace)
@@ -100,7 +100,6 @@ func (d *Daemon) Stop() {
 	}
 }
 
-// lastLine is the end of a log.
 func lastLine(file string) string {
 	text, err := os.ReadFile(file)
 	if err != nil {

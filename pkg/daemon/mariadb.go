@@ -11,9 +11,9 @@ import (
 	_ "github.com/go-sql-driver/mysql" // the driver "mysql"
 )
 
-// MariaDB is a running MariaDB (or MySQL) server. It listens on a Unix socket in
-// its folder and nowhere else, so the folder's mode says who may come in; the
-// user is root, without a password.
+// MariaDB is a running MariaDB (or MySQL) server. It listens only on a Unix socket in
+// its directory, so the directory's mode controls access. The user is root, without a
+// password.
 type MariaDB struct {
 	*Daemon
 	socket string
@@ -24,8 +24,8 @@ const socketFile = "socket"
 // maxSocket is the longest path of a Unix socket, in bytes.
 const maxSocket = 107
 
-// StartMariaDB runs a server in dir, which is made and filled first where that
-// has not been done, and returns once it answers.
+// StartMariaDB runs a server in dir, which it creates and initializes if needed, and
+// returns once the server answers.
 func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	program, install := findMariaDB()
 	if program == "" {
@@ -58,7 +58,7 @@ func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	return db, nil
 }
 
-// DSN names a database of the server as pkg/gormstore reads it.
+// DSN returns the DSN of a database, in the format of pkg/gormstore.
 func (db *MariaDB) DSN(database string) string { return MariaDBDSN(filepath.Dir(db.socket), database) }
 
 // MariaDBDSN is the DSN of a database of the server in dir, an absolute path,
@@ -110,8 +110,8 @@ func (db *MariaDB) session(ctx context.Context, f func(*sql.Conn) error) error {
 	return f(conn)
 }
 
-// fill makes the folder of an empty server: under another name first, so that
-// one that was interrupted is not taken for whole.
+// fill initializes the data directory. It works under a temporary name, so that an
+// interrupted run does not look complete.
 func fill(ctx context.Context, program, install, data string) error {
 	part := data + ".part"
 	if err := os.RemoveAll(part); err != nil {
@@ -148,8 +148,8 @@ func findMariaDB() (program, install string) {
 	return find("mysqld"), ""
 }
 
-// confine keeps a server's temporary files in dir: one that starts deletes those of all servers that share their folder. It also allows it to run as
-// root, as test containers do.
+// confine keeps a server's temporary files in dir, because a starting server deletes those of any server that shares its
+// temporary directory. It also lets the server run as root, as it does in test containers.
 func confine(c *exec.Cmd, dir string) {
 	c.Env = append(os.Environ(), "TMPDIR="+dir)
 	if os.Geteuid() == 0 {

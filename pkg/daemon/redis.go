@@ -17,9 +17,8 @@ import (
 	"time"
 )
 
-// StartRedis runs a Redis server at addr, a port of 127.0.0.1 that nobody listens on, and returns once it answers. It keeps nothing
-// on disk. Who comes in needs the password, which is made of letters and digits. Its log goes into dir. More lines of its
-// configuration may be given.
+// StartRedis runs a Redis server without persistence at addr, a free port of 127.0.0.1, and returns once it answers. Clients
+// need the password, which must consist of letters and digits. The log goes into dir. more holds extra configuration lines.
 func StartRedis(ctx context.Context, dir, addr, password string, more ...string) (*Daemon, error) {
 	return Redis{Addr: addr, Password: password}.Start(ctx, dir, more...)
 }
@@ -43,13 +42,13 @@ func (r Redis) Start(ctx context.Context, dir string, more ...string) (*Daemon, 
 	if err != nil {
 		return nil, err
 	}
-	cmd.Stdin = strings.NewReader(config) // other users could read the password among the arguments
+	cmd.Stdin = strings.NewReader(config) // command-line arguments would expose the password to other users
 	return start(ctx, cmd, filepath.Join(dir, "redis.log"), r.ping)
 }
 
 // StartSentinel is Start for a Sentinel.
 func (r Redis) StartSentinel(ctx context.Context, dir string, lines ...string) (*Daemon, error) {
-	const file = "sentinel.conf" // a Sentinel writes what it learns into it
+	const file = "sentinel.conf" // a Sentinel saves its state in this file
 	cmd, config, err := r.command(dir, lines, file, "--sentinel")
 	if err != nil {
 		return nil, err

@@ -1,15 +1,15 @@
-// Package durable writes small files that are whole and on the disk, or not there at all,
-// whenever the process or the machine ends:
+// Package durable writes small files atomically: after a process crash or power failure, a file
+// is either complete or absent.
 //
 //	err := durable.Replace(filepath.Join(dir, "disk.json"), text, 0o600)
 //	err := durable.Create(filepath.Join(dir, "cluster.secret"), text, 0o600) // wraps fs.ErrExist if it is there
 //
-// A file is written beside its name, synced, put in place, and the folder synced. Everything in
-// a data folder that no library of its own writes (Pebble, Raft's snapshots, SQLite) goes through
-// here, new formats of old files too; deploy/systest looks for what does not. What a crash leaves
-// beside a name ends in ".tmp"; it is never read and may be deleted.
+// It writes a temporary file, syncs it, moves it into place and syncs the directory. Every file in
+// a data directory must be written this way, including format migrations, unless a library owns it
+// (Pebble, Raft snapshots, SQLite); deploy/systest checks that. A crash may leave a temporary file
+// ending in ".tmp", which is never read and may be deleted.
 //
-// It keeps nothing open and takes no locks. Anybody may import it.
+// The package keeps nothing open and takes no locks. Any package may import it.
 package durable
 
 import (
@@ -22,14 +22,13 @@ import (
 	"runtime"
 )
 
-// Replace makes data the content of the file, which need not exist. Of two that run at the same
-// time one wins.
+// Replace creates or overwrites a file with data. Of two concurrent calls, one wins.
 func Replace(name string, data []byte, mode fs.FileMode) error {
 	return Put(name, mode, os.Rename, all(data))
 }
 
-// Create makes a file that must not exist yet. Of two that run at the same time one gets an error
-// that wraps fs.ErrExist, and so does whoever comes later.
+// Create creates a file that must not exist yet. Otherwise the error wraps fs.ErrExist, as it does
+// for the loser of two concurrent calls.
 func Create(name string, data []byte, mode fs.FileMode) error {
 	// A link, unlike a rename, fails if the file exists.
 	return Put(name, mode, os.Link, all(data))
@@ -42,8 +41,8 @@ func all(data []byte) func(io.Writer) error {
 	}
 }
 
-// Put is for what is too large to be in memory at once: write writes the file, and place gives it its name once it is synced. What they return
-// as an error is wrapped, and there is no file then.
+// Put streams a file that is too large for memory: write produces the content, and place moves the synced temporary file to
+// its name. If either fails, Put wraps the error and removes the temporary file.
 func Put(name string, mode fs.FileMode, place func(from, to string) error, write func(io.Writer) error) (err error) {
 	dir := filepath.Dir(name)
 	temp, err := os.CreateTemp(dir, filepath.Base(name)+".*.tmp") // mode 0600
@@ -70,10 +69,10 @@ func Put(name string, mode fs.FileMode, place func(from, to string) error, write
 	return SyncFile(dir)
 }
 
-// SyncFile puts a file's content, or a folder's names, on the disk.
+// SyncFile flushes a file's content, or a directory's entries, to disk.
 func SyncFile(name string) error {
 	if info, err := os.Stat(name); runtime.GOOS == "windows" && err == nil && info.IsDir() {
-		return nil // it writes names down by itself, and lets nobody ask for it
+		return nil // Windows persists directory entries itself and cannot sync a directory
 	}
 	f, err := os.Open(name)
 	if err != nil {

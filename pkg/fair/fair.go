@@ -1,18 +1,18 @@
-// Package fair is the arithmetic with which anybody can check that a deal was fixed before the
-// players could influence it, and that they did influence it:
+// Package fair implements the commit-reveal scheme that lets players verify that a hand's seed was
+// fixed before they contributed to the deal, and that their contributions were used:
 //
 //	commitment := fair.Commitment(seed, table, hand) // published before the deal
 //	deal := fair.Mix(seed, nonces)                   // what the wall is shuffled from
 //	ok := fair.Check(commitment, seed, table, hand)  // once the seed is revealed
 //
-// A table commits to a hand's seed, the seats may send a nonce each, the deal comes from both, and
-// after the round the seeds are revealed. A table that knew the nonces before it committed could
+// A table commits to a hand's seed, each seat may send a nonce, the deal is derived from both, and
+// the seeds are revealed after the round. A table that knew the nonces before committing could
 // choose the wall; the order of the events in a seat's stream shows that it did not.
 //
-// It is pure. The node's table and the tools that check it import it. It does not protect against
-// whoever can read a node's memory or disk: they know the walls of the hands played there. And a
-// table that is in league with one seat may try nonces for it until it likes the wall: each seat
-// can check only its own nonce, and that all nonces are the seats'.
+// The package is pure. The node's table and the verification tools import it. It does not protect
+// against an attacker who can read a node's memory or disk, and so the walls of its hands. Also, a
+// table that colludes with one seat can try nonces for that seat until it likes the wall: a seat
+// can check only its own nonce, and that all nonces belong to seats.
 package fair
 
 import (

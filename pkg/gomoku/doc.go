@@ -5,10 +5,10 @@
 //	hand, err := g.Deal(game.Setup{Rules: rules, Dealer: 0}) // the dealer is black and begins
 //	step, err := hand.Move(0, move)                          // a gomokupb.Move
 //
-// Its rules are what Options says: size, exact and base.
+// Its rule options are size, exact and base; see Options.
 //
-// It is the smallest complete example of what a game must provide, and pure like every game: no
-// clock, no goroutine, no randomness. Openings that compensate for the first move (swap2, renju's
-// forbidden moves) are not included. Packages that choose games (a node's host, tools) import it;
-// clients need only gomokupb.
+// It is the smallest complete example of a game. Like every game it is pure: no clock, goroutines
+// or randomness. Openings that offset the first move's advantage (swap2, renju's forbidden moves)
+// are not included. Packages that choose games (a node's host, tools) import it; clients need only
+// gomokupb.
 package gomoku

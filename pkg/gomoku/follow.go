@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/gomoku/gomokupb"
 )
 
-// follower implements game.Follower. Both seats see the same.
+// follower implements game.Follower. Both seats have the same view.
 type follower struct {
 	exact bool
 	view  *gomokupb.View

@@ -18,7 +18,7 @@ const (
 	version = 1
 	// limit is the time for a move. Tools that replay hands must agree on it.
 	limit = 30 * time.Second
-	// maxMove bounds a move's bytes; the longest one is below 10.
+	// maxMove limits the size of an encoded move, in bytes. Valid moves are below 10.
 	maxMove = 64
 )
 

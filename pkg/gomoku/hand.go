@@ -16,7 +16,7 @@ type hand struct {
 	rules   rules
 	dealer  int // seat that plays black
 	board   *board
-	givenUp gomokupb.Over_Reason // by the seat to move; 0 = nobody
+	givenUp gomokupb.Over_Reason // why the seat to move forfeited; 0 = it has not
 }
 
 // seat is the seat that plays s.
@@ -91,7 +91,7 @@ func (h *hand) Move(seat int, move []byte) (game.Step, error) {
 	return game.Step{}, game.Errorf(wirepb.Code_MOVE_MALFORMED, "a move without an answer")
 }
 
-// Timeout loses the game: running out of time loses in every club.
+// Timeout forfeits the game, as is usual in club play.
 func (h *hand) Timeout(seat int) (game.Step, error) {
 	if err := h.asked(seat); err != nil {
 		return game.Step{}, err
@@ -129,7 +129,7 @@ func (h *hand) giveUp(reason gomokupb.Over_Reason) game.Step {
 	return h.step()
 }
 
-// step tells both seats the events, and the end if the game is over.
+// step sends the events to both seats, followed by Over if the game has ended.
 func (h *hand) step(events ...*gomokupb.Event) (s game.Step) {
 	if over := h.outcome(); over != nil {
 		events = append(events, &gomokupb.Event{Body: &gomokupb.Event_Over{Over: over}})
@@ -150,7 +150,7 @@ func (h *hand) Opening() []game.Event {
 	return []game.Event{public(&gomokupb.Event{Body: &gomokupb.Event_Begun{Begun: begun}})}
 }
 
-// View is the same for everybody.
+// View is the same for both seats and for spectators.
 func (h *hand) View(int) []byte { return marshal(h.view()) }
 
 func (h *hand) view() *gomokupb.View {
@@ -203,7 +203,7 @@ func (h *hand) encode(points []int) []*gomokupb.Point {
 func marshal(m proto.Message) []byte {
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	if err != nil {
-		panic(err) // only invalid UTF-8 fails, and there is no foreign text
+		panic(err) // only invalid UTF-8 fails, and these messages hold no user text
 	}
 	if data == nil {
 		data = []byte{}

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game/rulebook"
 )
 
-// rules are what Options says, in its order.
+// rules holds the values of Options, in the same order.
 type rules struct {
 	Size  int   `json:"size"`
 	Exact bool  `json:"exact"`

@@ -37,15 +37,15 @@ func (gomoku) Think(_, view, _ []byte, _ game.Strength) ([]byte, error) {
 	}})
 }
 
-// The worth of five points in a line to the side that adds a stone there, by the stones already on
-// them, all of one side. Own fours come before theirs, theirs before own threes.
+// The value of adding a stone to a line of five points, indexed by the stones already on it, all of
+// one side. Completing an own four ranks above blocking a four, which ranks above extending a three.
 var (
 	attack  = [inRow]int{1, 8, 60, 500, 100_000}
 	defence = [inRow]int{0, 6, 50, 400, 20_000}
 )
 
-// best is the free point with the highest worth; of equals, the nearest to the middle, then the
-// first. The board must not be full.
+// best returns the free point with the highest value. Ties go to the point nearest the centre, then
+// to the first. The board must not be full.
 func best(b *board) int {
 	own := b.next()
 	at, most := -1, -1

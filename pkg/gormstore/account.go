@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// account is a player who comes back with a name and a password.
+// account is a registered player.
 type account struct {
 	Player    int64 `gorm:"primaryKey;autoIncrement:false"`
 	Name      string
@@ -24,14 +24,14 @@ type account struct {
 	RenamedMs int64 // 0 = never
 	RevokedMs int64 // 0 = never
 	Banned    bool
-	Owner     int64        // 0 = a person
+	Owner     int64        // owner of a bot account; 0 = a person
 	Logins    []game.Login `gorm:"serializer:json"`
 	Codes     [][]byte     `gorm:"serializer:json"`
 	ResetCode game.Reset   `gorm:"serializer:json"`
 	Origins   []uint64     `gorm:"serializer:json"`
 }
 
-// name says who may use a name, and until when.
+// name records which player holds a name, and until when.
 type name struct {
 	NameKey string `gorm:"primaryKey"`
 	Player  int64
@@ -94,7 +94,7 @@ func (s *Store) register(tx *gorm.DB, a game.Account) error {
 	return errors.Join(s.takeKeys(tx, a, row.CreatedMs), call(tx, row.Player, row.Name), dropGuest(tx, row.Player))
 }
 
-// roomForBot holds the owner's row, so that his bots are made one at a time.
+// roomForBot checks the owner's bot limit. It locks the owner's row to serialize the creation of bots.
 func (s *Store) roomForBot(tx *gorm.DB, owner game.PlayerID) error {
 	if err := s.lockAccount(tx, owner, new(account)); err != nil {
 		return err
@@ -116,7 +116,7 @@ func (s *Store) takeKeys(tx *gorm.DB, a game.Account, now int64) error {
 
 // take gives a name to a player, unless another player holds it or a moderator has withdrawn it.
 func (s *Store) take(tx *gorm.DB, key string, player, now int64) error {
-	// The insert waits for whoever takes the same name now.
+	// The insert waits for any concurrent transaction that takes the same name.
 	row := name{key, player, forGood}
 	inserted := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)
 	if inserted.Error != nil || inserted.RowsAffected > 0 {
@@ -197,7 +197,7 @@ func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time,
 	return v, accountError("change", player, err)
 }
 
-// call gives a player's totals, which leaderboards show, a name.
+// call updates the name in a player's totals, which leaderboards show.
 func call(tx *gorm.DB, id int64, name string) error {
 	return tx.Model(&player{}).Where("player = ? AND name <> ?", id, name).Update("name", name).Error
 }

@@ -38,7 +38,7 @@ func (s *Store) Shown(ctx context.Context, changed []game.Changed) error {
 		pairs = append(pairs, []any{int64(c.Player), c.Number})
 	}
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		// The first condition finds the rows by their key: MariaDB does not by the second.
+		// MariaDB does not use the primary key for the second condition, so the first one supplies it.
 		return tx.Where("player IN ? AND (player, settlement) IN ?", ids, pairs).Delete(&changedPlayer{}).Error
 	})
 	if err != nil {
@@ -114,7 +114,7 @@ func (s *Store) Ranked(ctx context.Context, after game.PlayerID, limit int) ([]g
 // Names implements game.Standings.
 func (s *Store) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	var rows []player
-	var accounts []account // of whom some have not played yet
+	var accounts []account // for players who have no totals yet
 	var guests []guest     // likewise
 	err := s.read(ctx, func(db *gorm.DB) error {
 		if err := db.Select("player, name").Where("player IN ?", signed(players)).Find(&rows).Error; err != nil || len(rows) == len(players) {
@@ -141,7 +141,7 @@ func (s *Store) Names(ctx context.Context, players []game.PlayerID) (map[game.Pl
 	return names, nil
 }
 
-// signed returns ids as the tables have them.
+// signed converts IDs to the signed integers that the tables store.
 func signed[ID ~uint64](players []ID) []int64 {
 	ids := make([]int64, len(players))
 	for i, p := range players {

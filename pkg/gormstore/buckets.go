@@ -51,7 +51,7 @@ func (s *Store) Buckets(ctx context.Context) (all []game.Bucket, err error) {
 	return all, nil
 }
 
-// mostBuckets bounds the list of buckets, and that of keys.
+// mostBuckets limits the lists of buckets and of access keys.
 const mostBuckets = 1000
 
 // SetBucket implements game.Buckets.
@@ -100,7 +100,7 @@ func (s *Store) DropBucket(ctx context.Context, name string) error {
 	return nil
 }
 
-// held reads rows that nobody else changes until the transaction ends.
+// held makes a query lock its rows until the transaction ends (SELECT ... FOR UPDATE).
 func (s *Store) held(tx *gorm.DB) *gorm.DB {
 	if s.dialect.rowLocks {
 		return tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// mysqlConn is what the driver's has of database/sql's interfaces.
+// mysqlConn lists the database/sql interfaces that the MySQL driver's connection implements.
 type mysqlConn interface {
 	driver.Conn
 	driver.ConnBeginTx
@@ -24,8 +24,8 @@ type mysqlConn interface {
 	driver.Validator
 }
 
-// boundedTx is a MySQL transaction whose COMMIT and ROLLBACK end with its context. The driver's own wait for the answer until TCP gives up,
-// and all settlements of a node would wait behind one of them.
+// boundedTx is a MySQL transaction whose COMMIT and ROLLBACK respect its context. The driver's versions wait until TCP times
+// out, which would block all settlements of a node.
 type boundedTx struct {
 	ctx  context.Context
 	conn mysqlConn
@@ -45,7 +45,7 @@ func (t boundedTx) Rollback() error { return t.end("ROLLBACK") }
 func (t boundedTx) end(statement string) error {
 	_, err := t.conn.ExecContext(t.ctx, statement, nil)
 	if err != nil {
-		t.conn.Close() // the transaction may still be open: so the server rolls it back, and the next caller does not inherit it
+		t.conn.Close() // the transaction may still be open; closing rolls it back, so the next caller cannot inherit it
 	}
 	return err
 }

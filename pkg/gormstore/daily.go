@@ -23,7 +23,7 @@ type daily struct {
 
 func (daily) TableName() string { return "dailies" }
 
-// attempt is a player's hand of a day.
+// attempt is a player's attempt at a daily deal.
 type attempt struct {
 	ID      int64 `gorm:"primaryKey"`
 	Player  int64
@@ -42,7 +42,7 @@ func (a attempt) value() game.Attempt {
 	}
 }
 
-// dailyScore counts who has a result, so that nobody need look at everybody's attempts.
+// dailyScore counts the players with a given score, so that rankings need not scan all attempts.
 type dailyScore struct {
 	Day     int32 `gorm:"primaryKey;autoIncrement:false"`
 	Points  int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -125,7 +125,7 @@ func (s *Store) Answer(ctx context.Context, a game.Attempt) (game.Attempt, error
 		case !a.Done:
 			return nil
 		}
-		// A hand may end after midnight, and the next one before it.
+		// Around midnight, the next day's hand may finish before this one. Extend its streak too.
 		next := attempted(tx.Model(&attempt{}), a.Day+1, int64(a.Player)).Where("done = ?", true).Update("streak", a.Streak+1)
 		if next.Error != nil {
 			return next.Error

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// deed is something that an operator has asked for.
+// deed is an audit log entry.
 type deed struct {
 	ID      int64 `gorm:"primaryKey"`
 	Cluster string
@@ -25,14 +25,14 @@ type deed struct {
 	Detail  string
 }
 
-// maxDeedText bounds each text of a deed in characters, as the table does.
+// maxDeedText limits each text of an entry, in characters, to match the table's columns.
 const maxDeedText = 250
 
-// trimShare is the share of its limit, as a divisor, by which a process lets an audit log grow before it trims it.
-// Finding the oldest entry to keep reads all newer ones.
+// A process trims an audit log after every keep/trimShare entries rather than on every write,
+// because finding the oldest entry to keep reads all newer ones.
 const trimShare = 100
 
-// trimDue counts new entries of a log, and reports whether the log is to be trimmed with them. The first ones of a process always are.
+// trimDue counts new entries of a log and reports whether to trim it now. A process's first write always trims.
 func (s *Store) trimDue(log string, entries, keep int) bool {
 	count, _ := s.noted.LoadOrStore(log, new(atomic.Int64))
 	after, every := count.(*atomic.Int64).Add(int64(entries)), int64(max(1, keep/trimShare))

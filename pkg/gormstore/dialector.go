@@ -12,8 +12,8 @@ import (
 	"gorm.io/gorm/schema"
 )
 
-// sqliteDialector is what gorm must know of SQLite to run this package's queries. It makes no
-// tables, which goose does: gorm's own dialects, which can, would bring a second SQLite.
+// sqliteDialector is the minimal gorm dialect for this package's SQLite queries. It creates no
+// tables; goose does that. gorm's own dialects would link a second copy of SQLite.
 type sqliteDialector struct{ conn *sql.DB }
 
 func (sqliteDialector) Name() string { return "sqlite" }
@@ -26,13 +26,13 @@ func (d sqliteDialector) Initialize(db *gorm.DB) error {
 		DeleteClauses:        []string{"DELETE", "FROM", "WHERE", "RETURNING"},
 		LastInsertIDReversed: true,
 	})
-	// It locks the whole file, so a row cannot be locked besides.
+	// SQLite locks the whole file and has no row locks, so drop FOR UPDATE.
 	db.ClauseBuilders["FOR"] = func(clause.Clause, clause.Builder) {}
 	db.ClauseBuilders["LIMIT"] = writeLimit
 	return nil
 }
 
-// writeLimit writes the numbers out: SQLite compiles a statement anew whenever a value is bound to its LIMIT.
+// writeLimit inlines the numbers, because SQLite recompiles a statement whenever a value is bound to its LIMIT.
 func writeLimit(c clause.Clause, b clause.Builder) {
 	limit, rows := c.Expression.(clause.Limit), -1 // all
 	if limit.Limit != nil {
@@ -49,7 +49,7 @@ func (sqliteDialector) Migrator(*gorm.DB) gorm.Migrator { return nil }
 func (sqliteDialector) DataTypeOf(*schema.Field) string { return "" }
 
 func (sqliteDialector) DefaultValueOf(*schema.Field) clause.Expression {
-	return clause.Expr{SQL: "NULL"} // of a key, which SQLite then numbers
+	return clause.Expr{SQL: "NULL"} // SQLite assigns a number to a NULL key
 }
 
 func (sqliteDialector) BindVarTo(w clause.Writer, _ *gorm.Statement, _ any) { w.WriteByte('?') }

@@ -13,14 +13,15 @@ import (
 	"teahouse/pkg/game"
 )
 
-// eraseAtOnce is how many hands, and how many lines, lose a name together with its account. All of them could take longer than a transaction may.
+// eraseAtOnce limits the hands, and the messages, that are anonymized in the transaction that deletes an account.
+// Doing all of them could exceed the transaction's timeout.
 const eraseAtOnce = 1000
 
-// erasure is a deleted account whose name may still stand in hands and lines, up to these keys. When both are
+// erasure is a deleted account whose name may remain in hands and messages, up to these keys. When both are
 // math.MinInt64 it is finished, and stays as a tombstone against late writes.
 type erasure struct {
 	Player       int64  `gorm:"primaryKey;autoIncrement:false"`
-	Name         string // that takes its place
+	Name         string // the placeholder that replaces the name
 	SettlementID int64
 	SayKey       int64
 }
@@ -30,7 +31,7 @@ func unfinished(db *gorm.DB) *gorm.DB {
 	return db.Model(&erasure{}).Where("(settlement_id > ? OR say_key > ?)", int64(math.MinInt64), int64(math.MinInt64))
 }
 
-// identities says what has become of the names of some players.
+// identities holds the current state of some players' names.
 type identities struct {
 	current  map[int64]string // the names of accounts that exist
 	deleted  map[int64]string // the placeholder names of deleted ones
@@ -82,7 +83,7 @@ func (s *Store) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) 
 	return len(who.deleted) > 0, err
 }
 
-// erase begins to take a player's name away. Retention goes through all of it again, and finishes it.
+// erase starts to anonymize a player's records. Retention later goes over all of them again and finishes the job.
 func erase(tx *gorm.DB, player int64, anonymous string) error {
 	e := erasure{player, anonymous, math.MaxInt64, math.MaxInt64}
 	if err := upsert(tx, []erasure{e}); err != nil {
@@ -125,7 +126,7 @@ func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
 	return more, nil
 }
 
-// step renames about so many hands and lines, and moves the keys behind them.
+// step renames about limit hands and limit messages, and moves the keys past them.
 func (e *erasure) step(tx *gorm.DB, limit int) (more bool, err error) {
 	for _, of := range []struct {
 		numbered

@@ -15,7 +15,7 @@ import (
 
 var _ game.Retention = (*Store)(nil)
 
-// retention has one row: the highest term of a process that has deleted.
+// retention has one row: the highest Raft term of a leader that has deleted expired data.
 type retention struct {
 	One  int `gorm:"primaryKey;autoIncrement:false"`
 	Term int64
@@ -32,7 +32,7 @@ func (s *Store) Reign(ctx context.Context, term uint64) error {
 	return nil
 }
 
-// reign holds the row until the transaction ends, so two processes never delete at once.
+// reign fences out leaders of older terms. It locks the row until the transaction ends, so two processes never delete at once.
 func (s *Store) reign(tx *gorm.DB, term uint64) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&retention{1, int64(term)}).Error; err != nil {
 		return err
@@ -98,7 +98,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 	return out, nil
 }
 
-// byTime is for tables with an index on the column that says when a row is old.
+// byTime expires the rows of a table by an indexed time column.
 func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, error) {
 	return func(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
 		var times []int64
@@ -107,7 +107,7 @@ func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, e
 			return out, err
 		}
 		out.After, out.More = times[len(times)-1], len(times) == e.Limit
-		old := db.Where(column+" > ? AND "+column+" <= ?", e.After, out.After) // all of the last moment, so that the next batch begins behind it
+		old := db.Where(column+" > ? AND "+column+" <= ?", e.After, out.After) // include all rows of the last millisecond, so that the next batch can start after it
 		if e.DryRun {
 			return out, old.Model(row).Count(&out.Gone).Error
 		}
@@ -117,15 +117,15 @@ func byTime(row any, column string) func(*gorm.DB, game.Expiry) (game.Expired, e
 	}
 }
 
-// numbered are the rows of a table, and the column with their numbers.
+// numbered names a table and the column that holds its sequence numbers.
 type numbered struct {
 	row any
 	key string
 }
 
-// byNumber is for rows that are numbered as time goes, so that the old ones are the first. Those of the last table are looked at; join leads
-// from there to the column that says when one is old. They go together with those of the other tables that have their numbers. spare, if not nil,
-// leaves out what has to stay; it is looked at again each day.
+// byNumber expires rows whose numbers rise with time, oldest first. It scans the last of tables, with join supplying the time
+// column, and deletes the matching numbers from all tables. spare, if not nil, filters out the rows that must stay; they are
+// examined again each day.
 func byNumber(column, join string, spare func(*gorm.DB, []int64) ([]int64, error), tables ...numbered) func(*gorm.DB, game.Expiry) (game.Expired, error) {
 	return func(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
 		type line struct{ Number, Time int64 }
@@ -160,7 +160,7 @@ func byNumber(column, join string, spare func(*gorm.DB, []int64) ([]int64, error
 	}
 }
 
-// page lists players of a table from one on.
+// page returns the next batch of a table's player IDs after e.After.
 func page(db *gorm.DB, row any, e game.Expiry) (ids []int64, out game.Expired, err error) {
 	err = db.Model(row).Where("player > ?", e.After).Order("player").Limit(e.Limit).Pluck("player", &ids).Error
 	if len(ids) > 0 {
@@ -169,14 +169,15 @@ func page(db *gorm.DB, row any, e game.Expiry) (ids []int64, out game.Expired, e
 	return ids, out, err
 }
 
-// expireGuests deletes what is known of guests who can come back no more: their tokens ended long ago. The boards hear of it.
+// expireGuests deletes the data of guests who cannot return because their tokens expired long ago, and marks their
+// leaderboard entries as changed.
 func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := page(db, &player{}, e)
 	if err != nil || len(ids) == 0 {
 		return out, err
 	}
 	query := db.Model(&player{})
-	if s.dialect.rowLocks && !e.DryRun { // whoever settles a hand of theirs meanwhile comes first, or makes them anew
+	if s.dialect.rowLocks && !e.DryRun { // a concurrent settlement either commits first or recreates the player
 		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 	}
 	var gone []int64
@@ -211,7 +212,7 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, markChanged(db, gone, nil)
 }
 
-// expireDays deletes what players have won on single days. What they have won in all is on day 0.
+// expireDays deletes old daily scores. Day 0 holds the all-time scores and stays.
 func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := page(db, &player{}, e)
 	if err != nil || len(ids) == 0 {
@@ -226,7 +227,7 @@ func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, deleted.Error
 }
 
-// expireLogins takes log-ins that have ended by their age off the lists of accounts that nobody has logged in to since.
+// expireLogins removes expired logins from accounts that have had no login since.
 func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := page(db, &account{}, e)
 	if err != nil || len(ids) == 0 {
@@ -254,7 +255,7 @@ func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, nil
 }
 
-// expireTalks deletes both rows of two players of whom no line is left. The lobby's row stays.
+// expireTalks deletes both rows of a private conversation that has no messages left. The lobby's row stays.
 func (s *Store) expireTalks(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
 	before := e.Before.UnixMilli()
 	var times []int64
@@ -272,7 +273,7 @@ func (s *Store) expireTalks(db *gorm.DB, e game.Expiry) (out game.Expired, err e
 			return db.Where("(player = ? AND other = ?) OR (player = ? AND other = ?)", t.Player, t.Other, t.Other, t.Player)
 		}
 		query := both().Order("player")
-		if s.dialect.rowLocks && !e.DryRun { // who says something meanwhile comes first, or begins the talk anew
+		if s.dialect.rowLocks && !e.DryRun { // a concurrent message either commits first or restarts the conversation
 			query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 		}
 		var rows []chatTalk

@@ -16,20 +16,20 @@ import (
 	"teahouse/pkg/keyfile"
 )
 
-// The accounts of a database are called after it: teahouse_migration changes the schema, nodes are teahouse_service, and
-// teahouse_reports reads what hides nothing.
+// The roles of a database's MySQL accounts, which are named DATABASE_ROLE. teahouse_migration changes the schema, nodes use
+// teahouse_service, and teahouse_reports reads non-sensitive data.
 const (
 	Migration = "migration"
 	Service   = "service"
 	Reports   = "reports"
 )
 
-// migrationRights are on the whole database: migrations make tables, and pass on the rights to them.
+// migrationRights apply to the whole database, because migrations create tables and grant privileges on them.
 const migrationRights = "SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, INDEX"
 
-// Accounts makes the database's accounts, each with the least rights that do, for clients at host (as MySQL has it: "%" = anywhere), and
-// leaves their DSNs in folder: files of mode 0600, ROLE.dsn, which Config.DSN takes as "file:…". Who calls it must be an administrator
-// of the server. It migrates the schema, and can be repeated: an account whose file is gone gets another password.
+// Accounts migrates the schema and creates the database's least-privilege accounts for clients at host (MySQL syntax:
+// "%" = anywhere). It writes their DSNs to ROLE.dsn in folder, with mode 0600, for use in Config.DSN as "file:…". The store
+// must be connected as an administrator. Accounts can be repeated; an account whose file is missing gets a new password.
 func (s *Store) Accounts(ctx context.Context, host, folder string) error {
 	if !s.dialect.shared {
 		return errors.New("gormstore: SQLite has no accounts; the file's permissions control access")
@@ -67,7 +67,7 @@ func newPassword() string {
 	return rand.Text() + "-" + strings.ToLower(rand.Text()) + "_A1a.B2b-C3c_D4d"
 }
 
-// account makes one of them. What its file says comes first, so that there is never a password that nobody knows.
+// account creates or updates one account. The DSN file is written first and takes precedence, so a password is never lost.
 func (s *Store) account(ctx context.Context, database, role, host, file string) error {
 	c, err := parseMySQL(strings.TrimPrefix(s.cfg.DSN, "mysql:"))
 	if err != nil {
@@ -98,7 +98,7 @@ func (s *Store) account(ctx context.Context, database, role, host, file string) 
 	if serverSaid(err, mysqlWeakPassword) {
 		return fmt.Errorf("%w; put a password that meets the policy into %s and run the command again", err, file)
 	}
-	// The password history has the password: it is the current one if the file is up to date.
+	// A password history rejects setting the current password again, which happens if the file is up to date.
 	if serverSaid(err, mysqlPasswordReused) {
 		err = nil
 	}
@@ -120,8 +120,8 @@ const (
 	mysqlPasswordReused = 3638
 )
 
-// Grants returns the statements by which an administrator makes a database's accounts himself, once the schema is migrated; each gets a
-// password in the place of '…'.
+// Grants returns the statements with which an administrator can create the accounts manually, after migrating the schema.
+// Each '…' must be replaced with a password.
 func Grants(database, host string) []string {
 	var all []string
 	for _, role := range []string{Migration, Service, Reports} {
@@ -152,7 +152,8 @@ func grants(database, role, to string) []string {
 	return all
 }
 
-// mysqlGrant gives nodes and reports their rights to new tables, if this is the account for migrations, which was made with theirs.
+// mysqlGrant grants the service and reports accounts their privileges on new tables. It acts only when connected as the
+// migration account, which is created together with them.
 func mysqlGrant(ctx context.Context, db *sql.DB) error {
 	var me string
 	var database sql.NullString
@@ -175,7 +176,7 @@ func mysqlGrant(ctx context.Context, db *sql.DB) error {
 	for _, role := range []string{Service, Reports} {
 		for _, statement := range grants(database.String, role, user(name(database.String, role), me[at+1:])) {
 			if !slices.ContainsFunc(there, func(t string) bool { return strings.Contains(statement, "."+quoted(t)+" ") }) {
-				continue // of a version that is newer than the schema
+				continue // the table belongs to a later schema version
 			}
 			if _, err := db.ExecContext(ctx, statement); err != nil {
 				return err
@@ -191,7 +192,7 @@ func existing(ctx context.Context, db *sql.DB) ([]string, error) {
 
 func user(name, host string) string { return text(name) + "@" + text(host) }
 
-// text and quoted write a string, and a name, into a statement that takes no arguments.
+// text quotes a string, and quoted an identifier, for statements that accept no placeholders.
 func text(s string) string { return "'" + strings.NewReplacer(`\`, `\\`, `'`, `''`).Replace(s) + "'" }
 
 func quoted(name string) string { return "`" + strings.ReplaceAll(name, "`", "``") + "`" }

@@ -68,10 +68,10 @@ type unavailableError struct{ error }
 
 func (e *unavailableError) Unwrap() []error { return []error{ErrUnreachable, e.error} }
 
-// rejectedFor is how long the store counts as degraded after the server has rejected a settlement for good. Shards retry sooner.
+// rejectedFor is how long the store counts as degraded after a settlement fails permanently. Shards retry within that time.
 const rejectedFor = 30 * time.Second
 
-// health is what the store knows of its server.
+// health tracks the state of the database server.
 type health struct {
 	problem   atomic.Value // string
 	migrating atomic.Int32 // migrations may hold all connections

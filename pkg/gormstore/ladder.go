@@ -13,7 +13,7 @@ import (
 
 var _ game.Ladder = (*Store)(nil)
 
-// rung is how a bot stands on the ladder.
+// rung is a bot's standing on the ladder.
 type rung struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Turn   int64
@@ -51,7 +51,7 @@ func (s *Store) Climb(ctx context.Context, r game.Rung) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		var stored *gorm.DB
 		if r.Turn == 1 {
-			if err := s.lockAccount(tx, r.Player, new(account)); err != nil { // so no row outlives one that is just being deleted
+			if err := s.lockAccount(tx, r.Player, new(account)); err != nil { // so that the row cannot outlive an account that is being deleted
 				return err
 			}
 			stored = tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row)

@@ -16,15 +16,15 @@ import (
 
 var _ game.Links = (*Store)(nil)
 
-// link lets others watch a hand, and keeps it.
+// link is a share link to a hand. It also keeps the hand from expiring.
 type link struct {
 	Token        string `gorm:"primaryKey"`
-	SettlementID int64  // below zero: of an attempt at a daily hand
+	SettlementID int64  // if negative, minus the ID of a daily attempt
 	Player       int64
 	AtMs         int64
 }
 
-// nameless is a player who hides his name where others share a hand.
+// nameless is a player who stays anonymous in hands that others share.
 type nameless struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 }
@@ -70,7 +70,7 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 	return l, had, nil
 }
 
-// holdOld holds the row of who deletes what is old until the transaction ends. So a hand is either gone by now, or kept by a link.
+// holdOld locks the retention row until the transaction ends, so that a hand cannot expire while it is being linked.
 func (s *Store) holdOld(tx *gorm.DB) error {
 	if !s.dialect.rowLocks {
 		return nil
@@ -78,7 +78,7 @@ func (s *Store) holdOld(tx *gorm.DB) error {
 	return tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate}).Find(&[]retention{}).Error
 }
 
-// shared is what a link notes of its hand.
+// shared checks that the player may share the hand, and returns the value for link.SettlementID.
 func shared(tx *gorm.DB, l game.Link) (int64, error) {
 	if day, is := game.DailyOf(l.Key.Table); is {
 		var a attempt
@@ -122,7 +122,7 @@ func (s *Store) Links(ctx context.Context, player game.PlayerID) ([]game.Link, e
 	return found, nil
 }
 
-// links reads some with the keys of their hands, newest first.
+// links returns the matching links with their hands' keys, newest first.
 func (s *Store) links(ctx context.Context, where string, value any) (found []game.Link, err error) {
 	var rows []struct {
 		Token, Cluster        string
@@ -217,7 +217,7 @@ func (s *Store) Called(ctx context.Context, key game.HandKey) (map[game.PlayerID
 	return names, nil
 }
 
-// unlinked leaves out the hands that somebody has a link to.
+// unlinked filters out the hands that have a share link.
 func unlinked(db *gorm.DB, hands []int64) ([]int64, error) {
 	var kept []int64
 	if err := db.Model(&link{}).Where("settlement_id IN ?", hands).Pluck("settlement_id", &kept).Error; err != nil {

@@ -22,7 +22,7 @@ type object struct {
 	ID             int64 `gorm:"primaryKey;autoIncrement"`
 	Bucket, Upload int64
 	Name           []byte
-	Gone, Parts    bool // Parts: its owner has begun it, and puts it together
+	Gone, Parts    bool // Parts: a multipart upload
 	Size           int64
 	Tag            string
 	Headers        []byte
@@ -77,7 +77,7 @@ type objectPiece struct {
 	Size   int64
 }
 
-// errDuplicate is MySQL's for a key that another row has.
+// errDuplicate is MySQL's error number for a duplicate key.
 const errDuplicate = 1062
 
 func newUpload() int64 { return 1 + rand.Int64N(1<<62) }
@@ -141,7 +141,7 @@ func (s *Store) manyObjects(ctx context.Context, where func(*gorm.DB) *gorm.DB) 
 	return all, nil
 }
 
-// named leaves only names with a prefix, from one on.
+// named restricts a query to names that have prefix and are not below from.
 func named(db *gorm.DB, prefix, from string) *gorm.DB {
 	if from = max(from, prefix); from != "" {
 		db = db.Where("name >= ?", []byte(from))
@@ -152,7 +152,7 @@ func named(db *gorm.DB, prefix, from string) *gorm.DB {
 	return db
 }
 
-// behind is the first name after all with a prefix; nil = there is none.
+// behind returns the smallest name above all names with prefix, or nil if there is none.
 func behind(prefix string) []byte {
 	end := bytes.TrimRight([]byte(prefix), "\xff")
 	if len(end) == 0 {
@@ -185,7 +185,7 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 		return o, err
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
-		var in bucket // held, so that two who ask at once see each other
+		var in bucket // locked, so that concurrent uploads count each other
 		if err := s.held(tx).Where("id = ?", row.Bucket).Take(&in).Error; err != nil {
 			return err
 		}
@@ -193,7 +193,7 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 			return game.ErrQuota
 		}
 		count, size := int64(1), o.Size
-		// Apart, so that the index finds the names; in this order, so that one that gets its name meanwhile is not missed.
+		// Two queries, so that the index covers the names. Uploads come first, so that one published meanwhile is not missed.
 		for _, which := range []string{"upload > 0", "upload = 0"} {
 			var sizes []int64
 			if err := named(tx.Model(&object{}).Where("bucket = ?", row.Bucket).Where(which), most.Prefix, "").Pluck("size", &sizes).Error; err != nil {
@@ -233,7 +233,7 @@ func (s *Store) refuseLateClip(tx *gorm.DB, o game.Object) error {
 	return err
 }
 
-// endClips lets the time of a player's clips be over.
+// endClips expires all of a player's clips.
 func endClips(tx *gorm.DB, player game.PlayerID) error {
 	var in []int64
 	if err := tx.Model(&bucket{}).Where("name = ?", game.ClipsBucket).Pluck("id", &in).Error; err != nil || len(in) == 0 {
@@ -270,7 +270,7 @@ func (s *Store) Reserve(ctx context.Context, o game.Object, p game.Part, piece g
 		if err := tx.Create(&objectPiece{piece.Object[:], part.ID, piece.Number, piece.Size}).Error; err != nil {
 			return err
 		}
-		// Last, because all who put into the bucket wait for this row.
+		// Update the bucket last, because all uploads to it contend for this row.
 		room := tx.Model(&bucket{}).Where("id = ? AND (quota = 0 OR used + ? <= quota)", row.Bucket, piece.Size).Update("used", gorm.Expr("used + ?", piece.Size))
 		if room.Error == nil && room.RowsAffected == 0 {
 			return game.ErrQuota
@@ -284,7 +284,7 @@ func (s *Store) Reserve(ctx context.Context, o game.Object, p game.Part, piece g
 	return o, p, nil
 }
 
-// uploading holds an object that is neither finished nor gone.
+// uploading locks an upload in progress. It fails if the object is published or deleted.
 func (s *Store) uploading(tx *gorm.DB, id int64) error {
 	return s.held(tx).Where("id = ? AND upload > 0 AND NOT gone", id).Take(&object{}).Error
 }
@@ -311,7 +311,7 @@ func (s *Store) FinishPart(ctx context.Context, p game.Part, gone time.Time) err
 	return nil
 }
 
-// leave makes parts of an object gone.
+// leave discards parts of an object by moving them to a new, deleted object that expires at gone.
 func leave(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
 	if len(parts) == 0 {
 		return nil
@@ -403,7 +403,7 @@ func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64
 	for try := 1; ; try++ {
 		err = s.write(ctx, publish)
 		if e, ok := errors.AsType[*mysqldriver.MySQLError](err); !ok || e.Number != errDuplicate || try == maxTries {
-			break // else somebody else has just got the name, and is found now
+			break // otherwise a concurrent request just took the name, and the retry will find its object
 		}
 	}
 	if err != nil {
@@ -484,7 +484,7 @@ func (s *Store) ForgetPieces(ctx context.Context, of uint64, pieces []game.Piece
 			if done.Error != nil {
 				return done.Error
 			}
-			if done.RowsAffected != int64(len(names)) { // somebody else does the same: nothing is taken off twice
+			if done.RowsAffected != int64(len(names)) { // a concurrent call got some of them; do not subtract their size twice
 				return game.ErrReplaced
 			}
 		}

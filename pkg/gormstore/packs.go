@@ -13,7 +13,7 @@ import (
 
 var _ game.Packs = (*Store)(nil)
 
-// pack is an object with archives that have left the database.
+// pack is an object in the archive store that holds hand records moved out of the database.
 type pack struct {
 	ID     int64 `gorm:"primaryKey;autoIncrement"`
 	Object []byte
@@ -154,7 +154,7 @@ func ignore(err, what error) error {
 	return err
 }
 
-// packed reads an archive that has left the database.
+// packed reads a hand's record from its pack.
 func (s *Store) packed(ctx context.Context, a archive, p pack) ([]byte, error) {
 	if s.cfg.Packed == nil {
 		return nil, fmt.Errorf("the record is in the archive store %s, which this process cannot read; check --archive", p.Place)

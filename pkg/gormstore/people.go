@@ -18,7 +18,7 @@ var (
 	_ game.News   = (*Store)(nil)
 )
 
-// friend is how other stands with player.
+// friend is Player's side of a friendship or friend request.
 type friend struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Other  int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -26,14 +26,14 @@ type friend struct {
 	AtMs   int64
 }
 
-// block keeps other away from player.
+// block records that Player has blocked Other.
 type block struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Other  int64 `gorm:"primaryKey;autoIncrement:false"`
 	AtMs   int64
 }
 
-// announcement is what an operator tells everybody.
+// announcement is an operator's message to all players.
 type announcement struct {
 	ID      int64 `gorm:"primaryKey"`
 	En, Zh  string
@@ -77,7 +77,7 @@ func (s *Store) FriendsOf(ctx context.Context, players []game.PlayerID) (map[gam
 	return friends, nil
 }
 
-// between is a transaction about two players: it holds the lock of their pair, so nobody else changes how they stand.
+// between is a transaction that holds the lock on a pair of players, so their friendship cannot change concurrently.
 type between struct {
 	tx    *gorm.DB
 	one   int64
@@ -107,7 +107,7 @@ func lockPair(tx *gorm.DB, one, other game.PlayerID, now int64) (b between, own,
 	return b, own, others, err
 }
 
-// set writes how they stand, for both.
+// set writes both sides of the friendship.
 func (b between) set(own, others game.FriendState) error {
 	write := func(player, other int64, state game.FriendState) error {
 		if state == game.NoFriend {
@@ -115,7 +115,7 @@ func (b between) set(own, others game.FriendState) error {
 		}
 		return upsert(b.tx, []friend{{player, other, state, b.now}})
 	}
-	if b.one < b.other { // the row that is the lock comes last
+	if b.one < b.other { // write the row that serves as the lock last
 		return errors.Join(write(b.other, b.one, others), write(b.one, b.other, own))
 	}
 	return errors.Join(write(b.one, b.other, own), write(b.other, b.one, others))
@@ -165,7 +165,7 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 		}
 		state = game.AskedFriend
 		if !blocked {
-			// Requests of strangers take no more than a quarter of the other one's room. Nobody is told that it is full.
+			// Incoming requests may fill at most a quarter of the recipient's list. The sender is not told when it is full.
 			waiting, err := count(other, game.AsksFriend)
 			if err != nil {
 				return err
@@ -187,8 +187,8 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 	return state, fresh, nil
 }
 
-// giveWay takes back a player's oldest request that nobody has answered: he sees none of them, so he could not do it himself. It is ErrFull if
-// there is none.
+// giveWay withdraws a player's oldest unanswered request, because players cannot see their sent requests to withdraw one.
+// It returns ErrFull if there is none.
 func giveWay(tx *gorm.DB, player game.PlayerID, now int64) error {
 	var oldest []friend
 	err := tx.Where("player = ? AND state = ?", int64(player), game.AskedFriend).Order("at_ms, other").Limit(1).Find(&oldest).Error
@@ -199,7 +199,7 @@ func giveWay(tx *gorm.DB, player game.PlayerID, now int64) error {
 		return game.ErrFull
 	}
 	b, own, others, err := lockPair(tx, player, game.PlayerID(oldest[0].Other), now)
-	if err != nil || own != game.AskedFriend { // it has been answered just now
+	if err != nil || own != game.AskedFriend { // it was answered concurrently
 		return err
 	}
 	if others == game.AsksFriend {
@@ -218,7 +218,7 @@ func (s *Store) Drop(ctx context.Context, player, other game.PlayerID) error {
 		if err != nil {
 			return err
 		}
-		if others == game.AskedFriend { // who was refused has asked, and is not told
+		if others == game.AskedFriend { // a declined request stays open for its sender, who is not told
 			return b.set(game.NoFriend, others)
 		}
 		return b.set(game.NoFriend, game.NoFriend)
@@ -289,7 +289,8 @@ func blocks(db *gorm.DB, player, other game.PlayerID) (bool, error) {
 	return n > 0, err
 }
 
-// forget takes a player who deletes his account off all lists. What he has said stays, without his name, and so do hands that others share.
+// forget removes a deleted account from friend lists, block lists and the ladder, and deletes its links and daily attempts.
+// Its messages, and hands that others share, stay without its name.
 func forget(tx *gorm.DB, player int64) error {
 	return errors.Join(
 		tx.Where("player = ?", player).Delete(&attempt{}).Error,

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// refill is what a player was given in all, less the scores that do not count as points.
+// refill is the total of points granted to a player, minus the scores that do not count as points.
 type refill struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Points int64
@@ -22,8 +22,8 @@ type refill struct {
 	LastMs int64
 }
 
-// Points returns what a player has: the start, the scores of the hands that count, and refills. Who has less than least is
-// brought back to the start, once in game.RefillEvery.
+// Points returns a player's balance: the starting points, plus the scores of staked hands, plus refills. A balance below
+// least is refilled to the starting points, at most once per game.RefillEvery.
 func (s *Store) Points(ctx context.Context, id game.PlayerID, least int64, now time.Time) (points int64, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		has, err := purseOf(db, id)
@@ -91,17 +91,17 @@ func offsetUnstaked(tx *gorm.DB, hands []*unsettled) error {
 	return upsert(tx, rows)
 }
 
-// purse is what a player's points follow from. All zero is one who has played nothing.
+// purse holds the components of a player's balance. It is zero for a player with no hands.
 type purse struct {
-	Score  int64 // of his hands
-	Given  int64 // by refills
+	Score  int64 // total of all hands
+	Given  int64 // from refills
 	Times  uint64
 	LastMs int64
 }
 
 func (p purse) points() int64 { return game.StartPoints + p.Score + p.Given }
 
-// The columns of a purse, and their tables. Only who has played is given anything.
+// The columns and tables of a purse. Only players with a row in players get refills.
 const (
 	purseColumns = "p.score, r.points AS given, r.times, r.last_ms"
 	purseTables  = "players p LEFT JOIN refills r ON r.player = p.player"

@@ -13,24 +13,24 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Pool bounds what one process has of the database. The zero value is the default.
+// Pool configures one process's database connections. Zero fields take their defaults.
 type Pool struct {
-	// MaxOpen bounds the connections (at least 2; default 16, 4 for SQLite), MaxIdle those that are
-	// kept unused (default MaxOpen), MaxLifetime the age at which one is replaced (default 30 min).
+	// MaxOpen limits the connections (at least 2; default 16, 4 for SQLite), MaxIdle the idle ones
+	// (default MaxOpen), and MaxLifetime their age (default 30 min).
 	MaxOpen     int
 	MaxIdle     int
 	MaxLifetime time.Duration
 
-	// Wait bounds how long a call waits for its turn until it is refused as BUSY (default 1 s).
-	// A quarter of the connections is for settlement alone, which waits longer.
+	// Wait is how long a call waits for a connection before it fails with BUSY (default 1 s).
+	// A quarter of the connections is reserved for settlement, which waits longer.
 	Wait time.Duration
-	// LockTimeout bounds the wait for another transaction's lock (default 2 s; MySQL counts whole
-	// seconds), Timeout one whole call (default 5 s).
+	// LockTimeout limits the wait for another transaction's lock (default 2 s; MySQL counts whole
+	// seconds). Timeout limits a whole call (default 5 s).
 	LockTimeout time.Duration
 	Timeout     time.Duration
 }
 
-// AddFlags adds what a command line can say of it.
+// AddFlags adds the --db-* flags that set p.
 func (p *Pool) AddFlags(f *pflag.FlagSet) {
 	f.IntVar(&p.MaxOpen, "db-connections", 0, "maximum `NUMBER` of database connections per node (default 16, with SQLite 4)")
 	f.IntVar(&p.MaxIdle, "db-idle", 0, "maximum `NUMBER` of idle database connections; MySQL connections close after 5s without use (default all)")
@@ -53,7 +53,7 @@ func (p Pool) withDefaults(d *dialect) (Pool, error) {
 		}
 	}
 	orDefault(&p.MaxOpen, d.maxOpen)
-	p.MaxOpen = max(p.MaxOpen, 2) // one holds the lock of Migrate, one works; later one is settlement's own
+	p.MaxOpen = max(p.MaxOpen, 2) // Migrate needs one for its lock and one to work; later, one is reserved for settlement
 	orDefault(&p.MaxIdle, p.MaxOpen)
 	orDefault(&p.MaxLifetime, 30*time.Minute)
 	orDefault(&p.Wait, time.Second)
@@ -68,15 +68,15 @@ func orDefault[T int | time.Duration](v *T, value T) {
 	}
 }
 
-// Stats counts what this process has of the database since it was opened.
+// Stats describes this process's use of the database since the store was opened.
 type Stats struct {
-	Max  int `json:"max"`  // connections that it may have
-	Open int `json:"open"` // that it has
-	Used int `json:"used"` // of them, by a call
-	// Waited counts the calls that had to wait for a connection, WaitedMS for how long in all.
+	Max  int `json:"max"`  // connection limit
+	Open int `json:"open"` // open connections
+	Used int `json:"used"` // connections in use
+	// Waited counts the calls that had to wait for a connection, and WaitedMS their total wait.
 	Waited   int64 `json:"waited" metric:"counter"`
 	WaitedMS int64 `json:"waited_ms" metric:"counter"`
-	Refused  int64 `json:"refused" metric:"counter"` // calls that were answered BUSY
+	Refused  int64 `json:"refused" metric:"counter"` // calls rejected with BUSY
 	Queries  int64 `json:"queries" metric:"counter"`
 
 	Degraded bool `json:"degraded" help:"1 while the database is unreachable, read-only or refuses this node, else 0."`
@@ -85,7 +85,7 @@ type Stats struct {
 	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node dropped its database connections because their server had become read-only."`
 }
 
-// Stats returns the present counters.
+// Stats returns the current counters.
 func (s *Store) Stats() Stats {
 	db := s.sql.Stats()
 	problem, _ := s.health.problem.Load().(string)
@@ -100,7 +100,7 @@ func (s *Store) Stats() Stats {
 	}
 }
 
-// count has gorm count its statements.
+// count registers gorm callbacks that count statements.
 func (s *Store) count() error {
 	one := func(*gorm.DB) { s.queries.Add(1) }
 	all := s.db.Callback()
@@ -111,7 +111,7 @@ func (s *Store) count() error {
 	)
 }
 
-// enter waits for one of the places that queue has, so long at most, and returns how to give it back.
+// enter takes a slot of the semaphore queue, waiting at most wait, and returns the function that releases it.
 func (s *Store) enter(ctx context.Context, queue chan struct{}, wait time.Duration) (leave func(), err error) {
 	leave = func() { <-queue }
 	select {

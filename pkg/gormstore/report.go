@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// report is what a player has said about another one at a table.
+// report is one player's report of another's play at a table.
 type report struct {
 	Cluster string `gorm:"primaryKey"`
 	TableID int64  `gorm:"primaryKey;autoIncrement:false"`

@@ -12,20 +12,20 @@ import (
 	"teahouse/pkg/rating"
 )
 
-// Standings are kept apart by mode. The model of ratings is also fed with all rounds, whatever was played.
+// allModes is the mode key of the rating that covers all rounds. Other standings are per mode.
 const allModes = ""
 
-// skill is how well a player plays a mode.
+// skill is a player's rating in a mode.
 type skill struct {
 	Player    int64  `gorm:"primaryKey;autoIncrement:false"`
 	Mode      string `gorm:"primaryKey"`
 	Mu        float64
 	Sigma     float64
 	Rounds    uint64
-	ReachedMs int64 // when players last saw another figure
+	ReachedMs int64 // when the displayed rating last changed
 }
 
-// gain is what the hands of a mode have brought a player, on one day or (day 0) in all.
+// gain is a player's score in a mode on one day; day 0 = all time.
 type gain struct {
 	Player    int64  `gorm:"primaryKey;autoIncrement:false"`
 	Day       int32  `gorm:"primaryKey;autoIncrement:false"`
@@ -34,7 +34,7 @@ type gain struct {
 	ReachedMs int64 // when it last changed; 0 = it never did
 }
 
-// changedPlayer has a standing that the boards do not show yet. Settlement is the last hand that has changed it.
+// changedPlayer marks a player whose leaderboard entries are stale. Settlement is the last hand that changed them.
 type changedPlayer struct {
 	Player     int64 `gorm:"primaryKey;autoIncrement:false"`
 	Settlement int64
@@ -43,7 +43,7 @@ type changedPlayer struct {
 // dayOf numbers days from 1970 on.
 func dayOf(t time.Time) int32 { return int32(t.Unix() / (24 * 60 * 60)) }
 
-// addGains counts hands for their days and for good. The caller holds the locks of the players' rows.
+// addGains adds hands to the daily and all-time scores. The caller holds the locks of the players' rows.
 func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 	type key struct {
 		player int64
@@ -117,7 +117,7 @@ func ratingsAfter(r game.HandResult, before []rating.Rating) []rating.Rating {
 	return after
 }
 
-// rate counts the rounds that end with hands in their players' ratings. The caller holds the locks of their rows.
+// rate updates the players' ratings for the rounds that these hands complete. The caller holds the locks of their rows.
 func rate(tx *gorm.DB, hands []*unsettled) error {
 	type key struct {
 		player int64
@@ -189,12 +189,12 @@ func distinct[T cmp.Ordered](values []T) []T {
 	return slices.Compact(slices.Sorted(slices.Values(values)))
 }
 
-// sorted returns the values of m in an order of their own, in which all transactions lock them.
+// sorted returns the values of m in a fixed order, so that all transactions lock rows in that order.
 func sorted[K comparable, V any](m map[K]V, compare func(a, b V) int) []V {
 	return slices.SortedFunc(maps.Values(m), compare)
 }
 
-// rating is a newcomer's for the zero skill.
+// rating returns the stored rating, or a newcomer's if no round has been rated.
 func (s skill) rating() rating.Rating {
 	if s.Rounds == 0 {
 		return rating.Newcomer()
@@ -202,7 +202,7 @@ func (s skill) rating() rating.Rating {
 	return rating.Rating{Mu: s.Mu, Sigma: s.Sigma}
 }
 
-// markChanged notes whose standing the boards have to be told, and the last hand that has changed it; 0 = none has.
+// markChanged queues players for a leaderboard update. settlements has the last hand that changed each; 0 = none.
 func markChanged(tx *gorm.DB, ids []int64, settlements map[int64]int64) error {
 	rows := make([]changedPlayer, len(ids))
 	for i, id := range ids {

@@ -7,14 +7,14 @@ import (
 	"slices"
 )
 
-// maxStatements bounds those that a connection to SQLite keeps; beyond it the one that was not used for longest goes.
+// maxStatements is the size of each SQLite connection's LRU cache of prepared statements.
 const maxStatements = 64
 
-// keepingConnector makes connections to SQLite that keep their statements: to compile one costs more than to run most of them. gorm's own
-// cache is one for all connections, and takes a second one of the pool to fill it.
+// keepingConnector creates SQLite connections that cache prepared statements, because compiling costs more than running most
+// of them. gorm's cache is shared by all connections, and needs a second pooled connection to prepare a statement.
 type keepingConnector struct{ driver.Connector }
 
-// sqliteConn and sqliteStmt are what the driver's have of database/sql's interfaces.
+// sqliteConn and sqliteStmt list the database/sql interfaces that the SQLite driver implements.
 type (
 	sqliteConn interface {
 		driver.Conn
@@ -72,7 +72,7 @@ type keptStmt struct {
 	query string
 }
 
-// Close gives it back to its connection. It holds no lock and no value by then: the driver resets it after each use.
+// Close returns the statement to the cache. It holds no lock or bound value, because the driver resets it after each use.
 func (s *keptStmt) Close() error {
 	c := s.conn
 	if c.idle = append(c.idle, s); len(c.idle) <= maxStatements {

@@ -1,18 +1,18 @@
 package gormstore
 
-// table is what the schema itself does not say of a table. SCHEMA.md shows it, and the accounts' rights follow from it.
+// table holds the facts about a table that the schema lacks. SCHEMA.md and the accounts' privileges are generated from it.
 type table struct {
 	name   string
-	row    string // what a row is
+	row    string // what one row represents
 	writer string
-	kept   string // for how long
-	// service is what nodes may do with it beside reading. An insert that leaves a row alone which is there counts as an update.
+	kept   string // retention period
+	// service lists the nodes' privileges besides SELECT. An insert that ignores duplicates needs UPDATE.
 	service string
-	// reports lists the columns that whoever makes reports may read: "*" = all, "" = none.
+	// reports lists the columns that the reports account may read: "*" = all, "" = none.
 	reports string
 }
 
-// tables lists all of them. What plays, and what hides something, is for nodes alone.
+// tables lists all tables. Only nodes may read game state and other sensitive data.
 func tables() []table {
 	const (
 		always    = "forever"

@@ -29,28 +29,28 @@ type chatLine struct {
 	Emote  int32
 	AtMs   int64
 	SayKey int64
-	Hidden bool // from the other one, who has blocked the player
+	Hidden bool // from the recipient, who has blocked the sender
 
 	Withheld uint32 // in a match: bit set of the seats that do not receive it
 }
 
-// chatTalk is a talk as player sees it. Given is the last number of the talk, in the row whose player has the smaller id.
+// chatTalk is Player's view of a conversation. Given, the last message number assigned, is in the row of the smaller player ID.
 type chatTalk struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Other  int64 `gorm:"primaryKey;autoIncrement:false"`
 	Given  int64
-	Last   int64 // that player sees; 0 = he sees none
+	Last   int64 // last message visible to Player; 0 = none
 	Unread uint32
 	AtMs   int64
 }
 
-// mute keeps a player from talking.
+// mute bars a player from chat.
 type mute struct {
 	Player  int64 `gorm:"primaryKey;autoIncrement:false"`
 	UntilMs int64
 }
 
-// chatReport is a complaint.
+// chatReport is a player's report of a chat message.
 type chatReport struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Other  int64 `gorm:"primaryKey;autoIncrement:false"`
@@ -63,7 +63,7 @@ type chatReport struct {
 	Verdict verdict `gorm:"embedded"`
 }
 
-// pair is a talk's key.
+// pair returns a conversation's key. b = 0 means the lobby.
 func pair(a, b game.PlayerID) (low, high int64) {
 	if b == 0 {
 		return 0, 0
@@ -158,7 +158,7 @@ func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool
 	if err := tx.Where("player IN ?", players).Find(&muted).Error; err != nil {
 		return false, err
 	}
-	banned, err := bannedAmong(tx, players) // their sessions last until the gateways hear of the ban
+	banned, err := bannedAmong(tx, players) // a banned player's sessions last until the gateways learn of the ban
 	if err != nil {
 		return false, err
 	}
@@ -197,7 +197,7 @@ func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool
 	return true, tx.Model(&chatTalk{}).Where("player = ? AND other = ?", low, high).Update("given", row.Given).Error
 }
 
-// value is the line as player sees it.
+// value converts the row to a game.Line.
 func (r chatLine) value(player game.PlayerID) game.Line {
 	l := game.Line{
 		Number: uint64(r.Number), Player: game.PlayerID(r.Player), Name: r.Name, Text: r.Text, Emote: r.Emote,
@@ -215,7 +215,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 	var talk chatTalk
 	var rows []chatLine
 	err = s.read(ctx, func(db *gorm.DB) error {
-		// The last number first: what comes meanwhile is for the next call.
+		// Read the last number first, and leave any message that arrives meanwhile to the next call.
 		err := db.Where("player = ? AND other = ?", low, high).Take(&talk).Error
 		if errors.Is(err, gorm.ErrRecordNotFound) {
 			return nil
@@ -246,7 +246,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 
 // Said implements game.Talks.
 func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, limit int) (lines []game.Line, next uint64, err error) {
-	// Only the lobby has no high. To name low as well would offer the database all of the lobby's lines as an index.
+	// Only lobby messages have high = 0. Adding low = 0 would let the database scan the whole lobby by its primary key.
 	rows, next, err := s.said(ctx, player, "high = 0", from, limit)
 	for _, r := range rows {
 		lines = append(lines, r.value(player))
@@ -254,8 +254,8 @@ func (s *Store) Said(ctx context.Context, player game.PlayerID, from uint64, lim
 	return lines, next, err
 }
 
-// said returns a page of a player's messages that meet a condition. The order is that of the keys, which have a sign here: the
-// lowest is place 0.
+// said returns a page of a player's messages that meet a condition, ordered by their signed keys. The cursors from and next
+// have the sign bit flipped, so that 0 is the lowest key.
 func (s *Store) said(ctx context.Context, player game.PlayerID, condition string, from uint64, limit int) (rows []chatLine, next uint64, err error) {
 	const sign = 1 << 63
 	err = s.read(ctx, func(db *gorm.DB) error {
@@ -333,7 +333,7 @@ func (s *Store) Muted(ctx context.Context, now time.Time, limit int) (players []
 	return players, nil
 }
 
-// linesAround is how many lines a complaint has before its own and behind it.
+// linesAround is the number of messages that a report stores before and after the reported one.
 const linesAround = 10
 
 // Complain implements game.Talks.

@@ -13,16 +13,16 @@ import (
 	"teahouse/pkg/panics"
 )
 
-// maxTogether bounds the hands of one transaction, and with them for how long it holds its locks.
+// maxTogether limits the hands in one transaction, and so how long it holds its locks.
 const maxTogether = 32
 
 // unsettled is a hand that is to be settled.
 type unsettled struct {
 	game.HandResult
-	row  int64         // of settlement, once it is written
+	row  int64         // ID of the settlement row, once written
 	done chan struct{} // closed once err is known
 	err  error
-	gone bool // its caller has; guarded by queue.mu
+	gone bool // its caller has stopped waiting; guarded by queue.mu
 
 	ratingChanges map[int64]int64 // by player, once its round is rated
 }
@@ -44,7 +44,7 @@ func (q *queue) add(hands ...*unsettled) {
 	}
 }
 
-// take removes those that have waited longest.
+// take removes and returns the next batch, oldest first.
 func (q *queue) take() []*unsettled {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -54,7 +54,7 @@ func (q *queue) take() []*unsettled {
 	return taken
 }
 
-// drop removes one whose caller has gone. If somebody has taken it, it does not come back.
+// drop removes a hand whose caller has stopped waiting. If it is in a running batch, it will not be queued again.
 func (q *queue) drop(h *unsettled) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -62,9 +62,9 @@ func (q *queue) drop(h *unsettled) {
 	q.hands = slices.DeleteFunc(q.hands, func(other *unsettled) bool { return other == h })
 }
 
-// Settle implements game.Results. Hands that come while a transaction runs wait for its end, and then one of their
-// callers settles them all in the next one, which costs hardly more than that of a single hand. That caller may return
-// up to Pool.Timeout after the deadline of his ctx.
+// Settle implements game.Results with group commit. Hands that arrive during a transaction wait for it to finish. One of
+// their callers then settles them all in the next one, which costs little more than a single hand. That caller may return
+// up to Pool.Timeout after its ctx's deadline.
 func (s *Store) Settle(ctx context.Context, r game.HandResult) error {
 	if err := valid(r); err != nil {
 		return fmt.Errorf("gormstore: settle %v: %w", r.Key, err)
@@ -89,7 +89,7 @@ func (s *Store) Settle(ctx context.Context, r game.HandResult) error {
 	}
 }
 
-// settleWaiting settles hands that wait, by the token that the caller has taken from s.settling.
+// settleWaiting settles one batch, then releases s.settling, which the caller has acquired.
 func (s *Store) settleWaiting(ctx context.Context) {
 	defer func() { <-s.settling }()
 	if hands := s.unsettled.take(); len(hands) > 0 {
@@ -97,15 +97,15 @@ func (s *Store) settleWaiting(ctx context.Context) {
 	}
 }
 
-// errApart means that a transaction with several hands cannot have one of them.
+// errApart means that one hand of a batch must be settled separately.
 var errApart = errors.New("one of the hands needs a transaction of its own")
 
-// maxFailures is how many hands in a row may fail by themselves until the others are not even tried.
+// maxFailures is how many hands in a row may fail individually before the rest of the batch is failed without a try.
 const maxFailures = 2
 
-// settleAll settles hands for their callers. The caller whose ctx it is may go: then the others do it.
+// settleAll settles hands on behalf of their callers. If ctx is done, it queues the remaining hands for another caller.
 func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
-	// Whoever settles the same hands locks them in the same order.
+	// Sorting makes all transactions lock the same hands in the same order.
 	slices.SortFunc(hands, func(a, b *unsettled) int { return compareKeys(a.Key, b.Key) })
 	try := func(hands []*unsettled) error {
 		ctx, cancel := withoutDeadline(ctx)
@@ -117,8 +117,8 @@ func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
 		finish(hands, err)
 		return
 	}
-	// If one of them is to blame, the others are not to suffer for it. If it is the database, not each of them is to
-	// wait for that. Bad ones come again together, and must not always be the first.
+	// Retry each hand alone, so that a bad one does not fail the others, but stop early if the database is at fault. Shuffle,
+	// because bad hands are retried together and must not always come first.
 	rand.Shuffle(len(hands), func(i, j int) { hands[i], hands[j] = hands[j], hands[i] })
 	failures := 0
 	for i, h := range hands {
@@ -143,8 +143,8 @@ func (s *Store) settleAll(ctx context.Context, hands []*unsettled) {
 	}
 }
 
-// withoutDeadline ends if ctx is cancelled, but not when its time is up. The turn goes to the caller who has the least time left: with his
-// deadline, a slow database would see one transaction after the other broken off, and complete none.
+// withoutDeadline returns a context that follows ctx's cancellation but not its deadline. The caller that runs a batch is
+// the one with the least time left; under its deadline, a slow database would abort every transaction.
 func withoutDeadline(ctx context.Context) (context.Context, context.CancelFunc) {
 	own, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
@@ -158,7 +158,7 @@ func withoutDeadline(ctx context.Context) (context.Context, context.CancelFunc) 
 	}
 }
 
-// finish tells the callers of hands what has become of their transaction.
+// finish reports the transaction's result to the hands' callers.
 func finish(hands []*unsettled, err error) {
 	for _, h := range hands {
 		if err := cmp.Or(err, h.err); err != nil {

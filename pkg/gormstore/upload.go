@@ -12,7 +12,7 @@ import (
 
 var _ game.Uploads = (*Store)(nil)
 
-// Upload implements game.Uploads. Two at once may both find room where there is some for one: the next one makes up for it.
+// Upload implements game.Uploads. Two concurrent calls may both take the last free place; the next call removes the excess.
 func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) error {
 	player := int64(r.Players[0])
 	uploaded := func(db *gorm.DB) *gorm.DB {
@@ -66,5 +66,5 @@ func dropAll(tx *gorm.DB, numbers []int64, tables []numbered) error {
 	return nil
 }
 
-// handTables have what there is of a hand, the last one the hand itself.
+// handTables lists the tables that store a hand, with its settlement row last.
 var handTables = []numbered{{&archive{}, "settlement_id"}, {&score{}, "settlement_id"}, {&settlement{}, "id"}}

@@ -48,7 +48,7 @@ type webhookData struct {
 
 func (e webhook) storedMs() int64 { return cmp.Or(e.Data.StoredMs, e.CreatedMs) }
 
-// isRecord reports whether a receiver has to know if a restore has kept the event.
+// isRecord reports whether a receiver needs to know if the event survived a restore.
 func (e webhook) isRecord() bool {
 	return e.Type != game.TurnStarted && e.Type != game.DrawOffered && e.Type != game.ClusterRestored
 }
@@ -59,8 +59,8 @@ const webhookBatch = 1000
 // eventPrefix begins the ids of all events of a table.
 func eventPrefix(table game.TableID) string { return fmt.Sprintf("evt_%d_", uint64(table)) }
 
-// newWebhook makes an event that is due at once, whichever node's clock is asked. Its id ends in a hash of the
-// cluster's id, because several clusters may share a receiver.
+// newWebhook creates an event that is due immediately by any node's clock. Its ID ends in a hash of the
+// cluster's ID, because several clusters may share a receiver.
 func newWebhook(kind, cluster string, table game.TableID, which string, at time.Time) webhook {
 	return webhook{EventID: eventID(cluster, table, which), Type: kind, TableID: int64(table), CreatedMs: at.UnixMilli()}
 }
@@ -88,7 +88,7 @@ func (s *Store) newResult(kind, cluster string, table game.TableID, which string
 // EnableWebhooks implements game.Webhooks.
 func (s *Store) EnableWebhooks() { s.webhooks.Store(true) }
 
-// conclude adds to the last event of a round how that has ended.
+// conclude adds the round's ending and final view to its last event.
 func (s *Store) conclude(e *webhook, ending wirepb.Ending, view []byte, isJSON bool) {
 	if ending != wirepb.Ending_ENDING_UNSPECIFIED {
 		e.Data.Ending = strings.ToLower(strings.TrimPrefix(ending.String(), "ENDING_"))

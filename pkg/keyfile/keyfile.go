@@ -1,21 +1,21 @@
-// Package keyfile reads files that hold keys, and opens folders that hold hidden tiles, only if
-// nobody else can have read or changed them:
+// Package keyfile opens key files, and directories that hold hidden game state, only if no other
+// user can have read or changed them:
 //
 //	secret, err := keyfile.ReadPrivate("/etc/teahouse/session.key", 4096)
 //	cert, err := keyfile.ReadPublic("/etc/teahouse/ca.pem", 1<<16)
 //	err := keyfile.Folder("/var/lib/teahouse") // makes it, if need be
 //
-// Owner and mode are those of the opened file, so it cannot be exchanged between look and use. The
-// last part of a file's path must not be a symbolic link, which whoever may write to the folder could
-// point elsewhere; folders on the way may be. (Kubernetes mounts a secret's files as links: name them
-// with its ..data folder.) A file may belong to this process's user or to root; one of root's may be
-// readable by its group too, which is how a container without root gets its keys.
+// It checks the owner and mode of the opened file, so the file cannot be swapped between check and use.
+// The last path element must not be a symbolic link, which a user with write access to the directory
+// could redirect; parent directories may be links. (Kubernetes mounts a secret's files as links, so name
+// them through its ..data directory.) A file must belong to this process's user or to root. A file of
+// root's may also be group-readable, which is how a non-root container gets its keys.
 //
-// Windows has no such owners and modes, and this package does not read its access control lists: there a file or folder is private if it is in the user's own
-// folder, which Windows closes to others, and nothing else is. That is enough for a player's login; gateways and nodes do not run there.
+// On Windows, a file or directory counts as private only if it is inside the user's home directory, which
+// Windows closes to other users. That is enough for a player's login; gateways and nodes do not run there.
 //
-// Errors name the path, say what to do, and never show a file's content. Folders further up are not
-// looked at, and neither are access control lists. Anybody may import it.
+// Errors name the path, say what to do, and never show a file's content. Parent directories and access
+// control lists are not checked. Any package may import this one.
 package keyfile
 
 import (
@@ -26,7 +26,7 @@ import (
 	"os"
 )
 
-// ErrUnsafe refuses what others may have read or changed. Errors that wrap it say what to do.
+// ErrUnsafe means that other users may have read or changed a file. Errors that wrap it say what to do.
 var ErrUnsafe = errors.New("unsafe file")
 
 // ReadPrivate returns the content of a file that only its owner may read. One of more than max bytes
@@ -37,8 +37,7 @@ func ReadPrivate(path string, max int64) ([]byte, error) { return read(path, max
 // as a certificate that decides whom to trust.
 func ReadPublic(path string, max int64) ([]byte, error) { return read(path, max, 0o022) }
 
-// OpenPrivate is os.OpenFile for a file that only its owner may read; it makes one with mode 0600 if
-// flag says so.
+// OpenPrivate is os.OpenFile for a file that only its owner may read. With O_CREATE, the mode is 0600.
 func OpenPrivate(path string, flag int) (*os.File, error) { return open(path, flag, 0o077) }
 
 func read(path string, max int64, others fs.FileMode) ([]byte, error) {
@@ -73,16 +72,16 @@ func checkFile(path string, mode fs.FileMode, owner, me int, others fs.FileMode)
 	return nil
 }
 
-// Folder makes a folder with mode 0700, and those above it, or checks the one that is there: it must
-// belong to this process's user and let nobody else in. One that is empty is closed to others, as who
-// makes a folder by hand leaves it open; one with something in it is refused, because others may rely on it.
+// Folder creates a directory and its parents with mode 0700, or checks an existing one, which must belong to
+// this process's user and be closed to others. An empty directory that others can read, as mkdir usually leaves
+// it, is changed to 0700. A non-empty one is refused, because others may rely on their access.
 func Folder(path string) error { return closed(path) }
 
 // Restrict takes read access to a file or directory from other users, and reports whether it did. It is for restored data, not for keys,
 // which must be replaced once exposed. It changes nothing that is a link, belongs to another user or is writable by others.
 func Restrict(path string) bool { return restrict(path) }
 
-// checkFolder refuses what cannot be put right by closing the folder now.
+// checkFolder rejects the conditions that a chmod cannot make safe after the fact.
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
 	if owner != me {
 		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)

@@ -13,7 +13,7 @@ import (
 
 // open refuses a file for which others have one of the given permissions.
 func open(path string, flag int, others fs.FileMode) (*os.File, error) {
-	// A pipe would block until somebody writes to it.
+	// O_NONBLOCK keeps a named pipe from blocking the open.
 	file, err := os.OpenFile(path, flag|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0o600)
 	if err != nil {
 		if target, linked := os.Readlink(path); linked == nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// open refuses a file that others may read if it is private, and be it only perhaps.
+// open refuses a private file if other users might be able to read it.
 func open(path string, flag int, others fs.FileMode) (*os.File, error) {
 	if others&0o077 == 0o077 {
 		if err := own(path); err != nil {
@@ -29,7 +29,7 @@ func closed(path string) error {
 	return os.MkdirAll(path, 0o700)
 }
 
-// own refuses what is not in the user's own folder.
+// own refuses a path outside the user's home directory.
 func own(path string) error {
 	home, err := os.UserHomeDir()
 	if err != nil {

@@ -1,11 +1,11 @@
-// Package latency counts how long something took:
+// Package latency records durations in a histogram:
 //
 //	var calls latency.Histogram
 //	calls.Observe(time.Since(began))
 //	status.Calls = calls.Snapshot()
 //
-// It is made for what happens 10,000 times a second: no lock, no allocation, two atomic additions. It has no names and shows nothing; package metrics does.
-// Everybody may import it.
+// It is cheap enough for 10,000 events a second: two atomic additions, with no lock or allocation. Naming and exporting a
+// histogram is left to package metrics. Any package may import this one.
 package latency
 
 import (
@@ -14,32 +14,32 @@ import (
 	"time"
 )
 
-// Each bucket is twice as wide as the one before; the first ends at 64 µs and the last that ends at 67 s.
+// Bucket limits double from 64 µs to 67 s. The last bucket has no limit.
 const (
 	first   = 6 // log2 of µs
 	Buckets = 22
 )
 
-// Histogram is ready to use, from any goroutine.
+// Histogram counts durations. The zero value is ready to use, and it is safe for concurrent use.
 type Histogram struct {
 	counts [Buckets]atomic.Uint64
 	us     atomic.Uint64
 }
 
-// Observe counts one.
+// Observe records one duration.
 func (h *Histogram) Observe(d time.Duration) {
 	us := uint64(max(d.Microseconds(), 0))
 	h.counts[min(max(bits.Len64(us), first)-first, Buckets-1)].Add(1)
 	h.us.Add(us)
 }
 
-// Snapshot is what was counted: how many took less than Bound(i) and no less than the bucket before, and their sum.
+// Snapshot is a copy of a histogram. Counts[i] counts the durations from Bound(i-1) to below Bound(i); SumUS is their total in µs.
 type Snapshot struct {
 	Counts [Buckets]uint64 `json:"counts"`
 	SumUS  uint64          `json:"sum_us"`
 }
 
-// Snapshot may miss part of what is counted right now.
+// Snapshot copies the counts. It may include only part of a concurrent Observe.
 func (h *Histogram) Snapshot() (s Snapshot) {
 	for i := range h.counts {
 		s.Counts[i] = h.counts[i].Load()
@@ -48,7 +48,7 @@ func (h *Histogram) Snapshot() (s Snapshot) {
 	return s
 }
 
-// Bound is where a bucket ends; the last one never does, which is 0.
+// Bound returns the upper limit of bucket i, or 0 for the unlimited last bucket.
 func Bound(i int) time.Duration {
 	if i == Buckets-1 {
 		return 0

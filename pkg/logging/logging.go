@@ -1,29 +1,29 @@
-// Package logging makes the log of a process:
+// Package logging provides a process's log:
 //
 //	log, err := logging.Open(logging.Config{Level: slog.LevelInfo, File: "/var/log/teahouse/node-1.log"})
 //	log.Info("cluster", "id", id)
 //	defer log.Close()
 //
-// A line goes into a bounded queue and from there, by one goroutine, to the file or to
-// standard error. So whoever logs never waits: not for a slow disk, a full one, a pipe that
-// nobody reads or one that is closed. Lines that could not be queued or written are counted,
-// and the count is a line of its own once writing works again.
+// Lines pass through a bounded queue, from which one goroutine writes them to the file or to
+// standard error. Logging therefore never blocks, even on a slow or full disk or on an unread
+// or closed pipe. Lines that could not be queued or written are counted, and the count is
+// logged once writing works again.
 //
 // A log file may be renamed, truncated or deleted at any time; the next line goes to the
-// file that then has the name. Reopen does the same at once.
+// file that then has the name. Reopen switches immediately.
 //
-// A warning or an error that is repeated is written once at once; what is equal to it within the
-// next 10 s is counted, and then one line says how often it came, with the values that it had last:
+// A warning or error is written immediately the first time. Equal lines in the next 10 s are only
+// counted, and then one line gives the count and the latest values:
 //
 //	level=WARN msg="failed to heartbeat to" repeated=31 group=4 peer=node-2 "backoff time"=250ms error="connection refused"
 //
-// Equal means the same level, message and attributes; times, durations and the ports of callers (of
-// the attribute from, and in errors of connections) may differ. At most 256 different lines are
-// watched at a time, beyond that all are written. Close writes the counts; a process that is killed
-// loses those of its last 10 s.
+// Lines are equal if they have the same level, message and attributes, ignoring times, durations and
+// client ports (in the attribute "from" and in connection errors). At most 256 distinct lines are
+// tracked at a time; others are written as they come. Close writes the pending counts; a killed
+// process loses those of its last 10 s.
 //
-// It keeps nothing between processes, rotates nothing and ships nothing. The programs, and
-// what assembles processes, import it; everybody else gets a *slog.Logger.
+// The package does not rotate or ship logs. Main packages and those that assemble a process import
+// it; all others get a *slog.Logger.
 package logging
 
 import (
@@ -49,18 +49,18 @@ const (
 	JSON = "json"
 )
 
-// Config says what is logged, and where to. The zero value logs Info and above as text to
+// Config sets the level, format and destination. The zero value logs Info and above as text to
 // standard error.
 type Config struct {
 	Level  slog.Level
 	Format string    // Text or JSON; default Text
-	File   string    // is appended to, made with mode 0600; empty = Out
+	File   string    // appended to, and created with mode 0600; empty = use Out
 	Out    io.Writer // default: standard error
 	// Burst is the number of lines of up to 512 bytes that may wait to be written. Default and minimum: 4096.
 	Burst int
 }
 
-// AddFlags adds --log-level, --log-format and --log-file; what c holds is the default.
+// AddFlags adds --log-level, --log-format and --log-file, with c's values as defaults.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	if c.Format == "" {
 		c.Format = Text
@@ -70,7 +70,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.File, "log-file", c.File, "`FILE` to append the log to; it may be rotated, truncated or deleted at any time (default: standard error)")
 }
 
-// levelName is a level as people type it.
+// levelName is a slog.Level that parses user input.
 type levelName slog.Level
 
 func (l levelName) MarshalText() ([]byte, error) { return slog.Level(l).MarshalText() }
@@ -94,12 +94,12 @@ type Log struct {
 	repeats *repeats
 
 	mu    sync.Mutex
-	usual slog.Level  // as the settings have it
-	back  *time.Timer // returns to that; nil = level is the usual one, or stays
+	usual slog.Level  // the configured level
+	back  *time.Timer // restores usual; nil = no override is due to expire
 	until time.Time
 }
 
-// Of returns the log that a logger writes to; nil if it is not one of Open's.
+// Of returns the Log behind a logger, or nil if the logger did not come from Open.
 func Of(l *slog.Logger) *Log {
 	if h, ok := l.Handler().(*collapse); ok {
 		return h.repeats.log
@@ -107,7 +107,7 @@ func Of(l *slog.Logger) *Log {
 	return nil
 }
 
-// Open begins a log. The error says that Format is unknown or that File cannot be written.
+// Open starts a log. It fails if Format is unknown or File cannot be written.
 func Open(cfg Config) (*Log, error) {
 	var to target
 	switch {
@@ -137,7 +137,7 @@ func Open(cfg Config) (*Log, error) {
 	}
 	q := newQueue(to, cfg.Burst, func(lost uint64) []byte {
 		var line bytes.Buffer
-		// Past the level: what is missing must be known even where only errors are wanted.
+		// Bypass the level filter: losses must be reported even if only errors are logged.
 		r := slog.NewRecord(time.Now(), slog.LevelWarn, "log lines were lost", 0)
 		r.AddAttrs(slog.Uint64("lines", lost))
 		handler(&line).Handle(context.Background(), r)
@@ -148,15 +148,15 @@ func Open(cfg Config) (*Log, error) {
 	return r.log, nil
 }
 
-// Reopen opens the log file anew before the next line; operators ask for it with SIGHUP.
+// Reopen reopens the log file. Operators trigger it with SIGHUP.
 func (l *Log) Reopen() {
 	select {
 	case l.queue.reopen <- struct{}{}:
-	default: // one is on its way
+	default: // a reopen is already pending
 	}
 }
 
-// SetLevel changes which lines are written from now on, as the settings have it.
+// SetLevel sets the configured level and cancels any override by Vary.
 func (l *Log) SetLevel(least slog.Level) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -164,7 +164,7 @@ func (l *Log) SetLevel(least slog.Level) {
 	l.settleLocked()
 }
 
-// settleLocked returns to what the settings say; mu is held.
+// settleLocked restores the configured level; mu is held.
 func (l *Log) settleLocked() {
 	if l.back != nil {
 		l.back.Stop()
@@ -173,8 +173,8 @@ func (l *Log) settleLocked() {
 	l.level.Set(l.usual)
 }
 
-// Vary has lines from another level on written for a time; 0 = until the settings are read again. An empty name only asks. It returns the level that
-// holds now, and for how long it does if that will end. The error says that there is no such level. A nil Log has none.
+// Vary overrides the level for lasts, or until the next SetLevel if lasts is 0. An empty least changes nothing. It returns the
+// current level and the override's remaining time, if it expires. It fails for an unknown level or a nil Log.
 func (l *Log) Vary(least string, lasts time.Duration) (now string, left time.Duration, err error) {
 	if l == nil {
 		return "", 0, errors.New("this process has no log")
@@ -192,7 +192,7 @@ func (l *Log) Vary(least string, lasts time.Duration) (now string, left time.Dur
 			timer = time.AfterFunc(lasts, func() {
 				l.mu.Lock()
 				defer l.mu.Unlock()
-				if l.back == timer { // else something else was said meanwhile
+				if l.back == timer { // otherwise the level was changed again meanwhile
 					l.settleLocked()
 				}
 			})
@@ -208,8 +208,7 @@ func (l *Log) Vary(least string, lasts time.Duration) (now string, left time.Dur
 // Lost counts the lines that were not written.
 func (l *Log) Lost() uint64 { return l.queue.lost.Load() }
 
-// Close writes what is queued, for at most a second, and ends the log. What is logged later
-// is lost.
+// Close flushes the queue for at most a second and stops the log. Later lines are lost.
 func (l *Log) Close() {
 	l.SetLevel(l.level.Level())
 	l.repeats.close()

@@ -7,15 +7,15 @@ import (
 	"time"
 )
 
-// Limits on what waits to be written. Config.Burst raises them, by burstLine bytes per line.
+// Limits of the queue. Config.Burst raises them, by burstLine bytes per line.
 const (
 	maxLines  = 4096
 	maxBytes  = 4 << 20
 	burstLine = 512
 )
 
-// reportEvery is the least time between two reports of lost lines, and how long a report
-// that could not be written waits.
+// reportEvery is the minimum interval between reports of lost lines, and the retry delay of a
+// report that could not be written.
 const reportEvery = time.Second
 
 // target is where lines end up. It is used by one goroutine.
@@ -29,20 +29,20 @@ type target interface {
 type queue struct {
 	// immutable
 	to     target
-	report func(lost uint64) []byte // a line
+	report func(lost uint64) []byte // formats the report of lost lines
 	lines  chan []byte
-	limit  int64         // of bytes
-	reopen chan struct{} // has room for one
+	limit  int64         // maximum of bytes
+	reopen chan struct{} // buffer of one
 	ending chan struct{} // closed by close
 	done   chan struct{} // closed when run has ended
 
-	bytes   atomic.Int64  // in lines, and of the one that is being written
+	bytes   atomic.Int64  // size of the queued lines and of the one being written
 	lost    atomic.Uint64 // lines
 	closing sync.Once
 
 	// owned by run
-	reported uint64    // of lost
-	earliest time.Time // of the next report
+	reported uint64    // value of lost at the last report
+	earliest time.Time // earliest time of the next report
 }
 
 func newQueue(to target, burst int, report func(lost uint64) []byte) *queue {
@@ -50,11 +50,11 @@ func newQueue(to target, burst int, report func(lost uint64) []byte) *queue {
 		to: to, report: report, lines: make(chan []byte, max(maxLines, burst)), limit: max(maxBytes, int64(burst)*burstLine),
 		reopen: make(chan struct{}, 1), ending: make(chan struct{}), done: make(chan struct{}),
 	}
-	go q.run() // ends with close, or with the write that it is blocked in then
+	go q.run() // exits after close, once any blocked write returns
 	return q
 }
 
-// Write takes a line without ever waiting; there is nobody whom an error would help.
+// Write queues or drops a line. It never blocks and never fails, since callers could do nothing about an error.
 func (q *queue) Write(line []byte) (int, error) {
 	size := int64(len(line))
 	select {
@@ -115,8 +115,8 @@ func (q *queue) put(line []byte) {
 	q.bytes.Add(-int64(len(line)))
 }
 
-// confess writes how many lines were lost since it did so last. It returns how long to wait
-// until it is worth another try, 0 = nothing to say.
+// confess logs the number of lines lost since the last report. It returns the delay before the
+// next try, or 0 if nothing is left to report.
 func (q *queue) confess() time.Duration {
 	lost := q.lost.Load()
 	if lost == q.reported {
@@ -134,8 +134,8 @@ func (q *queue) confess() time.Duration {
 	return 0
 }
 
-// close ends run, which writes what is queued. A write that blocks for longer than patience
-// is left behind.
+// close makes run flush the queue and exit. It waits at most patience, and abandons a write that
+// blocks for longer.
 func (q *queue) close(patience time.Duration) {
 	q.closing.Do(func() { close(q.ending) })
 	timer := time.NewTimer(patience)

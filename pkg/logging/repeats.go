@@ -13,20 +13,19 @@ import (
 )
 
 const (
-	// window is how long lines that are equal to one that was written are counted only.
+	// window is how long duplicates of a written line are counted instead of written.
 	window = 10 * time.Second
-	// maxKinds bounds the different lines that are remembered; beyond it lines are written
-	// as they come.
+	// maxKinds limits the distinct lines that are tracked. Further lines are written as they come.
 	maxKinds = 256
-	// maxKind is how many bytes of a line are compared; a longer one is written as it comes.
+	// maxKind is the longest tracked line, in bytes. A longer one is written as it comes.
 	maxKind = 4 << 10
 )
 
 // repeats counts equal warnings and errors, and writes the counts.
 type repeats struct {
-	log     *Log // whose they are
+	log     *Log // the owning Log
 	seed    maphash.Seed
-	timer   *time.Timer   // for the first of open
+	timer   *time.Timer   // fires when open[0] expires
 	ending  chan struct{} // closed by close
 	done    chan struct{} // closed when run has ended
 	closing sync.Once
@@ -34,19 +33,19 @@ type repeats struct {
 	mu     sync.Mutex
 	closed bool
 	kinds  map[uint64]*kind
-	open   []*kind // all kinds; whose window ends first comes first
+	open   []*kind // all kinds, in order of expiry
 }
 
 // kind is one line within its window; guarded by repeats.mu.
 type kind struct {
 	hash uint64
 	ends time.Time
-	more int // beyond the line that was written
+	more int // duplicates since the line was written
 	last line
 }
 
-// line is what a repeated line is made of. No value in it changes any more, whoever owns what it
-// was made of.
+// line holds the parts of a repeated line. Its values are copies, which the caller that logged
+// them cannot change.
 type line struct {
 	handler *collapse
 	level   slog.Level
@@ -63,7 +62,7 @@ func newRepeats() *repeats {
 	return r
 }
 
-// count reports whether an equal line has been written in the window, so that l is only counted.
+// count reports whether l duplicates a line written in the current window, and counts it if so.
 func (r *repeats) count(key []byte, l line) bool {
 	hash := maphash.Bytes(r.seed, key)
 	r.mu.Lock()
@@ -81,7 +80,7 @@ func (r *repeats) count(key []byte, l line) bool {
 	return false
 }
 
-// openLocked begins a window; mu is held. All are of one length, so the new one ends last.
+// openLocked starts a window; mu is held. All windows have the same length, so the new one expires last.
 func (r *repeats) openLocked(k *kind, now time.Time) {
 	k.ends, k.more, k.last = now.Add(window), 0, line{}
 	if r.open = append(r.open, k); len(r.open) == 1 {
@@ -103,8 +102,8 @@ func (r *repeats) run() {
 	}
 }
 
-// end ends the windows that are over, or all and for good, and writes what was counted in them.
-// What goes on gets another window.
+// end closes the expired windows and writes their counts. A line that was repeated gets a new
+// window. With all set, it closes every window and stops tracking.
 func (r *repeats) end(now time.Time, all bool) {
 	type sum struct {
 		line
@@ -139,8 +138,7 @@ func (r *repeats) close() {
 	<-r.done
 }
 
-// write writes a line that came n times more; that stands before all else that it says, outside of
-// the logger's groups.
+// write logs the line with repeated=n as its first attribute, outside the logger's groups.
 func (l line) write(n int) {
 	h := l.handler.root.WithAttrs([]slog.Attr{slog.Int("repeated", n)})
 	for _, b := range l.handler.bound {
@@ -155,16 +153,16 @@ func (l line) write(n int) {
 	h.Handle(context.Background(), r)
 }
 
-// collapse is a handler that passes on what is not repeated.
+// collapse is a slog.Handler that suppresses repeated warnings and errors.
 type collapse struct {
-	next    slog.Handler // root with what is bound
+	next    slog.Handler // root with the bindings applied
 	root    slog.Handler
 	bound   []binding
-	key     []byte // of bound
+	key     []byte // comparison key of bound
 	repeats *repeats
 }
 
-// binding is what WithAttrs or WithGroup got.
+// binding is the argument of one WithAttrs or WithGroup call.
 type binding struct {
 	attrs []slog.Attr // frozen
 	group string
@@ -217,7 +215,7 @@ func (h *collapse) with(next slog.Handler, b binding, key []byte) slog.Handler {
 	return &collapse{next: next, root: h.root, bound: append(slices.Clip(h.bound), b), key: key, repeats: h.repeats}
 }
 
-// freeze is a with a value that its owner cannot change.
+// freeze returns a copy of a whose value the caller can no longer change.
 func freeze(a slog.Attr) slog.Attr {
 	a.Value = a.Value.Resolve()
 	switch a.Value.Kind() {
@@ -237,15 +235,15 @@ func freeze(a slog.Attr) slog.Attr {
 	return a
 }
 
-// callersPorts are those of a connection in an error's text; the side that dialled has a new one
-// each time.
+// callersPorts matches the ports in a connection error. The dialling side's port changes with
+// every connection.
 var callersPorts = regexp.MustCompile(`:[0-9]+->(\S+):[0-9]+`)
 
-// callersPort is that of an address in the attribute from.
+// callersPort matches the port of the address in the attribute "from".
 var callersPort = regexp.MustCompile(`:[0-9]+$`)
 
-// appendKey adds what of a frozen attribute tells lines apart: all but times, durations and the
-// ports of callers.
+// appendKey appends a frozen attribute to a line's comparison key, without times, durations and
+// client ports.
 func appendKey(key []byte, a slog.Attr) []byte {
 	key = append(strconv.AppendQuote(append(key, ' '), a.Key), '=')
 	switch a.Value.Kind() {

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// stream is a target that is there from the beginning, such as standard error.
+// stream is a target that is already open, such as standard error.
 type stream struct{ io.Writer }
 
 func (s stream) write(line []byte) error {
@@ -18,8 +18,8 @@ func (s stream) write(line []byte) error {
 func (stream) reopen() error { return nil }
 func (stream) close()        {}
 
-// file is a target with a name. Others may take the name away, cut the file or fill the
-// disk at any time.
+// file is a target at a path. At any time, the file may be renamed, deleted or truncated, or the
+// disk may fill up.
 type file struct {
 	path string
 	open *os.File // nil = could not be opened
@@ -42,9 +42,9 @@ func (f *file) write(line []byte) error {
 	return err
 }
 
-// named reports whether the open file is still the one that has the path. It is asked before
-// each line: a line into a file that was deleted would be lost without a trace, and the look
-// costs far less than the write. A file that was cut needs no look, since all writes append.
+// named reports whether the path still refers to the open file. It runs before every line, because
+// a line written to a deleted file would be lost silently, and the check costs far less than the
+// write. Truncation needs no check, since all writes append.
 func (f *file) named() bool {
 	if f.open == nil {
 		return false
@@ -59,7 +59,7 @@ func (f *file) named() bool {
 
 func (f *file) reopen() error {
 	f.close()
-	// Not to block: a named pipe that nobody reads is an error, not a wait.
+	// With O_NONBLOCK, a named pipe without a reader is an error instead of a hang.
 	open, err := os.OpenFile(f.path, os.O_APPEND|os.O_CREATE|os.O_WRONLY|syscall.O_NONBLOCK, 0o600)
 	if err != nil {
 		return fmt.Errorf("logging: %w", err)

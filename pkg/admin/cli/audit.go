@@ -11,7 +11,6 @@ import (
 	"teahouse/pkg/process"
 )
 
-// auditCommand shows what operators have done.
 func auditCommand(t *target) *cobra.Command {
 	var number int
 	var before uint64

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// boardsCommand has the leaderboards made anew.
 func boardsCommand(t *target) *cobra.Command {
 	return &cobra.Command{
 		Use: "boards rebuild", Short: "Rebuild all leaderboards from the database",

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// bundleCommand collects what a report of a bug needs.
 func bundleCommand(t *target) *cobra.Command {
 	return &cobra.Command{
 		Use: "bundle FILE", Short: "Collect a support bundle (tar.gz)", Args: cobra.ExactArgs(1),

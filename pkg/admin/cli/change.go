@@ -93,7 +93,7 @@ func holdCommand(t *target) *cobra.Command {
 	}, func(args []string) (*linkpb.Nodes, error) { return &linkpb.Nodes{Hold: new(args[0] == "on")}, nil })
 }
 
-// changeCommand makes a command that changes something of the nodes, and shows what has come of it.
+// changeCommand completes cmd as a command that changes the nodes and prints the resulting state.
 func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*linkpb.Nodes, error)) *cobra.Command {
 	var dryRun, wait, asJSON bool
 	dryRunFlag(cmd, &dryRun)
@@ -110,7 +110,7 @@ func changeCommand(t *target, cmd *cobra.Command, read func(args []string) (*lin
 			return err
 		}
 		nodes, err := asked.Nodes(cmd.Context(), change)
-		if err == nil && wait && !dryRun && !change.GetHold() { // nothing comes to rest by holding it
+		if err == nil && wait && !dryRun && !change.GetHold() { // a paused cluster would never converge
 			nodes, err = await(cmd, asked, func(n operator.Nodes) (string, error) { return n.Undone(change) })
 		}
 		if err != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// checkCommand is for scripts that take machines down one after the other.
+// checkCommand is for scripts that stop machines one at a time.
 func checkCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{

@@ -1,9 +1,9 @@
-// Package cli is what an operator types:
+// Package cli implements the operator's admin command:
 //
 //	root.AddCommand(cli.New(nil)) // teahouse-node admin members --server HOST:PORT
 //
-// It asks a gateway that has an address for operators. A program that knows a cluster of its own passes a way to it, which serves while --server names no
-// other one. Mains import it.
+// It calls a gateway's admin listener. A program that runs its own cluster can supply a connection to it, which is used
+// unless --server is set. Main packages import it.
 package cli
 
 import (
@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// New returns the command admin. own opens the cluster that it is about without --server; nil = there is none.
+// New returns the admin command. own opens the cluster to use without --server, and may be nil.
 func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	t := &target{own: own}
 	cmd := &cobra.Command{
@@ -54,13 +54,13 @@ func Group(parent *cobra.Command, title string, commands ...*cobra.Command) {
 	}
 }
 
-// target is the cluster that a command is about.
+// target is the cluster that a command acts on.
 type target struct {
 	own               func(context.Context) (admin.Cluster, error)
 	server, tokenFile string
 }
 
-// open returns a way to ask.
+// open returns a client for --server, or else the program's own cluster.
 func (t *target) open(ctx context.Context) (admin.Cluster, error) {
 	switch {
 	case t.server != "":
@@ -93,7 +93,7 @@ func writeJSON(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
-// await waits for what --wait means, and returns the nodes as they are then. What is waited for goes to standard error.
+// await implements --wait: it polls until missing returns "", and returns the nodes' final state. Progress goes to standard error.
 func await(cmd *cobra.Command, asked admin.Cluster, missing func(operator.Nodes) (string, error)) (nodes operator.Nodes, err error) {
 	say := func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) }
 	err = operator.Await(cmd.Context(), say, func(ctx context.Context) (string, error) {

@@ -19,7 +19,7 @@ func gatewayCommand(t *target) *cobra.Command {
 	return cmd
 }
 
-// restartGatewayCommand restarts the gateway that answers.
+// restartGatewayCommand hot-restarts the gateway at --server.
 func restartGatewayCommand(t *target) *cobra.Command {
 	return &cobra.Command{
 		Use: "restart", Short: "Hot-restart a gateway from the binary on its disk",

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// maintenanceCommand plans a time without new tables.
+// maintenanceCommand schedules a period in which no new tables start.
 func maintenanceCommand(t *target) *cobra.Command {
 	var in time.Duration
 	var testers []string

@@ -78,7 +78,7 @@ func planCommand(t *target) *cobra.Command {
 	}, func(n operator.Nodes) any { return n.Plan }, printPlan)
 }
 
-// showCommand makes a command that shows some of what is known of the nodes.
+// showCommand completes cmd as a command that prints one part of the nodes' state.
 func showCommand(t *target, cmd *cobra.Command, part func(operator.Nodes) any, print func(io.Writer, operator.Nodes)) *cobra.Command {
 	var wait, asJSON bool
 	waitFlag(cmd, &wait)
@@ -177,7 +177,7 @@ func printPlan(w io.Writer, n operator.Nodes) {
 	}
 }
 
-// mark is a word that holds or does not.
+// mark is a status label, printed if its condition holds.
 type mark struct {
 	holds bool
 	word  string

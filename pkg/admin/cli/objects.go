@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/value"
 )
 
-// objectsCommand makes room for other projects' objects.
+// objectsCommand manages the S3 buckets that other applications use.
 func objectsCommand(t *target) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "objects", Short: "Manage S3 buckets and access keys; back up and restore buckets", Args: process.NoArgs,

@@ -12,7 +12,6 @@ import (
 	"teahouse/pkg/process"
 )
 
-// retentionCommand shows what is deleted when.
 func retentionCommand(t *target) *cobra.Command {
 	var due, asJSON bool
 	cmd := &cobra.Command{

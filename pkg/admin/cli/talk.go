@@ -81,7 +81,7 @@ also see it once. Players see it in their chosen language, or in the other one i
 	return cmd
 }
 
-// endOf reads a moment, or how long it is until then.
+// endOf parses an RFC 3339 time in the future, or a duration from now.
 func endOf(text string, now time.Time) (time.Time, error) {
 	if lasts, err := value.Duration(text); err == nil && lasts > 0 {
 		return now.Add(lasts), nil

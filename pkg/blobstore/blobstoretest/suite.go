@@ -25,7 +25,7 @@ func Run(t *testing.T, open func(*testing.T) blobstore.Store) {
 	}
 }
 
-// Content is the same for the same seed, and does not repeat itself.
+// Content returns pseudo-random bytes that are determined by seed.
 func Content(seed uint64, size int) []byte {
 	b := make([]byte, size)
 	r := rand.NewChaCha8([32]byte{byte(seed), byte(seed >> 8), byte(seed >> 16), 1})
@@ -33,7 +33,7 @@ func Content(seed uint64, size int) []byte {
 	return b
 }
 
-// Put keeps data, or ends the test.
+// Put stores data, or fails the test.
 func Put(t *testing.T, s blobstore.Store, data []byte) blobstore.ID {
 	t.Helper()
 	id := blobstore.Sum(data)
@@ -56,12 +56,12 @@ func get(t *testing.T, s blobstore.Store, id blobstore.ID, offset, length int64)
 	return data
 }
 
-// Sizes around those of blocks and chunks, and one of several.
+// sizes covers sizes around block and chunk boundaries, and one that spans several chunks.
 func sizes(t *testing.T, s blobstore.Store) {
 	for i, size := range []int{0, 1, 4, 5, 65535, 65536, 65537, 65540, 131072, 1<<20 - 1, 1 << 20, 3<<20 + 7} {
 		data := Content(uint64(i), size)
 		id := blobstore.Sum(data)
-		// A source that gives little at a time, and its end with the last bytes.
+		// This source returns short reads, and EOF together with the last bytes.
 		if err := s.Put(t.Context(), id, int64(size), iotest.DataErrReader(iotest.HalfReader(bytes.NewReader(data)))); err != nil {
 			t.Fatalf("put %d bytes: %v", size, err)
 		}
@@ -207,7 +207,7 @@ func lists(t *testing.T, s blobstore.Store) {
 	}
 }
 
-// Many put and get the same few objects: nobody ever sees a part of one.
+// atOnce puts and gets the same few objects concurrently. No reader may see a partial object.
 func atOnce(t *testing.T, s blobstore.Store) {
 	var wg sync.WaitGroup
 	for i := range 12 {

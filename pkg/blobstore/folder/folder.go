@@ -1,9 +1,10 @@
-// Package folder keeps objects as files, for the processes of one host.
+// Package folder stores objects as files, for the processes of one host.
 //
 //	store, err := folder.Open(folder.Config{Dir: dir, MinFree: 256 << 20})
 //
-// A file has the id as its name and holds the bytes, then a CRC-32C of each 64 KiB of them: so a range is checked without reading the rest. It
-// is written beside its name, synced and put in place, so an object is whole or not there. Several processes may share a folder that has no quota.
+// A file is named by the object's ID. It holds the content followed by a CRC-32C of each 64 KiB block, so a range can be
+// verified without reading the rest. Files are written under a temporary name, synced and renamed, so an object is never
+// partial. Several processes may share a directory that has no quota.
 package folder
 
 import (
@@ -32,31 +33,31 @@ import (
 const (
 	block = 64 << 10 // bytes that one checksum covers
 	sum   = 4        // bytes of a checksum
-	// stale is the age at which what a killed process has left beside a name is deleted.
+	// stale is the age at which Open deletes temporary files that a killed process left behind.
 	stale = time.Hour
 )
 
-// Config says where the objects are, and bounds them.
+// Config sets the directory and its space limits.
 type Config struct {
-	Dir string // it is made if it is not there, and closed to other users
-	// MinFree is how many bytes of the file system stay free: it is others' too.
+	Dir string // created if missing, and accessible only to this user
+	// MinFree is the number of bytes to leave free for other users of the file system.
 	MinFree uint64
-	// Quota bounds the bytes of all files; 0 = it does not. It counts for a folder of one process only.
+	// Quota limits the total size of the files, in bytes; 0 = no limit. It works only if one process uses the directory.
 	Quota int64
-	// Free says how many bytes are free; default: as the file system has it.
+	// Free returns the number of free bytes. By default it asks the file system.
 	Free func() (uint64, error)
 }
 
 // Store is a blobstore.Store.
 type Store struct {
-	coming atomic.Int64 // bytes that are being put, which count against the bounds already
+	coming atomic.Int64 // bytes of Puts in progress, which already count against the limits
 	cfg    Config
 
-	mu    sync.Mutex // held while a file appears or goes
+	mu    sync.Mutex // held while a file is renamed into place or removed
 	usage Usage
 }
 
-// Usage is what this process knows to be there.
+// Usage is this process's count of the stored objects.
 type Usage struct {
 	Objects int64 `json:"objects"`
 	Bytes   int64 `json:"bytes"` // of the files
@@ -64,7 +65,7 @@ type Usage struct {
 
 var _ blobstore.Store = (*Store)(nil)
 
-// Open makes the folder, and looks through it.
+// Open creates the directory if needed, counts its objects and removes stale temporary files.
 func Open(cfg Config) (*Store, error) {
 	s := &Store{cfg: cfg}
 	if cfg.Free == nil {
@@ -86,7 +87,7 @@ func Open(cfg Config) (*Store, error) {
 		}
 		for _, e := range entries {
 			info, err := e.Info()
-			if err != nil { // somebody else has deleted it meanwhile
+			if err != nil { // deleted concurrently
 				continue
 			}
 			if _, err := blobstore.ParseID(e.Name()); err == nil {
@@ -100,7 +101,7 @@ func Open(cfg Config) (*Store, error) {
 	return s, durable.SyncFile(cfg.Dir)
 }
 
-// room is the folder of the ids that begin with a byte: file systems and people dislike folders with very many files.
+// room returns the subdirectory for IDs that start with the byte first. Subdirectories avoid one huge directory.
 func (s *Store) room(first byte) string { return filepath.Join(s.cfg.Dir, fmt.Sprintf("%02x", first)) }
 
 func (s *Store) name(id blobstore.ID) string { return filepath.Join(s.room(id[0]), id.String()) }
@@ -111,14 +112,14 @@ func (s *Store) free() (uint64, error) {
 	return uint64(f.Bavail) * uint64(f.Bsize), err
 }
 
-// Usage returns what is there.
+// Usage returns the current usage.
 func (s *Store) Usage() Usage {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.usage
 }
 
-// Room returns ErrFull if there is none for so many bytes.
+// Room returns ErrFull if size more bytes would exceed a limit.
 func (s *Store) Room(size int64) error { return s.fits(s.coming.Load() + size) }
 
 func (s *Store) fits(size int64) error {
@@ -171,7 +172,7 @@ func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io
 	return err
 }
 
-// reader ends with a context.
+// reader fails once its context is done.
 type reader struct {
 	ctx context.Context
 	io.Reader
@@ -211,7 +212,7 @@ func checksum(b []byte) uint32 { return crc32.Checksum(b, crc32.MakeTable(crc32.
 
 func blocks(size int64) int64 { return (size + block - 1) / block }
 
-// content is how many bytes of a file are the object's, if write has made it.
+// content returns the object's size, given the size of its file including checksums.
 func content(file int64) int64 { return max(0, file-sum*((file+block+sum-1)/(block+sum))) }
 
 // Head implements blobstore.Store.
@@ -256,7 +257,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 		if err = errors.Join(err, ctx.Err()); err != nil {
 			return nil, fmt.Errorf("folder: %w", err)
 		}
-		for _, e := range entries { // in the order of their names
+		for _, e := range entries { // sorted by name
 			if len(list) >= limit {
 				return list, nil
 			}
@@ -264,7 +265,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 			if err != nil || e.Name() <= after.String() {
 				continue
 			}
-			if info, err := e.Info(); err == nil { // else it has just been deleted
+			if info, err := e.Info(); err == nil { // otherwise it was just deleted
 				list = append(list, blobstore.Info{ID: id, Size: content(info.Size()), Modified: info.ModTime()})
 			}
 		}

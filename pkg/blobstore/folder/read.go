@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/blobstore"
 )
 
-// Get implements blobstore.Store. A whole object is held against its id, too.
+// Get implements blobstore.Store. A read of the whole object is also verified against its ID.
 func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) (io.ReadCloser, error) {
 	f, err := os.Open(s.name(id))
 	if err != nil {
@@ -37,12 +37,12 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 	}{whole, f}, nil
 }
 
-// blockReader reads block by block, and hands out none whose checksum is wrong.
+// blockReader verifies each block's checksum before returning its bytes.
 type blockReader struct {
 	f             *os.File
 	size, at, end int64
-	buf           []byte // of the block that was read last
-	left          []byte // what of it is still to be handed out
+	buf           []byte // the last block read
+	left          []byte // the part of buf not yet returned
 }
 
 func (r *blockReader) Read(p []byte) (int, error) {
@@ -62,7 +62,7 @@ func (r *blockReader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// straight reads whole blocks to where they are wanted.
+// straight reads whole blocks directly into p.
 func (r *blockReader) straight(p []byte) (int, error) {
 	want := make([]byte, sum*blocks(int64(len(p))))
 	_, err := r.f.ReadAt(p, r.at)
@@ -95,7 +95,7 @@ func (r *blockReader) next() error {
 		_, err = r.f.ReadAt(want[:], r.size+number*sum)
 	}
 	if err != nil {
-		return fmt.Errorf("%w: %w", blobstore.ErrDamaged, err) // a disk that cannot read it, or a file that was cut
+		return fmt.Errorf("%w: %w", blobstore.ErrDamaged, err) // a disk error or a truncated file
 	}
 	if checksum(b) != binary.BigEndian.Uint32(want[:]) {
 		return fmt.Errorf("%w: checksum mismatch in the block at offset %d", blobstore.ErrDamaged, begin)

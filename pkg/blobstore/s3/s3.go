@@ -1,12 +1,12 @@
-// Package s3 keeps objects in a bucket of Amazon's S3, or of whatever speaks its protocol: MinIO, Ceph, most clouds.
+// Package s3 stores objects in a bucket of Amazon S3 or a compatible service, such as MinIO or Ceph.
 //
 //	store, err := s3.Open("s3://BUCKET/PREFIX?endpoint=http://minio:9000", "")
 //
-// Who asks is said by the usual means: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, the file of AWS_SHARED_CREDENTIALS_FILE, or the machine's role.
-// The bucket must be there. Ranges are as the server gives them; a whole object is held against its id.
+// Credentials come from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, the AWS_SHARED_CREDENTIALS_FILE, or the machine's role.
+// The bucket must exist. A read of a whole object is verified against its ID; range reads are not verified.
 //
-// It uses minio-go and not gocloud.dev/blob, whose S3 brings the AWS SDK: 42 modules and 556 MB to download instead of 20 and 106, and 23 MB of
-// program instead of 3. Whoever starts a cluster for the first time waits for that.
+// It uses minio-go because the S3 driver of gocloud.dev/blob needs the AWS SDK, which slows down every user's first build:
+// 42 modules and 556 MB to download instead of 20 and 106 MB, and 23 MB of binary instead of 3 MB.
 package s3
 
 import (
@@ -37,7 +37,7 @@ type Store struct {
 
 var _ blobstore.Store = (*Store)(nil)
 
-// Open reads the address, and asks nobody: a store that is away may come back. Objects are put below the address's path and then below room.
+// Open parses address without contacting the server, which may be down for now. Keys are prefixed with address's path, then room.
 // endpoint is a URL, by default Amazon's; region defaults to AWS_REGION, then AWS_DEFAULT_REGION, then what the server reports.
 func Open(address, room string) (*Store, error) {
 	u, err := url.Parse(address)
@@ -62,7 +62,7 @@ func Open(address, room string) (*Store, error) {
 	client, err := minio.New(server.Host, &minio.Options{
 		Creds:  credentials.New(keys),
 		Secure: server.Scheme == "https", Region: region,
-		MaxRetries: 1, // who asks decides when to ask again
+		MaxRetries: 1, // retries are up to the caller
 	})
 	if err != nil {
 		return nil, fmt.Errorf("s3: %w", err)
@@ -76,7 +76,7 @@ func Open(address, room string) (*Store, error) {
 	return s, nil
 }
 
-// heard remembers how a reader has failed, which a client of HTTP tells only as text.
+// heard records a reader's error, which the HTTP client would report only as text.
 type heard struct {
 	io.Reader
 	err error
@@ -90,10 +90,10 @@ func (h *heard) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Put implements blobstore.Store. The server never gets the last bytes of what is not the object, so it keeps nothing of it.
+// Put implements blobstore.Store. If the content does not match id, its last bytes are never sent, so the server stores nothing.
 func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
 	source := &heard{Reader: blobstore.Check(content, id, size)}
-	if size == 0 { // of nothing, nothing is read
+	if size == 0 { // the client would not read an empty body, so verify it here
 		if _, err := source.Read(make([]byte, 1)); err != io.EOF {
 			return err
 		}
@@ -125,7 +125,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 	}
 	body, info, _, err := s.core.GetObject(ctx, s.bucket, s.prefix+id.String(), options)
 	if err != nil {
-		if minio.ToErrorResponse(err).Code == minio.InvalidRange { // it begins behind the end
+		if minio.ToErrorResponse(err).Code == minio.InvalidRange { // offset is past the end
 			return http.NoBody, nil
 		}
 		return nil, s.failed(err)
@@ -167,7 +167,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 		}
 		id, err := blobstore.ParseID(strings.TrimPrefix(o.Key, s.prefix))
 		if err != nil {
-			continue // somebody else's
+			continue // not one of this store's objects
 		}
 		if list = append(list, blobstore.Info{ID: id, Size: o.Size, Modified: o.LastModified}); len(list) == limit {
 			break
@@ -176,7 +176,7 @@ func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list [
 	return list, ctx.Err()
 }
 
-// failed turns an answer into the contract's errors.
+// failed maps an S3 error to the errors of package blobstore.
 func (s *Store) failed(err error) error {
 	if err == nil {
 		return nil
