@@ -1,20 +1,20 @@
 package mahjong
 
-// Preview says what an answer to an open question brings at once. The fan and the points are those that
-// Apply gives; what cannot be known yet is left out: gang money that passes on to winners of a
-// discard, since it is shared with others who win by it, and that a bu-gang may be robbed.
+// Preview is the immediate payout of an answer to an open prompt, with the same fan and points that Apply
+// gives. It leaves out what is not yet known: whether a bu-gang will be robbed, and gang money that is
+// transferred to the winners of a discard, since other winners may share it.
 type Preview struct {
 	Action Action // ActHu, ActGang, ActAnGang or ActBuGang
-	Kind   Kind   // of a gang, or of the tile that is won by
+	Kind   Kind   // kind of the gang, or of the winning tile
 	Score  Score  // of a win
-	Pays   []Pays // who really pays what, in order; without those who have nothing
+	Pays   []Pays // actual payments, in order; omits seats that cannot pay
 	Later  bool   // a gang's money is paid at the end, if the seat has won or is ready then
 }
 
-// Pays is a payment that an answer would bring.
+// Pays is one payment of a Preview.
 type Pays struct{ From, Points int }
 
-// Previews lists what the answers to a seat's open question bring, of those that bring anything.
+// Previews returns a Preview for each win and gang that seat i's open prompt offers.
 func (h *Hand) Previews(i int) (all []Preview) {
 	if i < 0 || i >= Seats {
 		return nil
@@ -50,7 +50,7 @@ func (h *Hand) previewGang(a Action, k Kind, owed []payment) Preview {
 	return Preview{Action: a, Kind: k, Pays: h.pays(owed), Later: h.rules.GangReady && len(owed) > 0}
 }
 
-// pays returns what the payers have of what they owe.
+// pays caps each payment at what its payer can afford.
 func (h *Hand) pays(owed []payment) (all []Pays) {
 	for _, p := range owed {
 		if points := h.payable(p.from, p.points); points > 0 {

@@ -1,7 +1,7 @@
 package mahjong
 
-// Title returns the name by which players know a winning hand, for display: its id as in recorded
-// hands, and its Chinese name. Situations do not matter.
+// Title returns the common name of a winning hand, for display: its ID as in recorded hands, and its
+// Chinese name. Situational fan, such as a self-draw, does not affect it.
 func (s *Score) Title() (id, chinese string) {
 	var has [len(fanNames)]bool
 	roots := 0
@@ -12,7 +12,7 @@ func (s *Score) Title() (id, chinese string) {
 		}
 	}
 	switch {
-	case has[QiDui] && has[JiangDui]: // seven pairs of at most six kinds have a root
+	case has[QiDui] && has[JiangDui]: // only six kinds qualify, so seven pairs include a root (four of a kind)
 		dragons := [...][2]string{{}, {"jiangqidui", "将七对"}, {"jiangshuanglongqidui", "将双龙七对"}, {"jiangsanlongqidui", "将三龙七对"}}
 		return dragons[roots][0], dragons[roots][1]
 	case has[QiDui]:

@@ -1,22 +1,24 @@
-// Package metrics shows a process's status to Prometheus:
+// Package metrics exports a process's status to Prometheus:
 //
 //	http.Handle("GET /metrics", metrics.Handler(func() any { return status }))
 //
-// Each number of the status is a metric, named by where it stands: disk.free_bytes is teahouse_disk_free_bytes. So there is nothing to register, and whoever adds
-// a field adds a metric. Times become seconds. A uint64 is a counter and ends in _total, all other numbers are gauges; a tag says what is not so:
+// Each number in the status becomes a metric named after its path: disk.free_bytes is teahouse_disk_free_bytes. Adding a
+// field adds a metric, with no registration. Times are converted to seconds. A uint64 is a counter and ends in _total; all
+// other numbers are gauges. A tag overrides that:
 //
-//	Term   uint64            `json:"term" metric:"gauge"`
-//	Moved  int64             `json:"moved" metric:"counter"`
-//	Group  uint32            `json:"group" metric:"label=group"`  // of all that stands beside it, where there are several
-//	Byes   map[Code]uint64   `metric:"label=code"`                // one for each key
-//	Halted string            `metric:"said"`                      // 1 = it is not empty
-//	Sample Process           `metric:"-"`
+//	Term   uint64          `json:"term" metric:"gauge"`
+//	Moved  int64           `json:"moved" metric:"counter"`
+//	Group  uint32          `json:"group" metric:"label=group"` // labels the other fields of a list element
+//	Byes   map[Code]uint64 `metric:"label=code"`               // one series per key
+//	Halted string          `metric:"said"`                     // 1 if not empty
+//	Sample Process         `metric:"-"`
 //
 // A help tag describes the metric in one sentence, with its unit; fields without one are described in help.txt:
 //
 //	Queued int `json:"queued" help:"Jobs waiting for a worker."`
 //
-// Other texts are no metrics, and lists whose elements have no label are left out: nothing here may name a player or a table. Only package status and tests import it.
+// Other strings are skipped, as are lists whose elements have no label: no metric may identify a player or a table. Only
+// package status and tests import this package.
 package metrics
 
 import (
@@ -45,14 +47,14 @@ func Handler(read func() any) http.Handler {
 
 type status func() any
 
-// Describe says nothing, because what there is depends on the cluster.
+// Describe sends no descriptors, because the set of metrics depends on the cluster.
 func (status) Describe(chan<- *prometheus.Desc) {}
 
 func (s status) Collect(to chan<- prometheus.Metric) {
 	walk{to: to, name: "teahouse"}.value(reflect.ValueOf(s()), "")
 }
 
-// walk is a place in a status.
+// walk is a position in the traversal of a status.
 type walk struct {
 	to     chan<- prometheus.Metric
 	list   *[]Metric // if set, collects descriptions instead of sending to to
@@ -124,7 +126,7 @@ func (w walk) value(v reflect.Value, tag string) {
 	}
 }
 
-// fields goes into a struct.
+// fields walks the fields of a struct.
 func (w walk) fields(v reflect.Value) {
 	for i := range v.NumField() {
 		f := v.Type().Field(i)
@@ -146,7 +148,7 @@ func (w walk) fields(v reflect.Value) {
 	}
 }
 
-// labelled is the walk for an element of a list, with its labels. It has none if it is no struct.
+// labelled adds the labels of a list element to the walk, and reports whether it has any. Only a struct can.
 func (w walk) labelled(v reflect.Value) (walk, bool) {
 	if v.Kind() != reflect.Struct {
 		return w, false
@@ -165,7 +167,7 @@ func (w walk) with(name, value string) walk {
 	return w
 }
 
-// number turns what is no second into seconds.
+// number emits a value, converting milliseconds and microseconds to seconds.
 func (w walk) number(kind prometheus.ValueType, n float64) {
 	for unit, times := range map[string]float64{"_ms": 1e3, "_us": 1e6} {
 		if name, ok := strings.CutSuffix(w.name, unit); ok {

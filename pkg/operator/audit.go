@@ -8,18 +8,18 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Deed is something that an operator has asked the cluster for.
+// Deed is an audit log entry.
 type Deed struct {
 	ID      uint64    `json:"id"` // rises with time
 	At      time.Time `json:"at"`
 	Who     string    `json:"who"`     // the name in the operator's certificate
-	From    string    `json:"from"`    // the address, or who stands behind the certificate, and where
-	What    string    `json:"what"`    // as the command is written
-	Outcome string    `json:"outcome"` // a code
+	From    string    `json:"from"`    // the caller's address, or the name and address of the user that it acts for
+	What    string    `json:"what"`    // the action, in command-line syntax
+	Outcome string    `json:"outcome"` // a result code
 	Detail  string    `json:"detail"`  // why it was refused
 }
 
-// Audit lists what operators have asked for, newest first: at most limit entries (1 to 1000) with ids below before, 0 = from the newest on.
+// Audit lists audit log entries, newest first: at most limit (1 to 1000) with IDs below before; 0 = start at the newest.
 func (l *Links) Audit(ctx context.Context, before uint64, limit int) ([]Deed, error) {
 	reply := new(linkpb.AuditReply)
 	err := l.Ask(ctx, link.MethodAudit, &linkpb.Audit{Before: before, Limit: uint32(limit)}, reply)
@@ -30,14 +30,15 @@ func (l *Links) Audit(ctx context.Context, before uint64, limit int) ([]Deed, er
 	return deeds, err
 }
 
-// Note adds what an operator has done to the cluster's processes himself. If nobody leads, it tries again for a few seconds.
+// Note logs an action that an operator performed directly on the cluster's processes. It retries for a few seconds if there
+// is no leader.
 func (l *Links) Note(ctx context.Context, done string) error {
 	return l.insist(ctx, max(l.Insist, Timeout), link.MethodAudit, &linkpb.Audit{Done: done, Limit: 1}, new(linkpb.AuditReply))
 }
 
 type asker struct{}
 
-// As returns a context for what somebody asks for who has no certificate himself: the audit log names him.
+// As returns a context for calls on behalf of a user without a certificate. The audit log records who.
 func As(ctx context.Context, who string) context.Context {
 	return context.WithValue(ctx, asker{}, who)
 }

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// lookEvery is how often Await looks again.
+// lookEvery is Await's polling interval.
 const lookEvery = 250 * time.Millisecond
 
 // Missing says why the cluster is not balanced: what is in progress or to be done, or which node is slow or on probation. "" = it is.
@@ -39,7 +39,8 @@ func (n Nodes) pending() string {
 	return cmp.Or(n.Next, "replicas are being moved")
 }
 
-// Gone says what keeps a node that is drained; "" = it is no member any more, and its share of the correspondence matches has moved. An error says that it stays.
+// Gone returns what a drain is waiting for, or "" once the node has left and its share of the correspondence matches has
+// moved. It returns an error if the drain was cancelled.
 func (n Nodes) Gone(name string) (missing string, err error) {
 	node, member := n.Find(name)
 	switch {
@@ -51,7 +52,7 @@ func (n Nodes) Gone(name string) (missing string, err error) {
 	return cmp.Or(n.Next, name+" is draining"), nil
 }
 
-// Undone says what is missing of a change that the cluster has agreed to; "" = nothing is. An error says that it will not be done.
+// Undone returns what an accepted change is waiting for, or "" once it is complete. An error means that it will never complete.
 func (n Nodes) Undone(change *linkpb.Nodes) (missing string, err error) {
 	switch {
 	case change.Drain != "":
@@ -86,8 +87,8 @@ func (n Nodes) Undone(change *linkpb.Nodes) (missing string, err error) {
 	return n.pending(), nil
 }
 
-// Await waits until look misses nothing. That nobody leads the coordinator for a while is no reason to give up. say is told what is
-// waited for whenever that changes; nil = nobody is. When ctx ends, the error says what was missing last.
+// Await polls look until it returns "". It keeps polling while the coordinator has no leader. say, if not nil, is called
+// whenever look's text changes. If ctx is done first, the error includes the last text.
 func Await(ctx context.Context, say func(string), look func(context.Context) (missing string, err error)) error {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()

@@ -18,11 +18,11 @@ import (
 )
 
 const (
-	// record begins the names of what a backup has of an object beside its bytes, and of its last entry.
+	// record is the prefix of the PAX records that hold object metadata and the end marker's fields.
 	record = "TEAHOUSE."
-	// last is the name of the entry that only a whole backup has.
+	// last is the name of the end marker, which only a complete backup has.
 	last = ".teahouse-end"
-	// backedUp lists the headers that belong to an object, beside those with its owner's own names.
+	// backedUp lists the standard headers that are stored with an object. Headers with the prefix own are stored too.
 	backedUp = "Content-Type Content-Disposition Content-Encoding Content-Language Cache-Control Expires"
 	own      = "X-Amz-Meta-"
 
@@ -33,7 +33,7 @@ const (
 	previousRecord = record + "previous-sha256"
 )
 
-// Copied is what a backup has, or what was restored.
+// Copied counts the objects that were backed up or restored.
 type Copied struct {
 	Objects int   `json:"objects"`
 	Bytes   int64 `json:"bytes"`
@@ -64,7 +64,7 @@ func (w *backupWriter) begin(h *tar.Header) error {
 	return w.WriteHeader(h)
 }
 
-// Backup writes all objects of a bucket as a tar. Objects that are put meanwhile may be in it; each is whole.
+// Backup writes all objects of a bucket as a tar. Objects that are uploaded meanwhile may be included; none is partial.
 func (b Buckets) Backup(ctx context.Context, bucket string, w io.Writer) (done Copied, err error) {
 	out := &backupWriter{Writer: tar.NewWriter(w)}
 	query := url.Values{"list-type": {"2"}, "encoding-type": {"url"}}
@@ -114,7 +114,7 @@ func (b Buckets) save(ctx context.Context, bucket, name string, out *backupWrite
 	}
 	defer resp.Body.Close()
 	h := &tar.Header{Name: name, Size: resp.ContentLength, Mode: 0o600, Format: tar.FormatPAX, PAXRecords: map[string]string{record + "tag": resp.Header.Get("ETag")}}
-	if strings.HasSuffix(name, "/") { // else it would be a folder, and have no bytes
+	if strings.HasSuffix(name, "/") { // tar would treat it as a directory, which has no content
 		h.Name += last
 		h.PAXRecords[record+"name"] = name
 	}

@@ -15,14 +15,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// auditBundled is how much of the audit log is in a bundle.
+// auditBundled is the number of audit log entries in a bundle.
 const auditBundled = 1000
 
-// Bundle writes what helps to find out what is wrong with the cluster, as a tar.gz: of each node that answers its version, settings,
-// status and the end of its log, without secrets; what More returns; and what the coordinator's leader knows. Who does not answer has a
-// file that says so. The error is that of w.
+// Bundle writes a support bundle as a tar.gz. It holds each reachable node's version, settings, status and log tail, without
+// secrets; the files that More returns; and the coordinator's view of the cluster. A failed query becomes a file with its
+// error, so Bundle returns only errors of w.
 func (l *Links) Bundle(ctx context.Context, w io.Writer) error {
-	out := bundle.NewWriter(w) // one node after the other, because each has a megabyte to say
+	out := bundle.NewWriter(w) // nodes are read one at a time, because each returns a megabyte
 	scrub := bundle.NewScrubber(nil)
 	note := func(name string, v any, err error) {
 		text, encode := json.MarshalIndent(v, "", "  ")

@@ -12,15 +12,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Check says whether a node or gateway may go down now.
+// Check says whether a node or gateway is safe to stop now.
 type Check struct {
 	Node  string   `json:"node"`
-	Stops []string `json:"stops"` // what would stand still without it, and why; empty = nothing
+	Stops []string `json:"stops"` // what would stall without it, and why; empty = safe
 
 	Gateway bool `json:"gateway,omitempty"` // Node names a gateway
 }
 
-// Check asks the leader of each group that a node keeps whether the group would go on at once without the node. It holds for that moment.
+// Check asks the leader of each group on a node whether the group could continue immediately without the node. The answer
+// holds only for that moment.
 // If only a gateway has the name, Check asks whether the other gateways have room for its clients.
 func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	c := Check{Node: name, Stops: []string{}}
@@ -37,7 +38,7 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	for _, s := range nodes.Shards {
-		if !s.Moving && !slices.Contains(s.Replicas, name) { // while it moves, others keep it too
+		if !s.Moving && !slices.Contains(s.Replicas, name) { // a moving shard may have replicas on other nodes too
 			continue
 		}
 		what := fmt.Sprint("shard ", s.Group)

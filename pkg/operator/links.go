@@ -22,13 +22,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ErrNoLeader means that nobody could answer now. It does not say that nothing was done.
+// ErrNoLeader means that no leader answered. The request may still have taken effect.
 var ErrNoLeader = errors.New("the coordinator has no reachable leader; check that a quorum of its voters is running")
 
-// Refusal is the cluster's no.
+// Refusal is the cluster's rejection of a request.
 type Refusal struct {
 	Code   wirepb.Code
-	Detail string // for people
+	Detail string // human-readable
 }
 
 func (r Refusal) Error() string { return strings.TrimSuffix(r.Code.String()+": "+r.Detail, ": ") }
@@ -47,68 +47,68 @@ func InDoubt(err error) error {
 }
 
 const (
-	// Timeout bounds one question.
+	// Timeout limits one request.
 	Timeout = 5 * time.Second
-	// againAfter is the pause before a question is repeated because nobody leads.
+	// againAfter is the delay before a retry when there is no leader.
 	againAfter = 250 * time.Millisecond
 )
 
-// Links asks over links. Its methods may be called from any goroutine; a Refusal says what the cluster will not do.
+// Links is an operator's client of the cluster. It is safe for concurrent use. Rejected requests return a Refusal.
 type Links struct {
 	// Transport has the certificate of an operator.
 	Transport *peer.Transport
 	// Addresses returns the nodes' link addresses by name, as far as known.
 	Addresses func() map[string]string
-	// More returns what else belongs into a bundle. May be nil.
+	// More returns extra files for a support bundle. May be nil.
 	More func(context.Context) []bundle.File
-	// Name is that of the process that asks, if it belongs to the cluster, and Log changes its log, as logging.Log.Vary does.
+	// Name is this process's name, if it belongs to the cluster. Log changes its log level, as logging.Log.Vary does.
 	Name string
 	Log  func(least string, lasts time.Duration) (now string, left time.Duration, err error)
 
-	// Insist is for how long any question to the coordinator is repeated while nobody leads; 0 = only Nodes and Note do it, for Timeout. It is for
-	// programs that would rather wait than fail.
+	// Insist is how long to retry any request to the coordinator while it has no leader, for programs that would rather wait
+	// than fail. If it is 0, only a few methods such as Nodes and Note retry, for Timeout.
 	Insist time.Duration
 
-	last   atomic.Pointer[string] // who has led; asked first
+	last   atomic.Pointer[string] // the last known leader, which is tried first
 	shared sharedLinks
 
-	passing sync.Once // makes nodes
+	passing sync.Once // initializes nodes
 	nodes   *passage.Nodes
 }
 
-// Nodes asks who keeps what, after it has made a change; nil = none. If nobody leads, it asks again for a few seconds: a change may
-// be made twice, which is the same as once.
+// Nodes applies change, if it is not nil, and returns the members and the placement of shards. It retries for a few seconds
+// if there is no leader; changes are idempotent.
 func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) {
 	if change == nil {
 		change = new(linkpb.Nodes)
 	}
 	reply := new(linkpb.NodesReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodNodes, change, reply)
-	if err != nil { // also a refusal has no members, and its empty list would make revoked certificates good again
+	if err != nil { // a refusal has no members, and its empty list would clear the revoked certificates
 		return Nodes{}, err
 	}
 	l.Transport.Revoke(link.Revoked(reply.Members))
 	return newNodes(reply), nil
 }
 
-// Level asks for the cluster's level, after it has been raised to raise; 0 = it is not. Nodes that are named in without need not know
-// the new one. A dry run only finds out whether it could be.
+// Level raises the cluster version to raise, unless that is 0, and returns the current one. Nodes named in without need not
+// support the new level. A dry run only checks whether the raise is possible.
 func (l *Links) Level(ctx context.Context, raise uint32, without []string, dryRun bool) (Level, error) {
 	reply := new(linkpb.LevelReply)
 	err := l.Ask(ctx, link.MethodLevel, &linkpb.Level{Raise: raise, Without: without, DryRun: dryRun}, reply)
 	return newLevel(reply), err
 }
 
-// Queues returns the cluster's queues as a queues.json, after replacing them by those of file if it is not empty. A dry run only finds
-// out whether the file would do.
+// Queues replaces the cluster's queues with those of file, unless that is empty, and returns the current ones as a
+// queues.json. A dry run only validates the file.
 func (l *Links) Queues(ctx context.Context, file []byte, dryRun bool) ([]byte, error) {
 	reply := new(linkpb.QueuesReply)
 	err := l.Ask(ctx, link.MethodQueues, &linkpb.Queues{File: file, DryRun: dryRun}, reply)
 	return reply.File, err
 }
 
-// Ban ends all logins that a player has begun: his sessions end, and no token of his is good for anything. A guest cannot
-// come back under the same id, and an account stays closed; or it does only the other things that linkpb.Ban lists. code is what RESET makes, a secret.
+// Ban applies one of the actions of linkpb.Ban to a player. BAN revokes all logins, which closes the sessions and invalidates
+// the tokens; a guest cannot return under the same ID, and an account stays locked. code is the secret recovery code of RESET.
 func (l *Links) Ban(ctx context.Context, player game.PlayerID, what linkpb.Ban_What) (code string, err error) {
 	reply := new(linkpb.BanReply)
 	err = l.Ask(ctx, link.MethodBan, &linkpb.Ban{Player: uint64(player), What: what}, reply)
@@ -134,7 +134,7 @@ func (l *Links) BanFor(ctx context.Context, player game.PlayerID, lasts time.Dur
 	return int(reply.MatchesResigned), int(reply.MatchesKept), err
 }
 
-// Mute keeps a player from talking for a time; 0 = for good. Ban with UNMUTE ends it.
+// Mute bars a player from chat for lasts; 0 = indefinitely. Ban with UNMUTE lifts it.
 func (l *Links) Mute(ctx context.Context, player game.PlayerID, lasts time.Duration) error {
 	return l.Ask(ctx, link.MethodBan, &linkpb.Ban{Player: uint64(player), What: linkpb.Ban_MUTE, LastsMs: uint64(lasts.Milliseconds())}, new(linkpb.BanReply))
 }
@@ -155,14 +155,14 @@ func (l *Links) Revoke(ctx context.Context, serial string, until time.Time) erro
 	return err
 }
 
-// Announce tells all players something, and returns its number.
+// Announce sends an announcement to all players and returns its ID.
 func (l *Links) Announce(ctx context.Context, what *linkpb.Announcement) (id uint64, err error) {
 	reply := new(linkpb.AnnouncementReply)
 	err = l.Ask(ctx, link.MethodAnnounce, what, reply)
 	return reply.Id, err
 }
 
-// Rebuild has all leaderboards made anew of what the database knows, soon.
+// Rebuild schedules a rebuild of all leaderboards from the database.
 func (l *Links) Rebuild(ctx context.Context) error {
 	return l.Ask(ctx, link.MethodBoards, &linkpb.Boards{}, new(linkpb.BoardsReply))
 }
@@ -175,7 +175,7 @@ func (l *Links) Ask(ctx context.Context, method string, req, reply proto.Message
 	return l.askOnce(ctx, method, req, reply)
 }
 
-// insist asks until the coordinator has a leader, for at most so long.
+// insist retries for at most lasts while the coordinator has no leader.
 func (l *Links) insist(ctx context.Context, lasts time.Duration, method string, req, reply proto.Message) error {
 	ctx, cancel := context.WithTimeout(ctx, lasts)
 	defer cancel()
@@ -207,7 +207,7 @@ func (l *Links) askOnce(ctx context.Context, method string, req, reply proto.Mes
 	return err
 }
 
-// ask tries the nodes in turn, beginning with first, until one answers that leads the request's group. It returns that node's name.
+// ask tries the nodes in turn, starting with first, until the leader of the request's group answers. It returns that node's name.
 // Once the answer to a change is lost, any failure is OUTCOME_UNKNOWN: a refusal may be the result of the first attempt.
 func (l *Links) ask(ctx context.Context, first string, to *linkpb.Request, req, reply proto.Message) (name string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)

@@ -17,29 +17,29 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Verbosity is which lines an operator wants in the logs. The zero value only asks.
+// Verbosity is a request to change log levels. The zero value changes nothing.
 type Verbosity struct {
-	Level     string        // least level of a line: debug, info, warn or error
-	Lasts     time.Duration // after which it is as the settings have it; 0 = as long as the processes run
-	Processes []string      // names; none = all nodes, and the gateway that is asked
+	Level     string        // minimum level: debug, info, warn or error
+	Lasts     time.Duration // until the configured level returns; 0 = until the processes exit
+	Processes []string      // names; empty = all nodes, and the gateway that serves the request
 }
 
-// LogLevel is which lines a process logs.
+// LogLevel is one process's current log level.
 type LogLevel struct {
 	Process string `json:"process"`
-	Level   string `json:"level"`             // least level of a line
-	LeftMS  int64  `json:"left_ms,omitempty"` // until it is as the settings have it; 0 = it is, or stays so
-	Failed  string `json:"failed,omitempty"`  // why it is not known
+	Level   string `json:"level"`             // minimum level
+	LeftMS  int64  `json:"left_ms,omitempty"` // until the configured level returns; 0 = no override is due to expire
+	Failed  string `json:"failed,omitempty"`  // why the level is unknown
 }
 
 const (
-	// askedAtOnce is how many nodes are asked at the same time.
+	// askedAtOnce limits the concurrent requests to nodes.
 	askedAtOnce = 16
-	// answersWithin is how long one may take, so that one that is away does not hide the others' answers.
+	// answersWithin is the timeout per node, so that an unreachable node does not hide the others' answers.
 	answersWithin = Timeout / 2
 )
 
-// LogLevels asks which lines the processes log, after it has changed that. A process that does not answer says so in its line.
+// LogLevels applies w and returns each process's log level. A process that does not answer has Failed set.
 func (l *Links) LogLevels(ctx context.Context, w Verbosity) ([]LogLevel, error) {
 	if ms := w.Lasts.Milliseconds(); ms > math.MaxUint32 || ms <= 0 && w.Lasts != 0 {
 		return nil, Refusal{wirepb.Code_BAD_REQUEST, fmt.Sprintf("for %v: want a duration from 1 ms to 49 days, or 0 to keep the level until the processes exit", w.Lasts)}

@@ -9,23 +9,23 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Maintenance is a time in which the cluster makes no new tables, so that it can be worked on.
+// Maintenance is a period in which the cluster starts no new tables.
 type Maintenance struct {
 	From    time.Time       `json:"from"` // zero = none is planned
 	Begun   bool            `json:"begun"`
-	Testers []game.PlayerID `json:"testers"` // who get tables all the same
-	Playing uint32          `json:"playing"` // people who still sit at tables
+	Testers []game.PlayerID `json:"testers"` // players who still get tables
+	Playing uint32          `json:"playing"` // players still seated
 	Waiting uint32          `json:"waiting"` // tickets in queues
 }
 
-// Works is what an operator wants of it. The zero value only asks.
+// Works is a request to schedule or end maintenance. The zero value changes nothing.
 type Works struct {
-	In      *time.Duration  `json:"in,omitempty"` // from when on, up to a week
+	In      *time.Duration  `json:"in,omitempty"` // delay until it starts, up to a week
 	End     bool            `json:"end,omitempty"`
 	Testers []game.PlayerID `json:"testers,omitempty"`
 }
 
-// Maintenance asks for it, after it has been planned, changed or ended.
+// Maintenance applies p and returns the current state of maintenance.
 func (l *Links) Maintenance(ctx context.Context, p Works) (Maintenance, error) {
 	m := &linkpb.Maintain{End: p.End}
 	if p.In != nil {
@@ -47,7 +47,7 @@ func (l *Links) Maintenance(ctx context.Context, p Works) (Maintenance, error) {
 	return now, err
 }
 
-// Placement is a wish for players whom a backend has brought together. What is 0 or empty is the queue's default.
+// Placement is a request to queue players that a backend has grouped. Zero fields take the queue's defaults.
 type Placement struct {
 	Players []game.PlayerID `json:"players"`
 	Queue   string          `json:"queue"`
@@ -56,13 +56,13 @@ type Placement struct {
 	Hands   uint32          `json:"hands,omitempty"`
 }
 
-// Placed is what came of it.
+// Placed is the result of a Placement.
 type Placed struct {
 	Ticket uint64 `json:"ticket,string"`
-	Room   uint32 `json:"room"` // in which they are now
+	Room   uint32 `json:"room"` // the room that the players are now in
 }
 
-// Place gives players a ticket together. They need not ask for it, and hear of it as if the host of their room had.
+// Place queues players together on one ticket. They are notified as if the host of their room had queued them.
 func (l *Links) Place(ctx context.Context, p Placement) (Placed, error) {
 	m := &linkpb.Place{Queue: p.Queue, Mode: p.Mode, Stake: p.Stake, Hands: p.Hands}
 	for _, id := range p.Players {

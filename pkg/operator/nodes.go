@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Nodes is who keeps what, as the coordinator's leader knows it.
+// Nodes is the membership and shard placement, as the coordinator's leader sees it.
 type Nodes struct {
 	Nodes  []Node  `json:"nodes"`
 	Shards []Shard `json:"shards"`          // by id; 0 is the coordinator
@@ -20,33 +20,33 @@ type Nodes struct {
 	RedisProblem    string `json:"redis_problem,omitempty"`
 
 	Restoring *Restoring `json:"restoring,omitempty"` // nil = no correspondence match waits for a restore
-	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of giving up a shard
+	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of declaring a shard lost
 
 	Gateways []Gateway `json:"gateways,omitempty"` // by name
 }
 
 // Admission says how new nodes join.
 type Admission struct {
-	Manual bool   `json:"manual"` // an operator has to let them in
-	Joins  []Join `json:"joins"`  // who wait for that
+	Manual bool   `json:"manual"` // an operator must admit each one
+	Joins  []Join `json:"joins"`  // nodes waiting for admission
 }
 
-// Join is a node that asks to be a member.
+// Join is a node's request to join the cluster.
 type Join struct {
 	Name   string `json:"name"`
-	Server string `json:"server"` // with its disk's id
+	Server string `json:"server"` // includes its disk ID
 	Zone   string `json:"zone"`
 }
 
-// Plan is what becomes of the nodes by itself.
+// Plan is the state of automatic rebalancing.
 type Plan struct {
-	Hold bool   `json:"hold"` // nothing is moved for now
-	Next string `json:"next"` // what is done next, or waited for; "" = nothing is to be done
+	Hold bool   `json:"hold"` // rebalancing is paused
+	Next string `json:"next"` // the next step, or what it waits for; "" = balanced
 
 	// Transfers is the progress of moving correspondence matches between shards; "" = none are to move.
 	Transfers string `json:"transfers,omitempty"`
 
-	Voters uint32 `json:"voters"` // how many nodes an operator wants to vote in the coordinator's group; 0 = as many as the cluster's size takes
+	Voters uint32 `json:"voters"` // configured number of coordinator voters; 0 = chosen by cluster size
 }
 
 // Node is a member of the cluster.
@@ -54,14 +54,14 @@ type Node struct {
 	Name     string `json:"name"`
 	Zone     string `json:"zone"`
 	Weight   uint32 `json:"weight"`
-	Draining bool   `json:"draining"` // is being emptied, and then let go
+	Draining bool   `json:"draining"` // is being emptied, and will then be removed
 	Silent   bool   `json:"silent"`   // does not answer the leader
-	Unheard  bool   `json:"unheard"`  // has not answered it for a moment, which says nothing yet: the leader may be new
+	Unheard  bool   `json:"unheard"`  // has missed recent replies, which may only mean that the leader is new
 	Halted   bool   `json:"halted"`   // a replica has halted since its process started
 	Behind   bool   `json:"behind"`   // has just started, or has a replica that is not in sync
-	Votes    bool   `json:"votes"`    // keeps the coordinator
+	Votes    bool   `json:"votes"`    // is a replica of the coordinator
 	Leads    int    `json:"leads"`    // shards that it leads now
-	Keeps    int    `json:"keeps"`    // shards, with those that it leads
+	Keeps    int    `json:"keeps"`    // shards that it hosts, including those that it leads
 	Tables   int    `json:"tables"`   // of the shards that it leads
 
 	Slow      bool   `json:"slow"`      // a write of its log has stalled in the last seconds
@@ -72,26 +72,26 @@ type Node struct {
 	Calls Calls `json:"calls"`
 }
 
-// Shard is a group and the nodes that keep it.
+// Shard is a Raft group and the nodes that host it.
 type Shard struct {
 	Group    uint32   `json:"group"`
-	Replicas []string `json:"replicas"` // node names; the first leads by preference
+	Replicas []string `json:"replicas"` // node names; the first is the preferred leader
 	Leader   string   `json:"leader"`   // node that leads it now; "" = none is known
-	Filling  []string `json:"filling"`  // replicas among them that are not there yet
-	Moving   bool     `json:"moving"`   // some of them are not there yet, or others still are
-	Retiring bool     `json:"retiring"` // gets no new tables, and ends with the last one
+	Filling  []string `json:"filling"`  // those of Replicas that are still being copied
+	Moving   bool     `json:"moving"`   // replicas are still being added or removed
+	Retiring bool     `json:"retiring"` // gets no new tables, and is removed after its last one
 	Tables   int      `json:"tables"`
 }
 
-// AtRest reports whether nothing is on its way or to be done.
+// AtRest reports whether the cluster is balanced, with no move in progress or planned.
 func (n Nodes) AtRest() bool { return n.Next == "" && len(n.Moves()) == 0 }
 
-// Moves returns the shards that are on their way between nodes.
+// Moves returns the shards whose replicas are moving.
 func (n Nodes) Moves() []Shard {
 	return slices.DeleteFunc(slices.Clone(n.Shards), func(s Shard) bool { return !s.Moving })
 }
 
-// Find returns the node of a name; ok = false if there is none.
+// Find returns the node with the given name, and whether it exists.
 func (n Nodes) Find(name string) (node Node, ok bool) {
 	i := slices.IndexFunc(n.Nodes, func(node Node) bool { return node.Name == name })
 	if i < 0 {
@@ -144,7 +144,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 	return n
 }
 
-// Level is the level of the formats that the cluster writes, and what its nodes know.
+// Level is the cluster version, which gates replicated formats, and the levels that the processes support.
 type Level struct {
 	Level uint32       `json:"level"`
 	Nodes []NodeLevels `json:"nodes"`
@@ -152,7 +152,7 @@ type Level struct {
 	Gateways map[string]uint32 `json:"gateways,omitempty"`
 }
 
-// NodeLevels are the levels that a node's binary knows; 0 = it has not reported them.
+// NodeLevels is the range of levels that a node's binary supports; 0 = not reported.
 type NodeLevels struct {
 	Name   string `json:"name"`
 	Min    uint32 `json:"min_level"`

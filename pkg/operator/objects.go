@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Objects sends a request to the nodes' S3 endpoint, with an operator's rights. Its path is as Buckets has it.
+// Objects sends a request to the nodes' S3 endpoint, with an operator's rights. Its path is one of those that Buckets uses.
 func (l *Links) Objects(r *http.Request) (*http.Response, error) {
 	l.passing.Do(func() { l.nodes = passage.New(l.Transport, l.Addresses) })
 	r = r.Clone(r.Context())
@@ -29,7 +29,7 @@ func (l *Links) Objects(r *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// Buckets is what operators do with other projects' objects. Ask makes a request: Links.Objects, or the same over HTTP.
+// Buckets manages buckets, access keys and backups. Ask sends a request: Links.Objects, or its equivalent in the admin API.
 type Buckets struct {
 	Ask func(*http.Request) (*http.Response, error)
 }
@@ -39,12 +39,12 @@ func (b Buckets) List(ctx context.Context) (all []game.Bucket, err error) {
 	return all, b.do(ctx, http.MethodGet, "buckets", nil, &all)
 }
 
-// Set makes a bucket, or changes one: its owner, quota and how long objects are kept.
+// Set creates a bucket, or replaces its owner, quota and retention.
 func (b Buckets) Set(ctx context.Context, one game.Bucket) error {
 	return b.do(ctx, http.MethodPut, "buckets/"+url.PathEscape(one.Name), map[string]any{"owner": one.Owner, "quota": one.Quota, "keep": one.Keep}, nil)
 }
 
-// Drop ends a bucket that is empty.
+// Drop deletes an empty bucket.
 func (b Buckets) Drop(ctx context.Context, name string) error {
 	return b.do(ctx, http.MethodDelete, "buckets/"+url.PathEscape(name), nil, nil)
 }
@@ -54,12 +54,12 @@ func (b Buckets) Keys(ctx context.Context) (all []game.BucketKey, err error) {
 	return all, b.do(ctx, http.MethodGet, "keys", nil, &all)
 }
 
-// MakeKey makes a key to the buckets of an owner. Nobody is told its secret again.
+// MakeKey creates an access key for an owner's buckets. Its secret is returned only this once.
 func (b Buckets) MakeKey(ctx context.Context, owner string, readsOnly bool) (key game.BucketKey, err error) {
 	return key, b.do(ctx, http.MethodPost, "keys", map[string]any{"owner": owner, "reads_only": readsOnly}, &key)
 }
 
-// DropKey ends a key. Nodes may accept it for a few seconds more.
+// DropKey revokes an access key. Nodes may accept it for a few more seconds.
 func (b Buckets) DropKey(ctx context.Context, access string) error {
 	return b.do(ctx, http.MethodDelete, "keys/"+url.PathEscape(access), nil, nil)
 }

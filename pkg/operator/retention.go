@@ -8,24 +8,24 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Retention says what the database does not keep for good.
+// Retention describes the data that expires from the database.
 type Retention struct {
 	Kinds []Kept    `json:"kinds"`
-	Last  time.Time `json:"last"` // when the present leader has last gone through all; zero = not yet
+	Last  time.Time `json:"last"` // when the current leader last finished a full pass; zero = not yet
 	// Counting reports that the counts of Due are incomplete, and that the leader continues them if it is asked again at once.
 	Counting bool `json:"counting,omitempty"`
 }
 
-// Kept is one kind of it.
+// Kept is the retention of one kind of data.
 type Kept struct {
 	What string `json:"what"`
-	Days uint32 `json:"days"` // for which it is kept; 0 = until it has ended
-	Gone uint64 `json:"gone"` // deleted by the present leader's process
-	Due  uint64 `json:"due"`  // would go now, if that was asked
-	More bool   `json:"more"` // and perhaps more
+	Days uint32 `json:"days"` // retention period; 0 = until the item expires
+	Gone uint64 `json:"gone"` // deleted by the current leader's process
+	Due  uint64 `json:"due"`  // would be deleted now; counted only on request
+	More bool   `json:"more"` // Due is incomplete
 }
 
-// Retention asks for it, and with due for what would be deleted now.
+// Retention returns the retention periods and counts. With due, it also counts what would be deleted now.
 func (l *Links) Retention(ctx context.Context, due bool) (Retention, error) {
 	reply := new(linkpb.OldReply)
 	err := l.Ask(ctx, link.MethodOld, &linkpb.Old{Due: due}, reply)

@@ -12,11 +12,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whereabouts is where a player is, and what he waits for.
+// Whereabouts describes a player's current ticket, table and connections.
 type Whereabouts struct {
 	Player  game.PlayerID `json:"player,string"`
 	Name    string        `json:"name"`
-	Gateway string        `json:"gateway"` // of his newest session
+	Gateway string        `json:"gateway"` // of the player's newest session
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
 	Says    string        `json:"says"`    // a summary of all but Connections
@@ -51,10 +51,10 @@ type Ticket struct {
 	Mode  string `json:"mode"`
 	Stake uint32 `json:"stake"`
 	Hands uint32 `json:"hands"`
-	// Away means that the player is not there: he keeps his place and gets no table.
+	// Away means that the player is offline. The ticket keeps its place but is not matched.
 	Away     bool   `json:"away"`
 	WaitedMS uint32 `json:"waited_ms"`
-	People   uint32 `json:"people"`     // who could sit down together now, this player among them
+	People   uint32 `json:"people"`     // players who could be seated together now, including this one
 	Seats    uint32 `json:"seats"`      // of a table
 	BotsInMS uint32 `json:"bots_in_ms"` // when bots fill the table; 0 = never
 }
@@ -63,9 +63,9 @@ type Ticket struct {
 type Table struct {
 	ID        game.TableID `json:"id,string"`
 	Shard     game.GroupID `json:"shard"`
-	Leader    string       `json:"leader"`    // node that runs it; "" = none that answers
-	Confirmed bool         `json:"confirmed"` // its shard has it
-	Attached  string       `json:"attached"`  // gateway through which he plays; "" = none, and he is played for
+	Leader    string       `json:"leader"`    // node that runs it; "" = no reachable leader
+	Confirmed bool         `json:"confirmed"` // its shard has created it
+	Attached  string       `json:"attached"`  // the player's gateway; "" = disconnected, and auto-play has the seat
 	Phase     string       `json:"phase"`     // such as playing, between or settling
 	Unsettled uint32       `json:"unsettled"` // finished hands that are not in the database yet
 }
@@ -131,7 +131,7 @@ func (l *Links) locate(ctx context.Context, player game.PlayerID) (Whereabouts, 
 	return w, nil
 }
 
-// say tells people what it is. lost is his last ticket, if that has ended without a table.
+// say summarizes w for an operator. lost is the player's last ticket, if that ended without a table.
 func (w Whereabouts) say(lost *wirepb.Unqueued) string {
 	switch t, q := w.Table, w.Ticket; {
 	case t != nil && t.Leader == "":

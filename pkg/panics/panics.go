@@ -1,13 +1,13 @@
-// Package panics makes errors of panics, and says of them only what anybody may read.
+// Package panics converts panics to errors that are safe to log.
 //
 //	err := panics.Try(func() error { return settle(hand) })
 //	if p, is := errors.AsType[*panics.Panic](err); is {
 //		// the same input would panic again
 //	}
 //
-// A panic's value may be made of hidden tiles or of a seed, and a whole trace shows the
-// arguments of each call: neither is kept. The package catches nothing by itself: who runs
-// what may panic decides what becomes of it. Everybody may import it.
+// A panic's value may contain hidden tiles or a seed, and a full stack trace shows each call's
+// arguments, so both are dropped. The caller of Try decides what to do about a panic. Any package
+// may import this one.
 package panics
 
 import (
@@ -19,7 +19,7 @@ import (
 // Panic is a panic that Try has caught.
 type Panic struct{ what string }
 
-// Error says where it came from, over several lines, without the panic's value.
+// Error returns a multi-line description of the panic's origin, without its value.
 func (p *Panic) Error() string { return "panicked with " + p.what }
 
 // Try runs f. The error is f's, or a *Panic.
@@ -32,9 +32,8 @@ func Try(f func() error) (err error) {
 	return f()
 }
 
-// Describe says of what kind a panic's value is, and behind it, a line each, which
-// functions it came through. Call it where the value was recovered, in the deferred
-// function or below it.
+// Describe returns the type of a panic's value, followed by the call stack with one function
+// per line. Call it from the deferred function that recovered the value, directly or not.
 func Describe(value any) string {
 	switch v := value.(type) {
 	case *Panic: // caught on another goroutine and raised again
@@ -45,8 +44,8 @@ func Describe(value any) string {
 	return kind(value) + stack()
 }
 
-// kind is all that may be said of a value. What the runtime itself panics with is about
-// types, indexes and lengths.
+// kind returns the safe part of a value: its type, or the text of a runtime error, which
+// mentions only types, indexes and lengths.
 func kind(value any) string {
 	if err, is := value.(runtime.Error); is {
 		return err.Error()
@@ -54,7 +53,7 @@ func kind(value any) string {
 	return fmt.Sprintf("a %T", value)
 }
 
-// stack names the functions below the newest panic.
+// stack lists the calls that led to the most recent panic.
 func stack() string {
 	var pcs [64]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(3, pcs[:])])

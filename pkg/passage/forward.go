@@ -10,24 +10,24 @@ import (
 )
 
 const (
-	// Copied is how much is passed on at a time, in bytes. Each way needs so much memory while it is used.
+	// Copied is the size of the copy buffer, in bytes. Each direction in use needs one.
 	Copied = 128 << 10
-	// stalled is how long a client may take for so much.
+	// stalled is how long a client may take for one read or write.
 	stalled = 30 * time.Second
 )
 
-// Forward passes a request on, and its answer back: as fast as the slower side goes, however long that takes, as long as it goes on.
+// Forward proxies a request and its response at the pace of the slower side. It has no overall timeout, only one for stalls.
 type Forward struct {
 	To http.RoundTripper
-	// Change prepares the request that is passed on. Headers that are between processes are not in it.
+	// Change prepares the outgoing request. Headers that are internal to the cluster have been removed from it.
 	Change func(out *http.Request)
-	// Answered is told of the answer's beginning, and sets the headers that the client gets from here. Default: none.
+	// Answered, if set, is called with the response's status, and may set additional headers for the client.
 	Answered func(status int)
-	// Failed answers the client if nobody else does. Required.
+	// Failed answers the client if no response arrives. Required.
 	Failed func(err error)
 }
 
-// Serve reports whether the client has got all of the answer. If he has not, his connection must end, so that he notices.
+// Serve reports whether the client got the whole response. If not, the caller must close the connection so that the client notices.
 func (f Forward) Serve(w http.ResponseWriter, r *http.Request) (all bool) {
 	on := http.NewResponseController(w)
 	r = r.WithContext(r.Context())
@@ -40,7 +40,7 @@ func (f Forward) Serve(w http.ResponseWriter, r *http.Request) (all bool) {
 	(&httputil.ReverseProxy{
 		Transport: f.To, BufferPool: buffers{}, ErrorLog: log.New(io.Discard, "", 0),
 		Rewrite: func(p *httputil.ProxyRequest) {
-			p.Out.URL.RawQuery = p.In.URL.RawQuery // as it was signed
+			p.Out.URL.RawQuery = p.In.URL.RawQuery // unchanged, because it may be signed
 			for _, name := range []string{"Connection", "Upgrade", Asker, Skip} {
 				p.Out.Header.Del(name)
 			}
@@ -58,7 +58,7 @@ func (f Forward) Serve(w http.ResponseWriter, r *http.Request) (all bool) {
 	return true
 }
 
-// buffers are shared by all who pass something on.
+// buffers is the pool of copy buffers that all Forwards share.
 type buffers struct{}
 
 var free = sync.Pool{New: func() any { return new([Copied]byte) }}
@@ -66,18 +66,18 @@ var free = sync.Pool{New: func() any { return new([Copied]byte) }}
 func (buffers) Get() []byte  { return free.Get().(*[Copied]byte)[:] }
 func (buffers) Put(b []byte) { free.Put((*[Copied]byte)(b)) }
 
-// whole fills the buffer: what comes from a node comes in small records.
+// whole fills the buffer on each Read, because a node's data arrives in small records.
 type whole struct{ io.ReadCloser }
 
 func (r whole) Read(p []byte) (int, error) {
 	n, err := io.ReadFull(r.ReadCloser, p)
 	if err == io.ErrUnexpectedEOF && n > 0 {
-		err = nil // what it is, the next one says
+		err = nil // the next Read reports how the body ended
 	}
 	return n, err
 }
 
-// paced gives a client time for each part of what it sends.
+// paced renews the client's deadline before each read of the request body.
 type paced struct {
 	io.ReadCloser
 	on *http.ResponseController
@@ -88,13 +88,13 @@ func (r *paced) Read(p []byte) (int, error) {
 	return r.ReadCloser.Read(p)
 }
 
-// pacedWriter is the same for what it reads.
+// pacedWriter renews the client's deadline before each write of the response.
 type pacedWriter struct {
 	http.ResponseWriter
 	on *http.ResponseController
 }
 
-// WriteHeader leaves out that a node wants the body: the client is told so when it is read.
+// WriteHeader drops a node's 1xx status. net/http sends the client its own 100 Continue when the body is read.
 func (w *pacedWriter) WriteHeader(status int) {
 	if status >= http.StatusOK {
 		w.ResponseWriter.WriteHeader(status)

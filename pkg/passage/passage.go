@@ -1,16 +1,17 @@
-// Package passage is HTTP between the processes of a cluster, for what is too large for links: each request has a connection of its own, so TCP itself slows down who sends
-// too fast, nothing is kept in memory but a buffer at each end, and no move waits behind a film.
+// Package passage is the cluster's internal HTTP transport, for bodies that are too large for links. Each request has its own
+// connection, so TCP provides backpressure, each end needs only one buffer, and a large transfer never delays a game move.
 //
-//	http.Serve(passage.Listen(port), handler)            // a node; passage.From(r.Context()) is who asks
-//	nodes := passage.New(transport, addresses)           // a gateway, or an operator
-//	resp, err := nodes.RoundTrip(req)                    // whatever host req names
+//	http.Serve(passage.Listen(port), handler)  // a node; passage.From(r.Context()) is the caller
+//	nodes := passage.New(transport, addresses) // a gateway, or an operator
+//	resp, err := nodes.RoundTrip(req)          // the host in req's URL is ignored
 //
-// The handshake proves who is at both ends. Where both are on this machine, what follows is in the clear: nobody else could hear it, and files are twice as fast.
+// The TLS handshake authenticates both ends. On loopback, the rest is unencrypted: it cannot be intercepted, and transfers
+// are twice as fast.
 //
-// Any node answers. One that cannot be reached is passed over, as long as nothing of the request's body is used up. If a node dies in the middle of what it shows, another one goes on from there, and whoever reads does not
-// notice.
+// Any node can answer. An unreachable node is skipped, provided that none of the request's body has been read. If a node dies
+// during a download, another one resumes it transparently.
 //
-// It knows nothing of what is asked.
+// The package does not interpret the requests.
 package passage
 
 import (
@@ -37,13 +38,13 @@ import (
 // protocol is HTTP/1.1 after the handshake of package peer.
 func protocol() peer.Protocol { return peer.Protocol{Name: "passage", Versions: versions.Passage()} }
 
-// Skip is the header by which the rest of an answer is asked for that has broken off: so many bytes of its body are there already.
+// Skip is the header that resumes a broken response. Its value is the number of body bytes already received.
 const Skip = "X-Teahouse-Skip"
 
-// Asker is the header by which a process that asks for others says for whom.
+// Asker is the header that names the user on whose behalf a process makes a request.
 const Asker = "X-Teahouse-Asker"
 
-// Listen takes the connections that come for this at a port of others.
+// Listen accepts this protocol's connections on a shared port.
 func Listen(port *peer.Port) net.Listener { return listener{port.Listen(protocol()), port.Addr()} }
 
 type listener struct {
@@ -78,7 +79,7 @@ func (l listener) Accept() (net.Conn, error) {
 	}
 }
 
-// The first byte that a node says: how all else is sent.
+// The first byte that a node sends says whether the rest of the connection is encrypted.
 const (
 	secured = 's'
 	clear   = 'c'
@@ -89,13 +90,13 @@ const (
 // conn is a connection after the handshake.
 type conn struct {
 	*peer.Conn
-	raw net.Conn // what is read and written: the connection itself, or what is beneath its TLS
+	raw net.Conn // used for reads and writes: Conn itself, or the plain connection beneath its TLS
 }
 
 func (c *conn) Read(p []byte) (int, error)  { return c.raw.Read(p) }
 func (c *conn) Write(p []byte) (int, error) { return c.raw.Write(p) }
 
-// Close does not say goodbye in TLS where nobody listens to that any more.
+// Close closes an unencrypted connection first, so that TLS cannot send a close_notify that the peer would not understand.
 func (c *conn) Close() error {
 	if c.raw != net.Conn(c.Conn) {
 		c.raw.Close()
@@ -103,7 +104,8 @@ func (c *conn) Close() error {
 	return c.Conn.Close()
 }
 
-// raw is what is beneath TLS, if the rest is in the clear. Neither end has read too much by then: the node speaks only after it is asked, and is asked only after that byte.
+// raw returns the connection beneath TLS if word selects plaintext. TLS cannot have buffered any of it: the node sends more
+// only after a request, and the client sends that only after reading word.
 func raw(c *peer.Conn, word byte) net.Conn {
 	if t, ok := c.Conn.(*tls.Conn); ok && word == clear {
 		return t.NetConn()
@@ -121,7 +123,7 @@ func local(c net.Conn) bool {
 	return true
 }
 
-// join is the other end of Accept.
+// join is the client side of Accept.
 func join(c *peer.Conn) (net.Conn, error) {
 	word := make([]byte, 1)
 	c.SetReadDeadline(time.Now().Add(handshake))
@@ -146,23 +148,23 @@ func Context(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, from{}, c.(*conn).Peer)
 }
 
-// From is who has sent a request.
+// From returns the authenticated sender of a request.
 func From(ctx context.Context) peer.Peer {
 	who, _ := ctx.Value(from{}).(peer.Peer)
 	return who
 }
 
-// Nodes is an http.RoundTripper.
+// Nodes is an http.RoundTripper that sends each request to any reachable node.
 type Nodes struct {
 	addresses func() map[string]string
 	http      *http.Transport
 	resumed   atomic.Uint64
 }
 
-// errUnreached means that a node has not heard of the request.
+// errUnreached means that the request was never sent to the node.
 var errUnreached = errors.New("passage: node unreachable")
 
-// New asks the nodes that addresses returns, by their names.
+// New returns a Nodes that dials the nodes in addresses, which maps names to addresses.
 func New(transport *peer.Transport, addresses func() map[string]string) *Nodes {
 	return &Nodes{addresses: addresses, http: &http.Transport{
 		DialContext: func(ctx context.Context, _, host string) (net.Conn, error) {
@@ -185,10 +187,10 @@ func New(transport *peer.Transport, addresses func() map[string]string) *Nodes {
 	}}
 }
 
-// Resumed counts the answers that another node has finished.
+// Resumed counts the responses that were resumed after a failure.
 func (n *Nodes) Resumed() uint64 { return n.resumed.Load() }
 
-// Close ends the connections that nobody uses.
+// Close closes idle connections.
 func (n *Nodes) Close() { n.http.CloseIdleConnections() }
 
 // RoundTrip implements http.RoundTripper. Its error wraps game.ErrOutcomeUnknown if a node may have received a change.
@@ -200,7 +202,7 @@ func (n *Nodes) RoundTrip(r *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// ask asks one node after the other, without first.
+// ask tries the nodes in random order, with the node named without last.
 func (n *Nodes) ask(r *http.Request, skip int64, without string) (*http.Response, error) {
 	names := slices.Sorted(maps.Keys(n.addresses()))
 	rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
@@ -227,7 +229,7 @@ func (n *Nodes) ask(r *http.Request, skip int64, without string) (*http.Response
 		var resp *http.Response
 		if resp, err = n.http.RoundTrip(out); err == nil {
 			if body != nil {
-				body.keep = true // it may still be on its way
+				body.keep = true // the transport may still be sending it
 			}
 			return resp, nil
 		}
@@ -248,7 +250,7 @@ func same(a, b string) int {
 	return 0
 }
 
-// once is the body of a request that several nodes may be asked to take. It is closed when none of them will.
+// once wraps a request body so that it survives attempts on several nodes. finish closes it unless a node has taken it.
 type once struct {
 	io.ReadCloser
 	used atomic.Bool
@@ -268,7 +270,7 @@ func (b *once) finish() {
 	}
 }
 
-// answer is the body of an answer. When its node dies, another one goes on.
+// answer is a response body that resumes on another node if its node dies.
 type answer struct {
 	n     *Nodes
 	r     *http.Request
@@ -278,7 +280,7 @@ type answer struct {
 	tries int
 }
 
-// mostTries bounds how often an answer is gone on with.
+// mostTries limits how often one response is resumed.
 const mostTries = 5
 
 func (a *answer) Read(p []byte) (int, error) {
@@ -297,7 +299,7 @@ func (a *answer) Read(p []byte) (int, error) {
 	}
 }
 
-// goOn asks for the rest, if the same is still there.
+// goOn requests the rest of the body, and reports whether it got it with the content unchanged.
 func (a *answer) goOn() bool {
 	resp, err := a.n.ask(a.r, a.read, a.first.Request.URL.Host)
 	if err != nil {

@@ -7,18 +7,18 @@ import (
 	"sync"
 )
 
-// sent is how much of a body a node writes at a time, in bytes.
+// sent is the size of a node's writes of a response body, in bytes.
 const sent = 256 << 10
 
 var outgoing = sync.Pool{New: func() any { return new([sent]byte) }}
 
-// rest is an answer without the first bytes of its body.
+// rest is a ResponseWriter that drops the first skip bytes of the body.
 type rest struct {
 	http.ResponseWriter
 	skip int64
 }
 
-// Rest is where a node writes an answer to. It leaves out what another node had sent before it died; what is left out is not even read, if its reader can seek.
+// Rest wraps a node's ResponseWriter to honour the Skip header. If the body's source can seek, skipped bytes are not even read.
 func Rest(w http.ResponseWriter, r *http.Request) http.ResponseWriter {
 	skip, err := strconv.ParseInt(r.Header.Get(Skip), 10, 64)
 	if err != nil || skip < 0 {

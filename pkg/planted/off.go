@@ -4,8 +4,8 @@ package planted
 
 import "time"
 
-// Is reports whether the bug is in force: never, in this build.
+// Is reports whether the bug is enabled, which it never is in this build.
 func Is(Bug) bool { return false }
 
-// SetBack is by how much the wall clock has been set back: never, in this build.
+// SetBack returns the simulated setback of the wall clock, which is 0 in this build.
 func SetBack() time.Duration { return 0 }

@@ -1,18 +1,17 @@
-// Package planted has bugs that are made on purpose, to show that the simulation of a cluster
-// finds bugs of their kind. Without the build tag `planted` there are none: Is is a constant false,
-// and the compiler leaves the bugs out.
+// Package planted defines deliberate bugs, which show that the cluster simulation can detect bugs of
+// their kind. Without the build tag `planted`, Is is a constant false and the compiler removes them.
 //
 //	if planted.Is(planted.LowerEpoch) { … }
 //
-// Each breaks a promise of DESIGN.md, or a rule that keeps one. Package bench/simulate has a table of
-// them, with the effect of each. Is may be called only in the code that enforces the rule, and only
-// tests may choose a bug.
+// Each breaks a guarantee of DESIGN.md, or a rule that upholds one. Package bench/simulate lists them
+// with their effects. Is may be called only in the code that enforces the rule, and only tests may
+// choose a bug.
 package planted
 
 // Bug is a planted bug.
 type Bug uint8
 
-// The bugs by package, each with the promise (by number) or the rule (by its heading) that it breaks: see
+// The bugs by package, each with the guarantee (by number) or the rule (by its heading) that it breaks: see
 // DESIGN.md and deploy/docs/en/internals.
 const (
 	None Bug = iota
@@ -21,45 +20,45 @@ const (
 	RepeatBehindEpoch // Moves: a resent move is looked up only after its epoch is checked
 	ReplyWithoutHash  // guarantee 1: any content under the last number gets the last reply
 	RefusalUsesNumber // Moves: a refused move uses up its number
-	TimeCarriedOver   // Time: after a change of leaders, open prompts keep only the time they had left
+	TimeCarriedOver   // Time: after a leader change, open prompts keep only the time they had left
 	NoSnapshot        // guarantee 3: a client that is too far behind gets the remaining events instead of a snapshot
-	PaceForgotten     // Bots: a snapshot lacks how quick players are, so later holds differ between replicas
-	DesertedCutShort  // Clocks: a table that nobody is at does not play the hands that are left
+	PaceForgotten     // Bots: a snapshot omits the players' pace, so later holds differ between replicas
+	DesertedCutShort  // Clocks: a table with no player present does not play its remaining hands
 	LowerEpoch        // Sessions: an attach with a lower epoch is accepted
 
 	// node/shard
 	AnswerInDoubt   // guarantee 1: a command is answered OK although it may never be applied
-	CreatedAgain    // Outboxes: a creation that was confirmed makes its table again
+	CreatedAgain    // Outboxes: repeating a confirmed creation creates the table again
 	RefusalForgot   // Outboxes: a creation that was refused is confirmed when it is repeated
 	SettledUnasked  // guarantee 5: a hand counts as settled whatever the database says
 	SettleTimeInSum // guarantee 5: the hash of a result covers the time of its settlement, so a retry conflicts
-	GoneUnasked     // Leaders: a leader says that a table is gone of which it has not heard
+	GoneUnasked     // Leaders: a leader reports a table as gone that it has merely not seen
 
 	// node/coordinator
 	PairForgotten // Sessions: a repeated queue command is decided again
-	CancelMatched // guarantee 4: a cancel takes back a ticket that has matched
+	CancelMatched // guarantee 4: a cancel withdraws a ticket that has already matched
 	UnbindsAnyone // guarantee 4: the end of a table unbinds its players from whatever table they are at
-	EndedResumes  // Sessions: a login that was ended still resumes
+	EndedResumes  // Sessions: a revoked login can still resume
 
-	ServesRetiring // Placement: a shard that retires gets tables
-	TakesLateSteps // likewise: a step of the planner is taken that was made for another member list
-	LeavesTooSoon  // likewise: a node deletes its replica while the group that it leaves still changes
-	KeepsForEver   // likewise: a node does not delete its replica of a shard that has ended
+	ServesRetiring // Placement: a retiring shard gets new tables
+	TakesLateSteps // likewise: a planner step is applied although it was made for another member list
+	LeavesTooSoon  // likewise: a node deletes its replica while the group's membership is still changing
+	KeepsForEver   // likewise: a node does not delete its replica of a removed shard
 
 	// node/placement
-	VotesTooFew    // likewise: whoever leaves gives up its vote in the coordinator's group before somebody else can have it
-	NeverRests     // likewise: a replica moves although nothing gets better by it
+	VotesTooFew    // likewise: a leaving node gives up its coordinator vote before a replacement can take it
+	NeverRests     // likewise: a replica moves although that does not improve the balance
 	GivesUpOneMore // likewise: a node is evicted while a group may still need it
-	StaysUneven    // likewise: what a node keeps too much stays there
+	StaysUneven    // likewise: an overloaded node keeps its excess replicas
 
 	// pkg/raftgroup
-	DropsFirst       // Disks: a member that answers is dropped before its successor has the vote
-	ChangesBlind     // Disks: members are changed although too few of them answer
-	VoteForgotten    // Disks: a replica that is deleted and added again votes as if it had never been there
-	RejectDeposes    // Unreliable networks: one follower that is refused by its leader has it replaced
-	NoDamping        // Unreliable networks: a leader whose lines lose packets asks its place back at once
-	WallClock        // Unreliable networks: silence is measured by a clock that can be set back
-	ClosedInTransfer // Unreliable networks: a link is closed as silent while a long entry arrives
+	DropsFirst       // Disks: a responsive member is dropped before its successor can vote
+	ChangesBlind     // Disks: membership changes although too few members respond
+	VoteForgotten    // Disks: a replica that is deleted and added again forgets its earlier vote
+	RejectDeposes    // Unreliable networks: a single follower that its leader rejects gets the leader replaced
+	NoDamping        // Unreliable networks: a leader on a lossy network reclaims leadership immediately
+	WallClock        // Unreliable networks: heartbeat timeouts use a clock that can be set back
+	ClosedInTransfer // Unreliable networks: a link times out while a long entry is arriving
 
 	// pkg/client, pkg/link
 	GivesUpInDoubt // Moves: an unknown outcome counts as a refusal
@@ -67,8 +66,8 @@ const (
 
 	// gateway/session
 	ForwardedTwice // guarantee 3: the last event is forwarded again
-	EndedStays     // Sessions: a gateway that hears of a login's end leaves its session alone
-	NoReattach     // guarantee 3: a session does not attach again at a new leader, which could send what the old one did not push
+	EndedStays     // Sessions: a gateway that learns of a revoked login keeps its session open
+	NoReattach     // guarantee 3: a session does not reattach to a new leader, and misses events that the old one did not push
 
 	// Each of these breaks a property in "What players get" of guarantees.md.
 	LonePlayersStay     // a table neither moves its lone player nor offers a move

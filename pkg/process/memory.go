@@ -17,7 +17,7 @@ const (
 	smallHeap = 1 << 30
 )
 
-// SetMemory sets the garbage collector for a process that serves, and derives its soft memory limit from the cgroup or the machine.
+// SetMemory tunes the garbage collector for a server, and derives its soft memory limit from the cgroup or the machine.
 // GOGC and GOMEMLIMIT have precedence.
 func SetMemory() { adaptMemory(nodePercent) }
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Notify tells systemd about this process, if that has started it, in the words of sd_notify(3): READY=1 and so on. What goes wrong is in the log.
+// Notify sends a state such as READY=1 to systemd, if systemd started this process; see sd_notify(3). Errors are logged.
 func (p *Process) Notify(state string) {
 	if err := notify(os.Getenv("NOTIFY_SOCKET"), state); err != nil {
 		p.Logger().Warn("cannot notify systemd", "state", state, "err", err)

@@ -1,5 +1,5 @@
-// Package process is what Teahouse's programs have in common: how they are asked to end, what
-// they log to, what --version says and how the garbage collector is set.
+// Package process holds what all Teahouse programs share: signal handling, log setup, --version and
+// garbage collector tuning.
 //
 //	func main() { process.Main(command) }
 //
@@ -9,8 +9,8 @@
 //		}}
 //	}
 //
-// Programs that serve have a Role, and with it --config FILE and --print-config: see settings.go.
-// It knows what roles are called and nothing else of them. Only mains, and what assembles processes, import it.
+// Servers set a Role, which adds --config FILE and --print-config: see settings.go. The package knows only the
+// roles' names. Only main packages, and those that assemble a process, import it.
 package process
 
 import (
@@ -33,13 +33,14 @@ import (
 
 // Process is one run of a program.
 type Process struct {
-	// Log is what the command may preset before Main reads the flags.
+	// Log holds the defaults of the log flags. The command may set it before Main parses them.
 	Log logging.Config
-	// Renamed tells what a flag of an earlier release is called now: "secret": "secret-file".
+	// Renamed maps flags of earlier releases to their current names: "secret": "secret-file".
 	Renamed map[string]string
-	// Role is that of a program that serves; its settings then come from --config and the environment too.
+	// Role is a server's role. If it is set, settings also come from --config and the environment.
 	Role string
-	// Changed is called on SIGHUP with all settings as they are by now, if any is another one, and returns the names of those that it follows. It may be nil.
+	// Changed is called on SIGHUP with the reloaded settings, if any has changed. It returns the names of those that it
+	// applies without a restart. It may be nil.
 	Changed func(now *pflag.FlagSet) (live []string, err error)
 
 	command  func(*Process) *cobra.Command
@@ -49,11 +50,10 @@ type Process struct {
 	log atomic.Pointer[logging.Log] // nil before the flags are read; SIGHUP may come at any time
 }
 
-// Logger is for the command's run functions: before them the flags are not known.
+// Logger returns the process's logger. It is available only in the command's run functions, after the flags are parsed.
 func (p *Process) Logger() *slog.Logger { return p.log.Load().Logger }
 
-// Exit ends the process at once because of an error, which goes to standard error behind the
-// log's last lines.
+// Exit flushes the log, prints the error to standard error and exits immediately.
 func (p *Process) Exit(status int, why error) { Exit(p.log.Load(), status, why) }
 
 // Exit is Process.Exit for a program that opened its log by itself.
@@ -65,11 +65,11 @@ func Exit(log *logging.Log, status int, why error) {
 	os.Exit(status)
 }
 
-// Main is a program: it reads the flags, runs the command and ends the process. The exit
-// status is 0 for success, 1 for an error, 2 for a command line that it does not understand,
-// and 128 and the signal's number where a second signal has ended it.
+// Main parses the flags, runs the command and exits. The exit status is 0 for success, 1 for an
+// error, 2 for an invalid command line, and 128 plus the signal's number if a second signal forced
+// the exit.
 func Main(command func(*Process) *cobra.Command) {
-	// As long as there is a process: the log's last lines come after Run.
+	// Catch SIGPIPE for the life of the process, because the log's last lines are written after Run.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	os.Exit(run(command, os.Args))
 }
@@ -93,8 +93,8 @@ func run(command func(*Process) *cobra.Command, args []string) int {
 	return 1
 }
 
-// execute runs the command that the line names. Where cobra only prints, a version or the help of a command that does nothing itself, it
-// looks at no argument: so that is done here.
+// execute runs the selected command. cobra ignores arguments when it only prints the version, or the help of a command that
+// is not runnable, so execute checks them in those cases.
 func execute(ctx context.Context, root *cobra.Command) error {
 	cmd, err := root.ExecuteContextC(ctx)
 	if err != nil || cmd.Flags().Changed("help") || cmd.Runnable() && !cmd.Flags().Changed("version") {
@@ -106,7 +106,7 @@ func execute(ctx context.Context, root *cobra.Command) error {
 	return nil
 }
 
-// prepare gives root what all programs have.
+// prepare adds the flags, help and hooks that all programs share.
 func (p *Process) prepare(root *cobra.Command, name string) {
 	_, rest, _ := strings.Cut(root.Use, " ")
 	root.Use = strings.TrimSpace(name + " " + rest)
@@ -142,8 +142,8 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	}
 }
 
-// checkNumbers refuses what no flag takes: a negative number or time, also within a list, NaN and infinity. It is done here because
-// the packages that the values go to do not know what their fields are called on a command line.
+// checkNumbers rejects values that no flag accepts: negative numbers and durations (also in lists), NaN and infinity. The
+// check is here because the packages that use the values do not know their flags' names.
 func checkNumbers(flags *pflag.FlagSet) (err error) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		var negative bool
@@ -165,7 +165,7 @@ func checkNumbers(flags *pflag.FlagSet) (err error) {
 	return err
 }
 
-// hangup is what SIGHUP asks for.
+// hangup handles SIGHUP: it reopens the log and reloads the settings.
 func (p *Process) hangup() {
 	log := p.log.Load()
 	if log == nil {
@@ -177,7 +177,7 @@ func (p *Process) hangup() {
 	}
 }
 
-// usageError is a command line that the program does not understand.
+// usageError is an invalid command line.
 type usageError struct{ error }
 
 func (e usageError) Unwrap() error { return e.error }
@@ -197,7 +197,7 @@ func markUsage(cmd *cobra.Command) {
 	}
 }
 
-// NoArgs is a cobra.Command's Args: the command has flags only.
+// NoArgs is a cobra.Command's Args for a command that takes only flags.
 func NoArgs(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
@@ -212,13 +212,13 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("unexpected argument %q; %s takes only flags, see: %[2]s --help", args[0], cmd.CommandPath())
 }
 
-// explain adds to an error of the flags what to type instead.
+// explain adds a suggested correction to a flag error.
 func (p *Process) explain(cmd *cobra.Command, err error) error {
 	hint := "see: " + cmd.CommandPath() + " --help"
 	if missing, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := missing.GetSpecifiedName()
 		if group := missing.GetSpecifiedShortnames(); group != "" {
-			name, _, _ = strings.Cut(group, "=") // -name, as Go's own flags are written
+			name, _, _ = strings.Cut(group, "=") // -name, in the style of Go's flag package
 		}
 		if now := p.Renamed[name]; now != "" {
 			hint = "it is called --" + now + " now"

@@ -28,20 +28,20 @@ const (
 	forAll     = "all" // the section of a configuration file that every program reads
 )
 
-// settings are what a program's flags are set to, and by what. A flag on the command line comes before the environment, that before the
-// configuration file, and that before the default.
+// settings records each flag's value and source. In order of precedence, the sources are the command line, the environment,
+// the configuration file and the default.
 type settings struct {
 	section string // of the file: the program's role
 	flags   *pflag.FlagSet
-	from    map[string]string // by the flag's name; missing = the default
-	hold    map[string]string // what each says, by its name
+	from    map[string]string // source by flag name; missing = the default
+	hold    map[string]string // value by flag name
 	ignored []string          // empty variables whose settings come from the file
 }
 
-// sections are the roles of who has settings in a file.
+// sections lists the roles that have a section in the configuration file.
 func sections() []string { return []string{peer.RoleGateway, peer.RoleNode} }
 
-// readSettings lets a program that serves take its settings from elsewhere too.
+// readSettings adds --config and --print-config to a server's command.
 func (p *Process) readSettings(root *cobra.Command) {
 	f := root.Flags()
 	f.String(configFlag, "", "YAML `FILE` in the format of --"+printFlag+"; environment variables ("+envPrefix+"LOG_LEVEL for --log-level) override it, and flags override both")
@@ -56,12 +56,13 @@ func (p *Process) readSettings(root *cobra.Command) {
 	p.settings = &settings{section: p.Role, flags: f}
 }
 
-// isSetting reports whether a flag says how the program serves. The others ask it for something else, and may be in anybody's environment: TEAHOUSE_VERSION.
+// isSetting reports whether a flag configures the server. The others select an action, and are not read from the environment,
+// where a variable such as TEAHOUSE_VERSION may be set for another purpose.
 func isSetting(f *pflag.Flag) bool {
 	return !slices.Contains([]string{printFlag, "help", "version"}, f.Name)
 }
 
-// settle gives each flag that the command line has left out what environment or file say.
+// settle fills each flag that the command line omits from the environment or the configuration file.
 func (s *settings) settle(environment []string) error {
 	s.from, s.hold = make(map[string]string), make(map[string]string)
 	defer s.flags.VisitAll(func(f *pflag.Flag) { s.hold[f.Name] = plain(f) })
@@ -75,7 +76,7 @@ func (s *settings) settle(environment []string) error {
 	empty := make(map[string]string) // variables by their flags
 	for _, variable := range slices.Sorted(maps.Keys(variables)) {
 		name, text := strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(variable, envPrefix)), "_", "-"), variables[variable]
-		// Others have variables that begin like this, so a name that is no setting is no mistake, unless it is nearly one.
+		// Other tools use this prefix too, so an unknown name is an error only if it resembles a setting.
 		f := s.flags.Lookup(name)
 		if hint := s.near(name); f == nil && hint != "" {
 			return fmt.Errorf("%s: there is no such setting%s", variable, hint)
@@ -117,7 +118,7 @@ func (s *settings) settle(environment []string) error {
 	return nil
 }
 
-// read takes the file's settings: those of this program, and those of all.
+// read applies the file's section for this role, and then its section "all".
 func (s *settings) read(file string) error {
 	text, err := textfile.Read(file, maxConfig)
 	if err != nil {
@@ -146,7 +147,7 @@ func (s *settings) read(file string) error {
 	return nil
 }
 
-// near tells of a setting that somebody may have meant.
+// near returns a "did you mean" hint for a misspelled setting, or "".
 func (s *settings) near(name string) string {
 	bare := strings.NewReplacer("-", "", "_", "")
 	var meant string
@@ -158,7 +159,7 @@ func (s *settings) near(name string) string {
 	return meant
 }
 
-// set gives a flag its values, unless something that comes first has done so.
+// set assigns a flag's values, unless a source of higher precedence already has.
 func (s *settings) set(f *pflag.Flag, values []string, from string) error {
 	if s.from[f.Name] != "" {
 		return nil
@@ -166,7 +167,7 @@ func (s *settings) set(f *pflag.Flag, values []string, from string) error {
 	if _, many := f.Value.(pflag.SliceValue); !many && len(values) != 1 {
 		return errors.New("expected one value, found a list")
 	}
-	if len(values) != 1 || values[0] != plain(f) { // what holds is not set again: there are defaults that no flag takes
+	if len(values) != 1 || values[0] != plain(f) { // skip an unchanged value, because some defaults cannot be parsed by their own flag
 		for _, value := range values {
 			if err := f.Value.Set(value); err != nil {
 				return err
@@ -178,7 +179,7 @@ func (s *settings) set(f *pflag.Flag, values []string, from string) error {
 	return nil
 }
 
-// print writes a configuration file that says what holds now, but for secrets.
+// print writes the current settings as a configuration file, without secrets.
 func (s *settings) print(to io.Writer) error {
 	out := new(strings.Builder)
 	fmt.Fprintf(out, "%s:\n", s.section)
@@ -192,7 +193,7 @@ func (s *settings) print(to io.Writer) error {
 	return err
 }
 
-// plain is a flag's value as the flag takes it.
+// plain returns a flag's value in the syntax that the flag accepts.
 func plain(f *pflag.Flag) string {
 	if strings.HasPrefix(f.Value.Type(), "stringTo") { // pflag puts maps in brackets, and in any order
 		return strings.Join(slices.Sorted(strings.SplitSeq(strings.Trim(f.Value.String(), "[]"), ",")), ",")
@@ -236,7 +237,7 @@ var (
 	databaseFile  = regexp.MustCompile(`^(?:sqlite|file):[^:=\n]*$`)
 )
 
-// reload reads the settings again, as SIGHUP asks for. Whatever is wrong with them, those that hold stay.
+// reload rereads the settings on SIGHUP. On any error, the current settings stay in effect.
 func (p *Process) reload() {
 	next := &Process{}
 	root := p.command(next)

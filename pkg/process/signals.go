@@ -8,11 +8,11 @@ import (
 	"syscall"
 )
 
-// Interrupted is the exit status of a process that SIGINT has ended.
+// Interrupted is the exit status of a process killed by SIGINT.
 const Interrupted = 128 + int(syscall.SIGINT)
 
-// Output is standard output of a program that lives for what it prints: once nobody reads
-// that, as behind a pipe to head, a write ends the process, as SIGPIPE would.
+// Output is the standard output of a program whose only job is to print. Once the reader is gone,
+// as with a pipe to head, a write exits the process as SIGPIPE would.
 type Output struct{}
 
 func (Output) Write(p []byte) (int, error) {
@@ -23,7 +23,7 @@ func (Output) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// Asked gets a value for each signal of a kind until ctx ends; several that come at once are one.
+// Asked returns a channel that receives a value for each signal of a kind until ctx is done. Bursts are coalesced.
 func Asked(ctx context.Context, kind os.Signal) <-chan struct{} {
 	signals, asked := make(chan os.Signal, 1), make(chan struct{}, 1)
 	signal.Notify(signals, kind)
@@ -44,10 +44,10 @@ func Asked(ctx context.Context, kind os.Signal) <-chan struct{} {
 	return asked
 }
 
-// Run runs f with a context that the first SIGINT or SIGTERM ends. A second one ends the
-// process at once, with status 128 and its number. SIGHUP calls hangup, which may be nil, and
-// ends nothing; nor does a closed standard output or standard error, for which Go would end
-// the process: the writes fail.
+// Run runs f with a context that the first SIGINT or SIGTERM cancels. A second one exits the
+// process immediately, with status 128 plus its number. SIGHUP only calls hangup, which may be nil.
+// SIGPIPE is caught, so a write to a closed standard output or standard error fails instead of
+// killing the process.
 func Run(ctx context.Context, hangup func(), f func(context.Context) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -56,7 +56,7 @@ func Run(ctx context.Context, hangup func(), f func(context.Context) error) erro
 	done := make(chan struct{})
 	listening := make(chan struct{})
 	defer func() { signal.Stop(signals); close(done); <-listening }()
-	go func() { // ends with f
+	go func() { // exits when f returns
 		defer close(listening)
 		asked := false
 		for {
@@ -65,7 +65,7 @@ func Run(ctx context.Context, hangup func(), f func(context.Context) error) erro
 				return
 			case s := <-signals:
 				switch s {
-				case syscall.SIGPIPE: // the writer has its error
+				case syscall.SIGPIPE: // the write returns EPIPE
 				case syscall.SIGHUP:
 					if hangup != nil {
 						hangup()

@@ -13,11 +13,11 @@ import (
 // firstSocket is the descriptor of the first socket that systemd passes on, see sd_listen_fds(3).
 const firstSocket = 3
 
-// Socket returns the listening socket that systemd has opened for this program under a name (FileDescriptorName); nil = there is none. It is called once.
+// Socket returns the listening socket that systemd passed under a name (FileDescriptorName), or nil. Call it only once per name.
 func Socket(name string) (net.Listener, error) { return socket(name, os.Getenv, firstSocket) }
 
 func socket(name string, env func(string) string, first int) (net.Listener, error) {
-	if env("LISTEN_PID") != strconv.Itoa(os.Getpid()) { // those of a process before this one are not meant
+	if env("LISTEN_PID") != strconv.Itoa(os.Getpid()) { // the variables were meant for another process
 		return nil, nil
 	}
 	at := slices.Index(strings.Split(env("LISTEN_FDNAMES"), ":"), name)

@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// Version says what this binary is, in two lines: module version and revision as the build
-// has stamped them, then the clients' protocol and Go.
+// Version describes this binary in two lines: the module version and revision from the build, then
+// the client protocol and Go versions.
 func Version() string {
 	build, _ := debug.ReadBuildInfo()
 	return describe(build)

@@ -6,9 +6,8 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// alike reports whether two events with all hidden tiles are the same except for tiles that the
-// viewer does not know. If not, something public differs, and from there on the viewer may tell the
-// two hands apart.
+// alike reports whether two unprojected events are equal except for tiles that the viewer does not
+// know. If not, something public differs, and from then on the viewer may tell the two hands apart.
 func (m *mirror) alike(a, b *mahjong.Event) bool {
 	if a.Kind != b.Kind || a.Seat != b.Seat || a.From != b.From || a.Replacement != b.Replacement ||
 		a.Dir != b.Dir || a.Suits != b.Suits || !sameItems(a.Items, b.Items) ||
@@ -31,8 +30,8 @@ func (m *mirror) alike(a, b *mahjong.Event) bool {
 	return a.Tile == b.Tile
 }
 
-// sameItems compares payments. It ignores the events' numbers, which the engine must get right: it
-// counts only what everybody is told of.
+// sameItems compares payments. It ignores their event numbers, which are left for the test to check:
+// the engine must count only public events.
 func sameItems(a, b []mahjong.Item) bool {
 	if len(a) != len(b) {
 		return false

@@ -5,9 +5,9 @@
 //	pair, err := mahjongtest.NewPair(rules, deal, inputs, viewer, rng)
 //	for _, step := range pair.Steps {
 //		// apply step[0] to a hand of pair.Deals[0] and step[1] to one of
-//		// pair.Deals[1]: whatever the viewer is told of them must be equal
+//		// pair.Deals[1]: the viewer's events and views must be equal
 //	}
 //
-// Which tiles may differ follows from what happens to them in the engine's full events; nothing
-// here asks what the engine would show to whom. Only tests import the package.
+// The tiles that may differ are derived from the engine's unprojected events, independently of the
+// engine's own rules about what each seat sees. Only tests import the package.
 package mahjongtest

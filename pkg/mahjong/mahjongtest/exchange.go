@@ -11,14 +11,14 @@ import (
 // exchange[t] on the second.
 type exchange [mahjong.NumTiles]mahjong.Tile
 
-// place says which tiles may replace a hidden one.
+// place constrains the tiles that may replace a hidden one.
 type place struct {
-	sameKind bool         // its kind follows from what has happened
+	sameKind bool         // earlier play determines its kind
 	without  mahjong.Suit // a suit that may not be there
 	never    tiles        // tiles that may not be there
 }
 
-// exchanged draws an exchange under which everything so far could still have happened.
+// exchanged draws a random exchange that is consistent with the play so far.
 func (p *past) exchanged(rng *rand.Rand) exchange {
 	var x exchange
 	var places [mahjong.NumTiles]place
@@ -27,7 +27,7 @@ func (p *past) exchanged(rng *rand.Rand) exchange {
 	}
 	for seat, hand := range p.now {
 		for _, t := range hand {
-			places[t].sameKind = p.won[seat] // by these tiles
+			places[t].sameKind = p.won[seat] // a winning hand must keep its kinds
 			// A seat that discarded another suit had no tile of the void suit left then.
 			if p.voids != nil && p.got[t] <= p.free[seat] {
 				places[t].without = p.voids.Suits[seat]
@@ -66,8 +66,8 @@ func (p *past) exchanged(rng *rand.Rand) exchange {
 	return x
 }
 
-// keepPeng keeps tiles out of a hand from which a peng would have taken them first. A peng takes
-// the two lowest, as in recorded hands, so it does tell that no lower one is left.
+// keepPeng excludes from a hand the tiles that a peng would have used first. A peng uses the two
+// lowest IDs, as in recorded hands, so it reveals that no lower one was held.
 func (p *past) keepPeng(places *[mahjong.NumTiles]place, g peng) {
 	for _, at := range p.now[g.seat] {
 		for t := mahjong.Tile(g.tiles[0].Kind() * 4); p.got[at] < g.at && t < g.tiles[1]; t++ {

@@ -17,15 +17,14 @@ type Pair struct {
 	Moved int
 }
 
-// Step is what is done next on each deal: on the first one input; on the second the same input for
-// the tiles there, or nothing if the seat is not asked there, and passes for seats that are asked
-// only there.
+// Step holds the next inputs for each deal. The first deal gets one input. The second gets the
+// equivalent input, unless that seat is not prompted there, and a pass for each seat that is
+// prompted only there.
 type Step [2][]mahjong.Command
 
-// NewPair picks a moment of the hand that inputs play on deal, and makes a second deal on which the
-// viewer learns the same up to that moment, but as many as possible of the tiles hidden from it are
-// elsewhere. The other seats' secret choices (for the swap, and the void suit while it is secret)
-// differ too.
+// NewPair picks a random moment in the hand that inputs play on deal. It builds a second deal that
+// looks the same to the viewer up to that moment, but moves as many hidden tiles as possible. The
+// other seats' secret choices (the swap, and the void suit while it is secret) differ too.
 func NewPair(rules mahjong.Rules, deal mahjong.Deal, inputs []mahjong.Command, viewer int, rng *rand.Rand) (*Pair, error) {
 	few := rng.IntN(len(inputs) + 1)
 	if rng.IntN(8) == 0 {
@@ -71,8 +70,8 @@ type mirror struct {
 	same   int                // number of events compared so far
 }
 
-// wall builds the second deal's wall. What seats hold after the swap is known; the three tiles from
-// another seat may be any three of one suit among them.
+// wall builds the second deal's wall by working back from the hands after the swap. The tiles that a
+// seat received may be any three of one suit in its hand.
 func (m *mirror) wall() (wall [mahjong.NumTiles]mahjong.Tile) {
 	var dealt [mahjong.Seats][]mahjong.Tile
 	for seat := range dealt {
@@ -110,8 +109,7 @@ func (m *mirror) wall() (wall [mahjong.NumTiles]mahjong.Tile) {
 	return wall
 }
 
-// step makes one input of the first deal on both, and reports whether the two have gone the same
-// way as far as everybody sees.
+// step applies one input to both deals, and reports whether their public events still match.
 func (m *mirror) step(c mahjong.Command) (s Step, ok bool) {
 	d, ok := m.mapped(c)
 	if !m.apply(0, c, &s) || !ok {

@@ -6,28 +6,28 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// past is what happened in a hand up to a moment, as needed to give the hand other tiles with which
-// the same could have happened.
+// past is the history of a hand up to a moment, as needed to find other tiles that would have
+// allowed the same play.
 type past struct {
 	rules  mahjong.Rules
 	deal   mahjong.Deal
 	viewer int
 	known  tiles // to the viewer
 
-	inputs []mahjong.Command // all; the other seats' time-outs are replaced by their answers
+	inputs []mahjong.Command // all inputs, with the other seats' timeouts replaced by the resulting answers
 
 	swap    *mahjong.Event                // nil before the swap
 	voids   *mahjong.Event                // nil while they are secret
 	base    [mahjong.Seats][]mahjong.Tile // held after the swap, or as dealt
 	now     [mahjong.Seats][]mahjong.Tile // held
-	got     [mahjong.NumTiles]int         // when the holder got it, as the number of an input
+	got     [mahjong.NumTiles]int         // number of the input at which the holder got the tile
 	free    [mahjong.Seats]int            // last input that the seat could not have made while holding a tile of its void suit
 	won     [mahjong.Seats]bool
 	pengs   []peng
-	anGangs []mahjong.Event // those that only their owners may look at
+	anGangs []mahjong.Event // those hidden from the viewer
 }
 
-// follow plays inputs and looks back from the moment after the first few.
+// follow plays all inputs, and records the history of the first few.
 func follow(rules mahjong.Rules, deal mahjong.Deal, inputs []mahjong.Command, viewer, few int) (*past, error) {
 	h, err := mahjong.New(rules, deal)
 	if err != nil {
@@ -65,7 +65,7 @@ func follow(rules mahjong.Rules, deal mahjong.Deal, inputs []mahjong.Command, vi
 	return p, nil
 }
 
-// spelledOut is the answer that a time-out stood for.
+// spelledOut returns the answer that a timeout produced.
 func spelledOut(e *mahjong.Event) mahjong.Command {
 	if e.Kind == mahjong.EventDiscard {
 		return mahjong.Command{Action: mahjong.ActDiscard, Seat: e.Seat, Tile: e.Tile}

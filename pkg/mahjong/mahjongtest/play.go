@@ -9,9 +9,9 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Play plays a hand to its end and returns its inputs. Each seat is a bot, plays at random or lets
-// its time run out. If windows have a least time, everybody answers within it: that a window stays
-// open longer because of a slow seat is visible to all.
+// Play plays a hand to its end and returns its inputs. Each seat mixes bot moves, random moves and
+// timeouts. If claim windows have a minimum time, all seats answer within it, because everyone can
+// see that a slow seat keeps a window open.
 func Play(rules mahjong.Rules, deal mahjong.Deal, rng *rand.Rand) ([]mahjong.Command, error) {
 	h, err := mahjong.New(rules, deal)
 	if err != nil {

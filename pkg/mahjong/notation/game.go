@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Game is a whole hand as recorders write it, one JSON object a line: the wall, and what the players decided.
+// Game is a recorded hand, stored as one JSON object per line: the wall and the players' decisions.
 type Game struct {
 	Rules   json.RawMessage `json:"rules"`
 	Dealer  int             `json:"dealer"`
@@ -17,7 +17,7 @@ type Game struct {
 	Inputs  []Input         `json:"inputs"`
 }
 
-// Input is one decision of a player. Tile is a kind at an and bu.
+// Input is one decision of a player. For the actions "an" and "bu", Tile holds a kind.
 type Input struct {
 	Kind   string         `json:"i"`
 	Seat   int            `json:"s"`
@@ -27,7 +27,7 @@ type Input struct {
 	Tile   mahjong.Tile   `json:"t"`
 }
 
-// Start returns what the game was played by.
+// Start returns the game's rules and deal.
 func (g *Game) Start() (mahjong.Rules, mahjong.Deal, error) {
 	deal := mahjong.Deal{Dealer: g.Dealer, SwapDir: 1}
 	rules, err := mahjong.ParseRules(g.Rules)
@@ -46,13 +46,13 @@ func (g *Game) Start() (mahjong.Rules, mahjong.Deal, error) {
 	return rules, deal, nil
 }
 
-// Follows reports whether in is a later answer in the window that prev answered. It may come after that window has closed without it.
+// Follows reports whether in answers the same claim window as prev. That window may already have closed without it.
 func (in Input) Follows(prev Input) bool {
 	return in.Kind == "claim" && prev.Kind == "claim" && in.Tile == prev.Tile
 }
 
-// Unasked reports whether in is a win that the hand made by itself. Recorders may or may not write
-// these down.
+// Unasked reports whether in is a forced win that the engine has already applied. Recorders may or
+// may not include these.
 func (in Input) Unasked(h *mahjong.Hand) bool {
 	if !h.Rules().MustHuLast4 || in.Action != "hu" || in.Seat < 0 || in.Seat >= mahjong.Seats {
 		return false
@@ -80,7 +80,7 @@ func (in Input) Answers(p mahjong.Prompt) bool {
 	return false
 }
 
-// Command is the input as the engine takes it.
+// Command converts the input to an engine command.
 func (in Input) Command() (mahjong.Command, error) {
 	c := mahjong.Command{Seat: in.Seat}
 	switch in.Kind {

@@ -1,4 +1,4 @@
-// Package notation writes hands of Sichuan mahjong as text that people type.
+// Package notation parses and formats a text notation for Sichuan mahjong hands.
 //
 //	h, err := notation.Parse("123m 22p [555s] +3m void=p zimo")
 //	text := h.String()
@@ -15,10 +15,9 @@
 //	                qiangganghu haidilaoyue haidipao tianhu dihu
 //	{"cap":6}       options of the rule set, as JSON
 //
-// Concealed tiles and three for each meld make 13, or 14 with the tile just drawn; with a winning
-// tile they make 13. The package knows tiles, not rules: the engine decides whether a hand wins.
-// Game is a whole game as programs record it.
-// Anything may import it.
+// Counting each meld as three, a hand has 13 tiles, or 14 with the tile just drawn. With a winning
+// tile, it has 13 besides that tile. The package does not know the rules: the engine decides whether
+// a hand wins. Game is a whole hand as programs record it. Any package may import this one.
 package notation
 
 import (
@@ -38,7 +37,7 @@ type Hand struct {
 	Rules     string // JSON on top of the default rule set; empty = none given
 }
 
-// SyntaxError says where a text is not a hand.
+// SyntaxError is the position and reason of a parse failure.
 type SyntaxError struct {
 	Position int // the first wrong character, from 1; after the last one if something is missing
 	Detail   string

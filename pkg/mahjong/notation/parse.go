@@ -10,11 +10,10 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// MaxLength bounds a text, in bytes.
+// MaxLength limits the text that Parse accepts, in bytes.
 const MaxLength = 4096
 
-// Parse reads a hand. Errors are *SyntaxError. It checks only that the options of the rule set are
-// a JSON object.
+// Parse reads a hand. Errors are *SyntaxError. Rule options are only checked to be a JSON object.
 func Parse(text string) (*Hand, error) {
 	if len(text) > MaxLength {
 		return nil, &SyntaxError{1, fmt.Sprintf("more than %d bytes", MaxLength)}
@@ -97,7 +96,7 @@ func (p *parser) suit() (int, error) {
 	return i, nil
 }
 
-// take counts a tile whose rank is at a byte.
+// take counts the tile whose rank digit is at byte offset at.
 func (p *parser) take(at, suit int) (mahjong.Kind, error) {
 	k := mahjong.Kind(suit*9 + int(p.text[at]-'1'))
 	if p.held[k]++; p.held[k] > 4 {

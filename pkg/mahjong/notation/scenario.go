@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Scenario is a stacked hand and what its seats are to do. pkg/mahjong/testdata/scenarios/README.md has the format.
+// Scenario is a hand with a prearranged wall and scripted moves. pkg/mahjong/testdata/scenarios/README.md has the format.
 type Scenario struct {
 	Rules mahjong.Rules
 	Deal  mahjong.Deal
@@ -16,7 +16,7 @@ type Scenario struct {
 	Steps []string // such as "0 discard 4m", as they are written
 }
 
-// ParseScenario reads what stands above the line "----". The error names the line, or the tiles that no wall has.
+// ParseScenario parses the text above the line "----". An error names the bad line, or the tiles that cannot form a wall.
 func ParseScenario(text string) (Scenario, error) {
 	s := Scenario{Voids: "ssss"}
 	var st stack
@@ -84,14 +84,14 @@ func Kinds(text string) (kinds []mahjong.Kind, err error) {
 	return kinds, nil
 }
 
-// stack is what a scenario says of its wall.
+// stack is the part of the wall that a scenario specifies.
 type stack struct {
 	dealer     int
 	hands      [mahjong.Seats][]mahjong.Kind
 	next, last []mahjong.Kind // draws
 }
 
-// deal puts what is left between the next draws and the last ones, tiao first and the highest ranks first.
+// deal builds the wall. Unspecified tiles go between the next draws and the last ones, tiao and high ranks first.
 func (s stack) deal() (mahjong.Deal, error) {
 	d := mahjong.Deal{Dealer: s.dealer, SwapDir: 1}
 	var named, used [mahjong.NumKinds]int
@@ -107,7 +107,7 @@ func (s stack) deal() (mahjong.Deal, error) {
 		used[k]++
 	}
 	for seat, kinds := range s.hands {
-		nth := (seat - s.dealer + mahjong.Seats) % mahjong.Seats // to be dealt
+		nth := (seat - s.dealer + mahjong.Seats) % mahjong.Seats // position in the dealing order
 		if want := 13 + max(0, 1-nth); len(kinds) != want {
 			return d, fmt.Errorf("seat %d has %d tiles, want %d", seat, len(kinds), want)
 		}

@@ -14,19 +14,18 @@ import (
 //
 //	var audit tablegame.Audit
 //	g, err := tablegame.New(tablegame.Config{Observe: audit.Observe})
-//	// replay a hand with g; after each step, for what a seat was told by it:
+//	// replay a hand with g; after each step, for each message to a seat:
 //	hidden := audit.Hidden(seat, message)
 //
 // The zero value is ready. It is not safe for concurrent use.
 type Audit struct {
-	known  [mahjong.Seats][mahjong.NumTiles]bool // by id: the same tile counts once
-	hidden []mahjong.Tile                        // of an-gangs that only their owners may look at
-	// options caches what each field seen so far carries: looking it up takes longer than all the
-	// rest.
+	known  [mahjong.Seats][mahjong.NumTiles]bool // by tile ID, so that each tile counts once
+	hidden []mahjong.Tile                        // tiles of an-gangs that only their owners may see
+	// options caches each field's (tile) option, whose lookup would otherwise dominate the run time.
 	options map[protoreflect.FieldDescriptor]wirepb.TileField
 }
 
-// Observe takes one event of the hand; a deal starts afresh.
+// Observe processes one event of the hand. A deal resets the audit.
 func (a *Audit) Observe(e mahjong.Event) {
 	switch e.Kind {
 	case mahjong.EventDeal:
@@ -81,7 +80,7 @@ func (a *Audit) Knows(seat int, tile mahjong.Tile) bool {
 	return tile.Valid() && a.known[seat][tile]
 }
 
-// knowsKind is of how many tiles of kind seat may know.
+// knowsKind returns how many tiles of kind the seat may know.
 func (a *Audit) knowsKind(seat int, kind uint64) (count int) {
 	if kind >= mahjong.NumKinds {
 		return 0
@@ -94,20 +93,19 @@ func (a *Audit) knowsKind(seat int, kind uint64) (count int) {
 	return count
 }
 
-// Hidden counts the tiles that m shows, in fields with the option (tile) at any depth, and that
-// seat may not know: a list or a meld shows as many of a kind as it has, and the seat must know of
-// so many. Values that are not tiles count too, and all ids: nobody may be told which of
-// its kind a tile is.
+// Hidden counts the tiles in m that seat may not know. It checks all fields with the option (tile),
+// at any depth. If a list or meld shows n tiles of a kind, the seat must know at least n. Invalid
+// values count too, and so does every tile ID: no seat may learn which copy of a kind a tile is.
 func (a *Audit) Hidden(seat int, m proto.Message) int {
 	return a.count(seat, m.ProtoReflect())
 }
 
 func (a *Audit) count(seat int, m protoreflect.Message) (count int) {
-	least := 1 // how many of a kind a field with one tile shows
+	least := 1 // number of tiles that a single-tile field reveals
 	switch m := m.Interface().(type) {
 	case *mahjongpb.Draw:
 		if int(m.Seat) != seat && m.Tile != nil {
-			return 1 // of whatever kind: it may have seen others of it
+			return 1 // always a leak, even if the seat has seen other tiles of that kind
 		}
 	case *mahjongpb.Meld:
 		if least = 4; m.Type == mahjongpb.Meld_PENG {

@@ -54,7 +54,7 @@ func encodeEvent(e *mahjong.Event, wall int) *mahjongpb.Event {
 	return m
 }
 
-// onlyTiles returns the tiles of the only seat that a projection has left.
+// onlyTiles returns the tiles of the one seat that is still visible after projection.
 func onlyTiles(seats [mahjong.Seats][]mahjong.Tile) []uint32 {
 	for _, tiles := range seats {
 		if tiles != nil {

@@ -15,8 +15,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// follower implements game.Follower. Events come over a network: what no hand would tell is
-// an error, and leaves the view as it was or half changed.
+// follower implements game.Follower. Events come from the network, so an impossible one is an
+// error, which may leave the view partly updated.
 type follower struct {
 	rules mahjong.Rules
 	view  *mahjongpb.View
@@ -80,8 +80,8 @@ func (f *follower) Told(event []byte) error {
 	return nil
 }
 
-// onlyKinds refuses what shows a tile that is none, or an id: a server of another protocol does.
-// Whoever decides by the view relies on it.
+// onlyKinds rejects a message with an invalid tile kind, or with a tile ID as another protocol
+// version sends them. Code that reads the view relies on this check.
 func onlyKinds(m proto.Message) (err error) {
 	wire.Tiles(m, func(field protoreflect.FieldDescriptor, what wirepb.TileField, value uint32) {
 		if what != wirepb.TileField_TILE_KIND || value >= mahjong.NumKinds {
@@ -99,7 +99,7 @@ func (f *follower) own() int {
 	return int(*f.view.Seat)
 }
 
-// seat is what is public of a seat.
+// seat returns a seat's public state.
 func (f *follower) seat(seat uint32) (*mahjongpb.SeatView, error) {
 	if seat >= mahjong.Seats {
 		return nil, fmt.Errorf("tablegame: no seat %d", seat)
@@ -195,7 +195,7 @@ func (f *follower) turn(seat uint32) {
 	f.view.Phase, f.view.Turn, f.view.Open, f.view.Drawn = mahjongpb.View_TURN, &seat, nil, nil
 }
 
-// opened begins the time in which others may claim a tile of seat.
+// opened starts the window in which others may claim seat's tile.
 func (f *follower) opened(phase mahjongpb.View_Phase, seat uint32, tile *uint32) {
 	f.view.Phase, f.view.Turn, f.view.Open, f.view.Drawn = phase, &seat, tile, nil
 }
@@ -268,7 +268,7 @@ func (f *follower) melded(seat uint32, m *mahjongpb.Meld) error {
 	if err != nil {
 		return err
 	}
-	own := 0 // of its tiles, from the hand
+	own := 0 // tiles of the meld that come from the hand
 	switch m.GetType() {
 	case mahjongpb.Meld_PENG:
 		own = 2
@@ -286,7 +286,7 @@ func (f *follower) melded(seat uint32, m *mahjongpb.Meld) error {
 		return err
 	}
 	if m.Type == mahjongpb.Meld_ZHI_GANG || m.Type == mahjongpb.Meld_AN_GANG {
-		// What a winner has shown never includes the tile that it has just drawn.
+		// A winner's revealed hand never includes the tile just drawn.
 		s.Hand, _ = take(s.Hand, m.GetKind(), 3)
 	}
 	switch m.Type {
@@ -308,7 +308,7 @@ func (f *follower) melded(seat uint32, m *mahjongpb.Meld) error {
 	return nil
 }
 
-// claimed takes the newest discard of a seat out of its river.
+// claimed marks a seat's latest discard as claimed.
 func (f *follower) claimed(from, by uint32) error {
 	s, err := f.seat(from)
 	if err != nil {
@@ -317,7 +317,7 @@ func (f *follower) claimed(from, by uint32) error {
 	if len(s.ClaimedBy) == 0 {
 		return fmt.Errorf("tablegame: seat %d has discarded nothing", from)
 	}
-	if last := &s.ClaimedBy[len(s.ClaimedBy)-1]; *last == 0 { // else by the first of several winners
+	if last := &s.ClaimedBy[len(s.ClaimedBy)-1]; *last == 0 { // otherwise the first of several winners has claimed it
 		*last = by + 1
 	}
 	return nil

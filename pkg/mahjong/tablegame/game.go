@@ -14,7 +14,7 @@ import (
 // Name is the game's id on the wire and in stored hands.
 const Name = "mahjong"
 
-// Config is what the rules of the game leave open. All replicas of a table and all tools that
+// Config holds the settings outside the game's rules. All replicas of a table and all tools that
 // replay its hands must use the same limits.
 type Config struct {
 	// The time to answer a prompt: defaults 15 s, 10 s, 15 s and 8 s. Claim is for discards and
@@ -27,8 +27,8 @@ type Config struct {
 	// Observe, if not nil, gets every event before it is projected, with all hidden tiles: only for
 	// audits of replayed hands. A Game with it is not safe for concurrent use.
 	Observe func(mahjong.Event)
-	// Scenario, if not nil, has the rules and the wall of every hand; the table's dealer gets the tiles of its dealer. Only for tests
-	// of clients, who find out that such a deal is not fair.
+	// Scenario, if not nil, fixes the rules and the wall of every hand; the table's dealer gets the scenario dealer's tiles.
+	// It is only for client tests. Such a deal fails a client's fairness check.
 	Scenario *notation.Scenario
 }
 
@@ -67,8 +67,8 @@ func (c *Config) limit(k mahjong.PromptKind) time.Duration {
 	return c.Claim
 }
 
-// secret reports whether others must not learn who is asked this: whoever can claim a tile, and, from version 6 on, whoever has a choice
-// where a hand is locked, since the others then see what it could do with a tile that they do not see.
+// secret reports whether others must not learn which seat has this prompt. That holds for claims and, from version 6 on, for
+// a locked hand's choices, where the prompt would reveal what the hand can do with a hidden tile.
 func secret(p *mahjong.Prompt, version uint32) bool {
 	return p.Kind == mahjong.PromptClaim || p.Kind == mahjong.PromptRob || p.Locked && version >= 6
 }
@@ -113,20 +113,20 @@ var policy = game.Policy{
 	BotStrengths: game.Strengths(),
 }
 
-// newest is what Version returns: see there.
+// newest is the current version; see Version.
 const newest = 6
 
-// Version counts what a binary must know:
+// Version returns the game version. Each version added the following:
 //
 //	2  the option gang_ready
-//	3  seats are told kinds of tiles instead of ids, and prompts without the view
+//	3  seats receive tile kinds instead of IDs, and prompts without the view
 //	4  the options transfer_all, menqing_zimo and jiangqidui
 //	5  prompts with previews
-//	6  who has a choice where a hand is locked is asked in secret; a balance that totals lift above its bound is cut,
-//	   instead of no deal
+//	6  a locked hand's choices are secret prompts; a balance that totals lift above the maximum is capped
+//	   instead of failing the deal
 //
-// An option that is off leaves no trace in what is written, so a table of an earlier version can have
-// replicas that do not know it.
+// An option that is off is not serialized, so a table of an earlier version can have replicas that do
+// not know the option.
 func (*sichuan) Version() uint32 { return newest }
 
 func (g *sichuan) Rules(overrides []byte) ([]byte, error) {
@@ -172,8 +172,8 @@ func (g *sichuan) Deal(s game.Setup) (game.Hand, error) {
 	return g.wrap(played, s.Version), nil
 }
 
-// marked is what the first byte of a snapshot adds to the version that is played. Before version 6 there was no such byte, and
-// the engine's own begin with a low number.
+// marked is added to the hand's version to form a snapshot's first byte. Snapshots before version 6 lack that byte, and
+// start with the engine's own low number.
 const marked = 0x80
 
 func (g *sichuan) Restore(snapshot []byte) (game.Hand, error) {

@@ -15,12 +15,12 @@ import (
 type hand struct {
 	cfg    *Config
 	played *mahjong.Hand
-	// version is the one that is played; of all before 6, which are played alike, it may be 0.
+	// version is the hand's game version. It may be 0 for versions before 6, which all play alike.
 	version uint32
 	// prompts caches each seat's last prompt: a table looks at all prompts after each command, and
 	// an open one does not change.
 	prompts [mahjong.Seats]game.Prompt
-	caused  []mahjong.Event // by the last command; nobody reads it any more
+	caused  []mahjong.Event // the last command's events, kept only to reuse the buffer
 }
 
 func (h *hand) Prompt(seat int) game.Prompt {
@@ -52,8 +52,8 @@ func (h *hand) Hold() time.Duration {
 	return 0
 }
 
-// rarely is how many in a hundred holds are concealed for a locked hand. Hardly anybody declines there what he is
-// offered, so a few are enough to make a long hold no proof.
+// rarely is the percentage of holds that are padded for a locked hand. Players almost never decline an offer
+// there, so a few padded holds are enough to keep a long hold from proving anything.
 const rarely = 5
 
 // Conceals implements game.Concealer.
@@ -158,7 +158,7 @@ func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 		return game.Event{Seats: seats, Public: payload}
 	}
 	if e.Kind == mahjong.EventGang || e.Kind == mahjong.EventDraw && !leakDraws {
-		// Everybody else is told the same as a spectator.
+		// All other seats get the spectator's event.
 		payload := marshal(encodeEvent(e.For(mahjong.Spectator), wall))
 		for seat := range seats {
 			seats[seat] = payload
@@ -182,8 +182,8 @@ func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 	return game.Event{Seats: seats, Public: public}
 }
 
-// isPublic reports whether every seat is told the same as a spectator. A missing kind costs time; a
-// wrong one would show a seat too little.
+// isPublic reports whether every seat gets the same event as a spectator. Omitting a kind only costs
+// time; listing one wrongly would hide information from a seat.
 func isPublic(k mahjong.EventKind) bool {
 	switch k {
 	case mahjong.EventVoid, mahjong.EventDiscard, mahjong.EventPeng, mahjong.EventBuGang,
@@ -213,7 +213,7 @@ func (h *hand) Result() (game.Result, bool) {
 func (h *hand) Snapshot() []byte {
 	data, err := h.played.MarshalBinary()
 	if err != nil {
-		panic(err) // only for the interface: the engine never fails here
+		panic(err) // the engine's MarshalBinary never fails
 	}
 	if h.version >= 6 {
 		data = append([]byte{marked + byte(h.version)}, data...)
@@ -246,7 +246,7 @@ func refusal(err error) error {
 func marshal(m proto.Message) []byte {
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	if err != nil {
-		panic(err) // only invalid UTF-8 fails, and no field holds foreign text
+		panic(err) // only invalid UTF-8 fails, and no field holds user text
 	}
 	if data == nil {
 		data = []byte{} // nil would mean that the seat learns nothing

@@ -9,11 +9,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxMove bounds a move's bytes; the longest one is below 20.
+// maxMove limits the size of an encoded move, in bytes. Valid moves are below 20.
 const maxMove = 256
 
-// decodeMove reads seat's mahjongpb.Move; h tells which tiles the kinds are that it names. The
-// result is only well formed; the engine decides whether it is legal.
+// decodeMove decodes seat's mahjongpb.Move, using h to map the named kinds to held tiles. It checks
+// only the form; the engine decides whether the move is legal.
 func decodeMove(h *mahjong.Hand, seat int, data []byte) (mahjong.Command, error) {
 	if len(data) > maxMove {
 		return mahjong.Command{}, malformed("a move of %d bytes", len(data))
@@ -132,7 +132,7 @@ func actionOf(call mahjongpb.Call) mahjong.Action {
 	return 0
 }
 
-// callOf is what a claim or a pass is on the wire; 0 = the action is none.
+// callOf returns the wire value of a claim or pass, or 0 for any other action.
 func callOf(a mahjong.Action) mahjongpb.Call {
 	switch a {
 	case mahjong.ActHu:

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// words is what people call an option. What values it takes stands in the engine.
+// words holds an option's display texts. The engine defines its allowed values.
 type words struct {
 	key               string
 	label, help, unit game.Text
@@ -16,7 +16,7 @@ type words struct {
 	only              *game.Condition
 }
 
-// valueWords is what people call a named value, or a number that means something of its own.
+// valueWords holds the label of a named value, or of a number with a special meaning.
 type valueWords struct {
 	value any // string or int
 	label game.Text
@@ -25,7 +25,7 @@ type valueWords struct {
 
 func say(english, chinese string) game.Text { return game.Text{English: english, Chinese: chinese} }
 
-// on says that an option has an effect only where another has one of some values.
+// on returns the condition that the option key has one of values.
 func on(key string, values ...any) *game.Condition {
 	c := &game.Condition{Key: key}
 	for _, v := range values {
@@ -63,7 +63,7 @@ func (*sichuan) Options() game.Catalogue {
 	return c
 }
 
-// of puts the words on an option of the engine.
+// of combines the texts with the engine's option.
 func (w *words) of(o mahjong.Option) game.Option {
 	option := game.Option{Key: w.key, Kind: game.OptionNumber, Label: w.label, Help: w.help, Unit: w.unit, Default: json.RawMessage(o.Default), Only: w.only}
 	switch {
@@ -86,7 +86,7 @@ func (w *words) of(o mahjong.Option) game.Option {
 		}
 		return option
 	}
-	for _, name := range o.Values { // those of the engine, in its order, whether there are words for them or not
+	for _, name := range o.Values { // all of the engine's values, in its order, even those without a label
 		value := game.OptionValue{Value: encode(name)}
 		for _, v := range w.values {
 			if v.value == name {

@@ -9,11 +9,11 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// maxPlayers bounds the cached players, of 128 kB each. A node meets a handful of rule sets; for
-// any more, a player is made for the one move.
+// maxPlayers limits the cached bots, of 128 kB each. A node normally sees a handful of rule sets;
+// beyond the limit, a bot is created for each move.
 const maxPlayers = 48
 
-// players caches a player for each strength and rule set. What is cached changes no move. The zero
+// players caches a bot for each strength and rule set. Caching never affects a move. The zero
 // value is empty.
 type players struct {
 	mu   sync.RWMutex
@@ -22,7 +22,7 @@ type players struct {
 
 type playerKey struct {
 	strength game.Strength
-	rules    string // as a table has them
+	rules    string // JSON, as stored by the table
 }
 
 func (p *players) of(strength game.Strength, rules string) (*bot.Player, error) {
@@ -35,7 +35,7 @@ func (p *players) of(strength game.Strength, rules string) (*bot.Player, error) 
 		return nil, err
 	}
 	if parsed.Balances != ([mahjong.Seats]int{}) {
-		// They may differ from table to table, and no player uses them.
+		// Balances may differ per table, and bots ignore them.
 		parsed.Balances = [mahjong.Seats]int{}
 		text, err := json.Marshal(parsed)
 		if err != nil {

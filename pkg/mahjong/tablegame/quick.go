@@ -7,8 +7,8 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// What makes up nearly all of a hand is encoded here by hand, because every replica encodes all of it, and
-// generated code takes ten times as long. Tests compare the bytes.
+// The most frequent messages are encoded by hand here, because every replica encodes them all and
+// generated code takes ten times as long. Tests compare the bytes of both.
 
 // Field numbers of mahjongpb.
 const (
@@ -28,7 +28,7 @@ const (
 	fieldPromptGang, fieldPromptPeng, fieldPromptTile, fieldPromptFrom, fieldPromptPreviews  = 6, 7, 8, 9, 12
 )
 
-// quickRoom is more than any quick event takes, for its seat and for the others together.
+// quickRoom is a buffer size that fits both encodings of any quick event.
 const quickRoom = 32
 
 // quickMove decodes a well-formed discard or call. ok is false for any other move.
@@ -46,8 +46,8 @@ func quickMove(h *mahjong.Hand, seat int, data []byte) (c mahjong.Command, ok bo
 	return c, c.Action != 0
 }
 
-// quickEvent encodes a draw, a discard or an answer to a claim: what its seat is told, and the others; nil =
-// nothing. ok is false for all else.
+// quickEvent encodes a draw, a discard or an answer to a claim, once for its seat and once for the others
+// (nil = no event). ok is false for any other event.
 func quickEvent(e *mahjong.Event, wall int) (own, others []byte, ok bool) {
 	if len(e.Items) > 0 {
 		return nil, nil, false
@@ -134,7 +134,7 @@ func appendFlag(b []byte, field byte, on bool) []byte {
 	return append(b, field<<3, 1)
 }
 
-// appendTile adds a tile's kind, also 0, unless it is none.
+// appendTile appends a tile's kind, even if that is 0. It skips an invalid tile.
 func appendTile(b []byte, field byte, t mahjong.Tile) []byte {
 	if !t.Valid() {
 		return b

@@ -30,7 +30,7 @@ func decodeWall(data []byte, dealer int) (mahjong.Deal, error) {
 	return d, nil // the engine checks the rest
 }
 
-// Read implements game.Reader for the games that notation.Game has.
+// Read implements game.Reader for records in the format of notation.Game.
 func (g *sichuan) Read(record []byte) (game.Recorded, error) {
 	var none game.Recorded
 	var rec notation.Game
@@ -74,11 +74,11 @@ func (g *sichuan) Read(record []byte) (game.Recorded, error) {
 	return out, nil
 }
 
-// read plays an input and returns what it was; nothing if the hand has gone on without it.
+// read plays an input and returns the matching call, or a zero Call if the hand has already moved past it.
 func (h *hand) read(in notation.Input, later bool) (game.Call, error) {
 	prompt := h.played.Prompt(in.Seat)
 	if prompt.Tile.Kind() == in.Tile.Kind() {
-		prompt.Tile = in.Tile // players name kinds, so it may be another one of the same
+		prompt.Tile = in.Tile // players name kinds, so the record may have another copy of the tile
 	}
 	if !in.Answers(prompt) {
 		if in.Unasked(h.played) || later {
@@ -90,7 +90,7 @@ func (h *hand) read(in notation.Input, later bool) (game.Call, error) {
 	if err != nil {
 		return game.Call{}, err
 	}
-	if h.played.Forced() == in.Seat { // it discards what it drew, and nobody asks
+	if h.played.Forced() == in.Seat { // a forced discard of the drawn tile, which has no prompt
 		if c.Action != mahjong.ActDiscard || c.Tile.Kind() != prompt.Discard[0].Kind() {
 			return game.Call{}, fmt.Errorf("seat %d can only discard what it drew", in.Seat)
 		}

@@ -12,10 +12,10 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// warmth is the difference in points, for a base of 1, at which the better of two answers has e times as much speaking for it.
+// warmth is the softmax temperature: the lead in points, at a base of 1, that gives an answer e times the share of another.
 const warmth = 0.5
 
-// Review implements game.Reviewer by a mahjongpb.Review.
+// Review implements game.Reviewer. The payload is a mahjongpb.Review.
 func (g *sichuan) Review(rules, view, prompt, move []byte) (game.Review, error) {
 	player, seen, err := g.seated(rules, view, prompt, game.Strong)
 	if err != nil {
@@ -49,7 +49,7 @@ func (g *sichuan) Review(rules, view, prompt, move []byte) (game.Review, error) 
 	return r, nil
 }
 
-// shares says by the differences of their values how much speaks for each option; all together it is 1.
+// shares returns the softmax of the options' values. The shares sum to 1.
 func shares(options []bot.Option) []float64 {
 	all, sum := make([]float64, len(options)), 0.0
 	for i, o := range options {

@@ -1,6 +1,6 @@
 package tablegame
 
-// fanWithoutCap stands for hands whose value has no bound.
+// fanWithoutCap is the fan that Risk assumes for rules without a cap.
 const fanWithoutCap = 5
 
 // Risk implements game.Risky: three self-drawn wins of others, each at the cap.

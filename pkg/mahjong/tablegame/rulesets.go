@@ -7,12 +7,12 @@ import (
 )
 
 const (
-	// maxRuleSets bounds the cached rule sets. Queues have a handful, but rooms have any: so a full cache begins anew, and the usual ones come back.
+	// maxRuleSets limits the cache. Queues use a handful of rule sets but rooms can use any, so a full cache is cleared.
 	maxRuleSets = 64
-	maxRuleText = 4 << 10 // bytes; a longer one is read each time
+	maxRuleText = 4 << 10 // in bytes; longer rules are parsed each time
 )
 
-// ruleSets caches what the rules say that tables are dealt by. The zero value is empty.
+// ruleSets caches parsed rules. The zero value is empty.
 type ruleSets struct {
 	mu   sync.RWMutex
 	kept map[string]mahjong.Rules // by the text

@@ -26,7 +26,7 @@ func (g *sichuan) Think(rules, view, prompt []byte, strength game.Strength) ([]b
 	return marshal(move), nil
 }
 
-// Advise implements game.Adviser by a mahjongpb.Hint.
+// Advise implements game.Adviser. The result is a mahjongpb.Hint.
 func (g *sichuan) Advise(rules, view, prompt []byte) ([]byte, error) {
 	player, seen, err := g.seated(rules, view, prompt, game.Strong)
 	if err != nil {
@@ -41,7 +41,7 @@ func (g *sichuan) Advise(rules, view, prompt []byte) ([]byte, error) {
 
 var errNothingAsked = errors.New("tablegame: prompt: nothing is asked")
 
-// seated returns a player and what he is to decide from.
+// seated returns a bot and the decoded view that it decides from.
 func (g *sichuan) seated(rules, view, prompt []byte, strength game.Strength) (*bot.Player, *mahjong.View, error) {
 	var v mahjongpb.View
 	if err := proto.Unmarshal(view, &v); err != nil {
@@ -67,7 +67,7 @@ func encodeHint(h bot.Hint) *mahjongpb.Hint {
 		Move: encodeMove(h.Command), Why: mahjongpb.Hint_Reason(h.Why), Tiles: uint32(h.Tiles), Away: uint32(h.Away),
 		Suit: encodeSuit(h.Suit), Instead: encodeKind(h.Instead), Waits: encodeKinds(h.Waits.Kinds()), Now: hundredths(h.Now), Later: hundredths(h.Later),
 	}
-	slices.Sort(m.Move.GetSwap().GetTiles()) // as they are read out
+	slices.Sort(m.Move.GetSwap().GetTiles()) // in reading order
 	for _, id := range h.Aim {
 		m.Aim = append(m.Aim, mahjongpb.Fan(id))
 	}
@@ -76,9 +76,9 @@ func encodeHint(h bot.Hint) *mahjongpb.Hint {
 
 func hundredths(points float64) int64 { return int64(math.Round(100 * points)) }
 
-// decodeView returns a view with its prompt, without what no decision needs: what wins were
-// worth, and the end of a hand. They may come over a network, so everything that the bot relies
-// on is checked.
+// decodeView decodes a view and its prompt, omitting what decisions do not need: the values of wins
+// and the end of the hand. The input may come from the network, so everything that the bot relies on
+// is validated.
 func decodeView(m *mahjongpb.View, p *mahjongpb.Prompt) (*mahjong.View, error) {
 	var d decoder
 	v := &mahjong.View{
@@ -119,7 +119,7 @@ func (d *decoder) fail(format string, args ...any) {
 	}
 }
 
-// check refuses prompts that no hand would ask.
+// check rejects prompts that the engine would never issue.
 func (d *decoder) check(v *mahjong.View) {
 	p := &v.Prompt
 	counts := mahjong.Count(v.Hand)
@@ -209,7 +209,7 @@ func (d *decoder) tile(t *uint32) mahjong.Tile {
 	return mahjong.Tile(d.kind(*t)) * 4
 }
 
-// tiles makes different tiles of a list of kinds.
+// tiles converts a list of kinds to distinct tiles.
 func (d *decoder) tiles(list []uint32) []mahjong.Tile {
 	var seen [mahjong.NumKinds]mahjong.Tile
 	var out []mahjong.Tile

@@ -11,7 +11,7 @@ type group struct {
 	options []words
 }
 
-// groups is every option in the order in which people read rules, with its words. RULES.md says what each does.
+// groups lists all options in display order, with their texts. RULES.md says what each does.
 func groups() []group {
 	fan := say("fan", "番")
 	off := valueWords{value: 0, label: say("off", "不算")}
@@ -135,7 +135,7 @@ func groups() []group {
 	}
 }
 
-// presetWords is label and help of each preset.
+// presetWords returns each preset's label and help.
 func presetWords() map[string][2]game.Text {
 	return map[string][2]game.Text{
 		"xuezhan": {say("Blood Battle", "血战到底"), say("The default rules: a winner leaves play.", "默认规则：胡牌的人离场。")},
