@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// report is what this machine knows of the cluster's processes beside what living nodes tell: all logs, also of the dead, and the
-// status pages of who is no node.
+// report returns the bundle files that running nodes cannot supply: the logs of all processes, including dead ones, the status
+// of the other roles, and the state file.
 func (s State) report(ctx context.Context) (files []bundle.File) {
 	keys := Keys(s.Data)
 	scrub := bundle.NewScrubber([]string{keys.Token(), keys.Registry(), filepath.Join(s.Data, peer.AuthorityFile)}, s.Token, s.StatusToken)

@@ -30,12 +30,12 @@ type child struct {
 
 	run        *run // the newest; nil before the first
 	addresses  map[string]string
-	respawning bool // it ended by itself, and Respawn is about to start it again
-	releasing  bool // the cluster has been asked to let it go, see Supervisor.Release
+	respawning bool // it exited unexpectedly, and Respawn is about to restart it
+	releasing  bool // it is being drained; see Supervisor.Release
 }
 
-// condition is the condition of a child. Only a child that is down can be started: one that is ending must
-// end first, and one that is starting must not be started again.
+// condition is a child's lifecycle state. Only a child that is down can be started: one that is ending must
+// exit first, and one that is starting must not be started again.
 type condition int
 
 const (
@@ -80,8 +80,8 @@ func closed(c <-chan struct{}) bool {
 type run struct {
 	cmd      *exec.Cmd
 	notice   func(string)  // gets readiness.Notice
-	stdin    io.Closer     // closing it ends the process
-	reported chan struct{} // closed once it has reported where it serves, or an error, or has ended
+	stdin    io.Closer     // closing it makes the process exit
+	reported chan struct{} // closed once it has reported its addresses or an error, or has exited
 	ready    chan struct{} // closed once the supervisor has recorded that
 	exited   chan struct{} // closed once the process has ended and was waited for
 	gone     chan struct{} // closed once the supervisor has recorded that
@@ -90,26 +90,26 @@ type run struct {
 	addresses map[string]string
 	err       error // why it does not serve
 
-	left bool // the cluster has let the node go; may be read once exited is closed
+	left bool // the node has left the cluster; may be read once exited is closed
 
 	migrating atomic.Int64 // how often it has reported a migration
 
-	followed chan struct{} // gets a value when another process has taken this one's place
+	followed chan struct{} // receives a value after a hot restart has replaced the process
 
-	endSignal syscall.Signal // the signal that told it to end, 0 = none; guarded by the supervisor's mu
+	endSignal syscall.Signal // the signal sent to stop it, 0 = none; guarded by the supervisor's mu
 
 	mu     sync.Mutex
-	next   int  // the process that has taken its place, in the same group and with the same standard output; 0 = none
+	next   int  // PID of its hot-restart successor, which shares its process group and standard output; 0 = none
 	waited bool // the process was waited for; from then on its id may belong to another process
 }
 
-// readiness is what a child reports in a line: its addresses, or why it does not serve. A node may report later, or instead,
-// that it has left the cluster for good, a gateway that another process has taken its place.
+// readiness is one line of a child's output: its addresses, or why it failed to start. A node may also report that it has
+// left the cluster permanently, and a gateway that a hot restart has replaced it.
 type readiness struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	Error     string            `json:"error,omitempty"`
 	Left      bool              `json:"left,omitempty"`
-	PID       int               `json:"pid,omitempty"` // of the process that has taken its place
+	PID       int               `json:"pid,omitempty"` // of the successor after a hot restart
 	// Migrating says only that the child runs a schema migration or waits for one; its report is still to come.
 	Migrating bool `json:"migrating,omitempty"`
 	// Notice is a message for the author of a scripted game. It may come at any time.
@@ -119,7 +119,7 @@ type readiness struct {
 // errLeft says that a node is no longer one of the cluster's.
 var errLeft = errors.New("has left the cluster")
 
-// launch runs the executable as this child, by start. It returns once the process exists.
+// launch starts the child's process through start, without waiting for it to be ready.
 func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error, notice func(string)) error {
 	log, err := os.OpenFile(filepath.Join(logDir, c.name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -128,9 +128,8 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error, n
 	defer log.Close()
 	cmd := exec.Command(executable, RoleArgument)
 	cmd.Stderr = log
-	// A process group of its own, so that Ctrl-C in the terminal reaches only the supervisor, which
-	// ends its children in order. Servers that the child starts are in the group too and get the same
-	// signals.
+	// In its own process group, the child does not get the terminal's Ctrl-C; the supervisor shuts
+	// it down gracefully. Servers that the child starts join the group and get the same signals.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
@@ -150,7 +149,7 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error, n
 		r.signal(syscall.SIGKILL)
 	}
 	name := c.name
-	go func() { // ends with the process
+	go func() { // exits with the process
 		defer close(r.exited)
 		said := bufio.NewReader(stdout)
 		r.addresses, r.err = r.readReadiness(name, said, log.Name())
@@ -169,13 +168,13 @@ func (c *child) launch(executable, logDir string, start func(*exec.Cmd) error, n
 				r.follow(later.PID)
 			}
 		}
-		r.signal(syscall.SIGKILL) // processes that it has started and left behind
+		r.signal(syscall.SIGKILL) // kill any subprocesses that it left behind
 		r.wait()
 	}()
 	return nil
 }
 
-// readReadiness reads a child's line.
+// readReadiness reads the child's output until it reports its addresses or a failure.
 func (r *run) readReadiness(name string, stdout *bufio.Reader, log string) (addresses map[string]string, err error) {
 	var said readiness
 	for {
@@ -236,8 +235,7 @@ func lastLine(file string) string {
 	return lines[len(lines)-1]
 }
 
-// signal signals the process and all that it has started. The error is os.ErrProcessDone if all have
-// ended.
+// signal signals the process and its subprocesses. The error is os.ErrProcessDone if all have exited.
 func (r *run) signal(signal syscall.Signal) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -245,7 +243,7 @@ func (r *run) signal(signal syscall.Signal) error {
 		return os.ErrProcessDone
 	}
 	to := -r.cmd.Process.Pid
-	if signal == syscall.SIGUSR2 { // one that it has just started does not know what to do with it
+	if signal == syscall.SIGUSR2 { // not the whole group: a successor that has just started has no handler for it yet
 		to = r.pidLocked()
 	}
 	err := syscall.Kill(to, signal)
@@ -258,7 +256,7 @@ func (r *run) signal(signal syscall.Signal) error {
 	return err
 }
 
-// follow watches another process from now on.
+// follow records the successor's PID after a hot restart.
 func (r *run) follow(pid int) {
 	r.mu.Lock()
 	r.next = pid
@@ -282,7 +280,7 @@ func (r *run) pidLocked() int {
 	return r.cmd.Process.Pid
 }
 
-// dead reports whether the process has died. The end of one that has taken another's place shows by its standard output.
+// dead reports whether the process has died. A successor's death is detected only when its standard output closes.
 func (r *run) dead() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -297,14 +295,14 @@ func (r *run) wait() {
 	r.cmd.Wait()
 }
 
-// signal signals a child that runs and records if that ends it; the supervisor's mu is held. After SIGKILL
-// the child counts as not running.
+// signal signals a running child and records whether the signal stops it; the supervisor's mu is held. After
+// SIGKILL the child counts as not running.
 func (c *child) signal(signal syscall.Signal) error {
 	isDown := c.condition() == down
 	if isDown && !(c.respawning && ends(signal)) || !isDown && c.run.endSignal == syscall.SIGKILL {
 		return fmt.Errorf("%s %w", c.name, ErrNotRunning)
 	}
-	if isDown { // killed between its end and its respawn
+	if isDown { // killed while waiting for its respawn
 		c.respawning = false
 		return nil
 	}
@@ -323,7 +321,7 @@ func (c *child) signal(signal syscall.Signal) error {
 	return nil
 }
 
-// awaitEnd waits until an ending process has ended, at most endsWithin.
+// awaitEnd waits up to endsWithin for a stopping process to exit.
 func (r *run) awaitEnd(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, endsWithin)
 	defer cancel()
@@ -335,7 +333,7 @@ func (r *run) awaitEnd(ctx context.Context, name string) error {
 	}
 }
 
-// ends reports whether a signal tells a process to end. Others pause it, or the process decides.
+// ends reports whether a signal tells a process to exit.
 func ends(signal syscall.Signal) bool {
 	switch signal {
 	case syscall.SIGKILL, syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGABRT:
@@ -344,7 +342,7 @@ func ends(signal syscall.Signal) bool {
 	return false
 }
 
-// stop ends the process: it closes the pipe, and after grace it kills the process.
+// stop closes the process's standard input to make it exit, and kills it after grace.
 func (r *run) stop(grace time.Duration) {
 	r.stdin.Close()
 	timer := time.NewTimer(grace)

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/redisstore"
 )
 
-// Bounds of a local cluster.
+// Limits of a local cluster.
 const (
 	MaxNodes    = 32 // at the same time
 	MaxGateways = 8
@@ -36,7 +36,7 @@ type Config struct {
 	Gateways int    // 1..MaxGateways, sharing Listen by SO_REUSEPORT; default 1
 	Listen   string // the clients' address; default 127.0.0.1:7700; if it is busy, a free port of the host is used
 
-	Data  string // folder kept between runs; empty = a temporary one, removed at the end
+	Data  string // directory kept between runs; empty = a temporary one, removed on exit
 	State string // state file; default: StateFile()
 	Sync  bool   // whether each write of the shards' logs is synced to disk
 
@@ -51,7 +51,7 @@ type Config struct {
 	RegistryTokenFile string
 	// Database is a DSN, or MariaDB to run a server in Data; empty = SQLite in Data.
 	Database string
-	// Pool is what each node has of it.
+	// Pool configures each node's database connections.
 	Pool gormstore.Pool
 	// Archive and ArchiveAfter are as in host.Config.
 	Archive      string
@@ -60,8 +60,8 @@ type Config struct {
 	Keep         map[string]int
 	PasswordCost login.Cost
 
-	// Redis is a URL as in host.Config, Redis to run a server, or NoRedis; empty = an embedded one, which forgets all at its end.
-	// Processes with Hosts of their own have only what a URL names.
+	// Redis is a URL as in host.Config, Redis to run a server, or NoRedis; empty = an embedded, in-memory one.
+	// With Hosts set, only a URL works.
 	Redis string
 	// RedisPasswordFile has the password of the Redis at that URL, mode 0600; empty = none.
 	RedisPasswordFile string
@@ -70,15 +70,15 @@ type Config struct {
 
 	Queues    string        // as in host.Config
 	BotsAfter time.Duration // as in host.Config; default 10 s
-	// How bots play with people: see host.Config, which has the defaults.
+	// BotStrength and BotPace are as in host.Config, which has the defaults.
 	BotStrength, BotPace string
 	// Holds, DesertedAfter and WatchDelay are as in host.Config.
 	Holds         string
 	DesertedAfter time.Duration
 	WatchDelay    time.Duration
 
-	// Unsettled is the number of finished hands not in the database yet at which a shard accepts no
-	// tables and deals no hands; default 256.
+	// Unsettled is the backlog of finished hands not yet in the database at which a shard stops accepting
+	// tables and dealing hands; default 256.
 	Unsettled int
 
 	MaxTables, MaxShardTables int // as in host.Config
@@ -107,47 +107,45 @@ type Config struct {
 	// Echo lets the nodes answer bench.echo, for measurements.
 	Echo bool
 
-	// GatewayFlags are more flags for the gateways, as on the command line of that program: --max-conns=20000.
+	// GatewayFlags are extra command-line flags for the gateways, such as --max-conns=20000.
 	GatewayFlags []string
 
-	// TLS gives the gateways a certificate for clients, by an authority of this machine that is kept beside State. They
-	// speak in the clear too.
+	// TLS gives the gateways a certificate for clients, from a local CA that is stored beside State. They still
+	// accept plaintext connections.
 	TLS bool
 
 	// MaxLevels are the highest cluster levels that nodes can run at, by node name, for tests of two
 	// builds in one cluster; none = the build's own maximum.
 	MaxLevels map[string]uint32
 
-	// Engine is how gateways drive their clients' connections: epoll or std. Default: as they choose.
+	// Engine is the gateways' I/O engine: epoll or std. By default they choose.
 	Engine string
-	// Drain is for how long a gateway that is told to end serves its clients until they have gone to
-	// another one; at most MaxDrain; default 2 s, below zero = not at all. At the end of the cluster
-	// nobody is waited for.
+	// Drain is how long a stopping gateway keeps serving while its clients move to another one: at most
+	// MaxDrain, default 2 s, negative = not at all. It does not apply when the whole cluster stops.
 	Drain time.Duration
 
-	// Trust are the addresses whose clients the gateways do not limit; default 127.0.0.1/32, which is this
-	// machine. Empty but not nil = none.
+	// Trust lists the client networks that are exempt from the gateways' limits; default 127.0.0.1/32.
+	// Empty but not nil = none.
 	Trust []netip.Prefix
 
-	// Hosts puts the processes on hosts of their own; nil = all are at 127.0.0.1. Listen does not count then, and Database must be
-	// one that serves several machines.
+	// Hosts puts each process on a separate host; nil = all are at 127.0.0.1. With Hosts, Listen is ignored and Database must be
+	// reachable from several machines.
 	Hosts Hosts
 
-	// Respawn restarts a child that has ended without being told to.
+	// Respawn restarts a child that exits unexpectedly.
 	Respawn bool
 
-	// Profile is an existing folder for a CPU profile of each process that is not killed; empty =
-	// none.
+	// Profile is an existing directory for a CPU profile of each process that is not killed; empty = none.
 	Profile string
 
-	// Log configures the processes' logs. Without a File each process has its own, in the folder logs
-	// of Data; with one they share it.
+	// Log configures the processes' logs. With a File, they share it; otherwise each writes its own under
+	// logs in Data.
 	Log logging.Config
 
-	Output io.Writer // messages for people; default: discard
+	Output io.Writer // messages for the user; default: discard
 }
 
-// MaxDrain bounds Config.Drain, and so how long a gateway takes to end.
+// MaxDrain limits Config.Drain, and so how long a gateway takes to stop.
 const MaxDrain = 15 * time.Second
 
 // Values of Config.Registry, Config.Database and Config.Redis for servers that the cluster runs itself, from programs

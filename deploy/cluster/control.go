@@ -164,7 +164,7 @@ func (r refusal) Unwrap() error { return r.kind }
 
 // Client controls a running supervisor.
 type Client struct {
-	// Insist is that of operator.Links, for what the nodes are asked. Set it before the first call.
+	// Insist is operator.Links.Insist for requests to the nodes. Set it before the first call.
 	Insist time.Duration
 
 	file           string // the state file
@@ -198,7 +198,7 @@ func (c *Client) Kill(ctx context.Context, name string, signal syscall.Signal) e
 	return err
 }
 
-// Restart has a gateway start anew from the program on disk without losing its clients, and waits until the new process has taken over.
+// Restart hot-restarts a gateway from the binary on disk, and waits until the new process has taken over.
 func (c *Client) Restart(ctx context.Context, name string) error {
 	pid := func() (int, error) {
 		state, err := c.State(ctx)
@@ -245,9 +245,9 @@ func (c *Client) Wipe(ctx context.Context, name string) error {
 	return err
 }
 
-// Start starts a process that has ended, or all such processes if name is Everything, and waits until it
-// serves. If it was told to end, Start first waits for its end. The error is ErrRunning if it serves
-// already, or was told to end and does not.
+// Start starts a stopped process, or all of them if name is Everything, and waits until it serves. If the
+// process is still stopping, Start first waits for it to exit. The error is ErrRunning if it already serves,
+// or does not exit.
 func (c *Client) Start(ctx context.Context, name string) error {
 	_, err := c.doWhileAlive(ctx, "/start", url.Values{"name": {name}})
 	return err
@@ -260,7 +260,7 @@ func (c *Client) SetMaxLevel(ctx context.Context, name string, level uint32) err
 	return err
 }
 
-// Stop ends the cluster and waits until nothing of it is left.
+// Stop shuts the cluster down and waits until it has cleaned up.
 func (c *Client) Stop(ctx context.Context) error {
 	if _, err := c.do(ctx, http.MethodPost, "/stop", nil); err != nil {
 		return err
@@ -281,7 +281,7 @@ func (c *Client) Stop(ctx context.Context) error {
 	}
 }
 
-// maxAnswer bounds an answer of the supervisor, in bytes.
+// maxAnswer limits a response of the supervisor, in bytes.
 const maxAnswer = 1 << 20
 
 // do sends a request that the supervisor answers within a fixed time.

@@ -50,7 +50,7 @@ func (p playground) Start(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	// One that is paused runs, but not for those who play.
+	// A paused process counts as running but does not serve, so kill it first.
 	if state, err := client.State(ctx); err == nil {
 		for _, one := range state.Processes {
 			if one.Name == name && one.Runs() && !moves(one.PID) {
@@ -81,20 +81,20 @@ func (p playground) Drain(ctx context.Context, name string) error {
 	return err
 }
 
-// adminAddress is where operators ask a gateway: where they did before, so that an open dashboard finds it again after a kill.
+// adminAddress returns a gateway's admin address. It reuses the previous one, so that an open dashboard reconnects after a kill.
 func (r roleSpec) adminAddress() string {
 	if r.Admin == "" || r.before != nil {
 		return cmp.Or(r.Admin, r.at("0"))
 	}
 	ln, err := net.Listen("tcp", r.Admin)
-	if err != nil { // somebody else has the port by now
+	if err != nil { // another process has taken the port
 		return r.at("0")
 	}
 	ln.Close()
 	return r.Admin
 }
 
-// Dashboard is the URL of the first gateway's, with what it takes to come in; "" = none runs.
+// Dashboard returns the URL of the first gateway's dashboard, including the token, or "" if no gateway runs.
 func (s State) Dashboard() string {
 	for _, p := range s.Processes {
 		token, err := admin.FirstToken(Keys(s.Data).Operators())

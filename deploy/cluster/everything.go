@@ -52,7 +52,7 @@ func (s *Supervisor) StartAll(ctx context.Context) error {
 	switch {
 	case len(missing) == 0:
 		return err
-	case err == nil: // it has ended again, by itself or by another caller's kill
+	case err == nil: // it exited again, by itself or through another caller's kill
 		err = fmt.Errorf("%s: %s", missing[0], lastLine(filepath.Join(s.logs(), missing[0]+".log")))
 	}
 	return fmt.Errorf("%w\nnot running: %s", err, strings.Join(missing, ", "))
@@ -92,5 +92,5 @@ func (s *Supervisor) Wipe(ctx context.Context, name string) error {
 	if err := os.RemoveAll(folder); err != nil {
 		return err
 	}
-	return os.Mkdir(folder, 0o700) // as a lost disk's
+	return os.Mkdir(folder, 0o700) // empty, like a replaced disk
 }

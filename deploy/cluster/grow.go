@@ -16,8 +16,8 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Add starts n more nodes, each with a name, a certificate and a folder of its own, and waits until they serve. Their zone may
-// be empty. Those that never came to serve are gone again if there is an error.
+// Add starts n more nodes, each with its own name, certificate and directory, and waits until they serve. zone may be empty.
+// Nodes that fail to start are removed again.
 func (s *Supervisor) Add(ctx context.Context, n int, zone string) (names []string, err error) {
 	added, err := s.enter(n, zone)
 	if err != nil {
@@ -40,7 +40,7 @@ func (s *Supervisor) Add(ctx context.Context, n int, zone string) (names []strin
 	return names, errors.Join(failed...)
 }
 
-// admit lets a new node in if the cluster wants an operator's word for it: who starts nodes here is one.
+// admit approves a new node if admission is manual. A caller that can start nodes here counts as an operator.
 func (s *Supervisor) admit(ctx context.Context, name string) {
 	links, err := s.State().Operator()
 	if err == nil {
@@ -61,7 +61,7 @@ func (s *Supervisor) admit(ctx context.Context, name string) {
 	}
 }
 
-// enter lists n new nodes, which do not run yet.
+// enter registers n new nodes without starting them.
 func (s *Supervisor) enter(n int, zone string) (added []*child, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -85,23 +85,22 @@ func (s *Supervisor) enter(n int, zone string) (added []*child, err error) {
 	return added, nil
 }
 
-// takeBack forgets a new node that has not come to serve, unless the cluster has taken it already: then it stays, and can be started again.
+// takeBack removes a new node that failed to start. If it has already joined the cluster, it stays and can be started again.
 func (s *Supervisor) takeBack(ctx context.Context, c *child) {
 	s.mu.Lock()
 	c.respawning = false
 	var last *run
 	if c.condition() == ending {
 		last = c.run
-		c.signal(syscall.SIGKILL) // so that nobody starts it again
+		c.signal(syscall.SIGKILL) // prevents a respawn
 	}
 	s.mu.Unlock()
-	if last != nil && last.awaitEnd(ctx, c.name) != nil || !s.settleGone(ctx, c) { // nobody can say it now
+	if last != nil && last.awaitEnd(ctx, c.name) != nil || !s.settleGone(ctx, c) { // the outcome is not known yet
 		s.Release(c.name)
 	}
 }
 
-// forgetLocked takes a node that is down, and no member any more, off the list, with all that it had on the disk but its log;
-// s.mu is held.
+// forgetLocked removes a node that is down and no longer a member, and deletes its files except the log; s.mu is held.
 func (s *Supervisor) forgetLocked(c *child) {
 	i := slices.Index(s.children, c)
 	if i < 0 {
@@ -122,11 +121,11 @@ func (s *Supervisor) forgetLocked(c *child) {
 	}
 }
 
-// goneEvery is how often the cluster is asked whether it has let a dead node go.
+// goneEvery is the interval for checking whether a dead node has left the cluster.
 const goneEvery = time.Second
 
-// Release takes a node off the list once the cluster has let it go, which may be in a while. One that runs ends by itself
-// then; for a dead one the member list is asked.
+// Release removes a node from the supervisor once it has left the cluster, which may take a while. A running node then exits
+// by itself; for a dead one, the member list is polled.
 func (s *Supervisor) Release(name string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -139,7 +138,7 @@ func (s *Supervisor) Release(name string) error {
 	return nil
 }
 
-// awaitGone ends with the node, with the cluster, or when the node is to stay after all.
+// awaitGone returns when the node is removed, its drain is cancelled, or the cluster stops.
 func (s *Supervisor) awaitGone(c *child) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -162,7 +161,7 @@ func (s *Supervisor) awaitGone(c *child) {
 	}
 }
 
-// settleGone forgets c if it is down and no member, and reports whether nothing is left to be awaited.
+// settleGone removes c if it is down and no longer a member. It reports whether the wait is over.
 func (s *Supervisor) settleGone(ctx context.Context, c *child) (over bool) {
 	s.mu.Lock()
 	state, isDown, listed := s.stateLocked(), c.condition() == down && !c.respawning, slices.Contains(s.children, c)
@@ -176,7 +175,7 @@ func (s *Supervisor) settleGone(ctx context.Context, c *child) (over bool) {
 	}
 	now, err := links.Nodes(ctx, nil)
 	if err != nil {
-		return false // nobody leads, or the leader is about to be found
+		return false // no reachable leader at the moment
 	}
 	node, member := now.Find(c.name)
 	s.mu.Lock()

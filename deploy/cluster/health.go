@@ -15,7 +15,7 @@ import (
 // one append request carries.
 const maxLag = 64
 
-// pollEvery is the polling interval of all that waits here.
+// pollEvery is the polling interval of this package's waits.
 const pollEvery = 50 * time.Millisecond
 
 // Statuses asks every running node for its status. A node that does not answer has no entry, and neither

@@ -10,19 +10,19 @@ import (
 // Hosts puts each process of a cluster on a host of its own, so that tests can break the network between them. Processes are named as in
 // State.
 type Hosts interface {
-	// Addr is the address of a process's host. Where it has none, Start says why.
+	// Addr returns the address of a process's host. If there is none, Start reports why.
 	Addr(name string) string
 	// Start starts a program there.
 	Start(name string, cmd *exec.Cmd) error
 }
 
-// Where processes listen that have a host of their own; others take free ports.
+// Ports of processes on separate hosts. On loopback, free ports are used instead.
 const (
 	clientsPort  = "7700"
 	registryPort = "8500"
 )
 
-// loopback is where all processes are that have no host of their own.
+// loopback is the address of all processes if Config.Hosts is nil.
 const loopback = "127.0.0.1"
 
 // host returns the address on which a process listens.
@@ -41,7 +41,7 @@ func (s *Supervisor) gatewayAddress(name string) string {
 	return net.JoinHostPort(s.host(name), clientsPort)
 }
 
-// gatewayAddresses returns the clients' address of gateways on hosts of their own.
+// gatewayAddresses returns the comma-separated client addresses of gateways on separate hosts.
 func (s *Supervisor) gatewayAddresses() string {
 	var all []string
 	for i := range s.cfg.Gateways {
@@ -50,7 +50,7 @@ func (s *Supervisor) gatewayAddresses() string {
 	return strings.Join(all, ",")
 }
 
-// start starts the program of a process.
+// start returns the function that starts a process on its host.
 func (s *Supervisor) start(name string) func(*exec.Cmd) error {
 	return func(cmd *exec.Cmd) error {
 		if s.cfg.Hosts == nil {

@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	certsFolder = "certs" // one folder for each process
+	certsFolder = "certs" // one subdirectory per process
 	lockFile    = "lock"
 
 	registryTokenFile  = "registry.token"
@@ -30,32 +30,32 @@ const (
 	ticketKeysFile     = "tls.tickets"
 )
 
-// The names in the certificates of those that a cluster has one of.
+// Certificate names of the cluster's only registry and operator.
 const (
 	registryName = "registry"
 	operatorName = "operator"
 )
 
-// Keys is the folder with what the programs of one cluster prove themselves by.
+// Keys is the directory that holds a cluster's keys, tokens and certificates.
 type Keys string
 
-// Token is the file of nodes that signs session tokens, mode 0600; TokenPublic is that of gateways, which checks them.
+// Token is the nodes' key file for signing session tokens, mode 0600. TokenPublic is the gateways' file for verifying them.
 func (k Keys) Token() string       { return filepath.Join(string(k), token.SecretFile) }
 func (k Keys) TokenPublic() string { return filepath.Join(string(k), token.PublicFile) }
 
 // Registry is the file with the token of the cluster's embedded registry, mode 0600.
 func (k Keys) Registry() string { return filepath.Join(string(k), registryTokenFile) }
 
-// Operators is the file with the token that the gateways of a local cluster want at their address for operators, mode 0600.
+// Operators is the file with the token for the admin listeners of a local cluster's gateways, mode 0600.
 func (k Keys) Operators() string { return filepath.Join(string(k), operatorsTokenFile) }
 
-// Status is the file with the token for the status pages of a cluster's processes, mode 0600.
+// Status is the file with the token for the status endpoints of a cluster's processes, mode 0600.
 func (k Keys) Status() string { return filepath.Join(string(k), statusTokenFile) }
 
 // Tickets is the file with the TLS session ticket keys that all gateways share, mode 0600.
 func (k Keys) Tickets() string { return filepath.Join(string(k), ticketKeysFile) }
 
-// writeRegistry makes the file of Registry. The error wraps os.ErrExist if there is one already.
+// writeRegistry creates the Registry file. The error wraps os.ErrExist if it exists.
 func (k Keys) writeRegistry() error {
 	return durable.Create(k.Registry(), []byte(rand.Text()+"\n"), 0o600)
 }
@@ -63,11 +63,11 @@ func (k Keys) writeRegistry() error {
 // Redis is the file with the password of the Redis that a local cluster runs, mode 0600.
 func (k Keys) Redis() string { return filepath.Join(string(k), redisPasswordFile) }
 
-// Certs is the folder with the certificate of one process, see peer.Load.
+// Certs is the directory with the certificate of one process; see peer.Load.
 func (k Keys) Certs(name string) string { return filepath.Join(string(k), certsFolder, name) }
 
-// MakeKeys makes the keys of a new cluster in dir, and dir if it is not there. id is the cluster's, "" = a new one. The error
-// wraps os.ErrExist, and nothing has changed, if there are keys already. Certificates are made by Issue.
+// MakeKeys creates the keys of a new cluster in dir, creating dir if needed. id is the cluster ID; "" = generate one. If keys
+// already exist, it changes nothing and the error wraps os.ErrExist. Issue creates the certificates.
 func MakeKeys(dir, id string) (Keys, error) {
 	if dir == "" {
 		return "", errors.New("cluster: no directory given for the keys")
@@ -103,7 +103,7 @@ func MakeKeys(dir, id string) (Keys, error) {
 	return keys, nil
 }
 
-// Issue makes a certificate for one process, or a new one in place of an earlier one, which a running process reads by itself.
+// Issue creates or replaces the certificate of one process. A running process reloads it automatically.
 func (k Keys) Issue(role, name string, life time.Duration) error {
 	authority, err := peer.LoadAuthority(string(k))
 	if err != nil {
@@ -119,9 +119,9 @@ func (k Keys) Issue(role, name string, life time.Duration) error {
 	return nil
 }
 
-// Provision fills to with all that one process needs of k: a certificate of its own, and every other file but the authority's. Only nodes get the key
-// that signs session tokens, and the files that begin with "db.": gateways and registries have no business with the database. The files of k may be readable by a group, as secrets are that containers mount; those in to are the
-// process's alone.
+// Provision fills the directory to with one process's credentials: its own certificate, and the files of k except the CA's.
+// Only nodes get the session signing key and the files named "db.*", and only gateways get the TLS ticket keys. The files of k
+// may be group-readable, as mounted secrets are; the copies are private to the process.
 func (k Keys) Provision(to, role, name string, life time.Duration) error {
 	bundle, err := k.certificate(role, name, life)
 	if err == nil {
@@ -158,7 +158,7 @@ func (k Keys) Provision(to, role, name string, life time.Duration) error {
 	return nil
 }
 
-// certificate is a new one; where k has no authority, the one that somebody else has put at Certs.
+// certificate issues a new certificate. If k has no CA, it returns the externally issued one at Certs.
 func (k Keys) certificate(role, name string, life time.Duration) (peer.Bundle, error) {
 	text, err := os.ReadFile(filepath.Join(string(k), peer.AuthorityFile))
 	if err != nil {
@@ -174,7 +174,7 @@ func (k Keys) certificate(role, name string, life time.Duration) (peer.Bundle, e
 	return authority.Issue(role, name, life)
 }
 
-// prepareKeys makes what the cluster's folder lacks, and new certificates for all of its processes. It returns the cluster's id.
+// prepareKeys creates any missing keys and issues new certificates for all processes. It returns the cluster ID.
 func (s *Supervisor) prepareKeys() (id string, err error) {
 	keys := Keys(s.data)
 	authority, err := peer.LoadAuthority(s.data)
@@ -219,11 +219,11 @@ func (s *Supervisor) prepareKeys() (id string, err error) {
 	return authority.Cluster(), err
 }
 
-// bornTimeout bounds the question to the database.
+// bornTimeout limits the query for the cluster's bootstrap record.
 const bornTimeout = 5 * time.Second
 
-// bornAs returns the id for a folder without an authority: a new one, or that of the cluster which an earlier build
-// has begun there.
+// bornAs returns the cluster ID for a directory without a CA: that of the cluster which an earlier build
+// bootstrapped there, or else a new one.
 func (s *Supervisor) bornAs() (string, error) {
 	if used, err := filepath.Glob(filepath.Join(s.data, roleNode+"-*", "disk.json")); err != nil || len(used) == 0 {
 		return rand.Text(), err
@@ -242,7 +242,7 @@ func (s *Supervisor) bornAs() (string, error) {
 		"then create the certificates with: local keygen --dir %[1]s --cluster ID", s.data, err)
 }
 
-// lockFolder takes a shared lock on the data folder. The lock ends with the process, however that ends.
+// lockFolder takes a shared lock on the data directory. The OS releases it however the process exits.
 func lockFolder(dir string) (*os.File, error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {

@@ -17,7 +17,7 @@ func (s *Supervisor) setMaxLevel(name string, level uint32) error {
 	return err
 }
 
-// Revoke gives a process a new certificate and makes the old one worthless in the whole cluster, because somebody else may have it.
+// Revoke gives a process a new certificate and revokes the old one across the cluster, for use after a leak.
 func (s State) Revoke(ctx context.Context, name string) error {
 	keys := Keys(s.Data)
 	old, err := peer.Load(keys.Certs(name), nil)
@@ -35,7 +35,7 @@ func (s State) Revoke(ctx context.Context, name string) error {
 	return links.Revoke(ctx, serial, until)
 }
 
-// Operator asks the cluster for what no player may.
+// Operator returns a client with the operator's certificate for the running nodes.
 func (s State) Operator() (*operator.Links, error) {
 	creds, err := peer.Load(Keys(s.Data).Certs(operatorName), nil)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// Nodes asks the coordinator's leader who keeps what, after it has made a change; nil = none.
+// Nodes applies change, if it is not nil, and returns the members and the placement of shards.
 func (c *Client) Nodes(ctx context.Context, change *linkpb.Nodes) (operator.Nodes, error) {
 	state, err := c.State(ctx)
 	if err != nil {
@@ -28,7 +28,7 @@ func (c *Client) Nodes(ctx context.Context, change *linkpb.Nodes) (operator.Node
 	return links.Nodes(ctx, change)
 }
 
-// Add starts n more nodes on this machine, and waits until the cluster has taken them. It returns their names. zone is their failure
+// Add starts n more nodes on this machine, and waits until they have joined. It returns their names. zone is their failure
 // domain, which may be empty.
 func (c *Client) Add(ctx context.Context, n int, zone string) (names []string, err error) {
 	body, err := c.doWhileAlive(ctx, "/add", url.Values{"number": {strconv.Itoa(n)}, "zone": {zone}})
@@ -48,22 +48,22 @@ func (c *Client) Add(ctx context.Context, n int, zone string) (names []string, e
 	})
 }
 
-// Drain has a node emptied under play, and then let go: its process ends, and its data are deleted. change.Drain names it. Drain
-// returns once that has begun; AwaitGone waits for the end.
+// Drain starts an online drain of the node change.Drain. Once empty, the node leaves the cluster and exits, and its data is
+// deleted. Drain returns immediately; AwaitGone waits for completion.
 func (c *Client) Drain(ctx context.Context, change *linkpb.Nodes) (operator.Nodes, error) {
 	now, err := c.Nodes(ctx, change)
 	if err != nil || change.DryRun {
 		return now, err
 	}
 	_, err = c.do(ctx, http.MethodPost, "/release", url.Values{"name": {change.Drain}})
-	if errors.Is(err, ErrUnknownProcess) { // it runs elsewhere, or had nothing to be emptied of
+	if errors.Is(err, ErrUnknownProcess) { // the node runs elsewhere, or was empty and has already left
 		err = nil
 	}
 	return now, err
 }
 
-// Scale adds nodes, or drains the youngest ones, until n stay. Replicas that fewer nodes cannot keep are given up. One node is drained
-// after the other: Scale returns once the last of them is being emptied, and tells which have come or go. say is as in operator.Await.
+// Scale adds nodes, or drains the newest ones one at a time, until n remain. With fewer than three nodes, shards lose replicas.
+// It returns the added and the leaving nodes once the last drain has started. say is as in operator.Await.
 func (c *Client) Scale(ctx context.Context, n int, zone string, say func(string)) (came, leave []string, err error) {
 	now, err := c.Nodes(ctx, nil)
 	if err != nil {
@@ -92,10 +92,10 @@ func (c *Client) Scale(ctx context.Context, n int, zone string, say func(string)
 	return nil, leave, nil
 }
 
-// replicas is how many nodes keep a shard, if there are as many.
+// replicas is the number of replicas per shard, given enough nodes.
 const replicas = 3
 
-// AwaitGone waits until a node that is drained is no member any more, and its process has ended. say is as in operator.Await.
+// AwaitGone waits until a drained node has left the cluster and its process has exited. say is as in operator.Await.
 func (c *Client) AwaitGone(ctx context.Context, name string, say func(string)) error {
 	return c.await(ctx, say, func(state State, now operator.Nodes) (missing string, err error) {
 		if missing, err = now.Gone(name); missing != "" || err != nil {
@@ -108,7 +108,7 @@ func (c *Client) AwaitGone(ctx context.Context, name string, say func(string)) e
 	})
 }
 
-// AwaitRest waits until nothing is on its way or to be done. say is as in operator.Await.
+// AwaitRest waits until the cluster is balanced. say is as in operator.Await.
 func (c *Client) AwaitRest(ctx context.Context, say func(string)) error {
 	return c.await(ctx, say, func(_ State, now operator.Nodes) (missing string, err error) { return now.Missing(), nil })
 }

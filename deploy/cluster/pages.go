@@ -12,7 +12,7 @@ import (
 	"teahouse/registry/embedded"
 )
 
-// statusToken returns what must be shown to the cluster's status pages, and makes it for a new folder.
+// statusToken returns the token for the cluster's status endpoints, creating it if needed.
 func statusToken(dir string) (string, error) {
 	file := filepath.Join(dir, statusTokenFile)
 	if err := status.MakeToken(file); err != nil && !errors.Is(err, os.ErrExist) {
@@ -23,12 +23,12 @@ func statusToken(dir string) (string, error) {
 
 const statusTokenFile = "status.token"
 
-// page is the status page of a child.
+// page returns the configuration of a child's status endpoint.
 func (r roleSpec) page() status.Config {
 	return status.Config{Listen: r.at("0"), TokenFile: filepath.Join(r.Data, statusTokenFile)}
 }
 
-// Pages returns a client for the status pages of the cluster's processes.
+// Pages returns a client for the status endpoints of the cluster's processes.
 func (s State) Pages() status.Client { return status.Client{Token: s.StatusToken} }
 
 // RegistryStatus is what the embedded registry reports at /status.
@@ -39,8 +39,8 @@ type RegistryStatus struct {
 	embedded.Stats
 }
 
-// RunRegistry runs a registry and its status page until ctx ends. ready is called once with the page's
-// address, "status", if it has one.
+// RunRegistry runs a registry and its status endpoint until ctx is done. ready is called once, with the
+// endpoint's address under the key "status" if it has one.
 func RunRegistry(ctx context.Context, server *embedded.Server, pages status.Config, logger *slog.Logger, ready func(map[string]string)) error {
 	defer server.Close()
 	pages.Logger = logger

@@ -8,7 +8,7 @@ import (
 
 // reapSpec tells the reaper what to remove if its supervisor cannot.
 type reapSpec struct {
-	Data       string // folder to remove, or empty
+	Data       string // directory to remove, or empty
 	State      string // state file to remove if it is still this supervisor's
 	Supervisor int
 }
@@ -26,7 +26,7 @@ func (s *Supervisor) startReaper() (*child, error) {
 	return c, nil
 }
 
-// reap runs once the supervisor's pipe has closed. lock is the one of the cluster's folder.
+// reap cleans up after the supervisor's pipe has closed. lock is the data directory's lock.
 func reap(spec reapSpec, lock *os.File) error {
 	if state, err := ReadState(spec.State); err == nil && state.Supervisor == spec.Supervisor {
 		for _, p := range state.Processes {

@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/redisstore"
 )
 
-// maxPassword bounds a file with a password, in bytes.
+// maxPassword limits the size of a password file, in bytes.
 const maxPassword = 4096
 
 // runsRedis reports whether one of the cluster's processes is a Redis.
@@ -23,7 +23,7 @@ func (s *Supervisor) runsRedis() bool {
 	return s.cfg.Redis == "" && s.cfg.Hosts == nil || s.cfg.Redis == Redis
 }
 
-// prepareRedis decides what nodes are told of their Redis.
+// prepareRedis chooses the Redis settings for the nodes.
 func (s *Supervisor) prepareRedis() error {
 	if s.runsRedis() && s.cfg.RedisAccess != (redisstore.Access{}) {
 		return errors.New("cluster: Redis TLS and ACL settings apply only to an external server; set --redis to its URL")
@@ -41,7 +41,7 @@ func (s *Supervisor) prepareRedis() error {
 
 const redisScheme = "redis://"
 
-// runRedis serves until ctx ends: the program from PATH, or one in memory. Other users of this machine need the password.
+// runRedis runs redis-server or an in-memory Redis until ctx is done. The password keeps out other users of this machine.
 func (r roleSpec) runRedis(ctx context.Context, ready func(map[string]string)) error {
 	text, err := keyfile.ReadPrivate(r.Password, maxPassword)
 	if err != nil {
@@ -64,7 +64,7 @@ func (r roleSpec) runRedis(ctx context.Context, ready func(map[string]string)) e
 	}
 	defer server.Close()
 	ready(map[string]string{"redis": address})
-	tick := time.NewTicker(100 * time.Millisecond) // it has no clock of its own by which keys expire and rate limits refill
+	tick := time.NewTicker(100 * time.Millisecond) // miniredis has no clock of its own to expire keys and refill rate limits
 	defer tick.Stop()
 	for last := time.Now(); ; {
 		select {

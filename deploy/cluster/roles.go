@@ -47,37 +47,38 @@ const (
 	roleNode     = "node"
 	roleGateway  = "gateway"
 	roleReaper   = "reaper"
-	roleProbe    = "probe" // ends at once: the program knows what a role is
+	roleProbe    = "probe" // exits immediately; checks that a binary supports RoleArgument
 )
 
-// Folders of the data folder. In halts, a file with the name of a step of a gateway's restart (edge.Config.Step) has a signal, once, for the process that
-// comes to it, or with a minus for all of the gateway; for tests.
+// Subdirectories of the data directory. halts is for tests: a file there, named after a step of a gateway's hot restart
+// (edge.Config.Step), holds a signal number. The first process to reach the step gets the signal, or its whole process group
+// if the number is negative.
 const (
 	logsFolder  = "logs"
 	haltsFolder = "halts"
 )
 
-// maxSpec bounds the line that a child reads, in bytes.
+// maxSpec limits the line that a child reads, in bytes.
 const maxSpec = 64 << 10
 
 // roleSpec is the line that a child gets on its standard input.
 type roleSpec struct {
 	Name                      string
 	Role                      string
-	Data                      string         // the cluster's folder
+	Data                      string         // the cluster's data directory
 	Host                      string         // address to listen on
 	Registry                  string         // address of the registry, see connect.Config; for the registry itself: where to listen
 	Token                     string         // file with the registry's token, "" = none
 	Consul                    bool           // the registry runs Consul
 	Listen                    string         // clients' address of a gateway
 	Share                     bool           // the gateways share Listen
-	Admin                     string         `json:",omitempty"` // where operators have asked a gateway before
-	State                     string         `json:",omitempty"` // the state file, for a gateway that may kill nodes for show
+	Admin                     string         `json:",omitempty"` // a gateway's previous admin address
+	State                     string         `json:",omitempty"` // the state file, for a gateway whose dashboard may kill nodes as a demo
 	Flags                     []string       // more flags of a gateway
 	Drain                     time.Duration  // see Config, of a gateway
-	Engine                    string         // the same
+	Engine                    string         // see Config
 	Trust                     []netip.Prefix // see Config
-	TLS                       string         `json:",omitempty"` // folder with a gateway's certificate for clients
+	TLS                       string         `json:",omitempty"` // directory with a gateway's certificate for clients
 	Expect                    int            // number of nodes that start the cluster; 0 = the node joins one
 	Zone                      string         `json:",omitempty"` // of a node
 	Sync                      bool
@@ -101,7 +102,7 @@ type roleSpec struct {
 	Strength                  string            // of bots
 	Pace                      string            // of bots
 	Holds                     string            // of tables
-	Deserted                  time.Duration     // after this a table is
+	Deserted                  time.Duration     // see Config.DesertedAfter
 	Unsettled                 int               // see Config
 	MaxTables, MaxShardTables int
 	MatchLimits               host.MatchLimits
@@ -111,18 +112,18 @@ type roleSpec struct {
 	MaxLevel                  uint32        `json:",omitempty"` // see Config.MaxLevels
 	Insecure                  bool          `json:",omitempty"` // see Config.InsecurePeers
 	Echo                      bool          // see Config
-	Profile                   string        `json:",omitempty"` // folder for a CPU profile
+	Profile                   string        `json:",omitempty"` // directory for a CPU profile
 	Reap                      *reapSpec     `json:",omitempty"`
 	Log                       logging.Config
 
 	Backend backend.Config `json:",omitzero"`
 	Scripts host.Scripts   `json:",omitzero"`
 
-	games   []game.Game // beside those of Teahouse
+	games   []game.Game // in addition to the built-in games
 	rpcs    app.Handlers
-	setup   []byte                      // the line itself
-	before  *handover.Before            // the process whose place it takes, of a gateway; nil = none
-	follows func(pid int)               // tells the supervisor which process has taken its place
+	setup   []byte                      // the encoded spec, for a hot restart
+	before  *handover.Before            // a gateway's predecessor in a hot restart; nil = none
+	follows func(pid int)               // reports the successor's PID to the supervisor
 	exit    func(status int, why error) // ends the process, see process.Exit
 	hurry   <-chan struct{}             // closed when the whole cluster ends
 }
@@ -158,7 +159,7 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 		})
 	}
 	for i := range specs {
-		if specs[i] = s.complete(specs[i]); specs[i].Role == roleGateway && s.cfg.Hosts == nil { // else it does not reach the supervisor
+		if specs[i] = s.complete(specs[i]); specs[i].Role == roleGateway && s.cfg.Hosts == nil { // a gateway on a separate host cannot reach the supervisor
 			specs[i].State = s.cfg.State
 		}
 	}
@@ -176,13 +177,13 @@ func (s *Supervisor) nodeSpec(n rosterNode) roleSpec {
 		Unsettled: s.cfg.Unsettled, GiveUp: s.cfg.GiveUpAfter, MinFree: s.cfg.MinFree, MaxLevel: s.cfg.MaxLevels[n.name()], Echo: s.cfg.Echo,
 		Archive: s.cfg.Archive, After: s.cfg.ArchiveAfter, Pool: s.cfg.Pool, Keep: s.cfg.Keep, Cost: s.cfg.PasswordCost, Hidden: s.cfg.HiddenWords, TimeZone: s.cfg.TimeZone, Disable: s.cfg.Disable,
 	}
-	if s.cfg.Database == MariaDB { // no node needs what its administrator may
+	if s.cfg.Database == MariaDB { // nodes use the least-privilege account
 		spec.Database = "file:" + filepath.Join(spec.accounts(), gormstore.Service+".dsn")
 	}
 	return spec
 }
 
-// complete adds what the specs of all roles have.
+// complete fills in the fields that all roles share.
 func (s *Supervisor) complete(spec roleSpec) roleSpec {
 	if spec.Token = s.cfg.RegistryTokenFile; s.cfg.Registry == "" {
 		spec.Token = Keys(s.data).Registry()
@@ -194,7 +195,7 @@ func (s *Supervisor) complete(spec roleSpec) roleSpec {
 	return spec
 }
 
-// nodeName returns the name of the node with index i, which is also its folder.
+// nodeName returns the name of the node with index i, which also names its directory.
 func nodeName(i int) string { return fmt.Sprintf("%s-%d", roleNode, i+1) }
 
 func gatewayName(i int) string { return fmt.Sprintf("%s-%d", roleGateway, i+1) }
@@ -212,7 +213,7 @@ func (s *Supervisor) dsn() string {
 
 const database = "teahouse"
 
-// accounts is where a cluster's own MariaDB has the DSNs of its accounts.
+// accounts returns the directory with the DSN files of the cluster's own MariaDB.
 func (r roleSpec) accounts() string { return filepath.Join(r.Data, MariaDB, "accounts") }
 
 func makeAccounts(ctx context.Context, dsn, folder string) error {
@@ -247,7 +248,7 @@ func MainWith(command func(*process.Process) *cobra.Command, rpcs app.Handlers, 
 	if err := process.Run(context.Background(), nil, func(ctx context.Context) error {
 		return runRole(ctx, os.Stdin, os.Stdout, rpcs, games)
 	}); err != nil {
-		os.Exit(1) // the supervisor has been told why
+		os.Exit(1) // the error has been reported to the supervisor
 	}
 }
 
@@ -275,7 +276,7 @@ func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Ha
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	hurry := make(chan struct{})
-	go func() { // ends with the pipe: the supervisor has ended, or is ending the cluster
+	go func() { // the pipe closes when the supervisor dies or stops the cluster
 		io.Copy(io.Discard, stdin)
 		close(hurry)
 		cancel()
@@ -318,7 +319,7 @@ func runRole(ctx context.Context, stdin io.Reader, stdout io.Writer, rpcs app.Ha
 		logger.Warn("the node is stopping", "reason", err)
 		err = nil
 		say(readiness{Left: true})
-	case ctx.Err() == nil && err == nil && spec.Role == roleNode: // nobody has told it to end
+	case ctx.Err() == nil && err == nil && spec.Role == roleNode: // it stopped without being told to
 		say(readiness{Left: true})
 	}
 	if err != nil {
@@ -441,7 +442,7 @@ func awaitServer(ctx context.Context, d *daemon.Daemon) error {
 	}
 }
 
-// runGateway runs the program gateway, by its own command line.
+// runGateway runs a gateway, configured through the gateway program's own flags.
 func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready func(map[string]string)) error {
 	keys := Keys(r.Data)
 	args := []string{
@@ -472,7 +473,7 @@ func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready fun
 	}
 	defer registry.Close()
 	if host, _, err := net.SplitHostPort(cfg.Admin.Listen); err == nil && r.Share && r.Name != gatewayName(0) {
-		cfg.Admin.Listen = net.JoinHostPort(host, "0") // one that r.Flags name is the first gateway's
+		cfg.Admin.Listen = net.JoinHostPort(host, "0") // an admin port in r.Flags applies only to the first gateway
 	}
 	if cfg.Admin.Play = playURL(r.Listen); r.State != "" {
 		cfg.Admin.Demo = playground{r.State}

@@ -13,17 +13,17 @@ import (
 	"teahouse/pkg/keyfile"
 )
 
-// rosterFile is in the data folder of every cluster that has started.
+// rosterFile is in the data directory of every cluster that has started.
 const rosterFile = "nodes.json"
 
-// maxRoster bounds it, in bytes.
+// maxRoster limits its size, in bytes.
 const maxRoster = 64 << 10
 
-// roster says which nodes run here. They are called node-1, node-2 and so on, and no name is used twice: certificates for it
-// may still be around when its node is long gone.
+// roster lists the nodes that run here. They are called node-1, node-2 and so on. Names are never reused, because a
+// certificate may outlive its node.
 type roster struct {
-	First int          `json:"first"` // how many started the cluster, with the lowest numbers
-	Last  int          `json:"last"`  // highest number that any has had
+	First int          `json:"first"` // number of nodes that bootstrapped the cluster; they have the lowest numbers
+	Last  int          `json:"last"`  // highest number ever assigned
 	Nodes []rosterNode `json:"nodes"` // by number
 }
 
@@ -34,7 +34,7 @@ type rosterNode struct {
 
 func (n rosterNode) name() string { return nodeName(n.Number - 1) }
 
-// newRoster is that of a cluster of n nodes which has not changed.
+// newRoster returns the roster of a new cluster of n nodes.
 func newRoster(n int) roster {
 	r := roster{First: n, Last: n}
 	for i := range n {
@@ -43,8 +43,8 @@ func newRoster(n int) roster {
 	return r
 }
 
-// readRoster finds the nodes of a data folder; wanted is the number of them, 0 = as many as there are, or the default. A folder
-// that an earlier build has left without the file has as many as its highest node, because other nodes' folders may be lost.
+// readRoster returns the nodes of a data directory. wanted is their expected number; 0 = any, or the default for a new cluster.
+// If an earlier build left no roster file, the highest-numbered node directory gives the count, because others may be lost.
 func readRoster(data string, wanted int) (roster, error) {
 	var r roster
 	text, err := keyfile.ReadPrivate(filepath.Join(data, rosterFile), maxRoster)
@@ -77,7 +77,7 @@ func readRoster(data string, wanted int) (roster, error) {
 	return r, nil
 }
 
-// expect is how many nodes start the cluster together with n; 0 = it joins one that runs.
+// expect returns the number of nodes that bootstrap the cluster, or 0 if n joins a running one.
 func (r roster) expect(n rosterNode) int {
 	if n.Number > r.First {
 		return 0
@@ -85,7 +85,7 @@ func (r roster) expect(n rosterNode) int {
 	return r.First
 }
 
-// add enters a new node.
+// add appends a node with the next unused number.
 func (r *roster) add(zone string) rosterNode {
 	r.Last++
 	n := rosterNode{Number: r.Last, Zone: zone}
@@ -105,7 +105,7 @@ func (r roster) write(data string) error {
 	return durable.Replace(filepath.Join(data, rosterFile), append(text, '\n'), 0o600)
 }
 
-// keepRoster notes the nodes that have started the cluster.
+// keepRoster saves the roster once the cluster has started.
 func (s *Supervisor) keepRoster() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

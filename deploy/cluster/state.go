@@ -20,15 +20,15 @@ type State struct {
 	Address   string    `json:"address"` // of the gateways, for clients
 	Control   string    `json:"control"` // of the supervisor
 	Token     string    `json:"token"`   // for Control
-	// StatusToken is what the processes' status pages want to see.
+	// StatusToken is the token for the processes' status endpoints.
 	StatusToken string `json:"status_token"`
 	Supervisor  int    `json:"supervisor"` // pid
 	Database    string `json:"database"`   // DSN
-	Data        string `json:"data"`       // folder
+	Data        string `json:"data"`       // directory
 	Sync        bool   `json:"sync"`
 	Services    string `json:"services"`       // prefix of the names in the registry
 	Insecure    bool   `json:"insecure_peers"` // see Config.InsecurePeers
-	// Authority is the file with what clients must trust to speak TLS; "" = the gateways do not.
+	// Authority is the CA file that TLS clients must trust; "" = TLS is off.
 	Authority string `json:"tls_authority,omitempty"`
 	// Binary is the executable of the processes, from which a load test gets the rules of third-party games.
 	Binary string `json:"binary,omitempty"`
@@ -58,7 +58,7 @@ func ReadState(file string) (State, error) {
 			return s, err
 		}
 	}
-	// Who can write it decides whose control port is asked to end a cluster.
+	// The file must be private: its content decides where control requests go.
 	text, err := keyfile.ReadPrivate(file, maxStateFile)
 	if os.IsNotExist(err) {
 		return s, fmt.Errorf("no local cluster is running (%s does not exist); start one with: %s", file, invocation.Local())

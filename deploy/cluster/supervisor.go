@@ -19,7 +19,7 @@ import (
 	"teahouse/registry/consul"
 )
 
-// stopGrace is how long a child may take to end by itself.
+// stopGrace is how long a child may take to exit before it is killed.
 const stopGrace = 5 * time.Second
 
 // respawnPause is the pause before a respawn, so that a child that cannot start is not started in a tight
@@ -45,7 +45,7 @@ type Supervisor struct {
 	data   string
 	listen string // the clients' address in use
 	moved  bool   // listen is not Config.Listen, which was busy
-	tls    string // folder with the gateways' certificate for clients, "" = none
+	tls    string // directory with the gateways' certificate for clients; "" = none
 	// services is the prefix of the cluster's names in the registry.
 	services    string
 	statusToken string
@@ -54,7 +54,7 @@ type Supervisor struct {
 	ports       daemon.Ports
 	stop        context.CancelFunc
 
-	redis redisstore.Config // what nodes are told: URL and PasswordFile
+	redis redisstore.Config // URL and PasswordFile for the nodes
 
 	mu       sync.Mutex
 	children []*child // in starting order
@@ -109,7 +109,7 @@ func (s *Supervisor) prepare() error {
 	if s.lock, err = takeFolder(s.data, 2*stopGrace); err != nil {
 		return err
 	}
-	os.Remove(filepath.Join(s.data, programFile)) // of another supervisor
+	os.Remove(filepath.Join(s.data, programFile)) // left by a previous supervisor
 	if s.nodes, err = readRoster(s.data, s.cfg.Nodes); err != nil {
 		return err
 	}
@@ -150,7 +150,7 @@ func (s *Supervisor) Run(ctx context.Context) error {
 	defer s.stop()
 	reaper, err := s.startReaper()
 	if err == nil {
-		defer reaper.run.stop(stopGrace) // last: until then it is there in case the supervisor is killed
+		defer reaper.run.stop(stopGrace) // stop it last, in case the supervisor is killed during shutdown
 	}
 	defer s.end()
 	if err != nil {
@@ -200,7 +200,7 @@ func (s *Supervisor) startRole(ctx context.Context, role string) error {
 		wg.Go(func() { _, err := s.ensureServing(ctx, c); started <- err })
 	}
 	for range children {
-		if err := <-started; err != nil && !errors.Is(err, errLeft) { // who has left the cluster is no longer missing
+		if err := <-started; err != nil && !errors.Is(err, errLeft) { // a node that has left the cluster is not a failure
 			return err
 		}
 	}
@@ -448,7 +448,7 @@ func (s *Supervisor) end() {
 	os.Remove(s.cfg.State) // last, because Client.Stop takes its absence as the end of everything
 }
 
-// release gives up the addresses and the data folder, and removes a temporary one.
+// release frees the reserved ports and the data directory's lock, and removes a temporary directory.
 func (s *Supervisor) release() {
 	s.ports.Close()
 	if s.lock != nil {
@@ -459,7 +459,7 @@ func (s *Supervisor) release() {
 	}
 }
 
-// keepAddress keeps addr, or, if it is busy, one with a free port of the same host. Gateways bind it later, and again whenever they are started.
+// keepAddress reserves addr or, if it is busy, a free port of the same host. Gateways bind it each time they start.
 func (s *Supervisor) keepAddress(addr string) (kept string, moved bool, err error) {
 	host, port, err := net.SplitHostPort(addr)
 	if err == nil && port != "0" {

@@ -34,7 +34,7 @@ func redactDSN(dsn string) string {
 	return scheme + ":" + rest[:colon] + ":…" + rest[at:]
 }
 
-// Print writes the process list for people.
+// Print writes the process list as a table.
 func (s State) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 2, 8, 2, ' ', 0)
 	for _, p := range s.Processes {
@@ -57,7 +57,7 @@ func playURL(address string) string {
 		return "http://" + address
 	}
 	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
-		host = "localhost" // all addresses are none to go to
+		host = "localhost" // a wildcard address cannot be browsed
 	}
 	return "http://" + net.JoinHostPort(host, port)
 }
@@ -93,7 +93,7 @@ func (s *Supervisor) explain() {
 	explainTLS(out, state)
 	flag := s.stateFlag()
 	play, local := invocation.Bench()+" swarm"+flag, invocation.Local()
-	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // somebody else's games, and his module
+	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // a game author's binary, whose games the load test may not know
 		play = "connect your client to " + state.Address
 	}
 	node := ""

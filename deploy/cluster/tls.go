@@ -11,8 +11,8 @@ import (
 
 func ticketsFile(dir string) string { return filepath.Join(dir, "tickets") }
 
-// prepareTLS makes what the gateways need to speak TLS with clients. It is kept beside the state file, because people
-// trust the authority once and not once for each cluster. Each start brings another key for session tickets.
+// prepareTLS creates the gateways' files for TLS with clients. They are stored beside the state file, so that a user needs to
+// trust the CA only once for all clusters. Each start adds a new session ticket key.
 func (s *Supervisor) prepareTLS() error {
 	if !s.cfg.TLS {
 		return nil
@@ -30,7 +30,7 @@ func (s *Supervisor) prepareTLS() error {
 	return certs.AddTicketKey(ticketsFile(s.tls))
 }
 
-// authority is what clients must trust; "" = the gateways do not speak TLS.
+// authority returns the CA file that clients must trust, or "" if TLS is off.
 func (s *Supervisor) authority() string {
 	if s.tls == "" {
 		return ""
@@ -38,7 +38,7 @@ func (s *Supervisor) authority() string {
 	return certs.LocalAuthority(s.tls)
 }
 
-// explainTLS says how to trust the authority.
+// explainTLS prints how to trust the local CA.
 func explainTLS(out io.Writer, s State) {
 	if s.Authority == "" {
 		return

@@ -24,10 +24,10 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// programFile, in the data folder, names the program that processes are started from, if that is not the supervisor's.
+// programFile, in the data directory, names the binary for new processes if that is not the supervisor's own.
 const programFile = "program"
 
-// program is where the next processes of a cluster come from; "" = where this one did.
+// program returns the binary for a cluster's new processes, or "" for the current one.
 func program(data string) string {
 	text, err := os.ReadFile(filepath.Join(data, programFile))
 	if err != nil {
@@ -36,7 +36,7 @@ func program(data string) string {
 	return strings.TrimSpace(string(text))
 }
 
-// install has all processes that are started from now on run another program.
+// install checks a binary and uses it for all processes started from now on.
 func (s *Supervisor) install(ctx context.Context, file string) error {
 	ctx, cancel := context.WithTimeout(ctx, stopGrace)
 	defer cancel()
@@ -61,7 +61,7 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 // It also fails if, after all restarts, a correspondence match is paused that was not before.
 func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) error {
 	if binary != "" {
-		binary, err := filepath.Abs(binary) // the supervisor runs elsewhere
+		binary, err := filepath.Abs(binary) // the supervisor has another working directory
 		if err != nil {
 			return err
 		}

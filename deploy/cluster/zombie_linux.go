@@ -25,8 +25,8 @@ func dead(pid int) bool {
 	return err == nil && info.Signo != 0
 }
 
-// awaitStill waits until a group of processes that was told to stop stands still, for a second at most. On a busy machine one of them may answer for a
-// moment longer.
+// awaitStill waits up to a second for SIGSTOP to take effect on a process group. On a busy machine, a process may keep
+// running for a moment after the signal.
 func awaitStill(group int) {
 	for start := time.Now(); moves(group) && time.Since(start) < time.Second; time.Sleep(time.Millisecond) {
 	}

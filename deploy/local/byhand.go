@@ -167,7 +167,7 @@ base64, as from "openssl rand -base64 32"; the last line is the newest.`,
 	}
 }
 
-// revokeCommand is for a certificate that may have got into other hands.
+// revokeCommand replaces a certificate that may have leaked.
 func revokeCommand(state *string) *cobra.Command {
 	return &cobra.Command{
 		Use: "revoke NAME", Short: "Replace a process's certificate and revoke the old one", Args: cobra.ExactArgs(1),

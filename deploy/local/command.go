@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/process"
 )
 
-// settle takes over what the flags say that all nodes have alike.
+// settle copies the node flags into the cluster's configuration, making their paths absolute.
 func settle(cfg *cluster.Config, node host.Config) error {
 	cfg.Sync, cfg.KeepLog, cfg.MinFree, cfg.Unsettled = node.Sync, node.KeepLog, node.MinFree, node.Unsettled
 	cfg.MaxTables, cfg.MaxShardTables, cfg.MatchLimits = node.MaxTables, node.MaxShardTables, node.MatchLimits
@@ -33,7 +33,7 @@ func settle(cfg *cluster.Config, node host.Config) error {
 			continue
 		}
 		var err error
-		if *file.to, err = filepath.Abs(file.of); err != nil { // nodes run elsewhere
+		if *file.to, err = filepath.Abs(file.of); err != nil { // independent of the nodes' working directory
 			return err
 		}
 	}
@@ -171,7 +171,7 @@ func endWithGoRun(ctx context.Context, end context.CancelFunc) {
 	end()
 }
 
-// running is the cluster of a state file as it is now.
+// running returns the current state of the cluster that stateFile describes.
 func running(ctx context.Context, stateFile string) (cluster.State, error) {
 	client, err := cluster.Open(stateFile)
 	if err != nil {

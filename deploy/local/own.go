@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// own is the cluster of a state file, for the commands that work with any.
+// own connects the admin commands to the cluster of a state file.
 func own(state *string) func(context.Context) (admin.Cluster, error) {
 	return func(ctx context.Context) (admin.Cluster, error) {
 		client, err := cluster.Open(*state)
@@ -25,7 +25,7 @@ func own(state *string) func(context.Context) (admin.Cluster, error) {
 	}
 }
 
-// ownCluster also looks after the processes and data of nodes that are let go.
+// ownCluster is operator.Links, but a drain also cleans up the node's process and data.
 type ownCluster struct {
 	*operator.Links
 	client *cluster.Client

@@ -26,7 +26,7 @@ func waitFlag(cmd *cobra.Command, wait *bool) {
 	cmd.Flags().BoolVar(wait, "wait", false, "wait until the cluster is balanced; progress goes to standard error")
 }
 
-// progress tells people what is waited for.
+// progress returns a function that prints progress messages to standard error.
 func progress(cmd *cobra.Command) func(string) {
 	return func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "…", what) }
 }
@@ -74,7 +74,7 @@ automatically and places new tables there. "local admin members" shows the progr
 // changed is what add, drain and scale print with --json.
 type changed struct {
 	Joined  []string `json:"joined,omitempty"`
-	Leaving []string `json:"leaving,omitempty"` // or gone, if that was waited for
+	Leaving []string `json:"leaving,omitempty"` // with --wait, they have already left
 }
 
 func say(cmd *cobra.Command, names []string, what string) error {

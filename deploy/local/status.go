@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// statusCommand prints what a process says of itself. The page wants a token, so a browser does not do.
+// statusCommand prints a process's status. The endpoint needs a token, so a browser cannot show it.
 func statusCommand(state *string) *cobra.Command {
 	return &cobra.Command{
 		Use: "status NAME", Short: "Print a process's /status as JSON", Args: cobra.ExactArgs(1),

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// shortName is short for a full name.
+// shortName is like short, but takes a full name.
 func (p *protocol) shortName(full string) string {
 	d, err := p.files.FindDescriptorByName(protoreflect.FullName(full))
 	if err != nil {
@@ -23,8 +23,8 @@ func (p *protocol) shortName(full string) string {
 	return p.short(d)
 }
 
-// messages describes these and what they are made of, unless that has been done. Whatever has a place
-// of its own further down is left for it.
+// messages describes the named messages and the types that they contain, unless already described. Types
+// with their own section are skipped.
 func (d *document) messages(names ...string) {
 	for _, name := range names {
 		m, err := d.p.message(name)
@@ -38,8 +38,8 @@ func (d *document) messages(names ...string) {
 	}
 }
 
-// parts lists a type and what it is made of as far as it has not been described; the parts of an
-// envelope and the codes have places of their own.
+// parts lists m and the types that it contains, except those already described. The envelope's parts and
+// Code have their own sections.
 func (d *document) parts(m protoreflect.Descriptor) []protoreflect.Descriptor {
 	seen := map[protoreflect.FullName]bool{}
 	for name := range d.described {
@@ -90,7 +90,7 @@ func (d *document) fields(m protoreflect.MessageDescriptor) {
 	}
 }
 
-// kind is a field's type, with what it adds to the plain one.
+// kind formats a field's type, with its label and tile annotation.
 func (d *document) kind(f protoreflect.FieldDescriptor) string {
 	text := f.Kind().String()
 	switch f.Kind() {
@@ -131,7 +131,7 @@ func (d *document) values(e protoreflect.EnumDescriptor) {
 	d.printf("\n")
 }
 
-// cell makes a text fit into a table.
+// cell escapes text for a Markdown table cell.
 func cell(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "|", `\|`), "\n\n", "<br>")
 }
@@ -157,7 +157,7 @@ func (d *document) notices() {
 	}
 }
 
-// games describes what each game says.
+// games describes each game's messages.
 func (d *document) games() {
 	d.level = "##"
 	defer func() { d.level = "###" }()
@@ -214,14 +214,14 @@ func orNothing(raw []byte) string {
 	return fmt.Sprintf("%x", raw)
 }
 
-// fileComment is what stands at the top of a .proto file.
+// fileComment returns the comment at the top of a .proto file.
 func fileComment(f protoreflect.FileDescriptor) string {
 	// The syntax line, by its path in the file's descriptor.
 	loc := f.SourceLocations().ByPath(protoreflect.SourcePath{12})
 	return paragraphs(loc.LeadingComments)
 }
 
-// codes lists every code with where it is met.
+// codes lists every code and where it can occur.
 func (d *document) codes() {
 	e, err := d.p.files.FindDescriptorByName(d.p.wire + ".Code")
 	if err != nil {
@@ -242,7 +242,7 @@ func (d *document) codes() {
 	d.printf("\n")
 }
 
-// outcome is what a reply with the code says of the call; "" for a code that no reply has.
+// outcome says what a reply with the code means for the call; "" if no reply has the code.
 func (d *document) outcome(code wirepb.Code) string {
 	switch {
 	case !slices.ContainsFunc(d.methodList(), func(m method) bool { return m.MayAnswer(code) }):
@@ -257,7 +257,7 @@ func (d *document) outcome(code wirepb.Code) string {
 	return "rejected"
 }
 
-// where lists the places at which a client meets a code.
+// where lists where a client can receive a code.
 func (d *document) where(code wirepb.Code) string {
 	var all []string
 	for _, w := range wire.Wheres(code) {
@@ -277,7 +277,7 @@ func (d *document) where(code wirepb.Code) string {
 	return strings.Join(all, ", ")
 }
 
-// again says what becomes of the same call sent twice.
+// again returns a sentence on whether the method is safe to retry, or "".
 func again(d protoreflect.MethodDescriptor) string {
 	switch d.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() {
 	case descriptorpb.MethodOptions_NO_SIDE_EFFECTS:

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The names that all examples share.
+// Values that all examples share.
 const (
 	examplePlayer    = 42
 	exampleFriend    = 43
@@ -29,10 +29,10 @@ const (
 
 var exampleTable = uint64(game.MakeTableID(1, 7))
 
-// exchange is a call and its answer as they may really happen.
+// exchange is a realistic call and its reply.
 type exchange struct {
 	request, reply proto.Message
-	refused        wirepb.Code   // an answer that carries a payload too
+	refused        wirepb.Code   // code of a refusal that has a payload
 	refusal        proto.Message // its payload
 	move           proto.Message // what MoveRequest.move holds
 	hint           proto.Message // what HintsReply.hint holds
@@ -337,13 +337,13 @@ func connectionExamples() []*wirepb.Envelope {
 	}
 }
 
-// told is an event of a table, with what its bytes hold.
+// told is a table event and the game message encoded in it.
 type told struct {
 	event *wirepb.TableEvent
 	game  proto.Message // of the body game, prompt or hand_ended
 }
 
-// eventExamples are events of a table of mahjong, in an order in which they may come, and then those of other tables.
+// eventExamples returns the events of a mahjong table in a plausible order, followed by those of other kinds of table.
 func eventExamples() []told {
 	deal := &mahjongpb.Event{Body: &mahjongpb.Event_Deal{Deal: &mahjongpb.Deal{
 		Dealer: 1, Hand: []uint32{0, 0, 3, 5, 9, 10, 11, 13, 18, 20, 22, 26, 26},
@@ -489,7 +489,7 @@ func gameExamples() map[string][]proto.Message {
 func must(m proto.Message) []byte {
 	raw, err := vectors.Encode(m)
 	if err != nil {
-		panic(err) // no example holds what cannot be encoded
+		panic(err) // all examples can be encoded
 	}
 	return raw
 }

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// held is what a field of bytes holds.
+// held is the message encoded in a bytes field.
 type held struct {
 	field   string
 	message proto.Message
@@ -88,7 +88,7 @@ func bodyName(m proto.Message) string {
 	return ""
 }
 
-// calls adds a call, its answer, and perhaps a refusal, of every method.
+// calls adds a call and a reply for every method, and a refusal if it has an example.
 func (p *protocol) calls(b *builder) {
 	known := exchanges()
 	for _, s := range p.services() {
@@ -161,7 +161,7 @@ func (p *protocol) pushes(b *builder) {
 	b.require("notice ", &wirepb.Notice{}, told)
 }
 
-// heldBy says where the body of an event has the game's message.
+// heldBy returns the field of an event's body that holds the game's message.
 func heldBy(body string, game proto.Message) []held {
 	switch {
 	case game == nil:

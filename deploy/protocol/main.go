@@ -1,16 +1,16 @@
-// Program protocol writes the protocol's reference and its test vectors for whoever writes a client in
-// any language:
+// Program protocol generates the protocol reference and test vectors, for authors of clients in any
+// language:
 //
 //	buf build --config deploy/tools/buf.yaml -o protocol.binpb
 //	go run ./deploy/protocol --descriptors protocol.binpb
 //
-// What it writes follows from the .proto files (structure, options, comments), from the documentation
-// of pkg/wire (framing, flow, limits, versions), from the texts beside this file (what a client must
-// do) and from the examples in it, which are encoded as a client would. It writes pkg/wire/PROTOCOL.md, the pages in pkg/wire/protocol,
-// frames.json, messages.json and fair.json in pkg/wire/vectors, and gateway/httpapi/openapi.json below --root, and nothing else; the clients' scripts
-// in pkg/wire/vectors/client are written by hand. deploy/tools/generate.sh runs it.
+// Its inputs are the .proto files (structure, options, comments), the documentation of pkg/wire (framing,
+// flow, limits, versions), the texts in ./text (what a client must do) and the examples in this package.
+// Below --root, it writes only pkg/wire/PROTOCOL.md, the pages in pkg/wire/protocol, frames.json,
+// messages.json and fair.json in pkg/wire/vectors, and gateway/httpapi/openapi.json. The client scripts in
+// pkg/wire/vectors/client are written by hand. deploy/tools/generate.sh runs this program.
 //
-// A definition that lacks what the reference has to say is refused, with the place.
+// It fails, naming the place, if a definition lacks a comment or option that the reference needs.
 package main
 
 import (

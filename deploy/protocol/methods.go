@@ -133,7 +133,7 @@ func (d *document) anyCall() {
 	d.printf("\n")
 }
 
-// ordered lists the frames whose names begin like this, in the vectors' order.
+// ordered lists the names of the frames that start with prefix, in the vectors' order.
 func (d *document) ordered(prefix string) (names []string) {
 	for _, name := range d.order {
 		if strings.HasPrefix(name, prefix) {

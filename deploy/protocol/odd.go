@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Field numbers that no version of the protocol has used.
+// unusedField is a field number that no version of the protocol has used.
 const unusedField protowire.Number = 1999
 
 func pingOf(nonce uint64) *wirepb.Envelope {
@@ -24,13 +24,13 @@ func framed(body []byte) vectors.Hex {
 	return append(binary.BigEndian.AppendUint32(nil, uint32(len(body))), body...)
 }
 
-// field is one field with a length.
+// field encodes a length-delimited field.
 func field(n protowire.Number, contents ...byte) []byte {
 	return protowire.AppendBytes(protowire.AppendTag(nil, n, protowire.BytesType), contents)
 }
 
-// odd adds frames that nobody would encode like this, and that have to be understood all the same; and
-// those that end a connection.
+// odd adds unusual encodings that a client must still decode, and invalid frames that must close the
+// connection.
 func (b *builder) odd() {
 	const hello, ping, call = 1, 3, 5 // bodies of an Envelope
 	unknown := field(unusedField, 1, 2, 3)
@@ -70,7 +70,7 @@ func (b *builder) odd() {
 	}
 }
 
-// decodeOnly adds a frame with this body, which says e.
+// decodeOnly adds a frame whose body must decode to e, but is not how e would be encoded.
 func (b *builder) decodeOnly(name string, body []byte, e *wirepb.Envelope) {
 	b.add(name, e)
 	if b.err == nil {
@@ -79,7 +79,7 @@ func (b *builder) decodeOnly(name string, body []byte, e *wirepb.Envelope) {
 	}
 }
 
-// lastHolds says what the last frame holds, which is decoded and not encoded.
+// lastHolds sets the nested message of the last frame, and marks the frame as decode-only.
 func (b *builder) lastHolds(h held) {
 	if b.err != nil {
 		return
@@ -93,7 +93,7 @@ func (b *builder) refuse(name string, code wirepb.Code, raw []byte) {
 	b.out.Refused = append(b.out.Refused, vectors.Refused{Name: name, Hex: raw, Code: code.String()})
 }
 
-// reads adds streams that are cut anywhere, and beginnings of frames.
+// reads adds streams that are split at various points, and incomplete frames.
 func (b *builder) reads() {
 	if b.err != nil {
 		return

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// object is one of JSON, which is written with its names in order.
+// object is a JSON object. It is encoded with sorted keys.
 type object map[string]any
 
 // openAPI describes the methods that are reached over HTTP: OpenAPI 3.1.
@@ -115,7 +115,7 @@ func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) 
 	return op
 }
 
-// notOverHTTP are codes that only a session can meet.
+// notOverHTTP lists the codes that occur only in a socket session.
 var notOverHTTP = []wirepb.Code{wirepb.Code_SUPERSEDED, wirepb.Code_ALREADY_LOGGED_IN}
 
 func problemAnswer(text string) object {
@@ -140,8 +140,8 @@ func problemSchema() object {
 	}
 }
 
-// ref refers to a message's schema and makes that if it is the first to. Of an answer all fields are there that
-// can be.
+// ref returns a reference to a message's schema, creating the schema on first use. In a response, all
+// fields without explicit presence are required.
 func (a *apiWriter) ref(m protoreflect.MessageDescriptor, answer bool) object {
 	name := a.p.short(m)
 	ref := object{"$ref": "#/components/schemas/" + name}
@@ -175,7 +175,7 @@ func (a *apiWriter) ref(m protoreflect.MessageDescriptor, answer bool) object {
 	return ref
 }
 
-// field is one of a message that this program links, as the set has it, which knows the comments.
+// field returns field i of a linked message from the descriptor set, which has the comments.
 func (a *apiWriter) field(m protoreflect.MessageDescriptor, i int) protoreflect.FieldDescriptor {
 	linked := m.Fields().Get(i)
 	d, err := a.p.files.FindDescriptorByName(linked.FullName())

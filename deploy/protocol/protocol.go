@@ -25,13 +25,13 @@ type protocol struct {
 	games []gameProtocol
 }
 
-// gameProtocol is what one game says in the bytes that tables pass on.
+// gameProtocol names the protobuf package of one game's messages, which tables carry as opaque bytes.
 type gameProtocol struct {
 	name string // as in Opened.game
 	pkg  protoreflect.FullName
 }
 
-// A game's messages by what a table uses them for, with the place where they come.
+// gameMessages lists the messages that a game may define, and the fields that carry them.
 var gameMessages = []struct{ name, place string }{
 	{"Move", "`MoveRequest.move`"},
 	{"Event", "`TableEvent.game`"},
@@ -118,7 +118,7 @@ func (p *protocol) services() []protoreflect.ServiceDescriptor {
 	return all
 }
 
-// roots are the messages that everything else is part of: the envelope, what opaque bytes hold.
+// roots returns the messages from which all types are reachable: the envelope and the contents of opaque bytes fields.
 func (p *protocol) roots() ([]protoreflect.MessageDescriptor, error) {
 	names := []string{"Envelope", "TableEvent", "TableView", "Notice", "HandArchive"}
 	for _, g := range p.games {
@@ -149,7 +149,7 @@ func (p *protocol) has(name protoreflect.FullName) bool {
 	return err == nil
 }
 
-// reachable lists the types that d is made of, d first, each once, those already in seen left out.
+// reachable lists d and the types that it contains, each once, skipping those in seen.
 func reachable(d protoreflect.Descriptor, seen map[protoreflect.FullName]bool) []protoreflect.Descriptor {
 	if seen[d.FullName()] {
 		return nil
@@ -171,8 +171,8 @@ func reachable(d protoreflect.Descriptor, seen map[protoreflect.FullName]bool) [
 	return all
 }
 
-// short is a type's name as the reference says it: without the wire package, and with a game's name
-// instead of its package.
+// short returns a type's name in the reference: without the wire package, and with a game's name in
+// place of its package.
 func (p *protocol) short(d protoreflect.Descriptor) string {
 	name := string(d.FullName())
 	for _, g := range p.games {
@@ -183,7 +183,7 @@ func (p *protocol) short(d protoreflect.Descriptor) string {
 	return strings.TrimPrefix(name, string(p.wire)+".")
 }
 
-// said is what the definition says behind d and above it, as running text. A blank line stays one.
+// said returns d's trailing and leading comments as running text, keeping paragraph breaks.
 func said(d protoreflect.Descriptor) string {
 	loc := d.ParentFile().SourceLocations().ByDescriptor(d)
 	behind, above := paragraphs(loc.TrailingComments), paragraphs(loc.LeadingComments)

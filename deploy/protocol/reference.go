@@ -30,7 +30,7 @@ type document struct {
 	p         *protocol
 	pages     map[string]*bytes.Buffer // by path, relative to pkg/wire
 	out       *bytes.Buffer            // the current page
-	level     string                   // of the headings of types
+	level     string                   // Markdown prefix of the types' headings
 	err       error
 	described map[protoreflect.FullName]bool
 	frames    map[string]vectors.Frame
@@ -145,7 +145,7 @@ func hasText(name string) bool {
 	return err == nil
 }
 
-// complete checks that nothing that a client may meet is left out.
+// complete checks that every type that a client can encounter is described.
 func (d *document) complete() {
 	roots, err := d.p.roots()
 	if err != nil {
@@ -188,7 +188,7 @@ var (
 	dropped = regexp.MustCompile(`[^\p{L}\p{N}\- _]`)
 )
 
-// anchor is what a heading is called in a link, as GitHub makes it.
+// anchor returns a heading's link anchor, as GitHub generates it.
 func anchor(heading string) string {
 	return strings.ReplaceAll(dropped.ReplaceAllString(strings.ToLower(heading), ""), " ", "-")
 }

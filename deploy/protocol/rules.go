@@ -10,13 +10,13 @@ import (
 	"teahouse/pkg/wire/vectors"
 )
 
-// rule is the beginning of a rule in client.md, and what it says.
+// rule matches a rule in client.md, and captures its name and text.
 var rule = regexp.MustCompile(`(?ms)^- \*\*([^*]+)\*\*: (.*?)(?:^$|^- |\z)`)
 
-// noScript stands in a rule that no script can show.
+// noScript matches the marker of a rule that no script can test.
 var noScript = regexp.MustCompile(`\(No script\.\)`)
 
-// scripts lists the scripts by the rules that they show. Each rule has one or says that it has none.
+// scripts lists the scripts by the rules that they test. Each rule must have a script or the noScript marker.
 func (d *document) scripts(all []vectors.Script) {
 	text, err := fs.ReadFile(texts, "text/client.md")
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// How a message is filled in by rote, so that no field is ever without a vector.
+// filling is a way to fill a message automatically, so that every field has a test vector.
 type filling string
 
 const (
@@ -25,7 +25,7 @@ const (
 	zeros    filling = "zero where it differs from absent"
 )
 
-// samples fills in every message that a client may meet.
+// samples generates vectors for every message that a client can encounter.
 func (p *protocol) samples() (*vectors.Messages, error) {
 	roots, err := p.roots()
 	if err != nil {
@@ -127,7 +127,7 @@ func sample(d protoreflect.MessageDescriptor, f filling, choose protoreflect.Fie
 	return m.Interface(), nil
 }
 
-// sampleValue is a value for the field; n counts within a list.
+// sampleValue returns a value for the field; n is the index within a list.
 func sampleValue(field protoreflect.FieldDescriptor, f filling, n int) (v protoreflect.Value, err error) {
 	small := uint64(field.Number())*10 + uint64(n)
 	if proto.GetExtension(field.Options(), wirepb.E_Tile) == wirepb.TileField_TILE_KIND {

@@ -11,13 +11,13 @@ import (
 	"strings"
 )
 
-// source is what the documentation of pkg/wire says, which is the home of the framing.
+// source holds the parts of pkg/wire's documentation that the reference includes.
 type source struct {
 	sections map[string]string // Markdown, by heading
 	limits   string            // Markdown
 }
 
-// section must be there; readSource has checked it.
+// section returns a section that readSource has checked to exist.
 func (s *source) section(name string) string { return s.sections[name] }
 
 func readSource(root string) (*source, error) {

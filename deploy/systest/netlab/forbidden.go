@@ -2,5 +2,5 @@ package netlab
 
 import "errors"
 
-// ErrForbidden means that this machine lets nobody make a network.
+// ErrForbidden means that this machine does not allow creating network namespaces or devices.
 var ErrForbidden = errors.New("netlab: this machine allows no networks of its own")

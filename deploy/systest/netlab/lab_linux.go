@@ -13,15 +13,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// entered is in the environment of a process that Enter has put into a namespace of its own.
+// entered is the environment variable that marks the process which Enter has started.
 const entered = "TEAHOUSE_NETLAB"
 
-// Here is the name of the host that this process itself is.
+// Here is the host name of this process.
 const Here = "here"
 
-// Enter makes sure that this process is alone in its network: it runs the program again, with the same arguments, in a namespace of its
-// own, and returns that run's exit status. again = false in that run, which goes on. The error is ErrForbidden where the
-// machine allows no namespaces.
+// Enter isolates the program's network. It runs the program again, with the same arguments, in a new network namespace, and
+// returns that run's exit status with again set. In the new run, it returns again = false and the caller continues. The error is
+// ErrForbidden if the machine allows no namespaces.
 func Enter() (status int, again bool, err error) {
 	if os.Getenv(entered) != "" {
 		return 0, false, nil
@@ -31,7 +31,7 @@ func Enter() (status int, again bool, err error) {
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	cmd.Env = append(os.Environ(), entered+"=1")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWNET, Pdeathsig: syscall.SIGKILL}
-	runtime.LockOSThread() // its death would be taken for this process's
+	runtime.LockOSThread() // Pdeathsig fires when the starting thread exits
 	defer runtime.UnlockOSThread()
 	if err := cmd.Start(); err != nil {
 		return 0, true, fmt.Errorf("%w: %w", ErrForbidden, err)
@@ -51,7 +51,7 @@ type Lab struct {
 	hosts map[string]*Host
 }
 
-// Host is one with an address of its own.
+// Host is a network namespace with its own address.
 type Host struct {
 	name   string
 	addr   netip.Addr
@@ -59,7 +59,7 @@ type Host struct {
 	work   chan func() // for the thread that is in its namespace
 }
 
-// New makes a network whose only host is this process. The error is ErrForbidden where the machine allows no devices, or if
+// New creates a network whose only host is this process. The error is ErrForbidden if the machine allows no TUN devices, or if
 // Enter was not called.
 func New(seed uint64) (*Lab, error) {
 	if os.Getenv(entered) == "" {
@@ -98,10 +98,10 @@ func (l *Lab) Host(name string) (*Host, error) {
 	return h, nil
 }
 
-// maxHosts is how many a lab can have, with this process.
+// maxHosts limits the hosts of a lab, including this process.
 const maxHosts = 250
 
-// connect gives a host its address and its device; l.mu is held, or nobody else knows l.
+// connect gives a host its address and its device; l.mu is held, or l is not shared yet.
 func (l *Lab) connect(h *Host) error {
 	if len(l.hosts) == maxHosts {
 		return fmt.Errorf("netlab: %d hosts are there", maxHosts)
@@ -168,8 +168,8 @@ func configure(device string, at address) error {
 	return err
 }
 
-// Move gives a host one more address, which is no other host's own and was perhaps at another one until now: a virtual one. As on a real network, what that one had
-// open there is unknown to the next.
+// Move assigns a virtual address to a host, routing it away from any previous one. It must not be a host's primary address.
+// As on a real network, the new host does not know the old one's connections.
 func (l *Lab) Move(addr netip.Addr, name string) error {
 	h, err := l.Host(name)
 	if err != nil {
@@ -186,7 +186,7 @@ func (l *Lab) Move(addr netip.Addr, name string) error {
 	return nil
 }
 
-// alias gives this thread's namespace an address that no line leads to by itself.
+// alias adds an address to this thread's loopback device, without a route from other hosts.
 func alias(at address) error {
 	control, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
@@ -200,7 +200,7 @@ func alias(at address) error {
 	if err == nil {
 		err = unix.IoctlIfreq(control, unix.SIOCSIFADDR, request)
 	}
-	if err == nil { // else all of its network would be here
+	if err == nil { // use a /32 mask, or the whole subnet would become local
 		if err = request.SetInet4Addr([]byte{255, 255, 255, 255}); err == nil {
 			err = unix.IoctlIfreq(control, unix.SIOCSIFNETMASK, request)
 		}
@@ -234,8 +234,8 @@ func (h *Host) inside(f func()) {
 	<-done
 }
 
-// Set says what becomes of packets from one host to another, from now on. "" = any host; what is said of both hosts goes before
-// what is said of one, and that of a sender before that of a receiver.
+// Set configures the link from one host to another; "" = any host. A setting for both hosts takes precedence over one for the
+// sender alone, and that over one for the receiver alone.
 func (l *Lab) Set(from, to string, line Line) { l.router.set(way{from, to}, line) }
 
 // Between is Set in both directions.
@@ -244,13 +244,13 @@ func (l *Lab) Between(a, b string, line Line) {
 	l.Set(b, a, line)
 }
 
-// Mend makes all lines perfect again.
+// Mend removes all faults.
 func (l *Lab) Mend() { l.router.mend() }
 
-// Counts says what has happened from one host to another.
+// Counts returns the counters of the link from one host to another.
 func (l *Lab) Counts(from, to string) Counts { return l.router.counts(way{from, to}) }
 
-// Close takes the network away. Programs on its hosts must have ended.
+// Close tears the network down. Programs on its hosts must have exited.
 func (l *Lab) Close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

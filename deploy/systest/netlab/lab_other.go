@@ -8,13 +8,13 @@ import (
 	"os/exec"
 )
 
-// Here is the name of the host that this process itself is.
+// Here is the host name of this process.
 const Here = "here"
 
-// Lab is a network of hosts, which only Linux has.
+// Lab is a network of hosts. It works only on Linux.
 type Lab struct{}
 
-// Host is one of them.
+// Host is a host of a Lab.
 type Host struct{}
 
 func Enter() (status int, again bool, err error) { return 0, false, ErrForbidden }

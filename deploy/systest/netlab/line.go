@@ -5,51 +5,51 @@ import (
 	"time"
 )
 
-// Line is what happens to packets from one host to another. The zero value brings each of them at once.
+// Line describes the faults of a one-way link between two hosts. The zero value delivers every packet immediately.
 type Line struct {
 	Delay     time.Duration // of each packet
-	Jitter    time.Duration // Delay is that much more or less, evenly spread; the order stays
-	Loss      float64       // share of packets that vanish, 0 to 1
-	Duplicate float64       // share that arrives twice
-	Reorder   float64       // share that is overtaken: it takes a Delay, and at least a millisecond, more
-	Rate      int           // bytes a second; 0 = no limit. What would wait for more than queueTime vanishes
-	MaxLen    int           // longer packets vanish, in bytes with their IP header; 0 = none
-	Answer    Answer        // instead of bringing anything
+	Jitter    time.Duration // varies Delay uniformly by up to this much either way, without reordering
+	Loss      float64       // fraction of packets dropped, 0 to 1
+	Duplicate float64       // fraction delivered twice
+	Reorder   float64       // fraction held back by another Delay, at least 1 ms, so that others overtake it
+	Rate      int           // bytes per second; 0 = no limit. Packets that would queue longer than queueTime are dropped
+	MaxLen    int           // drop packets longer than this, in bytes including the IP header; 0 = no limit
+	Answer    Answer        // unless it is Carry, all packets are dropped
 }
 
-// Answer is what a broken line says.
+// Answer is how a broken link responds.
 type Answer int
 
 const (
-	Carry  Answer = iota // nothing: packets go on
-	Vanish               // nothing: packets go nowhere
-	Reset                // TCP connections are reset, in the receiver's name
-	Reject               // "port unreachable"
+	Carry  Answer = iota // not broken: packets are delivered
+	Vanish               // packets are dropped silently
+	Reset                // TCP packets get a reset, as if from the receiver
+	Reject               // ICMP "port unreachable"
 )
 
-// queueTime is how much a line with a limited rate holds before it drops.
+// queueTime is the longest queueing delay on a rate-limited link.
 const queueTime = 200 * time.Millisecond
 
-// Counts is what has happened on a line.
+// Counts holds the counters of a link.
 type Counts struct {
 	Packets    int // sent
 	Lost       int // for whatever reason
 	Duplicated int
 	Reordered  int
 	Bytes      int           // of those that were not lost
-	Taken      time.Duration // by all packets that arrived, in sum
+	Taken      time.Duration // total delay of the delivered packets
 }
 
-// wire is the state of one line. It is pure: its times are the caller's.
+// wire is the state of one link. It reads no clock; the caller supplies the time.
 type wire struct {
 	Line
 	Counts
 	random *rand.Rand
-	free   time.Duration // when the sender's interface has sent all that it was given
+	free   time.Duration // when the sender's queue will be empty
 	last   time.Duration // when the newest packet arrives
 }
 
-// pass takes a packet of so many bytes, and returns when its copies arrive: none if it is lost.
+// pass sends a packet of size bytes, and returns the arrival times of its copies: none if it is lost.
 func (w *wire) pass(now time.Duration, size int) (arrivals []time.Duration) {
 	w.Packets++
 	lost := w.random.Float64() < w.Loss || w.Answer != Carry || w.MaxLen > 0 && size > w.MaxLen

@@ -2,7 +2,7 @@ package netlab
 
 import "encoding/binary"
 
-// What the router must know of packets: IPv4 (RFC 791), TCP (RFC 9293), ICMP (RFC 792).
+// Header constants of IPv4 (RFC 791), TCP (RFC 9293) and ICMP (RFC 792).
 
 const (
 	protocolICMP = 1
@@ -35,10 +35,10 @@ func (p packet) from() address   { return address(p[12:16]) }
 func (p packet) to() address     { return address(p[16:20]) }
 func (p packet) payload() []byte { return p[p.header():] }
 
-// first reports whether it is a whole packet or the first part of one.
+// first reports whether p is unfragmented or the first fragment.
 func (p packet) first() bool { return binary.BigEndian.Uint16(p[6:])&0x1fff == 0 }
 
-// newPacket returns a packet with a checked header.
+// newPacket builds a packet with a valid header checksum.
 func newPacket(protocol byte, from, to address, payload []byte) packet {
 	p := make(packet, headerLen, headerLen+len(payload))
 	p[0], p[8], p[9] = 4<<4|headerLen/4, 64, protocol
@@ -49,7 +49,7 @@ func newPacket(protocol byte, from, to address, payload []byte) packet {
 	return append(p, payload...)
 }
 
-// reset returns what ends the TCP connection of a packet in its receiver's name, or nil if it is of none.
+// reset returns a TCP reset for p, as if from its receiver, or nil if p is not a TCP segment that may be reset.
 func reset(p packet) packet {
 	tcp := p.payload()
 	if p[9] != protocolTCP || !p.first() || len(tcp) < headerLen || tcp[13]&flagRST != 0 {
@@ -78,7 +78,7 @@ func reset(p packet) packet {
 	return newPacket(protocolTCP, from, to, answer)
 }
 
-// reject returns "port unreachable" in the name of a packet's receiver, or nil if that must not be answered.
+// reject returns "port unreachable" for p, as if from its receiver, or nil if p must not be answered.
 func reject(p packet) packet {
 	if p[9] == protocolICMP || !p.first() {
 		return nil

@@ -12,7 +12,7 @@ import (
 // mtu is the longest packet, as on an Ethernet.
 const mtu = 1500
 
-// maxWaiting bounds the packets on their way to one host; more vanish, and are counted as lost.
+// maxWaiting limits the packets in flight to one host. Further ones are dropped and counted as lost.
 const maxWaiting = 50_000
 
 // way is a direction between two hosts.
@@ -63,14 +63,14 @@ func (r *router) connect(name string, at address, device io.ReadWriteCloser, run
 	running.Go(func() { r.deliver(p, closed) })
 }
 
-// move leads an address to a host that is connected.
+// move routes an address to a connected host.
 func (r *router) move(at address, name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.ports[at] = r.names[name]
 }
 
-// carry takes what a host sends, until its device is closed.
+// carry forwards a host's packets until its device is closed.
 func (r *router) carry(from *port) {
 	buffer := make([]byte, mtu)
 	for {
@@ -140,7 +140,7 @@ func (r *router) set(d way, l Line) {
 	r.renewLocked()
 }
 
-// mend forgets all that was set.
+// mend removes all settings.
 func (r *router) mend() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -160,7 +160,7 @@ func (r *router) counts(d way) Counts {
 	return r.wire(d).Counts
 }
 
-// take keeps a packet until it is due. It reports false if too many wait.
+// take queues a packet until it is due. It reports false if the queue is full.
 func (p *port) take(at, now time.Duration, data packet) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -182,14 +182,14 @@ func (p *port) take(at, now time.Duration, data packet) bool {
 	return true
 }
 
-// write gives a host a packet. One that it does not take is lost, as with any cable.
+// write delivers a packet to the host. A failed write loses the packet, as on a real network.
 func (p *port) write(data packet) {
 	if data != nil {
 		p.device.Write(data)
 	}
 }
 
-// deliver brings a host the packets that are due, until closed.
+// deliver writes a host's packets as they become due, until closed is closed.
 func (r *router) deliver(to *port, closed <-chan struct{}) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()

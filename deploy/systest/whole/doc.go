@@ -1,8 +1,8 @@
-// Package whole runs whole clusters in one process and in simulated time: the nodes, gateways, registry and players of the product, with Raft, links and TLS,
-// on pkg/simnet and on disks that forget what was not synced.
+// Package whole runs entire clusters in one process and in simulated time: the real nodes, gateways, registry and clients,
+// with Raft, links and TLS, on pkg/simnet and on disks that lose unsynced writes.
 //
 //	go test ./deploy/systest/whole -run Seeds -seeds 200
 //
-// Times mean something here, since no machine's speed is in them. But goroutines run in any order, so a seed repeats the faults and not the run: bench simulate
-// does that, for the parts that decide. The package has tests only.
+// Timings are meaningful here, because they do not depend on the machine's speed. But goroutines run in any order, so a seed
+// reproduces the faults and not the exact run; bench simulate does that for the core logic. The package has only tests.
 package whole
