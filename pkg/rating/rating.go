@@ -1,10 +1,10 @@
-// Package rating says how well somebody plays, by the places of rounds: the Plackett-Luce model of Weng and Lin (2011), with the
-// figures of OpenSkill.
+// Package rating computes skill ratings from the places of rounds, using the Plackett-Luce model of Weng and Lin (2011) with
+// OpenSkill's parameters.
 //
 //	after := rating.Round([]rating.Rating{a, b, rating.Bot(game.Strong)}, totals)
 //	fmt.Println(after[0].Shown())
 //
-// It is pure: no clock, no store. Whoever settles rounds imports it.
+// It is pure: it uses no clock or storage. Packages that settle rounds import it.
 package rating
 
 import (
@@ -14,8 +14,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// The model's figures: a newcomer's strength and its uncertainty, how much one round depends on luck, and how much anybody may
-// change between two rounds.
+// The model's parameters: a newcomer's skill (mu) and its uncertainty (sigma), the luck in one round (beta), and the drift of
+// skill between rounds (tau).
 const (
 	mu    = 25.0
 	sigma = mu / 3
@@ -23,13 +23,13 @@ const (
 	tau   = sigma / 100
 )
 
-// leastShrink bounds how much surer one round can make the model: sigma² stays above this part of what it was.
+// leastShrink limits how much one round can reduce the uncertainty: sigma² keeps at least this fraction of its value.
 const leastShrink = 0.0001
 
-// Rating is what the model believes about a player: a normal distribution of the strength.
+// Rating is the estimate of a player's skill, as a normal distribution.
 type Rating struct {
 	Mu    float64
-	Sigma float64 // 0 = known, and never changes
+	Sigma float64 // 0 = the skill is known exactly and never changes
 }
 
 // Newcomer is the rating before the first round.
@@ -46,7 +46,7 @@ func Bot(s game.Strength) Rating {
 	return Rating{Mu: mu + 5}
 }
 
-// Shown is the figure that players see: what one can be nearly sure of, 1000 for a newcomer, never below 0.
+// Shown returns the rating that players see: a conservative estimate (mu - 3 sigma), scaled to 1000 for a newcomer, never below 0.
 func (r Rating) Shown() int64 {
 	return max(0, int64(math.Round(1000+40*(r.Mu-3*r.Sigma))))
 }
@@ -59,7 +59,7 @@ type side struct {
 	team, players int
 	total         int64
 	mu, variance  float64 // sums over the players
-	weight        float64 // how likely the side is to win, but for a factor
+	weight        float64 // proportional to the side's chance of winning
 }
 
 // TeamRound is Round for players in teams; nil = each plays alone. A team is as strong as its members are on average, so teams may
@@ -101,8 +101,8 @@ func TeamRound(before []Rating, totals []int64, teams []int) []Rating {
 	return after
 }
 
-// contests returns how much better than expected side i has done, and how informative that is. Each place that was open when it took
-// its own is a small contest among the sides that were left.
+// contests returns how much better than expected side i has done, and how informative that is. Each place down to its own
+// counts as a contest among the sides not yet placed.
 func contests(sides []side, i int) (gain, certainty float64) {
 	for q, winner := range sides {
 		if winner.total < sides[i].total {

@@ -8,10 +8,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Read is unix.Read for a descriptor that does not block.
+// Read is unix.Read for a non-blocking descriptor.
 func Read(fd int, p []byte) (int, error) { return call(unix.SYS_READ, fd, p) }
 
-// Write is unix.Write for such a one.
+// Write is unix.Write for a non-blocking descriptor.
 func Write(fd int, p []byte) (int, error) { return call(unix.SYS_WRITE, fd, p) }
 
 // Events is unix.EpollWait without waiting.

@@ -7,10 +7,10 @@ import (
 	"syscall"
 )
 
-// longest is the most that is copied without the scheduler's knowledge, since nothing can preempt that.
+// longest is the largest buffer for a raw system call, which cannot be preempted.
 const longest = 64 << 10
 
-// Conn returns a TCP connection that reads and writes this way, and any other as it is.
+// Conn wraps a TCP connection to use raw system calls. It returns any other connection unchanged.
 func Conn(c net.Conn) net.Conn {
 	tcp, is := c.(*net.TCPConn)
 	if !is {
@@ -53,7 +53,7 @@ func (c *conn) Write(p []byte) (n int, err error) {
 	return n, err
 }
 
-// half is one direction of a connection. Arguments and results stand in it, because a closure for each call would be allocated.
+// half is one direction of a connection. It holds each call's arguments and results, to avoid allocating a closure per call.
 type half struct {
 	op   string
 	wait func(try func(fd uintptr) bool) error
@@ -83,7 +83,7 @@ func (h *half) move(c net.Conn, p []byte) (int, error) {
 	err := h.wait(h.try)
 	h.p = nil
 	if failed, is := err.(*net.OpError); is {
-		failed.Op = h.op // by which net/http tells a client that has gone from one that talks nonsense
+		failed.Op = h.op // net/http uses Op to tell a disconnect from a malformed request
 	} else if err == nil && h.err != nil {
 		err = &net.OpError{Op: h.op, Net: "tcp", Source: c.LocalAddr(), Addr: c.RemoteAddr(), Err: h.err}
 	}

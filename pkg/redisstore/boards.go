@@ -15,24 +15,24 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Beside the boards there are the mark of the last write, and the names of all boards with the time at which each is forgotten.
+// Key names. mark identifies the last write, names lists all leaderboards with their expiry times, and board: prefixes each one.
 const (
 	markKey  = "mark"
 	namesKey = "names"
 	boardKey = "board:"
 )
 
-// lastSecond is the last one, from 1970 on, whose order counts.
+// lastSecond is the latest Unix time that still breaks ties.
 const lastSecond = 1 << 32
 
-// weigh makes one number of a value and the time at which it was reached: the earlier, the more, but never as much as a whole
-// point. It tells seconds apart for values up to half a million, and for greater ones the less the greater they are.
+// weigh combines a value and the time at which it was reached into one sorted-set score. An earlier time adds a larger fraction
+// of a point. Ties are broken to the second for values up to half a million, and more coarsely above that.
 func weigh(value int64, reached time.Time) float64 {
 	late := float64(min(max(reached.Unix(), 0), lastSecond)) / lastSecond
 	return float64(value) + (1-late)/2
 }
 
-// valueOf is the value in a weight.
+// valueOf extracts the value from a result of weigh.
 func valueOf(weight float64) int64 { return int64(math.Floor(weight)) }
 
 // Mark implements game.Boards.
@@ -73,7 +73,7 @@ func (s *connection) Write(ctx context.Context, was, mark string, updates []game
 		var all []string
 		if len(gone) > 0 {
 			var err error
-			if all, err = tx.ZRange(ctx, s.prefix+namesKey, 0, -1).Result(); err != nil { // nobody else writes boards
+			if all, err = tx.ZRange(ctx, s.prefix+namesKey, 0, -1).Result(); err != nil { // there is only one writer, so the list cannot change
 				return err
 			}
 		}
@@ -90,7 +90,7 @@ func (s *connection) Write(ctx context.Context, was, mark string, updates []game
 				}
 				p.ZAdd(ctx, s.prefix+namesKey, redis.Z{Score: end, Member: name})
 			}
-			p.ZRemRangeByScore(ctx, s.prefix+namesKey, "-inf", strconv.FormatInt(time.Now().Unix(), 10)) // of boards that are forgotten
+			p.ZRemRangeByScore(ctx, s.prefix+namesKey, "-inf", strconv.FormatInt(time.Now().Unix(), 10)) // drop the names of expired leaderboards
 			p.Set(ctx, s.prefix+markKey, mark, 0)
 			return nil
 		})

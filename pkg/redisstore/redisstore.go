@@ -1,13 +1,13 @@
-// Package redisstore keeps leaderboards in Redis: one server, one behind Sentinels, or a cluster.
+// Package redisstore stores leaderboards in Redis: a single server, one behind Sentinels, or a cluster.
 //
 //	store, err := redisstore.Open(redisstore.Config{URL: "redis://127.0.0.1:6379", PasswordFile: file, Cluster: id})
 //	defer store.Close()
 //	store.Monitor(log) // follows a switchover, and reports problems in Stats
 //	err = store.Write(ctx, was, mark, updates) // game.Boards
 //
-// Open connects to nothing; a server that is away makes each call fail in time, and is found again by itself. All keys of one
-// Teahouse cluster begin with its id in braces, so they share a slot: one transaction writes them. Packages that choose technologies
-// (a node's host, tools) may import it; all others use the contract of pkg/game.
+// Open does not connect. While the server is down, calls fail within their timeout; reconnection is automatic. All keys of one
+// Teahouse cluster carry its ID in braces, so they share a hash slot and one transaction can write them. Packages that choose
+// technologies (a node's host, tools) may import it; all others use the interfaces of pkg/game.
 package redisstore
 
 import (
@@ -34,7 +34,7 @@ import (
 
 var _ game.Boards = (*Store)(nil)
 
-// quiet stops the library from writing to standard error beside the program's log. It must come before the first client.
+// quiet disables the library's own logging to standard error. It must run before the first client is created.
 var quiet = sync.OnceFunc(logging.Disable)
 
 // Config says where Redis is. URL and Cluster are required.
@@ -42,10 +42,10 @@ type Config struct {
 	// URL is redis://HOST:PORT, redis-sentinel://MASTER@HOST:PORT,HOST:PORT or redis-cluster://HOST:PORT,HOST:PORT. With /N at its end
 	// the first two use that database. With rediss in place of redis, all connections use TLS. It holds no password.
 	URL string
-	// PasswordFile has the password, mode 0600; "" = none is asked for.
+	// PasswordFile has the password, mode 0600; "" = no password.
 	PasswordFile string
 	Cluster      string        // id of the Teahouse cluster
-	Timeout      time.Duration // of a call whose context allows more, default 5 s
+	Timeout      time.Duration // upper limit per call; default 5 s
 	Access       Access
 }
 
@@ -89,7 +89,7 @@ type connection struct {
 	failovers int64
 }
 
-// Open checks cfg.
+// Open validates cfg and returns a store, without connecting.
 func Open(cfg Config) (*Store, error) {
 	if cfg.Cluster == "" || strings.ContainsAny(cfg.Cluster, "{}") {
 		return nil, fmt.Errorf("redisstore: cluster id %q is empty or contains braces", cfg.Cluster)
@@ -142,9 +142,9 @@ func (s *connection) Close() error {
 type Stats struct {
 	Open      int    `json:"open"`
 	Idle      int    `json:"idle"`
-	Reused    uint64 `json:"reused"`   // calls that found an idle one
-	Dialled   uint64 `json:"dialled"`  // calls that did not
-	TimedOut  uint64 `json:"timeouts"` // calls that have waited for one in vain
+	Reused    uint64 `json:"reused"`   // calls that found an idle connection
+	Dialled   uint64 `json:"dialled"`  // calls that needed a new connection
+	TimedOut  uint64 `json:"timeouts"` // calls that timed out waiting for a connection
 	Degraded  bool   `json:"degraded" help:"1 while Redis is unreachable or rejects writes, else 0."`
 	Problem   string `json:"problem,omitempty"` // unreachable, read-only, full, denied, tls or rejected
 	Failovers int64  `json:"failovers" metric:"counter" help:"Times the node replaced its Redis connections because the server had stopped accepting writes."`

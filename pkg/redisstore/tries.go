@@ -29,7 +29,7 @@ func (s *connection) Take(ctx context.Context, key string, burst int, interval t
 	return ok, nil
 }
 
-// Try counts one more under key, and returns how many there were since the first one, which is forgotten after that time.
+// Try increments the counter key and returns its new value. The counter expires within after its first increment.
 func (s *connection) Try(ctx context.Context, key string, within time.Duration) (int64, error) {
 	var n *redis.IntCmd
 	_, err := s.client().TxPipelined(ctx, func(p redis.Pipeliner) error {
@@ -43,7 +43,7 @@ func (s *connection) Try(ctx context.Context, key string, within time.Duration) 
 	return n.Val(), nil
 }
 
-// Forget begins anew.
+// Forget resets key's counter and token bucket.
 func (s *connection) Forget(ctx context.Context, key string) error {
 	if err := s.client().Del(ctx, s.prefix+triesKey+key, s.prefix+bucketKey+key).Err(); err != nil {
 		return s.failed(err)

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	packet = 4 << 10   // bytes at most, on a line that is slow or loses some
-	window = 256 << 10 // that are written and not read yet
+	packet = 4 << 10   // maximum bytes per segment on a rate-limited or lossy link
+	window = 256 << 10 // maximum bytes written but not yet read
 )
 
 // stream is one direction of a connection. Its fields are guarded by the network's lock.
@@ -21,14 +21,14 @@ type stream struct {
 	line     *line
 	segments []segment
 	unread   int
-	changed  chan struct{} // closed and replaced at each change; nil = nobody waits
+	changed  chan struct{} // closed and replaced at each change; nil = no waiter
 }
 
-// segment is what was written at once, or else the end.
+// segment is the data of one write, or the end of the stream if data is nil.
 type segment struct {
 	data    []byte
 	sent    time.Time
-	arrives time.Time // zero = not before the line is mended
+	arrives time.Time // zero = not until the link is repaired
 }
 
 func (n *Net) newStreamLocked(from, to netip.Addr) *stream {
@@ -43,12 +43,12 @@ func (s *stream) sendLocked(data []byte) {
 		s.line.streams[s] = true
 	}
 	s.segments, s.unread = append(s.segments, next), s.unread+len(data)
-	if len(s.segments) == 1 { // else its reader waits for an earlier one
+	if len(s.segments) == 1 { // otherwise the reader is waiting for an earlier segment
 		s.wakeLocked()
 	}
 }
 
-// resendLocked sends what a break has lost, when TCP would try the oldest of it the next time.
+// resendLocked schedules the segments lost during a break, at the time when TCP would next retransmit the oldest.
 func (s *stream) resendLocked() {
 	var again time.Time
 	for i := range s.segments {
@@ -74,7 +74,7 @@ func (s *stream) wakeLocked() {
 	}
 }
 
-// awaitLocked gives the lock up until the stream changes, or the first of the times has come that are not zero.
+// awaitLocked releases the lock until the stream changes or the earlier of the two times comes. A zero time is ignored.
 func (s *stream) awaitLocked(until, or time.Time) {
 	if until.IsZero() || !or.IsZero() && or.Before(until) {
 		until = or
@@ -155,7 +155,7 @@ func (s *stream) readLocked(b []byte) (n int, err error) {
 	return n, nil
 }
 
-// hungUp is when it is known here that the other end has closed the connection; zero = it has not, or that cannot get through.
+// hungUp returns when the peer's close arrives here; zero = it has not closed, or the link is broken.
 func (c *conn) hungUp() time.Time {
 	if n := len(c.in.segments); n > 0 && c.in.segments[n-1].data == nil {
 		return c.in.segments[n-1].arrives

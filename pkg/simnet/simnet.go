@@ -1,5 +1,5 @@
-// Package simnet is a network in memory whose lines can be slow, lossy, one-way or gone. It waits by timers and channels only, so within
-// testing/synctest a minute of it takes no time.
+// Package simnet is an in-memory network whose links can be slow, lossy, one-way or broken. It waits only on timers and
+// channels, so under testing/synctest a simulated minute takes no real time.
 //
 //	n := simnet.New(seed)
 //	a, b := n.Start("a"), n.Start("b") // processes, each on the host of that name
@@ -7,8 +7,8 @@
 //	conn, err := a.Dial(ctx, b.Addr(7000))
 //	n.Set("a", "b", simnet.Line{Loss: 0.35})
 //
-// It has no packets. It models what TCP makes of them: bytes arrive whole and in order or not at all, and what is lost is sent again after a time
-// that doubles. deploy/systest/netlab has the kernel's own TCP, in real time. Only tests may import it.
+// It models TCP's behaviour rather than packets: bytes arrive intact and in order or not at all, and lost data is retransmitted
+// with exponential backoff. deploy/systest/netlab uses the kernel's TCP, in real time. Only tests may import this package.
 package simnet
 
 import (
@@ -23,56 +23,56 @@ import (
 	"time"
 )
 
-// Line is one direction between two hosts. The zero value is a good one.
+// Line describes the one-way link between two hosts. The zero value has no faults.
 type Line struct {
 	Delay, Jitter time.Duration // a packet takes Delay, and up to Jitter more or less
-	Loss          float64       // share of the packets, below 1
-	Rate          int           // bytes a second; 0 = any
+	Loss          float64       // fraction of packets lost, below 1
+	Rate          int           // bytes per second; 0 = unlimited
 	Break         Break
 }
 
-// Break is what a line does that carries nothing.
+// Break is the way in which a broken link fails.
 type Break int
 
 // The breaks.
 const (
-	Vanish Break = iota + 1 // nobody is told
+	Vanish Break = iota + 1 // data is dropped silently
 	Reject                  // new connections are refused
-	Reset                   // and those that are written to are reset
+	Reset                   // like Reject, and open connections are reset on their next write
 )
 
 const (
-	near       = 50 * time.Microsecond  // what a packet takes at least
-	resend     = 200 * time.Millisecond // after which lost data are sent again for the first time
-	resendDial = time.Second            // likewise, the first packet of a connection
+	near       = 50 * time.Microsecond  // minimum latency
+	resend     = 200 * time.Millisecond // first retransmission timeout for data
+	resendDial = time.Second            // first retransmission timeout for a dial
 )
 
-// Net is the network. Its methods, and those of what it makes, are safe for concurrent use.
+// Net is the network. It, and all values obtained from it, are safe for concurrent use.
 type Net struct {
 	mu        sync.Mutex
 	rand      *rand.Rand
 	hosts     map[string]netip.Addr
 	lines     map[route]*line
 	listeners map[netip.AddrPort]*listener
-	port      uint16 // the last one that was given out
+	port      uint16 // the last one assigned
 }
 
 type route struct{ from, to netip.Addr }
 
 type line struct {
 	Line
-	free    time.Time        // when it has carried what it was given
-	streams map[*stream]bool // that wait for it to be mended
+	free    time.Time        // when its send queue will be empty
+	streams map[*stream]bool // streams waiting for it to be repaired
 }
 
-// New makes a network of good lines; the seed decides which packets a bad one loses.
+// New creates a network without faults. The seed decides which packets a lossy link drops.
 func New(seed uint64) *Net {
 	return &Net{
 		rand: rand.New(rand.NewPCG(seed, 0)), hosts: make(map[string]netip.Addr), lines: make(map[route]*line), listeners: make(map[netip.AddrPort]*listener),
 	}
 }
 
-// hostLocked gives each name an address of loopback, where peers without certificates may speak.
+// hostLocked assigns each name a loopback address, because peers without certificates are allowed only on loopback.
 func (n *Net) hostLocked(name string) netip.Addr {
 	if _, known := n.hosts[name]; !known {
 		n.hosts[name] = netip.AddrFrom4([4]byte{127, 77, byte(len(n.hosts) / 250), byte(1 + len(n.hosts)%250)})
@@ -87,20 +87,20 @@ func (n *Net) lineLocked(r route) *line {
 	return n.lines[r]
 }
 
-// Set changes the line from one host to another.
+// Set configures the link from one host to another.
 func (n *Net) Set(from, to string, l Line) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.setLocked(n.lineLocked(route{n.hostLocked(from), n.hostLocked(to)}), l)
 }
 
-// Between changes both lines between two hosts.
+// Between configures both directions between two hosts.
 func (n *Net) Between(a, b string, l Line) {
 	n.Set(a, b, l)
 	n.Set(b, a, l)
 }
 
-// Mend makes all lines good.
+// Mend removes all faults.
 func (n *Net) Mend() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -119,7 +119,7 @@ func (n *Net) setLocked(l *line, to Line) {
 	clear(l.streams)
 }
 
-// travelLocked returns when a packet arrives that is sent then, and after how long again if it is lost.
+// travelLocked returns the arrival time of a packet sent at sent. again is its first retransmission timeout.
 func (n *Net) travelLocked(l *line, sent time.Time, size int, again time.Duration) time.Time {
 	if l.Rate > 0 {
 		if l.free.After(sent) {
@@ -138,7 +138,7 @@ func (n *Net) travelLocked(l *line, sent time.Time, size int, again time.Duratio
 	return sent.Add(max(takes, near))
 }
 
-// Process is one life of a program on a host.
+// Process is one run of a program on a host.
 type Process struct {
 	net  *Net
 	host netip.Addr
@@ -148,17 +148,17 @@ type Process struct {
 	open map[interface{ closeLocked() }]bool
 }
 
-// Start begins a process on the host of this name, which is made if there is none.
+// Start starts a process on the named host, creating the host if needed.
 func (n *Net) Start(host string) *Process {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return &Process{net: n, host: n.hostLocked(host), open: make(map[interface{ closeLocked() }]bool)}
 }
 
-// Addr is a port of the process's host.
+// Addr returns the address of a port on the process's host.
 func (p *Process) Addr(port uint16) string { return netip.AddrPortFrom(p.host, port).String() }
 
-// Kill closes all that the process has open, as the kernel does, and lets it open nothing more.
+// Kill closes the process's connections and listeners, as the kernel would, and prevents new ones.
 func (p *Process) Kill() {
 	p.net.mu.Lock()
 	defer p.net.mu.Unlock()
@@ -193,7 +193,7 @@ func (p *Process) Listen(addr string) (net.Listener, error) {
 	return l, nil
 }
 
-// Dial connects to a listener. While the lines lose the attempts, only ctx ends them.
+// Dial connects to a listener. If its attempts are lost, it retries until ctx is done.
 func (p *Process) Dial(ctx context.Context, addr string) (net.Conn, error) {
 	to, err := netip.ParseAddrPort(addr)
 	if err != nil {
@@ -219,7 +219,7 @@ func (p *Process) Dial(ctx context.Context, addr string) (net.Conn, error) {
 	}
 }
 
-// roundTrip returns when a host's answer is there; zero = never.
+// roundTrip returns when the host's answer to a dial arrives; zero = never.
 func (p *Process) roundTrip(to netip.Addr) (answered time.Time, refused bool) {
 	n := p.net
 	n.mu.Lock()

@@ -13,25 +13,25 @@ import (
 	"teahouse/pkg/httpcall"
 )
 
-// Client reads other processes' pages. The zero value shows no token.
+// Client reads other processes' status endpoints. The zero value sends no token.
 type Client struct {
 	Token string
 	HTTP  *http.Client // nil = http.DefaultClient
 }
 
-// ErrNoSuch means that the page does not have what was asked for.
+// ErrNoSuch means that the endpoint has no such route.
 var ErrNoSuch = errors.New("the status endpoint has no such route")
 
-// maxAnswer is far above the page of a node with all its groups and peers.
+// maxAnswer limits a response, in bytes. It is far above the status of a node with all its groups and peers.
 const maxAnswer = 16 << 20
 
-// Read decodes what GET /status says at the address: host:port, or a URL that may end in /status.
+// Read decodes GET /status from addr, which is host:port or a URL that may end in /status.
 func (c Client) Read(ctx context.Context, addr string, to any) error {
 	return c.ask(ctx, http.MethodGet, addr, "/status", nil, to)
 }
 
-// Post sends a form to a path of the page. to gets the answer, unless it is nil. The error wraps ErrNoSuch
-// if the page has nothing there, as one without a token, and game.ErrOutcomeUnknown if the answer was lost.
+// Post sends a form to a path, and decodes the response into to unless that is nil. The error wraps ErrNoSuch if the route
+// is missing, as it is on an endpoint without a token, and game.ErrOutcomeUnknown if the response was lost.
 func (c Client) Post(ctx context.Context, addr, path string, form url.Values, to any) error {
 	return c.ask(ctx, http.MethodPost, addr, path, form, to)
 }

@@ -26,13 +26,13 @@ import (
 	"teahouse/pkg/metrics"
 )
 
-// Config says where a page is and who may read it.
+// Config sets the address of a status endpoint and its access control.
 type Config struct {
-	// Listen is the host:port to listen on; empty = no page. Without a token it must be of this machine.
+	// Listen is the host:port to listen on; empty = no endpoint. Without a token it must be a loopback address.
 	Listen string
 	// TokenFile holds the bearer token for everything but the probes, mode 0600; at least 16 characters.
 	TokenFile string
-	// Listener is used in place of one at Listen, if another process has it already. It is closed like one of the page's own.
+	// Listener, if set, is used instead of Listen, for a socket inherited from another process. The Page closes it.
 	Listener net.Listener `json:"-"`
 	// Pprof adds Go's profiles at /debug/pprof/. They need a token.
 	Pprof bool
@@ -40,7 +40,7 @@ type Config struct {
 	Logger *slog.Logger `json:"-"`
 }
 
-// AddFlags adds the flags that all programs with a page have. Where it is by default is what c says.
+// AddFlags adds the --status flags. c.Listen is the default address.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Listen, "status", c.Listen, "`HOST:PORT` for /status, /metrics, /livez and /readyz; an address other than loopback requires --status-token-file")
 	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the bearer token for /status and /metrics, mode 0600, at least 16 characters; reloaded when it changes (default: none)")
@@ -67,7 +67,7 @@ func LoadToken(file string) (string, error) {
 	return token, nil
 }
 
-// Page is an open port on which Serve answers.
+// Page is a status endpoint with an open port.
 type Page struct {
 	listener net.Listener
 	token    *keyfile.Watched[string] // nil = none
@@ -102,10 +102,10 @@ func Open(ctx context.Context, cfg Config) (*Page, error) {
 	return p, nil
 }
 
-// Addr is the address that the page has, host:port.
+// Addr returns the bound address, host:port.
 func (p *Page) Addr() string { return p.listener.Addr().String() }
 
-// Listener is for a process that takes this one's place.
+// Listener returns the listener, to hand over in a hot restart.
 func (p *Page) Listener() net.Listener { return p.listener }
 
 // Close closes the port if Serve has not done so.
@@ -116,14 +116,14 @@ func (p *Page) Close() error {
 	return nil
 }
 
-// Stats counts who came to the page.
+// Stats counts the endpoint's connections and rejected requests.
 type Stats struct {
 	Conns   int    `json:"conns"`   // open now, at most 64
-	Dropped uint64 `json:"dropped"` // closed for a newer one
-	Refused uint64 `json:"refused"` // requests without the token, or under a name that is not this machine's
+	Dropped uint64 `json:"dropped"` // connections closed to make room for a newer one
+	Refused uint64 `json:"refused"` // requests without the token, or with a disallowed Host
 }
 
-// Stats may be called of a nil Page.
+// Stats returns the counters. It may be called on a nil Page.
 func (p *Page) Stats() Stats {
 	if p == nil {
 		return Stats{}
@@ -131,16 +131,16 @@ func (p *Page) Stats() Stats {
 	return p.port.Stats()
 }
 
-// Source is what a page shows.
+// Source supplies the content of a status endpoint.
 type Source struct {
-	Status  func() any      // what the process does, as JSON
-	Missing func() []string // why it could not do its work now; empty = it could
-	// Starting says what the process waits for before it can tell anything else; "" or nil = it has started. Until then it is live
-	// and not ready, and nothing else of the Source is called.
+	Status  func() any      // the process's status, to be encoded as JSON
+	Missing func() []string // reasons why the process is not ready; empty = ready
+	// Starting returns what the process is waiting for during startup; "" or nil = it has started. Until then it is live
+	// but not ready, and no other field of the Source is called.
 	Starting func() string
 	// Probes are further health checks, by http.ServeMux's patterns. They need no token.
 	Probes map[string]http.HandlerFunc
-	// More is for whoever has the token, by http.ServeMux's patterns.
+	// More are extra routes that need the token, by http.ServeMux's patterns.
 	More map[string]http.HandlerFunc
 }
 
@@ -176,10 +176,10 @@ func (p *Page) handler(s Source) http.Handler {
 	}
 	closed.HandleFunc("GET /status", s.started(say))
 	closed.HandleFunc("GET /metrics", s.started(metrics.Handler(s.Status).ServeHTTP))
-	if p.token != nil { // who may read what is said may not do everything
+	if p.token != nil { // without a token, the endpoint is read-only
 		closed.HandleFunc("POST /gc", s.started(func(w http.ResponseWriter, r *http.Request) {
 			runtime.GC()
-			runtime.GC() // what pools keep goes with the second one
+			runtime.GC() // the second collection empties sync.Pools
 			say(w, r)
 		}))
 		for pattern, h := range s.More {
@@ -203,7 +203,7 @@ func (p *Page) handler(s Source) http.Handler {
 		case proven, p.token == nil && here(r.Host):
 			closed.ServeHTTP(w, r)
 		case p.token == nil:
-			// A page of the Web may have given its own name this address.
+			// Refuse other host names, to prevent DNS rebinding.
 			p.port.Refused()
 			http.Error(w, "without a token, the Host header must be localhost or a loopback address", http.StatusMisdirectedRequest)
 		default:
@@ -214,14 +214,14 @@ func (p *Page) handler(s Source) http.Handler {
 	})
 }
 
-// proves compares hashes, so that neither the time nor the length tells anything.
+// proves checks the bearer token. It compares hashes, so that timing reveals neither the token's content nor its length.
 func (p *Page) proves(authorization string) bool {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(p.token.Get()))
 	return subtle.ConstantTimeCompare(sum[:], want[:]) == 1 && strings.EqualFold(scheme, "Bearer")
 }
 
-// here reports whether a request's Host is a name that this machine always has.
+// here reports whether a request's Host is localhost or a loopback address.
 func here(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -244,14 +244,14 @@ func ready(w http.ResponseWriter, missing func() []string) {
 	io.WriteString(w, strings.Join(reasons, "\n")+"\n")
 }
 
-// pace lets one at a time pass, in turn.
+// pace lets callers through one at a time, at a fixed rate.
 type pace struct {
 	mu   sync.Mutex
 	next time.Time
 }
 
-// answerEvery is how often somebody without the token is answered. With 64 connections nobody waits
-// longer than 320 ms for that.
+// answerEvery is the interval between responses to unauthenticated clients. With 64 connections, none
+// waits longer than 320 ms.
 const answerEvery = 5 * time.Millisecond
 
 func (p *pace) wait(ctx context.Context) {

@@ -10,19 +10,19 @@ import (
 	"time"
 )
 
-// maxConns is far above what probes, one operator and his tools hold.
+// maxConns is far above what health probes and an operator's tools need.
 const maxConns = 64
 
-// patience is how long one client may take to ask or to read.
+// patience is how long a client may take to send a request or read a response.
 const patience = 5 * time.Second
 
-// grace is how long answers under way may take when Serve ends.
+// grace is how long responses in progress may take when Serve stops.
 const grace = time.Second
 
-// Port is a port for probes, operators and their tools, whatever is served there. The zero value is ready.
+// Port is an HTTP server for health probes, operators and their tools. The zero value is ready to use.
 //
-// No more than 64 connections are open. Of too many the oldest is closed, of the address that has the
-// most, so whoever holds them all keeps nobody else out.
+// It allows 64 connections. Beyond that, it closes the oldest connection of the address that has the
+// most, so that one client cannot lock out the others.
 type Port struct {
 	mu               sync.Mutex
 	open             map[net.Conn]*visitor
@@ -31,21 +31,21 @@ type Port struct {
 	strangers pace
 }
 
-// Serve answers until ctx ends, and closes the listener. Answers under way are finished before it returns:
-// what they speak of is about to be closed. The error is nil when ctx ended it. Call it once.
+// Serve serves until ctx is done, closes the listener, and returns nil. It waits for responses in progress, because
+// the caller is about to close the components that they report on. Call it once.
 func (p *Port) Serve(ctx context.Context, l net.Listener, h http.Handler) error {
 	server := &http.Server{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if r.ContentLength != 0 {
-				// Else who announces a body and sends none of it holds the connection for ever.
+				// Otherwise a client that announces a body and never sends it would hold the connection forever.
 				http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
 			}
 			h.ServeHTTP(w, r)
 		}),
 		ConnState: p.changed,
-		// No ReadTimeout: it would end the context of a profile. Bodies have their own.
+		// No ReadTimeout: it would cancel the context of a long profile. Bodies get their own deadline above.
 		ReadHeaderTimeout: patience, WriteTimeout: patience, IdleTimeout: 2 * patience, MaxHeaderBytes: 8 << 10,
-		// net/http reports here what clients do wrong; anybody could fill a log with it.
+		// net/http logs client errors here, which would let any client flood the log.
 		ErrorLog: log.New(io.Discard, "", 0),
 	}
 	quiet := make(chan struct{})
@@ -65,7 +65,7 @@ func (p *Port) Serve(ctx context.Context, l net.Listener, h http.Handler) error 
 	return nil
 }
 
-// Stranger makes somebody who has no token wait: all of them together get an answer every 5 ms.
+// Stranger delays an unauthenticated request. All such requests share a rate of one every 5 ms.
 func (p *Port) Stranger(ctx context.Context) { p.strangers.wait(ctx) }
 
 type visitor struct {
@@ -110,14 +110,14 @@ func (p *Port) dropLocked() {
 	worst.Close()
 }
 
-// Refused counts a request without the token, or under a name that is not this machine's.
+// Refused counts a request without the token, or with a disallowed Host.
 func (p *Port) Refused() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.refused++
 }
 
-// Stats counts who came.
+// Stats returns the counters.
 func (p *Port) Stats() Stats {
 	p.mu.Lock()
 	defer p.mu.Unlock()

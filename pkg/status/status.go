@@ -1,19 +1,19 @@
-// Package status lets a process say what it is doing, at GET /status, as JSON:
+// Package status serves a process's status as JSON at GET /status:
 //
 //	page, err := status.Open(ctx, status.Config{Listen: "127.0.0.1:0"})
 //	err = page.Serve(ctx, status.Source{Status: func() any { return mine{Process: status.Now()} }})
 //
-// and others read it:
+// Other processes read it with a Client:
 //
 //	err := status.Client{}.Read(ctx, page.Addr(), &mine)
 //
-// GET /metrics says the same to Prometheus, see package metrics. GET /livez says that the process answers, GET /readyz whether it could do its work now; anybody may
-// ask. The rest is for whoever has the token. Without one a page can be reached from its own machine
-// only, and shows nothing but /status and /metrics. No GET changes anything. POST /gc collects garbage and answers like
-// /status, so that what is said of memory is what is in use.
+// GET /metrics exports the same data to Prometheus; see package metrics. GET /livez reports that the process responds, and
+// GET /readyz whether it is ready; these need no token. All other routes do. An endpoint without a token is limited to
+// loopback, and adds only /status and /metrics. GET requests change nothing. POST /gc collects garbage and then answers like
+// /status, so that the memory figures show live data.
 //
-// It counts nothing itself and knows no role. Whatever assembles a process may import it, and whoever
-// reads pages.
+// The package is independent of roles; the caller supplies the status. Packages that assemble a process or read a status may
+// import it.
 package status
 
 import (
@@ -24,36 +24,36 @@ import (
 	"time"
 )
 
-// Process is what any process can say of itself.
+// Process holds the runtime figures that every process reports.
 type Process struct {
 	Goroutines int    `json:"goroutines"`
 	HeapBytes  uint64 `json:"heap_bytes"`  // allocated objects, garbage included
 	StackBytes uint64 `json:"stack_bytes"` // of goroutines
-	RSSBytes   uint64 `json:"rss_bytes"`   // memory that it has of the system; 0 where that does not tell
-	CPUMS      int64  `json:"cpu_ms"`      // user and system time since it began
-	Mallocs    uint64 `json:"mallocs"`     // objects allocated since it began
+	RSSBytes   uint64 `json:"rss_bytes"`   // resident memory; 0 if the OS does not report it
+	CPUMS      int64  `json:"cpu_ms"`      // user and system time since the start
+	Mallocs    uint64 `json:"mallocs"`     // objects allocated since the start
 	AllocBytes uint64 `json:"alloc_bytes"` // their bytes
 }
 
-// Now looks at this process.
+// Now samples this process.
 func Now() Process {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	var u syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_SELF, &u) // fails for nobody; else 0
+	syscall.Getrusage(syscall.RUSAGE_SELF, &u) // on failure, the times stay 0
 	return Process{
 		Goroutines: runtime.NumGoroutine(), HeapBytes: m.HeapAlloc, StackBytes: m.StackInuse, RSSBytes: resident(), Mallocs: m.Mallocs, AllocBytes: m.TotalAlloc,
 		CPUMS: time.Duration(u.Utime.Nano() + u.Stime.Nano()).Milliseconds(),
 	}
 }
 
-// resident reads /proc/self/statm, whose second number are pages; only Linux has it.
+// resident returns the resident memory in bytes, from the page count in /proc/self/statm. Only Linux has that file.
 func resident() uint64 {
 	text, err := os.ReadFile("/proc/self/statm")
 	if err != nil {
 		return 0
 	}
 	var size, pages uint64
-	fmt.Sscan(string(text), &size, &pages) // fails nowhere; else 0
+	fmt.Sscan(string(text), &size, &pages) // on failure, pages stays 0
 	return pages * uint64(os.Getpagesize())
 }

@@ -77,7 +77,7 @@ func testAccounts(t *testing.T, open Opener) {
 	}
 }
 
-// A name that was given up is kept back for a while, from all but its owner.
+// A former name stays reserved for its owner for a while.
 func testRename(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	if err := errors.Join(s.Register(ctx, someone(7, "Ann")), s.Register(ctx, someone(8, "Bo"))); err != nil {
@@ -119,7 +119,7 @@ func testRename(t *testing.T, open Opener) {
 	}
 }
 
-// Whoever leaves is in nobody's records by name, and his scores stay.
+// A deleted account's name is removed from all records, and its scores stay.
 func testDeleteAccount(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	hand := result(game.MakeTableID(1, 1), 1, 7, 8, 9, 10)
@@ -147,7 +147,7 @@ func testDeleteAccount(t *testing.T, open Opener) {
 	}
 }
 
-// Of many who take a name at once, one gets it; of many changes at once, none is lost.
+// Of concurrent registrations of a name, one succeeds. Of concurrent changes, none is lost.
 func testAccountsAtOnce(t *testing.T, open Opener) {
 	stores, ctx := []Store{open(), open()}, t.Context()
 	const n = 16

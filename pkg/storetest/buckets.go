@@ -96,7 +96,7 @@ func testBuckets(t *testing.T, open Opener) {
 	wantError(t, "more than the quota", err, game.ErrQuota)
 	wantUsed(t, s, "clips", 71)
 
-	// What takes a name ends what had it; its bytes count until they are deleted.
+	// Publishing under a name replaces the previous object, whose bytes count until they are deleted.
 	three := putObject(t, s, b, "a/b", piece(5, 10))
 	wantUsed(t, s, "clips", 81)
 	if pieces, err := s.Pieces(ctx, three.ID); err != nil || !reflect.DeepEqual(pieces, []game.Piece{piece(5, 10)}) {
@@ -146,7 +146,7 @@ func testUploads(t *testing.T, open Opener) {
 	}
 	two, old, left := part(2, 10), part(1, 20), part(3, 30)
 	one := part(1, 40)
-	if _, _, err := s.Reserve(ctx, up, game.Part{Number: 9, At: finished}, piece(50, 5)); err != nil { // never ends
+	if _, _, err := s.Reserve(ctx, up, game.Part{Number: 9, At: finished}, piece(50, 5)); err != nil { // an upload that never finishes
 		t.Fatal(err)
 	}
 	if all, err := s.Parts(ctx, up.ID); err != nil || !reflect.DeepEqual(all, []game.Part{one, two, left}) {
@@ -190,7 +190,7 @@ func testUploads(t *testing.T, open Opener) {
 	wantUsed(t, s, "clips", 20)
 }
 
-// patiently tries again what a slow disk did not let end in time.
+// patiently retries a call that timed out on a slow disk.
 func patiently(t *testing.T, do func() error) {
 	for try := 1; ; try++ {
 		if err := do(); err == nil {
@@ -202,7 +202,7 @@ func patiently(t *testing.T, do func() error) {
 	}
 }
 
-// testPublishAtOnce has many put under one name at the same time: one of them has it in the end, and the others are gone.
+// testPublishAtOnce publishes many objects under one name concurrently. One keeps the name, and the others are deleted.
 func testPublishAtOnce(t *testing.T, open Opener) {
 	b := bucketOf(t, open(), "clips", 0)
 	var mu sync.Mutex
@@ -232,7 +232,7 @@ func testPublishAtOnce(t *testing.T, open Opener) {
 	wantUsed(t, s, "clips", int64(3*next))
 }
 
-// testClips: uploads that begin at once stay within their player's allowance, and his clips end with his account.
+// testClips: concurrent uploads stay within the player's allowance, and deleting the account expires the clips.
 func testClips(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	b := bucketOf(t, s, game.ClipsBucket, 100)

@@ -40,7 +40,7 @@ func testSameHandAtOnce(t *testing.T, open Opener) {
 	}
 }
 
-// testSettleAndVoidAtOnce gives tables up whose hands are being settled: once Void has returned, nothing more is settled there.
+// testSettleAndVoidAtOnce voids tables whose hands are being settled. Once Void has returned, no more of their hands are settled.
 func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 	const tables = 8
 	hands := func(s Store) (at [tables + 1]int) {

@@ -40,7 +40,7 @@ func testDailies(t *testing.T, open Opener) {
 		t.Errorf("a second attempt: %+v", a)
 	}
 
-	// Of answers at once one is stored.
+	// Of concurrent answers, only one is stored.
 	var wait sync.WaitGroup
 	outcomes := make([]error, 4)
 	for i := range outcomes {
@@ -73,7 +73,7 @@ func testDailies(t *testing.T, open Opener) {
 	_, err = end(10, 1, 3, 100)
 	wantError(t, "an answer after the end", err, game.ErrReplaced)
 
-	// Days in a row count, as long as each was played to the end.
+	// A streak counts consecutive days whose hands were finished.
 	begin(11, 1, "")
 	if a, err := end(11, 1, 1, 5); err != nil || a.Streak != 2 {
 		t.Errorf("the day after: %+v, %v", a, err)
@@ -103,7 +103,7 @@ func testDailies(t *testing.T, open Opener) {
 		t.Errorf("%+v, %v", all, err)
 	}
 
-	// What somebody shares stays, however old.
+	// A shared attempt never expires.
 	if err := share("daily", 10, 1); err != nil {
 		t.Fatal(err)
 	}

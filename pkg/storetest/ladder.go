@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testLadder: of two answers to one question one is stored, and the list has who is ranked and may play.
+// testLadder: only one of two answers to a prompt is stored, and the list has the ranked bots that are not banned.
 func testLadder(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	for id := game.PlayerID(1); id <= 5; id++ {

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testLinks: who sat there may share a hand once its round is over, and it is kept as long as somebody does.
+// testLinks: a seated player may share a hand once its round is over, and the hand is kept while it has a link.
 func testLinks(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	play := func(n uint64, last bool) game.HandResult {
@@ -42,7 +42,7 @@ func testLinks(t *testing.T, open Opener) {
 	_, err = s.Linked(ctx, "Ab")
 	wantError(t, "another token", err, game.ErrNotFound)
 
-	// What is linked stays, however old. Then it goes like the others.
+	// A linked hand does not expire until its link is removed.
 	expire := func(what string) int64 {
 		out, err := s.Expire(ctx, game.Expiry{What: what, Before: finished.Add(time.Hour), Limit: 9, Term: 1})
 		if err != nil {
@@ -73,7 +73,7 @@ func testLinks(t *testing.T, open Opener) {
 		t.Errorf("without the link %d records and %d hands go, want 1", a, h)
 	}
 
-	// The oldest link gives way.
+	// At the limit, the oldest link is dropped.
 	for n := range 3 {
 		r := play(uint64(10+n), true)
 		if _, err := share(fmt.Sprint("t", n), r.Key, 3, time.Duration(n)*time.Second); err != nil || had != n+1 {
@@ -92,7 +92,7 @@ func testLinks(t *testing.T, open Opener) {
 	if hidden, err := s.Hidden(ctx, []game.PlayerID{1, 3, 4}); err != nil || !slices.Equal(hidden, []game.PlayerID{3}) {
 		t.Errorf("hidden: %v, %v", hidden, err)
 	}
-	// Who deletes his account ends his links, and is named by nobody's.
+	// Deleting an account removes its links, and its name from other players' links.
 	if err := errors.Join(s.Register(ctx, someone(2, "Bo")), second(share("mine", game.HandKey{Cluster: "c1", Table: game.MakeTableID(1, 10), Hand: 1}, 2, 0)), s.Delete(ctx, 2, "gone")); err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testPacks takes archives out of the database as whoever moves them does, in parts, and with everybody else at work.
+// testPacks moves hand records from the database into packs, in batches and amid other activity.
 func testPacks(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	var results []game.HandResult
@@ -37,7 +37,7 @@ func testPacks(t *testing.T, open Opener) {
 	if err := s.Packed(ctx, 7, one, at); err != nil {
 		t.Fatal(err)
 	}
-	// Whoever packs the same again, because he did not hear that it was done, changes nothing.
+	// Packing the same records again, as after a lost reply, changes nothing.
 	two := game.Pack{Object: [32]byte{3}, Size: 78, Place: "folder:/x", Made: finished}
 	if err := s.Packed(ctx, 7, two, at[:1]); err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func testPacks(t *testing.T, open Opener) {
 	if err := errors.Join(s.Forget(ctx, 7, two.Object), s.Forget(ctx, 7, two.Object)); err != nil {
 		t.Error(err)
 	}
-	// Once the hands are old nobody uses it.
+	// Once its hands have expired, the pack is unused.
 	if _, err := s.Expire(ctx, game.Expiry{What: game.OldArchives, Before: finished.Add(2 * time.Hour), Limit: 9, Term: 7}); err != nil {
 		t.Error(err)
 	}
@@ -77,7 +77,7 @@ func testPacks(t *testing.T, open Opener) {
 		t.Errorf("packs %+v, %v", list, err)
 	}
 
-	// Who was replaced does neither.
+	// A replaced leader can neither add nor forget a pack.
 	if err := s.Reign(ctx, 8); err != nil {
 		t.Fatal(err)
 	}

@@ -61,7 +61,7 @@ func testFriends(t *testing.T, open Opener) {
 	ask(t, s, a, b, game.Friends, false)
 	wantFriends(t, s, b, game.Friendship{Player: a, State: game.Friends})
 
-	drop(t, s, a, c) // refused, and not told
+	drop(t, s, a, c) // declined, and the sender is not told
 	wantFriends(t, s, c, game.Friendship{Player: a, State: game.AskedFriend})
 	ask(t, s, c, a, game.AskedFriend, false)
 	wantFriends(t, s, a, game.Friendship{Player: b, State: game.Friends})
@@ -86,9 +86,9 @@ func testFriendsFull(t *testing.T, open Opener) {
 		ask(t, s, 1, 100+other, game.AskedFriend, true)
 	}
 	ask(t, s, 1, 119, game.AskedFriend, false)
-	ask(t, s, 119, 1, game.Friends, true) // there is room for who was asked
+	ask(t, s, 119, 1, game.Friends, true) // accepting needs no extra room
 
-	// Nobody sees whom he has asked, so the oldest request gives way.
+	// Players cannot see their sent requests, so the oldest one is withdrawn.
 	ask(t, s, 1, 200, game.AskedFriend, true)
 	wantFriends(t, s, 100)
 	for other := range game.PlayerID(18) {
@@ -102,7 +102,7 @@ func testFriendsFull(t *testing.T, open Opener) {
 		t.Errorf("one too many: %v", err)
 	}
 
-	// Strangers take a quarter of the room, and do not hear whether there was any.
+	// Incoming requests fill at most a quarter of the list, and senders are not told when it is full.
 	for other := range game.PlayerID(8) {
 		ask(t, s, 300+other, 2, game.AskedFriend, other < 5)
 	}
@@ -111,7 +111,7 @@ func testFriendsFull(t *testing.T, open Opener) {
 	}
 }
 
-// Two ask each other at the same moment, again and again: they are friends, and both know it.
+// Two players repeatedly ask each other at the same time. Both end up as friends.
 func testFriendsAtOnce(t *testing.T, open Opener) {
 	s := open()
 	for round := range game.PlayerID(8) {
@@ -156,7 +156,7 @@ func testBlocks(t *testing.T, open Opener) {
 		t.Errorf("blocked: %v, %v", got, err)
 	}
 	block(1, 2, false)
-	ask(t, s, 1, 2, game.Friends, true) // he had asked
+	ask(t, s, 1, 2, game.Friends, true) // 2's earlier request is still open
 	if err := s.Block(ctx, 1, 1, true, 9, finished); err == nil {
 		t.Error("1 blocks himself")
 	}

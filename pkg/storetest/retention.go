@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testRetention lets a hundred days pass. What is old goes, batch by batch and whatever is asked twice; what others see of themselves stays.
+// testRetention lets a hundred days pass. Expired data is deleted in batches, repetition is harmless, and other players' data stays.
 func testRetention(t *testing.T, open Opener) {
 	const day = 24 * time.Hour
 	s, ctx := open(), t.Context()
@@ -21,7 +21,7 @@ func testRetention(t *testing.T, open Opener) {
 		mustSettle(t, s, r)
 		return r
 	}
-	// 1 has an account, 2 is about, 3 has played lately, 4 is gone, and so is 5, who has friends.
+	// 1 has an account, 2 is known to the coordinator, 3 has played recently, and 4 and 5 have left. 5 has a friend request.
 	old := play(1, finished, 1, 2, 3, 4)
 	play(2, finished, 1, 2, 3, 5)
 	recent := play(3, late, 1, 3, 0, 0)
@@ -66,7 +66,7 @@ func testRetention(t *testing.T, open Opener) {
 		game.OldArchives: 2, game.OldHands: 2, game.OldDays: 5, game.OldGuests: 2, game.OldLogins: 1, game.OldNames: 1, game.OldDeeds: 1,
 		game.OldReports: 1, game.OldLines: 2, game.OldComplaints: 1, game.OldMutes: 1, game.OldAnnouncements: 1,
 	}
-	// Hands last: their archives go first, and are gone then.
+	// Hands expire last, after their archives.
 	order := []string{
 		game.OldArchives, game.OldDays, game.OldGuests, game.OldLogins, game.OldNames, game.OldDeeds, game.OldReports, game.OldComplaints, game.OldLines,
 		game.OldMutes, game.OldAnnouncements, game.OldHands,
@@ -108,7 +108,7 @@ func testRetention(t *testing.T, open Opener) {
 	if wanted := fmt.Sprint(0, 1, account.Logins[1:], 1, 1, 1, nil); got != wanted {
 		t.Errorf("left: %s, want %s", got, wanted)
 	}
-	// Boards hear of the guests, who have no standing any more.
+	// The deleted guests are queued for removal from the leaderboards.
 	if changed, err := s.Changed(ctx, 9); err != nil || !reflect.DeepEqual(changed, []game.Changed{{Player: 4}, {Player: 5}}) {
 		t.Errorf("changed: %+v, %v", changed, err)
 	}
@@ -119,7 +119,7 @@ func testRetention(t *testing.T, open Opener) {
 
 func second[A, B any](_ A, b B) B { return b }
 
-// Whoever has been replaced deletes nothing more, and nothing is ever deleted that nobody names.
+// A replaced leader can delete nothing, and an unknown kind of data is never deleted.
 func testReplaced(t *testing.T, open Opener) {
 	s, other, ctx := open(), open(), t.Context()
 	if err := s.Note(ctx, game.Deed{Cluster: "c1", At: finished}, 9); err != nil {
@@ -144,7 +144,7 @@ func testReplaced(t *testing.T, open Opener) {
 	}
 }
 
-// expire goes through all batches, and returns how much has gone.
+// expire runs all batches, and returns the number of deleted items.
 func expire(t *testing.T, s game.Retention, e game.Expiry) (n int64) {
 	t.Helper()
 	for e.Term = 5; ; {
@@ -159,7 +159,7 @@ func expire(t *testing.T, s game.Retention, e game.Expiry) (n int64) {
 	}
 }
 
-// A talk goes when both have been silent for long and its lines are gone, and can be begun again.
+// A conversation expires once both players are inactive and its messages are gone. It can then start again.
 func testOldTalks(t *testing.T, open Opener) {
 	s, ctx, late := open(), t.Context(), finished.Add(time.Hour)
 	whisper := func(from, to game.PlayerID, at time.Time) uint64 {
@@ -174,7 +174,7 @@ func testOldTalks(t *testing.T, open Opener) {
 	if err := errors.Join(s.Block(ctx, 1, 3, true, 9, late), second(s.Say(ctx, []game.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
 		t.Fatal(err)
 	}
-	whisper(3, 1, late) // which only his own row tells
+	whisper(3, 1, late) // 3 is blocked, so only 3's row records this
 	talks := game.Expiry{What: game.OldTalks, Before: late, Limit: 1}
 	if n := expire(t, s, talks); n != 0 {
 		t.Errorf("%d talks go that have lines", n)
@@ -199,12 +199,12 @@ func testOldTalks(t *testing.T, open Opener) {
 	}
 }
 
-// Who has said very much is deleted at once all the same, and loses his name batch by batch.
+// An account with very many messages is still deleted at once, and its name is erased in batches.
 func testErasure(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	lines := []game.Line{{Player: 2, Name: "Bo", At: finished}}
 	for i := range uint64(1100) {
-		lines = append(lines, game.Line{Player: 1, Name: "Ann", At: finished, Key: 1<<63 - 550 + i}) // clients choose any
+		lines = append(lines, game.Line{Player: 1, Name: "Ann", At: finished, Key: 1<<63 - 550 + i}) // clients may choose any key
 	}
 	if err := errors.Join(s.Register(ctx, someone(1, "Ann")), second(s.Say(ctx, lines)), s.Delete(ctx, 1, "deleted")); err != nil {
 		t.Fatal(err)

@@ -9,13 +9,13 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testStandings: what boards are made of is there with each hand, and who has changed is listed until he is shown.
+// testStandings: each hand updates the standings, and a changed player stays listed until Shown is called.
 func testStandings(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	const day = 24 * time.Hour
 	today := int(finished.Unix() / int64(day/time.Second))
 	table := uint64(0)
-	even := false // nobody wins anything
+	even := false // all scores are 0
 	play := func(mode string, at time.Time, last, practice bool) {
 		t.Helper()
 		table++
@@ -43,7 +43,7 @@ func testStandings(t *testing.T, open Opener) {
 	}
 	play("b", finished.Add(time.Minute), false, false) // meanwhile
 	even = true
-	play("b", finished.Add(2*time.Minute), false, false) // he has had his points for as long as before
+	play("b", finished.Add(2*time.Minute), false, false) // a score of 0 does not change when the total was reached
 	even = false
 	if err := s.Shown(ctx, changed); err != nil {
 		t.Fatal(err)

@@ -1,5 +1,5 @@
-// Package storetest is the contract of game.Results and game.Births as tests. Every implementation
-// runs it:
+// Package storetest is the conformance suite for the store interfaces of pkg/game, such as game.Results and
+// game.Births. Every implementation runs it:
 //
 //	storetest.Run(t, func(t *testing.T) storetest.Opener { … })
 //
@@ -243,7 +243,7 @@ func testSettleCancelled(t *testing.T, open Opener) {
 	if err := s.Settle(ctx, r); err == nil {
 		t.Error("Settle with a cancelled context reported success")
 	}
-	mustSettle(t, s, r) // a hand may be settled again, whatever became of it
+	mustSettle(t, s, r) // settling a hand again always succeeds
 	wantProfile(t, s, game.Profile{Player: 1, Score: 6, Hands: 1})
 }
 
@@ -264,7 +264,7 @@ func testArchive(t *testing.T, open Opener) {
 		}
 	}
 	read(first.Key, 1, nil, game.ErrNotOver)
-	read(first.Key, 5, nil, game.ErrNotFound) // strangers do not even learn that the hand exists
+	read(first.Key, 5, nil, game.ErrNotFound) // other players do not even learn that the hand exists
 	read(last.Key, 1, nil, game.ErrNotFound)
 	mustSettle(t, s, last)
 	for _, p := range []game.PlayerID{1, 2, 3} {
@@ -344,7 +344,7 @@ func testHands(t *testing.T, open Opener) {
 	}
 }
 
-// A hand of practice is kept like any other, and changes nobody's standing.
+// A practice hand is stored like any other, but changes no standing.
 func testPractice(t *testing.T, open Opener) {
 	s := open()
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
@@ -364,14 +364,14 @@ func testPractice(t *testing.T, open Opener) {
 	}
 }
 
-// newcomer is the rating of who has finished no round.
+// newcomer is the rating of a player with no finished round.
 const newcomer = 1000
 
-// A round is rated once, with its last hand, by what its seats have won in all. Practice and rounds without a last hand are not.
+// A round is rated once, with its last hand, by its seats' totals. Practice and rounds without a last hand are not rated.
 func testRatings(t *testing.T, open Opener) {
 	s := open()
 	first, last := result(game.MakeTableID(1, 1), 1, 1, 2, 0, 4), result(game.MakeTableID(1, 1), 2, 1, 2, 0, 4)
-	last.Last, last.Mode, last.Bots, last.Totals = true, "tiny", game.Middle, []int64{-5, 20, 5, -20} // the hand alone says something else
+	last.Last, last.Mode, last.Bots, last.Totals = true, "tiny", game.Middle, []int64{-5, 20, 5, -20} // the totals differ from this hand's scores
 	mustSettle(t, s, last)                                                                            // hands may be settled in any order
 	ratings := func() (all []int64) {
 		for _, p := range []game.PlayerID{2, 1, 4} {
@@ -401,7 +401,7 @@ func testRatings(t *testing.T, open Opener) {
 	other := last
 	other.Key.Table, other.Mode = game.MakeTableID(1, 4), "small"
 	mustSettle(t, s, other)
-	for i, bots := range []game.Strength{game.Weak, game.Strong} { // two who have played nothing else
+	for i, bots := range []game.Strength{game.Weak, game.Strong} { // two players with no other rounds
 		first := other
 		first.Key.Table, first.Players, first.Bots = game.MakeTableID(1, uint64(5+i)), []game.PlayerID{game.PlayerID(21 + i), 0, 0, 0}, bots
 		first.Totals = []int64{3, -1, -1, -1}
@@ -449,9 +449,9 @@ func testBirth(t *testing.T, open Opener) {
 	if got, err := open().Born(t.Context()); err != nil || fmt.Sprint(got) != fmt.Sprint(first) {
 		t.Errorf("Born = %v, %v; want %v", got, err, first)
 	}
-	// Its disks are gone: others begin it anew, with a log time that was never reached.
+	// The cluster's disks are lost: new nodes bootstrap it again, at a log time later than any before.
 	later := finished.Add(time.Hour)
-	for range 2 { // who asks twice changes nothing
+	for range 2 { // repeating the call changes nothing
 		if id, err := s.Renew(t.Context(), later); err != nil || id != "c1" {
 			t.Fatalf("Renew = %q, %v", id, err)
 		}

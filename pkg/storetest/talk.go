@@ -16,7 +16,7 @@ func line(player, to game.PlayerID, key uint64, text string) game.Line {
 	return game.Line{Player: player, To: to, Name: fmt.Sprintf("player %d", player), Text: text, Key: key, At: finished}
 }
 
-// texts shows lines with their numbers.
+// texts formats messages with their numbers.
 func texts(lines []game.Line) string {
 	var all []string
 	for _, l := range lines {
@@ -48,7 +48,7 @@ func testLobby(t *testing.T, open Opener) {
 		t.Errorf("%+v, %v", lines, err)
 	}
 
-	// What is sent again is said once; another player may have the same key.
+	// A retried message is stored once. Another player may use the same key.
 	said, err = s.Say(ctx, []game.Line{line(2, 0, 5, "other words"), line(3, 0, 5, "c"), line(3, 0, 6, "d")})
 	if err != nil || said[0] != emote || said[1].Number != 3 || said[2].Number != 4 {
 		t.Errorf("%+v, %v", said, err)
@@ -115,7 +115,7 @@ func testWhispers(t *testing.T, open Opener) {
 	wantLines(t, s, 8, 7, 0, 0, 10, "", 0)
 	wantLines(t, s, 3, 0, 0, 0, 10, "", 0)
 
-	// Who is blocked sees his own words, and nobody else does, then or later.
+	// A blocked player's messages are visible only to that player, even after the block is lifted.
 	if err := s.Block(ctx, 3, 7, true, 10, finished); err != nil {
 		t.Fatal(err)
 	}
@@ -156,7 +156,7 @@ func testWhispers(t *testing.T, open Opener) {
 	}
 }
 
-// Many write at once. Whoever asks for what is behind his last line, again and again, sees each line once and in order.
+// While many write concurrently, a reader that polls for messages after its last one sees each once and in order.
 func testLinesInOrder(t *testing.T, open Opener) {
 	const writers, batches = 4, 12
 	var wrote sync.WaitGroup
@@ -228,7 +228,7 @@ func testComplaints(t *testing.T, open Opener) {
 	}
 	c := game.Complaint{By: 1, With: 2, Number: 16, Text: "rude", At: finished}
 	for _, bad := range []game.Complaint{
-		{By: 1, With: 2, Number: 15}, // his own
+		{By: 1, With: 2, Number: 15}, // the reporter's own message
 		{By: 1, With: 2, Number: 31}, {By: 1, With: 2}, {By: 1, With: 2, Number: 1<<64 - 1},
 		{By: 3, With: 2, Number: 16}, {By: 1, With: 0, Number: 16},
 	} {
@@ -252,7 +252,7 @@ func testComplaints(t *testing.T, open Opener) {
 	}
 }
 
-// testOwnWords: page by page a player gets all of his lines in the lobby and all of his talks, each once, also where they have the same time.
+// testOwnWords: paging returns each of a player's lobby messages and conversations exactly once, even with equal timestamps.
 func testOwnWords(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	keys := []uint64{0, 1, 1<<63 - 1, 1 << 63, 1<<64 - 1}

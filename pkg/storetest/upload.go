@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testUploadedHands: whoever uploads a hand has it like one that he has played, but it counts for nothing, and nobody else has it.
+// testUploadedHands: an uploaded hand is stored like a played one, but affects no standing and is visible only to its uploader.
 func testUploadedHands(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	played := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4)
@@ -51,7 +51,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 		t.Errorf("another player has %v, %v", hands, err)
 	}
 
-	// An hour later two more find room: the older ones go, but for the one with a link and what was played.
+	// An hour later, two more are accepted. Older uploads are dropped, but not a linked one or played hands.
 	for n := range uint64(2) {
 		if _, err := upload(10+n, 2*time.Hour); err != nil {
 			t.Fatal(err)

@@ -15,19 +15,19 @@ import (
 // call is a system call: its number and three arguments.
 type call [4]uintptr
 
-// clone starts a process that makes one call after the other, of which the last must end it. It writes to no memory, and so needs no
-// stack. The result is the process's id, or an errno below zero.
+// clone starts a process that makes the given system calls in order; the last must exit. It writes to no memory, so it needs no
+// stack. The result is the PID, or a negative errno.
 func clone(flags uintptr, calls *call) int
 
 const (
 	name = "teardown\x00"
-	// linger keeps the freeing from taking a processor while other nodes of the machine elect their leaders. It is short, because
-	// a mapped file stays open until then, and with it the locks of SQLite.
+	// linger delays freeing the memory, so that it does not take a CPU while the machine's other nodes elect leaders. It is
+	// short, because mapped files stay open until then, and with them SQLite's locks.
 	linger = 50 * time.Millisecond
 )
 
 func async() (stop func(), err error) {
-	if err := unix.CloseRange(math.MaxUint32, math.MaxUint32, 0); err != nil { // the other process has no way to complain
+	if err := unix.CloseRange(math.MaxUint32, math.MaxUint32, 0); err != nil { // check support here, because the helper cannot report errors
 		return nil, fmt.Errorf("close_range: %w", err)
 	}
 	var pipe [2]int
@@ -39,9 +39,9 @@ func async() (stop func(), err error) {
 	calls := []call{
 		{unix.SYS_CLOSE_RANGE, 0, end - 1}, // Go keeps 0 to 2 open, so end is above them
 		{unix.SYS_CLOSE_RANGE, end + 1, math.MaxUint32},
-		{unix.SYS_SETSID}, // out of reach of what kills the group
+		{unix.SYS_SETSID}, // escape signals sent to the process group
 		{unix.SYS_PRCTL, unix.PR_SET_NAME, uintptr(unsafe.Pointer(unsafe.StringData(name)))},
-		{unix.SYS_READ, end, 0, 1}, // nobody writes: it returns when this process has closed its files
+		{unix.SYS_READ, end, 0, 1}, // the pipe is never written: this returns when the parent's files close
 		{unix.SYS_NANOSLEEP, uintptr(unsafe.Pointer(wait))},
 		{unix.SYS_EXIT},
 	}
@@ -52,7 +52,7 @@ func async() (stop func(), err error) {
 	}
 	return func() {
 		unix.Close(pipe[1])
-		unix.Kill(pid, unix.SIGKILL) // somebody may have stopped it
+		unix.Kill(pid, unix.SIGKILL) // it may have been paused
 		for {
 			if _, err := unix.Wait4(pid, nil, 0, nil); err != unix.EINTR {
 				break
@@ -63,7 +63,7 @@ func async() (stop func(), err error) {
 	}, nil
 }
 
-// start clones with all signals blocked, which they stay there: Go's handlers would take that process for a thread of this one.
+// start clones with all signals blocked. They stay blocked in the helper, which Go's handlers would mistake for a thread.
 func start(calls []call) (pid int, err error) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()

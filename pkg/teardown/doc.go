@@ -2,12 +2,12 @@
 //
 //	defer teardown.Async(logger)()
 //
-// Linux frees the memory of a process before it closes its files, at about 0.1 ms a megabyte. For so long the peers of a dead node
-// believe that it lives. But memory is freed by the last process that uses it. So Async starts a second one in the same address space, which
-// holds no file, runs no Go and only waits for the first one's end. Lists of processes show it as "teardown", with the memory of the
-// first; it costs none of its own.
+// Linux frees a process's memory before it closes its files, at about 0.1 ms per megabyte. During that time, a dead node's
+// peers believe that it is alive. But memory is freed by the last process that uses it, so Async starts a helper in the same
+// address space. The helper runs no Go code, keeps none of the parent's files and only waits for the parent to exit. Process
+// lists show it as "teardown", with the parent's memory; it uses none of its own.
 //
 // It is on by default only on Linux on amd64, see Options.
 //
-// Where both are killed at once, as by the kernel for want of memory, all may be as without it. Only programs that run a node import it.
+// If both are killed together, as by the OOM killer, the helper may have no effect. Only programs that run a node import it.
 package teardown

@@ -9,13 +9,13 @@ import (
 	"aidanwoods.dev/go-paseto"
 )
 
-// idOf names a key, without telling it.
+// idOf returns a short ID that is derived from a key's hash.
 func idOf(public paseto.V4AsymmetricPublicKey) string {
 	sum := sha256.Sum256(public.ExportBytes())
 	return base64.RawURLEncoding.EncodeToString(sum[:9])
 }
 
-// IDs names the keys that v accepts.
+// IDs returns the IDs of the keys that v accepts.
 func (v *Verifier) IDs() []string {
 	var ids []string
 	for _, key := range v.key.get() {
@@ -24,24 +24,24 @@ func (v *Verifier) IDs() []string {
 	return ids
 }
 
-// Once has s sign with another key only once accepted reports that all who check tokens accept it, and with the one before until then.
-// That one is known as long as s is: whoever starts with a new key has no other. accepted must not wait.
+// Once makes s switch to a new key only after accepted reports that all verifiers accept it. The previous key is kept only in
+// memory, so a process that starts with a new key uses it immediately. accepted must not block.
 func (s *Signer) Once(accepted func(id string) bool) {
 	s.choice.mu.Lock()
 	defer s.choice.mu.Unlock()
 	s.choice.accepted = accepted
 }
 
-// choice decides which key signs, for all that For has returned.
+// choice selects the signing key. All Signers derived with For share it.
 type choice struct {
 	mu       sync.Mutex
-	accepted func(id string) bool // nil = everybody does
+	accepted func(id string) bool // nil = always true
 	now      paseto.V4AsymmetricSecretKey
 }
 
 func newChoice(key paseto.V4AsymmetricSecretKey) *choice { return &choice{now: key} }
 
-// key returns the newest key if its time has come.
+// key returns the key to sign with, switching to newest once that is accepted.
 func (c *choice) key(newest paseto.V4AsymmetricSecretKey) paseto.V4AsymmetricSecretKey {
 	c.mu.Lock()
 	defer c.mu.Unlock()

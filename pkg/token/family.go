@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// Revocation ends a family before its time.
+// Revocation invalidates a token family before it expires.
 type Revocation struct {
-	Number uint64 // counts them
+	Number uint64 // sequence number
 	Player uint64
 	Family uint64
-	All    bool   // of the player's families those with lower numbers too, whatever made them
-	Until  uint64 // ms of its holder's clock; then no token of the family would be good any more
+	All    bool   // also revokes all of the player's families with lower numbers
+	Until  uint64 // when all of the family's tokens have expired, in ms of the list holder's clock
 	Ban    Ban
 }
 
@@ -20,7 +20,7 @@ func (r Revocation) ends(family uint64) bool {
 	return !r.Ban.Lift && (family == 0 || r.Family == family || r.All && family < r.Family)
 }
 
-// Revocations are those that count now. It is pure; the zero value has none.
+// Revocations is the list of revocations in force. It reads no clock. The zero value is empty.
 type Revocations struct {
 	list   []Revocation // by number
 	player map[uint64][]Revocation
@@ -28,7 +28,7 @@ type Revocations struct {
 	floor  uint64 // see Forgotten
 }
 
-// Bounds of Revocations. Beyond MaxRevocations, Add drops some of the youngest families, but none that an operator has revoked
+// Limits of Revocations. Beyond MaxRevocations, Add drops some of the youngest families, but none that an operator has revoked
 // (All), of which there must be at most MaxBans. The coordinator's log depends on this rule up to cluster level 11. A holder
 // that calls Forget in time never reaches it.
 const (
@@ -37,7 +37,7 @@ const (
 	forgetAtOnce   = MaxRevocations / 64
 )
 
-// Add takes in the next one, or an old one again. forgotten is how many were dropped for it.
+// Add appends a revocation, ignoring one whose number it has already passed. forgotten is how many were dropped to make room.
 func (l *Revocations) Add(r Revocation) (forgotten int) {
 	if r.Number <= l.last {
 		return 0
@@ -84,7 +84,7 @@ func (l *Revocations) Forget(upTo uint64) {
 // Forgotten returns the highest number that was passed to Forget, or 0.
 func (l *Revocations) Forgotten() uint64 { return l.floor }
 
-// Expire drops those whose time is over.
+// Expire drops the revocations whose Until has passed.
 func (l *Revocations) Expire(now uint64) {
 	l.drop(func(r Revocation) bool { return r.Until <= now })
 }
@@ -104,18 +104,18 @@ func (l *Revocations) drop(over func(Revocation) bool) int {
 	return before - len(l.list)
 }
 
-// End reports whether the family has ended before its time.
+// End reports whether the family is revoked.
 func (l *Revocations) End(player, family uint64) bool {
 	return slices.ContainsFunc(l.player[player], func(r Revocation) bool { return r.ends(family) })
 }
 
-// After lists at most limit with higher numbers. The list must not be changed.
+// After returns at most limit revocations with numbers above number. The caller must not modify the result.
 func (l *Revocations) After(number uint64, limit int) []Revocation {
 	i, _ := slices.BinarySearchFunc(l.list, number+1, func(r Revocation, n uint64) int { return cmp.Compare(r.Number, n) })
 	return l.list[i:min(len(l.list), i+limit)]
 }
 
-// Bans counts those of operators.
+// Bans counts the revocations made by operators (All).
 func (l *Revocations) Bans() (n int) {
 	for _, r := range l.list {
 		if r.All {
@@ -125,9 +125,9 @@ func (l *Revocations) Bans() (n int) {
 	return n
 }
 
-// Reach continues the numbers behind last, whatever has been dropped since.
+// Reach raises Last to at least last, so that numbers of dropped revocations are not reused.
 func (l *Revocations) Reach(last uint64) { l.last = max(l.last, last) }
 
-// Last is the number of the newest one that ever was; Len counts those that are left.
+// Last returns the highest number ever seen. Len counts the revocations that remain.
 func (l *Revocations) Last() uint64 { return l.last }
 func (l *Revocations) Len() int     { return len(l.list) }

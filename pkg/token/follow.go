@@ -9,15 +9,15 @@ import (
 	"time"
 )
 
-// followEvery is how often Follow looks whether a file has changed.
+// followEvery is how often Follow checks a file for changes.
 const followEvery = 2 * time.Second
 
-// keys are the contents of a key file, at least one.
+// keys holds the keys of a key file; there is at least one.
 type keys[K any] struct {
 	now  atomic.Pointer[[]K]
-	path string // "" = they are from no file
+	path string // "" = not loaded from a file
 	read func() ([]K, error)
-	seen fs.FileInfo // of the file when it was read last; owned by Follow
+	seen fs.FileInfo // the file's state at the last read; owned by Follow
 }
 
 func (k *keys[K]) get() []K { return *k.now.Load() }
@@ -30,7 +30,7 @@ func fixed[K any](key K) *keys[K] {
 
 func load[K any](path string, read func() ([]K, error)) (*keys[K], error) {
 	k := &keys[K]{path: path, read: read}
-	k.seen, _ = os.Stat(path) // before it is read: what changes in between is read again
+	k.seen, _ = os.Stat(path) // before the read, so that a change in between causes a reload
 	all, err := read()
 	if err != nil {
 		return nil, err
@@ -71,8 +71,8 @@ func same(a, b fs.FileInfo) bool {
 	return b != nil && os.SameFile(a, b) && a.Size() == b.Size() && a.ModTime().Equal(b.ModTime()) && a.Mode() == b.Mode()
 }
 
-// Follow reads the key again whenever its file changes, until ctx ends. One that cannot be used is reported, and
-// the one before stays in force. Call it once, whatever For has returned.
+// Follow reloads the key whenever its file changes, until ctx is done. An unusable key is logged, and the
+// previous one stays in use. One call covers all Signers derived with For.
 func (s *Signer) Follow(ctx context.Context, log *slog.Logger) { s.key.follow(ctx, log) }
 
 // Follow reads the keys again whenever their file changes, as for a Signer.

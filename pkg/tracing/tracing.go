@@ -1,16 +1,16 @@
-// Package tracing shows where the time of one call goes, through all processes that it passes: OpenTelemetry spans, sent by OTLP to whatever collects them.
+// Package tracing follows a call through the cluster's processes with OpenTelemetry spans, and exports them by OTLP.
 //
 //	tracer, err := tracing.Open(tracing.Config{Collector: "http://127.0.0.1:4318", Role: "gateway", Name: "gateway-1"})
-//	span := tracer.Begin("table.move")    // here a trace begins, if it is one of the share
-//	req.Trace = span.Context()            // travels to the next process
-//	span := tracer.Join(req.Trace, "…")   // which goes on with it
+//	span := tracer.Begin("table.move")  // starts a trace, if the call is sampled
+//	req.Trace = span.Context()          // travels to the next process
+//	span := tracer.Join(req.Trace, "…") // which continues the trace
 //	span.End("OK")
 //
-// A nil *Tracer is one that is off, and a nil *Span one of a call that is not traced: their methods do nothing and allocate nothing, so nobody asks
-// whether tracing is on. Whether a call is traced is decided where its trace begins, at the gateway, and nowhere else.
+// A nil *Tracer is disabled, and a nil *Span belongs to an untraced call. Their methods do nothing and allocate nothing, so
+// callers need no checks. Only the gateway, where a trace starts, makes the sampling decision.
 //
-// Spans carry who and where (players, tables, nodes) and codes, never what was said, played or drawn. They are for operators, as logs are. What is more than
-// the collector takes is dropped and counted; nobody waits for it.
+// Spans carry IDs (players, tables, nodes) and result codes, never chat, moves or tiles. Like logs, they are for operators.
+// Spans that the collector cannot take are dropped and counted; exporting never blocks a call.
 //
 // Gateway and node packages may import it; gateway/edge and node/host open it.
 package tracing
@@ -42,7 +42,7 @@ type Span struct {
 	tracer *Tracer
 }
 
-// Begin begins a trace, if this call is to be traced.
+// Begin starts a trace if this call is sampled, and otherwise returns nil.
 func (t *Tracer) Begin(name string) *Span {
 	if t == nil || t.share < 1 && rand.Float64() >= t.share {
 		return nil
@@ -50,10 +50,10 @@ func (t *Tracer) Begin(name string) *Span {
 	return t.start(context.Background(), name, trace.SpanKindServer, 0)
 }
 
-// Join goes on with the trace that a request came with, by a step within this process; nil if it came with none.
+// Join continues a request's trace with a span inside this process. It returns nil if the request has no trace.
 func (t *Tracer) Join(from, name string) *Span { return t.join(from, name, trace.SpanKindInternal, 0) }
 
-// Serve is Join where the request comes in, and Ask where one goes out to another process.
+// Serve is Join for an incoming request, and Ask for a request to another process.
 func (t *Tracer) Serve(from, name string) *Span { return t.join(from, name, trace.SpanKindServer, 0) }
 
 func (t *Tracer) Ask(from, name string) *Span { return t.join(from, name, trace.SpanKindClient, 0) }
@@ -88,7 +88,7 @@ func (s *Span) Next(name string) *Span {
 	return s.tracer.start(s.parent, name, trace.SpanKindInternal, 0)
 }
 
-// Text and Number add what is known of the step, if it is anything.
+// Text and Number add an attribute, unless its value is empty or 0.
 func (s *Span) Text(key, value string) *Span {
 	if s != nil && value != "" {
 		s.span.SetAttributes(attribute.String(key, value))
@@ -103,7 +103,7 @@ func (s *Span) Number(key string, value uint64) *Span {
 	return s
 }
 
-// End ends the step with a code, empty for none. A refusal is no error of the cluster's.
+// End ends the span with a result code, which may be empty. A refusal does not mark the span as an error.
 func (s *Span) End(code string) {
 	if s == nil {
 		return
@@ -115,7 +115,7 @@ func (s *Span) End(code string) {
 	s.span.End()
 }
 
-// failed reports whether a code says that the cluster did not do its work.
+// failed reports whether a code means a failure of the cluster.
 func failed(code string) bool {
 	switch code {
 	case "INTERNAL", "OUTCOME_UNKNOWN", "NOT_SENT", "UNAVAILABLE":
@@ -124,7 +124,7 @@ func failed(code string) bool {
 	return false
 }
 
-// Context is what the next process needs to go on with the trace: W3C's traceparent. Empty = the call is not traced.
+// Context returns the W3C traceparent with which the next process continues the trace; empty = the call is not traced.
 func (s *Span) Context() string {
 	if s == nil {
 		return ""
@@ -136,7 +136,7 @@ func (s *Span) Context() string {
 	return "00-" + c.TraceID().String() + "-" + c.SpanID().String() + "-01"
 }
 
-// parse reads what Context has written. Only who traces says anything, so there is no flag to look at.
+// parse is the inverse of Context. Only sampled calls carry a traceparent, so the flags are always 01.
 func parse(text string) (c trace.SpanContext, ok bool) {
 	const length = len("00-") + 32 + len("-") + 16 + len("-01")
 	if len(text) != length || text[:3] != "00-" || text[35] != '-' || text[52:] != "-01" {
@@ -156,7 +156,7 @@ func parse(text string) (c trace.SpanContext, ok bool) {
 
 type key struct{}
 
-// With passes a trace on to who is called with the context; From reads it there.
+// With returns a context that carries a trace. From reads it.
 func With(ctx context.Context, from string) context.Context {
 	if from == "" {
 		return ctx
@@ -164,7 +164,7 @@ func With(ctx context.Context, from string) context.Context {
 	return context.WithValue(ctx, key{}, from)
 }
 
-// From is the trace that With has passed on.
+// From returns the trace that With has stored in ctx.
 func From(ctx context.Context) string {
 	from, _ := ctx.Value(key{}).(string)
 	return from

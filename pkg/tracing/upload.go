@@ -25,22 +25,23 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Config says where spans go. AddFlags adds what an operator decides; the variables of OpenTelemetry (OTEL_…) say what no flag does.
+// Config configures the export of spans. OpenTelemetry's environment variables (OTEL_…) supply what it leaves unset.
 type Config struct {
-	// Collector is the URL of what takes OTLP over HTTP. Empty = OTEL_EXPORTER_OTLP_TRACES_ENDPOINT or OTEL_EXPORTER_OTLP_ENDPOINT, or else off.
+	// Collector is the URL of an OTLP/HTTP collector. Empty = OTEL_EXPORTER_OTLP_TRACES_ENDPOINT or
+	// OTEL_EXPORTER_OTLP_ENDPOINT; without either, tracing is off.
 	Collector string
-	// Share is which part of the clients' calls is traced, up to 1; 0 = OTEL_TRACES_SAMPLER_ARG, or else 0.01. It matters where traces begin.
+	// Share is the fraction of calls that Begin samples, up to 1; 0 = OTEL_TRACES_SAMPLER_ARG, or else 0.01.
 	Share float64
 	// Role and Name say which process this is.
 	Role, Name string
-	// Logger gets what an operator should know. Default: no logging.
+	// Logger receives messages for the operator. Default: no logging.
 	Logger *slog.Logger `json:"-"`
 }
 
 // defaultShare is low enough for a busy cluster, and high enough to find some moves at once.
 const defaultShare = 0.01
 
-// AddFlags adds where spans go; AddShare, how many, which only gateways decide.
+// AddFlags adds --traces. AddShare adds --trace-share, which only gateways need.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector (OTLP over HTTP), such as http://127.0.0.1:4318 (default: "+
 		"OTEL_EXPORTER_OTLP_ENDPOINT; tracing is off without either)")
@@ -50,20 +51,20 @@ func (c *Config) AddShare(f *pflag.FlagSet) {
 	f.Float64Var(&c.Share, "trace-share", 0, "`FRACTION` of client calls to trace, from 0.000001 to 1 (default: OTEL_TRACES_SAMPLER_ARG, or 0.01)")
 }
 
-// Stats counts spans. What has ended and is neither sent nor lost waits, or was dropped because too much waited.
+// Stats counts spans. Ended spans that are neither Sent nor Lost are queued, or were dropped because the queue was full.
 type Stats struct {
 	Ended uint64 `json:"ended"`
 	Sent  uint64 `json:"sent"`
 	Lost  uint64 `json:"lost"` // the collector did not take them
 }
 
-// Open makes a Tracer; nil if tracing is off. It connects to nobody yet.
+// Open returns a Tracer, or nil if tracing is off. It does not connect yet.
 func Open(c Config) (*Tracer, error) {
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
 	to, err := endpoint(c.Collector, os.Getenv)
-	if err != nil && c.Collector == "" { // a variable that is meant for everybody here keeps nobody from playing
+	if err != nil && c.Collector == "" { // a bad machine-wide variable must not keep the server from starting
 		c.Logger.Warn("tracing is disabled", "error", err)
 		return nil, nil
 	}
@@ -82,7 +83,7 @@ func Open(c Config) (*Tracer, error) {
 		resource.WithAttributes(attribute.String("service.name", "teahouse-"+c.Role), attribute.String("service.instance.id", c.Name)),
 		resource.WithFromEnv(), // OTEL_RESOURCE_ATTRIBUTES, OTEL_SERVICE_NAME
 	)
-	if err != nil { // it has what could be read
+	if err != nil { // who still has the attributes that could be parsed
 		c.Logger.Warn("OTEL_RESOURCE_ATTRIBUTES is malformed", "error", err)
 	}
 	exporter, err := otlptrace.New(context.Background(), u)
@@ -107,7 +108,7 @@ func (t *Tracer) Stats() *Stats {
 	return &Stats{Ended: t.uploads.ended.Load(), Sent: t.uploads.sent.Load(), Lost: t.uploads.lost.Load()}
 }
 
-// closeWithin bounds how long an end waits for the collector.
+// closeWithin limits how long Close waits for the collector.
 const closeWithin = 2 * time.Second
 
 // Close sends what is left, within two seconds.
@@ -120,7 +121,8 @@ func (t *Tracer) Close() {
 	_ = t.provider.Shutdown(ctx) // what it could not send is counted
 }
 
-// endpoint is where spans are posted to, by the rules of OpenTelemetry: a variable for traces alone is the whole URL, the one for everything lacks the path. So does the flag, if it has none.
+// endpoint returns the URL for posting spans. As OpenTelemetry specifies, the traces variable is a full URL, and the general
+// variable gets v1/traces appended. So does the flag, if it has no path.
 func endpoint(flag string, env func(string) string) (string, error) {
 	whole := env("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT")
 	to := cmp.Or(flag, whole, env("OTEL_EXPORTER_OTLP_ENDPOINT"))
@@ -129,7 +131,7 @@ func endpoint(flag string, env func(string) string) (string, error) {
 	}
 	u, err := url.Parse(to)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return "", errors.New("traces: invalid collector URL: want one such as http://127.0.0.1:4318") // it may hold a password
+		return "", errors.New("traces: invalid collector URL: want one such as http://127.0.0.1:4318") // do not quote it: it may hold a password
 	}
 	if flag != "" && strings.Trim(u.Path, "/") == "" || flag == "" && whole == "" {
 		u = u.JoinPath("v1/traces")
@@ -137,7 +139,7 @@ func endpoint(flag string, env func(string) string) (string, error) {
 	return u.String(), nil
 }
 
-// plain is an endpoint without what may be a key.
+// plain returns an endpoint without its user info and query, which may hold secrets.
 func plain(endpoint string) string {
 	u, err := url.Parse(endpoint)
 	if err != nil {
@@ -146,7 +148,7 @@ func plain(endpoint string) string {
 	return u.Scheme + "://" + u.Host + u.Path
 }
 
-// headers are what the collector wants to see, such as a key: NAME=VALUE,…
+// headers returns the headers for the collector, such as an API key, from a variable of the form NAME=VALUE,…
 func headers(env func(string) string) http.Header {
 	all := http.Header{"Content-Type": {"application/x-protobuf"}}
 	for _, pair := range strings.Split(cmp.Or(env("OTEL_EXPORTER_OTLP_TRACES_HEADERS"), env("OTEL_EXPORTER_OTLP_HEADERS")), ",") {
@@ -159,10 +161,10 @@ func headers(env func(string) string) http.Header {
 	return all
 }
 
-// uploadWithin bounds one upload.
+// uploadWithin is the timeout of one upload.
 const uploadWithin = 10 * time.Second
 
-// uploads posts spans, and counts them. OpenTelemetry's own client for HTTP does the same, but links gRPC, which would make each program 6 MB larger.
+// uploads posts and counts spans. OpenTelemetry's own HTTP client links gRPC, which would add 6 MB to each binary.
 type uploads struct {
 	to      string
 	headers http.Header
@@ -179,7 +181,7 @@ func (u *uploads) Stop(context.Context) error {
 	return nil
 }
 
-// UploadTraces sends once: what is lost is lost, and counted.
+// UploadTraces makes one attempt. Spans of a failed upload are counted as lost.
 func (u *uploads) UploadTraces(ctx context.Context, spans []*tracepb.ResourceSpans) error {
 	n := uint64(0)
 	for _, r := range spans {
@@ -190,7 +192,7 @@ func (u *uploads) UploadTraces(ctx context.Context, spans []*tracepb.ResourceSpa
 	if err := u.post(ctx, spans); err != nil {
 		u.lost.Add(n)
 		u.log.Warn("cannot export traces to the collector; dropping them", "error", err)
-		return nil // it has been told
+		return nil // already logged
 	}
 	u.sent.Add(n)
 	return nil
@@ -221,7 +223,7 @@ func (u *uploads) post(ctx context.Context, spans []*tracepb.ResourceSpans) erro
 	return nil
 }
 
-// OnStart, OnEnd, Shutdown and ForceFlush make it the processor that counts.
+// OnStart, OnEnd, Shutdown and ForceFlush implement sdk.SpanProcessor, to count ended spans.
 func (u *uploads) OnStart(context.Context, sdk.ReadWriteSpan) {}
 func (u *uploads) OnEnd(sdk.ReadOnlySpan)                     { u.ended.Add(1) }
 func (u *uploads) Shutdown(context.Context) error             { return nil }

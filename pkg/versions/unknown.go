@@ -9,11 +9,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// Unknown names the first thing in a message, however deep, that this build does not
-// know: a field without a name here, or a value that its enum does not have. "" = it
-// knows all of it. A kind of command that is unknown shows as a field.
-//
-// What is inside of bytes it cannot see.
+// Unknown describes the first unknown field or enum value in a message, at any depth, or
+// returns "" if this build knows all of it. An unknown kind of command appears as an
+// unknown field. Messages that are encoded in bytes fields are not checked.
 func Unknown(m proto.Message) string { return unknown(m.ProtoReflect()) }
 
 func unknown(m protoreflect.Message) (what string) {

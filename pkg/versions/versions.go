@@ -1,5 +1,5 @@
-// Package versions says what this build knows: the cluster's level, the protocols
-// between processes, and whether a message holds something that it does not know.
+// Package versions defines the cluster levels and internal protocol versions that this
+// build supports, and detects unknown content in messages.
 //
 //	levels := versions.Levels()
 //	if common, ok := versions.Common(ours, theirs); !ok {
@@ -9,40 +9,40 @@
 //		return raftgroup.Halt{Reason: what}
 //	}
 //
-// It decides nothing: who halts, refuses or negotiates does so itself. It is pure.
-// Everybody may import it.
+// It is pure, and leaves halting, refusing and negotiating to its callers. Any package
+// may import it.
 package versions
 
 import "fmt"
 
-// What this build knows. A number is raised in the commit that first writes or says
-// something that the number before did not have; the lowest one rises when a build
-// can no longer read what was written, or say what was said, before.
+// The supported protocol versions. The maximum rises in the commit that first writes or
+// sends something new. The minimum rises when a build can no longer read or speak an
+// older version.
 const (
 	minLink, maxLink = 5, 5 // pkg/link
 	minRaft, maxRaft = 2, 4 // between the hosts of Raft groups, pkg/raftgroup
-	passage          = 1    // what is asked by HTTP, pkg/passage
+	passage          = 1    // the internal HTTP transport, pkg/passage
 )
 
-// Link are the versions of the protocol on links.
+// Link returns the supported versions of the link protocol.
 func Link() Range { return Range{minLink, maxLink} }
 
-// Raft are the versions of the protocol between the hosts of Raft groups.
+// Raft returns the supported versions of the protocol between the hosts of Raft groups.
 func Raft() Range { return Range{minRaft, maxRaft} }
 
-// Passage are the versions of what processes ask each other by HTTP.
+// Passage returns the supported versions of the internal HTTP transport.
 func Passage() Range { return Range{passage, passage} }
 
-// Range is what one build knows of something: everything from Min to Max.
+// Range is a range of supported versions, from Min to Max inclusive.
 type Range struct{ Min, Max uint32 }
 
-// Valid reports whether the range holds anything; 0 is no version.
+// Valid reports whether the range is non-empty. Versions start at 1.
 func (r Range) Valid() bool { return 1 <= r.Min && r.Min <= r.Max }
 
 // Holds reports whether v is in the range.
 func (r Range) Holds(v uint32) bool { return r.Min <= v && v <= r.Max }
 
-// Or is the range, or the other one where nothing is set.
+// Or returns r, or other if r is the zero value.
 func (r Range) Or(other Range) Range {
 	if r == (Range{}) {
 		return other
@@ -57,8 +57,8 @@ func (r Range) String() string {
 	return fmt.Sprintf("%d to %d", r.Min, r.Max)
 }
 
-// Common is the highest version that both sides know. ok is false if there is
-// none, also where a side's range is not valid.
+// Common returns the highest version that both sides support. ok is false if there is
+// none, or if a range is invalid.
 func Common(a, b Range) (v uint32, ok bool) {
 	v = min(a.Max, b.Max)
 	return v, a.Valid() && b.Valid() && a.Holds(v) && b.Holds(v)

@@ -1,6 +1,5 @@
-// Package versionstest makes messages of builds that do not exist yet: with a field, or a
-// value of an enum, that this one does not know, in every place where there can be one. For
-// tests only.
+// Package versionstest simulates messages from future builds, by adding an unknown field or
+// enum value at every possible place. It is only for tests.
 package versionstest
 
 import (
@@ -12,14 +11,14 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// field is one that no message has.
+// field is an encoded field whose number no message uses.
 var field = protowire.AppendVarint(protowire.AppendTag(nil, 536_870_000, protowire.VarintType), 1)
 
-// maxDepth is how deep messages are filled: a message may hold itself.
+// maxDepth limits the nesting, because a message type may be recursive.
 const maxDepth = 6
 
-// Newer yields messages of m's type with one unknown thing each, and where it is. What
-// leads there is filled in; all else is as in m, which is not changed.
+// Newer yields copies of m with one unknown field or enum value each, along with its path.
+// Messages on that path are created as needed. m is not changed.
 func Newer(m proto.Message) iter.Seq2[string, proto.Message] {
 	return func(yield func(string, proto.Message) bool) {
 		newer(m.ProtoReflect().Descriptor(), "", 0, func(where string, plant func(protoreflect.Message)) bool {
@@ -30,7 +29,7 @@ func Newer(m proto.Message) iter.Seq2[string, proto.Message] {
 	}
 }
 
-// newer yields the ways to plant something into a message of type d.
+// newer yields each way to add something unknown to a message of type d.
 func newer(d protoreflect.MessageDescriptor, path string, depth int, yield func(string, func(protoreflect.Message)) bool) bool {
 	if !yield(fmt.Sprintf("%s: a field of %s", path, d.Name()), func(m protoreflect.Message) {
 		m.SetUnknown(append(protoreflect.RawFields(nil), field...))
