@@ -58,7 +58,7 @@ func (s *Supervisor) StartAll(ctx context.Context) error {
 	return fmt.Errorf("%w\nnot running: %s", err, strings.Join(missing, ", "))
 }
 
-// Wipe kills a node and empties its folder, as if its disk was lost: when the node is started again, it
+// Wipe kills a node and empties its directory, as if its disk was lost: when the node is started again, it
 // gets another server id.
 func (s *Supervisor) Wipe(ctx context.Context, name string) error {
 	s.mu.Lock()

@@ -268,7 +268,7 @@ func awaitFolder(dir string, patience time.Duration) {
 	}
 }
 
-// takeFolder is lockFolder for the supervisor: it fails if processes of another cluster use the folder. It
+// takeFolder is lockFolder for the supervisor: it fails if processes of another cluster use the directory. It
 // waits no longer than patience for them, because those of a killed supervisor are about to end.
 func takeFolder(dir string, patience time.Duration) (*os.File, error) {
 	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDWR, 0o600)

@@ -68,7 +68,7 @@ type Supervisor struct {
 	noticedAt  time.Time
 }
 
-// New prepares the data folder and chooses the clients' address; it starts no process yet.
+// New prepares the data directory and chooses the clients' address; it starts no process yet.
 func New(cfg Config) (*Supervisor, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {

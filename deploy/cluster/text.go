@@ -93,7 +93,7 @@ func (s *Supervisor) explain() {
 	explainTLS(out, state)
 	flag := s.stateFlag()
 	play, local := invocation.Bench()+" swarm"+flag, invocation.Local()
-	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // a game author's binary, whose games the load test may not know
+	if own, err := os.Executable(); err == nil && own != s.cfg.Executable { // a game author's own binary and module
 		play = "connect your client to " + state.Address
 	}
 	node := ""

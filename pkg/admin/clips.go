@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// forClips begins the paths at which moderators read clips.
+// forClips is the path prefix at which moderators read clips.
 const forClips = prefix + "clips/"
 
 // clip serves GET clips/ID from the bucket of clips. The query is dropped, so no other operation of the object store can be reached.
@@ -19,6 +19,6 @@ func (s *Server) clip(w http.ResponseWriter, r *http.Request) {
 	}
 	r = r.Clone(r.Context())
 	r.URL.Path, r.URL.RawQuery = forObjects+"/objects/"+game.ClipsBucket+"/"+id, ""
-	w.Header().Set("Content-Security-Policy", "sandbox") // an S3 client may have stored a page there
+	w.Header().Set("Content-Security-Policy", "sandbox") // an S3 client may have stored HTML there
 	s.objects(w, r)
 }

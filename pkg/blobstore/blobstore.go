@@ -63,7 +63,7 @@ type Store interface {
 	// Put stores the next size bytes of content. If they do not match id, it stores nothing and returns ErrDamaged. Once it
 	// returns nil, the object survives a power failure. Put is idempotent, and repairs a damaged copy.
 	Put(ctx context.Context, id ID, size int64, content io.Reader) error
-	// Get reads up to length bytes from offset, or to the end if length is negative. On damage, the reader fails with
+	// Get reads up to length bytes from offset, or to the end if length is negative. If it detects damage, the reader fails with
 	// ErrDamaged. The caller must close the reader, which also fails once ctx is done.
 	Get(ctx context.Context, id ID, offset, length int64) (io.ReadCloser, error)
 	Head(ctx context.Context, id ID) (Info, error)

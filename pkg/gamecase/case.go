@@ -51,7 +51,7 @@ type Case struct {
 	Out      []Exit            `json:"out,omitempty"` // in the order in which it happened
 	Steps    []Step            `json:"steps,omitempty"`
 
-	// What is expected after the last step; absent = anything. Top-level keys that State omits are not compared.
+	// The expected outcome after the last step; absent = anything. Top-level keys that State omits are not compared.
 	State     json.RawMessage `json:"state,omitempty"`
 	Scores    []int64         `json:"scores,omitempty"`
 	Carry     json.RawMessage `json:"carry,omitempty"`
@@ -128,7 +128,7 @@ func (c *Case) check() error {
 		return fmt.Errorf("data and seat_data have %d bytes, and the limit is %d", size, budget.Setup)
 	}
 	var carried bytes.Buffer
-	_ = json.Compact(&carried, c.Carried) // JSON, or nothing
+	_ = json.Compact(&carried, c.Carried) // it is valid JSON or empty
 	if err := budget.Check("carried", len(utf8json.Unescape(carried.Bytes())), budget.Carry); err != nil {
 		return err
 	}
@@ -150,7 +150,7 @@ func (c *Case) check() error {
 	return nil
 }
 
-// distinct reports whether there are so many values, which are positive and differ.
+// distinct reports whether values holds exactly count distinct positive numbers.
 func distinct[T int | uint64](values []T, count int) bool {
 	set := slices.Compact(slices.Sorted(slices.Values(values)))
 	return len(values) == count && len(set) == count && set[0] > 0

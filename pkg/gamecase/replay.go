@@ -144,7 +144,7 @@ func compareObjects(path string, got, want map[string]any) error {
 	return nil
 }
 
-// sameNumber takes 1.0 for 1, and compares integers exactly.
+// sameNumber treats 1.0 and 1 as equal, and compares integers exactly.
 func sameNumber(a, b json.Number) bool {
 	if a == b || !strings.ContainsAny(string(a+b), ".eE") {
 		return a == b

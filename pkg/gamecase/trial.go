@@ -84,7 +84,7 @@ func (t *Trial) Hand(s game.Setup, n int) error {
 	return err
 }
 
-// Round plays a round until it ends or has had so many hands. It returns their number, and whether the rules have ended it.
+// Round plays a round until it ends or reaches most hands. It returns their number, and whether the rules have ended it.
 func (t *Trial) Round(s game.Setup, most int) (hands int, ended bool, err error) {
 	styles := []style{attentive, careless, attentive}
 	if s.OpenSeats {

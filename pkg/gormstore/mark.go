@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// mark records how far a background task has come.
+// mark records the progress of a background task.
 type mark struct {
 	Name    string `gorm:"primaryKey"`
 	Reached int64

@@ -34,7 +34,7 @@ func linesOfMatch(db *gorm.DB, id game.TableID) *gorm.DB {
 	return db.Model(&chatLine{}).Where("low = ? AND high = -1", int64(id))
 }
 
-// SayInMatch stores a message of a correspondence match. A message with the key of an earlier one is that one. told lists the other
+// SayInMatch stores a message of a correspondence match. A repeated key returns the earlier message. told lists the other
 // players that receive a new message. The error is game.ErrMuted for a muted or banned player.
 func (s *Store) SayInMatch(ctx context.Context, l game.MatchLine) (said game.Line, told []game.PlayerID, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) (err error) {
@@ -107,7 +107,7 @@ func trimLines(tx *gorm.DB, id game.TableID, newest game.Line) error {
 		return nil
 	}
 	var numbers []int64
-	// Without the sum, the database might read all that the player has ever said.
+	// "+ 0" disables the index on player, which would scan all of the player's messages.
 	err := linesOfMatch(tx, id).Where("player + 0 = ?", int64(newest.Player)).Order("number").Pluck("number", &numbers).Error
 	if err != nil || len(numbers) <= matchLines {
 		return err

@@ -24,7 +24,7 @@ type RestoreFailure struct {
 	Why   string       `json:"why"`
 }
 
-// Loss is what giving up a shard would do.
+// Loss is the effect of declaring a shard lost.
 type Loss struct {
 	Voided   int `json:"voided"`   // live tables, and correspondence matches without a checkpoint
 	Restored int `json:"restored"` // correspondence matches
@@ -62,7 +62,7 @@ func (n Nodes) unrestored() string {
 	return r.String()
 }
 
-// restoreBlocked reports whether matches may have to wait until another shard without a leader is given up too. From level 12 on,
+// restoreBlocked reports whether matches may have to wait until another leaderless shard is declared lost too. From level 12 on,
 // any working shard takes them instead.
 func (n Nodes) restoreBlocked() bool {
 	leaderless := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" })

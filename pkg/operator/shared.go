@@ -8,8 +8,8 @@ import (
 	"teahouse/pkg/link"
 )
 
-// shareFor is how long a link takes new calls. The next link proves both certificates again, and a node that is no longer
-// called keeps none.
+// shareFor is how long a link takes new calls. Its replacement verifies both certificates again, and no link stays open
+// to a node that is no longer called.
 const shareFor = time.Minute
 
 // Share makes calls to a node use one link instead of a link each, until stop is called. It is for long-running processes.

@@ -36,8 +36,8 @@ func hash(ip netip.Addr, bits int) uint64 {
 // Network is an IPv6 /48 or /32.
 type Network struct {
 	Key       uint64 // It differs from the origins of addresses, so one map can count both.
-	Addresses int    // The network gets the limits of so many addresses.
-	odds      int    // Of a shared limit, it may hold so many times what is left.
+	Addresses int    // The network's limit is this many times that of one address.
+	odds      int    // Of a shared limit, it may hold this many times what is still free.
 }
 
 // Networks returns the /48 and the /32 of an IPv6 origin, and nil for any other.

@@ -12,7 +12,7 @@ import (
 // Backoff is a pause that doubles from Min to Max.
 type Backoff struct{ Min, Max time.Duration }
 
-// After returns the pause after so many failures in a row: 0 after none, and Min after the first.
+// After returns the pause after a number of consecutive failures: 0 after none, and Min after the first.
 func (b Backoff) After(failures int) time.Duration {
 	if failures == 0 {
 		return 0

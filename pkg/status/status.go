@@ -8,7 +8,7 @@
 //	err := status.Client{}.Read(ctx, page.Addr(), &mine)
 //
 // GET /metrics exports the same data to Prometheus; see package metrics. GET /livez reports that the process responds, and
-// GET /readyz whether it is ready; these need no token. All other routes do. An endpoint without a token is limited to
+// GET /readyz whether it is ready; such probes need no token. Other routes do. An endpoint without a token is limited to
 // loopback, and adds only /status and /metrics. GET requests change nothing. POST /gc collects garbage and then answers like
 // /status, so that the memory figures show live data.
 //

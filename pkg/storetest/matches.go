@@ -130,7 +130,7 @@ func testMatchResults(t *testing.T, s matchStore) {
 	unseen(1, 9, newer, older)
 	unseen(1, 1, newer)
 	unseen(0, 9)
-	see(3, 2) // a stranger
+	see(3, 2) // not a player of the match
 	see(1, 2)
 	mustFinish(t, s, matchResult(2, finished.Add(time.Minute), 1, 0, 2))
 	unseen(1, 9, newer)

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A run's table plays one hand and knows nothing of the earlier ones. This file puts what it tells the frames into the round.
+// A run's table plays one hand and knows nothing of the earlier ones. This file adds the round's context to its messages.
 
 // hands returns the length of the round, which is 1 unless the game declares another.
 func (r *run) hands() int {

@@ -220,7 +220,7 @@ func startProcess(cmd *exec.Cmd, timeout time.Duration, log *console) (*process,
 	return p, nil
 }
 
-// Write starts the time of a call.
+// Write starts the timeout of a call.
 func (p *process) Write(b []byte) (int, error) {
 	deadline := time.Now().Add(p.timeout)
 	if err := errors.Join(p.requests.SetDeadline(deadline), p.replies.SetDeadline(deadline)); err != nil {

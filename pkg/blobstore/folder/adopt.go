@@ -47,7 +47,7 @@ func (s *Store) Adopt(ctx context.Context, dir string, move bool) (found int, er
 		found += len(taken)
 		if move {
 			for _, name := range taken {
-				os.Remove(name) // what stays is adopted again
+				os.Remove(name) // anything left behind is adopted again next time
 			}
 			os.Remove(other.room(byte(first)))
 		}
