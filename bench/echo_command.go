@@ -73,7 +73,7 @@ func echoServerCommand() *cobra.Command {
 	})
 }
 
-// relayCommand is for bench edge.
+// relayCommand is the baseline proxy that bench edge starts.
 func relayCommand() *cobra.Command {
 	return listening("relay", "Run a minimal TCP proxy (io.Copy) as a baseline", true, echo.Relay)
 }

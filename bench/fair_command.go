@@ -32,7 +32,7 @@ func fairCommand() *cobra.Command {
 	return cmd
 }
 
-// prover writes proofs to a file until closed; an empty name wants none.
+// prover returns functions that write shuffle proofs to file and close it. With an empty file name, collect is nil.
 func prover(file string) (collect func(*proof.Record), closed func() error, err error) {
 	if file == "" {
 		return nil, func() error { return nil }, nil

@@ -49,10 +49,10 @@ compared with the same table with no spectator and with one.`,
 	return cmd
 }
 
-// printer is a result that people can read.
+// printer is a result that prints itself as text.
 type printer interface{ Print(io.Writer) error }
 
-// crowd lets a command measure on a cluster of its own; what came of it is shown if there is something, an error or not.
+// crowd sets up a command that measures on its own cluster. If measure reports data, the result is printed even after an error.
 func crowd(cmd *cobra.Command, cfg *lobby.Config, measure func(context.Context) (_ printer, something bool, _ error)) {
 	flags := cmd.Flags()
 	flags.StringArrayVar(&cfg.GatewayFlags, "gateway-flag", nil, "`FLAG` to pass to the gateway, such as --max-conns=20000; repeatable")

@@ -70,7 +70,7 @@ func printLogs(out io.Writer, r logs.Report) error {
 	return w.Flush()
 }
 
-// ledger writes acknowledged moves to a file; without a name, nowhere.
+// ledger returns functions that write acknowledged moves to file and close it. With an empty file name, acknowledged is nil.
 func ledger(file string) (acknowledged func(game.TableID, game.PlayerID, audit.Move), done func() error, err error) {
 	if file == "" {
 		return nil, func() error { return nil }, nil

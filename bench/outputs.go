@@ -12,22 +12,22 @@ import (
 	"teahouse/bench/report"
 )
 
-// result is a measurement as any command leaves it.
+// result is a measurement in the form common to all commands.
 type result struct {
-	raw     any // as JSON; nil = it is in a file already
+	raw     any // written as JSON; nil = already in a file
 	page    page.Page
 	figures map[string]float64
 	load    report.Load
 }
 
-// outputs are the files that a result goes to, and what it has to hold.
+// outputs holds the output files of a result and the thresholds that it must meet.
 type outputs struct {
 	json, html, csv string
 	texts           []string
 	thresholds      []report.Threshold
 }
 
-// outputFlags adds them to a command whose results others can read again. What is wrong with them is said before anything runs.
+// outputFlags adds --html, --csv and --threshold to cmd. Their values are validated before the command runs.
 func outputFlags(cmd *cobra.Command, o *outputs) {
 	flags := cmd.Flags()
 	flags.StringVar(&o.html, "html", "", "write a self-contained HTML report with charts to `FILE`")
@@ -51,7 +51,7 @@ func outputFlags(cmd *cobra.Command, o *outputs) {
 	}
 }
 
-// write writes the files, and says which threshold does not hold.
+// write writes the output files. The error includes any unmet thresholds.
 func (o *outputs) write(r result) error {
 	var err error
 	if r.raw != nil {
@@ -66,14 +66,14 @@ func (o *outputs) write(r result) error {
 	return errors.Join(err, page.WriteFile(o.html, r.page.WithFailure(unmet)), unmet)
 }
 
-// jsonFlag is where what was measured goes as it is.
+// jsonFlag adds --json, the file for the raw result.
 func (o *outputs) jsonFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.json, "json", "", "write the result to `FILE` as JSON, which bench report and bench compare can read")
 }
 
 var errInterrupted = errors.New("interrupted; the result covers the run up to that point")
 
-// showRuns prints what has run in turns, and writes it to the file if one is named, also where Ctrl-C or err has ended it early.
+// showRuns prints the result of a series of runs and writes it to file, if set, even if Ctrl-C or err cut the series short.
 func showRuns(cmd *cobra.Command, result interface{ Print(io.Writer) error }, runs int, file string, err error) error {
 	if cmd.Context().Err() != nil {
 		err = errInterrupted

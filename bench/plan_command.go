@@ -24,7 +24,7 @@ MariaDB), and --json saves them for later use with --costs.`,
 		Example: "  bench plan --players 10000\n  bench plan --matches 1000000\n  bench plan --measure --json costs.json\n  bench plan --players 10000 --costs costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if _, err := plan.Make(plan.Known(), load); err != nil {
-				return err // before anything is measured
+				return err // reject an invalid load before measuring
 			}
 			c := plan.Known()
 			switch {

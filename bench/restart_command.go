@@ -26,7 +26,7 @@ is lost or duplicated. The nodes must run with --echo.`,
 				return errors.New("--connections must be at least 2 and --times at least 1")
 			}
 			if cfg.Rate == 0 {
-				cfg.Rate = float64(cfg.Connections) / 6 // a message has to end within 10 s
+				cfg.Rate = float64(cfg.Connections) / 6 // the gateway requires a partial message to be completed within 10 s
 			}
 			cfg.Say = func(format string, args ...any) { fmt.Fprintf(cmd.ErrOrStderr(), format+"\n", args...) }
 			r, err := restart.Run(cmd.Context(), cfg)

@@ -33,7 +33,7 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			cfg.Logger, cfg.Kill = p.Logger(), scale.Victim(kill)
 			if cfg.Calm == 0 {
-				cfg.Calm = -1 // for Config, 0 is its default
+				cfg.Calm = -1 // in Config, 0 selects the default
 			}
 			if cfg.PlayersPerNode > 0 && !cmd.Flags().Changed("plan") {
 				cfg.Plan = []int{3, 6, 9}
@@ -48,7 +48,7 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 				if failed != nil {
 					return failed
 				}
-				defer func() { err = end(err) }() // that which is returned
+				defer func() { err = end(err) }() // end needs the command's final error
 			}
 			s, err := scale.New(cfg)
 			if err != nil {
@@ -89,7 +89,8 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 	return cmd
 }
 
-// ownCluster starts one of the plan's first size. end ends it, and keeps its folder if there was an error, which it returns.
+// ownCluster starts a cluster of the plan's first size. end stops it and returns the error passed in, plus any from stopping.
+// After an error, the cluster's directory is kept.
 func ownCluster(ctx context.Context, cfg *scale.Config, queues string) (end func(error) error, err error) {
 	executable, err := clusterBinary(cfg.Play)
 	if err != nil {

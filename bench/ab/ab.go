@@ -12,20 +12,20 @@ import (
 	"time"
 )
 
-// Config says what is compared, and how.
+// Config selects the two checkouts and the load.
 type Config struct {
-	A string // folder of one checkout
-	B string // of the other; may be the same
+	A string // directory of the first checkout
+	B string // directory of the second; may equal A
 
-	Players  []int         // of the runs; 4 at least
-	Pairs    int           // of runs for each number of players
-	Duration time.Duration // of each play
-	Warmup   time.Duration // of a play before that on the same cluster, which does not count; 0 = none
-	Pace     time.Duration // mean thinking time; 0 = at once
+	Players  []int         // player counts to measure; each at least 4
+	Pairs    int           // pairs of runs for each player count
+	Duration time.Duration // measured time of each run
+	Warmup   time.Duration // unmeasured play on the same cluster before each run; 0 = none
+	Pace     time.Duration // mean think time; 0 = no delay
 	Nodes    int
 	Sync     string // the log policy: sync or nosync
 
-	Began func(what string) // called before each step that takes a while; nil = nobody
+	Began func(what string) // called before each slow step; may be nil
 }
 
 func (c Config) check() error {
@@ -67,13 +67,13 @@ type Run struct {
 	Summary json.RawMessage `json:"summary"` // as the swarm wrote it
 }
 
-// Result is what was measured.
+// Result holds all runs and their comparison.
 type Result struct {
 	A        Checkout `json:"a"`
 	B        Checkout `json:"b"`
 	Settings Settings `json:"settings"`
 	Tables   []Table  `json:"tables"`
-	Runs     []Run    `json:"runs"` // in the order in which they were made
+	Runs     []Run    `json:"runs"` // in execution order
 }
 
 // Settings are the same for all runs.
@@ -87,10 +87,10 @@ type Settings struct {
 	Sync      string  `json:"sync"`
 }
 
-// Runner compares. Make it with New, and Run it once.
+// Runner runs a comparison. Create it with New and call Run once.
 type Runner struct{ cfg Config }
 
-// New checks cfg.
+// New validates cfg and returns a Runner.
 func New(cfg Config) (*Runner, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
@@ -107,8 +107,8 @@ type contender struct {
 	is *Checkout
 }
 
-// Run builds, and makes all runs. The error says which side failed; the result then holds the
-// runs before it. When Run returns, whatever it started has ended.
+// Run builds both checkouts and executes all runs. An error names the side that failed; the result then holds the
+// earlier runs. All child processes have exited when Run returns.
 func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 	cfg := r.cfg
 	result.Settings = Settings{
@@ -122,7 +122,7 @@ func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }()
 	result.A.Dir, result.B.Dir = cfg.A, cfg.B
 	sides := []contender{{A, &result.A}, {B, &result.B}}
-	// Both are looked at before either is built, which takes a while.
+	// Validate both checkouts before the first slow build.
 	for _, s := range sides {
 		if err := s.is.open(ctx); err != nil {
 			return result, fmt.Errorf("%s: %w", s.Side, err)
@@ -150,7 +150,7 @@ func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 					return result, err
 				}
 			}
-			slices.Reverse(sides) // A B B A: what drifts hits both alike
+			slices.Reverse(sides) // A B B A order, so that drift affects both sides equally
 		}
 	}
 	return result, nil

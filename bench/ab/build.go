@@ -20,16 +20,16 @@ const (
 	B Side = "B"
 )
 
-// Checkout is what stands on one side.
+// Checkout is the source tree of one side.
 type Checkout struct {
 	Dir      string `json:"dir"`
-	Revision string `json:"revision"` // of Git; "" = unknown
-	Changed  bool   `json:"changed"`  // it has changes that are not committed
+	Revision string `json:"revision"` // Git revision; "" = unknown
+	Changed  bool   `json:"changed"`  // it has uncommitted changes
 
-	local, bench string // the programs, once built
+	local, bench string // paths of the binaries, set by build
 }
 
-// String names folder and revision.
+// String returns the directory and revision.
 func (c Checkout) String() string {
 	switch {
 	case c.Revision == "":
@@ -40,10 +40,10 @@ func (c Checkout) String() string {
 	return fmt.Sprintf("%s (%s)", c.Dir, c.Revision)
 }
 
-// commands are the programs of a checkout that are needed.
+// commands are the programs to build from each checkout.
 var commands = []string{"deploy/local", "bench"}
 
-// open looks whether the folder is a checkout of Teahouse.
+// open verifies that the directory is a Teahouse checkout and reads its revision.
 func (c *Checkout) open(ctx context.Context) error {
 	dir, err := filepath.Abs(c.Dir)
 	if err != nil {
@@ -69,7 +69,7 @@ func (c *Checkout) open(ctx context.Context) error {
 			return fmt.Errorf("%s is an incomplete Teahouse checkout: %w", dir, err)
 		}
 	}
-	// Who has no Git, or an archive, can measure too.
+	// The revision is optional: Git may be missing, or the tree may come from an archive.
 	if revision, err := git(ctx, dir, "rev-parse", "--short", "HEAD"); err == nil {
 		changes, err := git(ctx, dir, "status", "--porcelain", "--", ".")
 		c.Revision, c.Changed = revision, err != nil || changes != ""
@@ -82,7 +82,7 @@ func git(ctx context.Context, dir string, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// build makes the programs, in the new folder to.
+// build creates the directory to and compiles the programs into it.
 func (c *Checkout) build(ctx context.Context, to string) error {
 	if err := os.Mkdir(to, 0o700); err != nil {
 		return err

@@ -14,12 +14,12 @@ import (
 )
 
 const (
-	// upWithin is how long a cluster may take until it serves.
+	// upWithin is the timeout for a cluster to become ready.
 	upWithin = 90 * time.Second
 	lookEach = 100 * time.Millisecond
 )
 
-// measure runs one cluster with one swarm. All it makes is in dir.
+// measure runs one cluster with one swarm. All its files go into dir.
 func (r *Runner) measure(ctx context.Context, c *Checkout, players int, dir string) (run Run, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return run, err
@@ -37,7 +37,7 @@ func (r *Runner) measure(ctx context.Context, c *Checkout, players int, dir stri
 	}
 	defer func() {
 		select {
-		case <-local.Ended(): // it is in the error already, if that was before its time
+		case <-local.Ended(): // an early exit is already reported in err
 		default:
 			err = errors.Join(err, local.Stop())
 		}
@@ -98,7 +98,7 @@ func awaitUp(ctx context.Context, local *child.Process, stateFile string) error 
 	}
 }
 
-// swarm lets the players play, and returns the summary. That a promise did not hold is an error.
+// swarm runs the checkout's bench swarm and returns its summary. A failed audit is an error.
 func (r *Runner) swarm(ctx context.Context, local *child.Process, c *Checkout, players int, duration time.Duration, stateFile, name string) (json.RawMessage, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

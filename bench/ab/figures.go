@@ -1,9 +1,9 @@
 package ab
 
-// Figures are one run's, by name. What the revision does not tell is not in it.
+// Figures are one run's measurements by name. Those that the revision does not report are absent.
 type Figures map[string]float64
 
-// figures are all that there can be, in the order in which they are printed.
+// figures lists all possible figures in print order.
 var figures = []struct {
 	name  string // in JSON
 	label string
@@ -30,7 +30,7 @@ var figures = []struct {
 	{"syncs", "log syncs", "1/move"},
 }
 
-// summary is what is relied on of a swarm's --json. A key that is not there is nil.
+// summary is the subset of a swarm's --json that is used. A missing key is nil.
 type summary struct {
 	MovesAcked   *float64            `json:"moves_acked"`
 	MovesPerS    *float64            `json:"moves_per_s"`
@@ -40,8 +40,7 @@ type summary struct {
 	CPU          map[string]*float64 `json:"cpu_us_per_move"`
 }
 
-// compute takes what the swarm said, and what the cluster had counted before its first
-// login and after its last player had gone.
+// compute derives the figures from the swarm's summary and from the cluster's counters before and after the swarm ran.
 func compute(s summary, before, after counters) Figures {
 	f := make(Figures)
 	set := func(name string, v *float64) {
@@ -63,7 +62,7 @@ func compute(s summary, before, after counters) Figures {
 		return f
 	}
 	for name, end := range after {
-		// What a process counts begins at 0 with it: less than before is another process.
+		// Counters start at 0 in each process, so a decrease means that a process restarted.
 		if begin, ok := before[name]; ok && end >= begin {
 			f[name] = (end - begin) / *s.MovesAcked
 		}

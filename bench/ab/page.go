@@ -11,11 +11,11 @@ import (
 	"teahouse/pkg/status"
 )
 
-// What is relied on of every revision's state file and status pages, back to the first
-// that can be compared. Keys are only ever added to these.
+// These types are the subset of the state file and status JSON that every comparable revision provides.
+// Keys are only ever added to those formats.
 
 type state struct {
-	StatusToken string `json:"status_token"` // "" = the pages want none
+	StatusToken string `json:"status_token"` // "" = the status endpoints need no token
 	Processes   []struct {
 		Name      string            `json:"name"`
 		Role      string            `json:"role"` // gateway, node, or another
@@ -24,7 +24,7 @@ type state struct {
 	} `json:"processes"`
 }
 
-// readState reads what a supervisor wrote.
+// readState reads the supervisor's state file.
 func readState(file string) (s state, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -33,15 +33,15 @@ func readState(file string) (s state, err error) {
 	return s, json.Unmarshal(text, &s)
 }
 
-// page is a node's or a gateway's status. Of a counter that it does not have the pointer is nil.
+// page is a node's or a gateway's status. A counter that it lacks is nil.
 type page struct {
 	role string
 
-	Groups   int `json:"groups"` // a node's: in the whole cluster; 0 = not known yet
+	Groups   int `json:"groups"` // groups in the whole cluster, from nodes only; 0 = not known yet
 	Replicas []struct {
 		Group     uint32 `json:"group"` // 0 = the coordinator's
 		Serving   bool   `json:"serving"`
-		Preferred bool   `json:"preferred"` // by preference this node serves it
+		Preferred bool   `json:"preferred"` // this node is the group's preferred leader
 		Applied   uint64 `json:"applied"`
 	} `json:"replicas"`
 	Process struct {
@@ -56,10 +56,10 @@ type page struct {
 	} `json:"raft"`
 }
 
-// lookFor bounds the wait for one page.
+// lookFor is the timeout of one status request.
 const lookFor = 5 * time.Second
 
-// pages asks every gateway and node of the state file for its page.
+// pages fetches the status of every gateway and node in the state file.
 func pages(ctx context.Context, file string) ([]page, error) {
 	s, err := readState(file)
 	if err != nil {
@@ -85,13 +85,13 @@ func pages(ctx context.Context, file string) ([]page, error) {
 func get(ctx context.Context, addr, token string, to *page) error {
 	ctx, cancel := context.WithTimeout(ctx, lookFor)
 	defer cancel()
-	// The next cluster may have this address.
+	// No keep-alive: the next cluster may reuse this address.
 	once := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 	return status.Client{Token: token, HTTP: once}.Read(ctx, addr, to)
 }
 
-// unready says what a cluster lacks until it can be measured, or "". Each shard must be
-// where it stays: a run with all leaders on one node is not like others.
+// unready returns why the cluster cannot be measured yet, or "". Every group must be led by its preferred node:
+// a run with all leaders on one node would not be comparable with the others.
 func unready(all []page) string {
 	nodes, gateways, groups := 0, 0, 0
 	serving := make(map[uint32]bool)
@@ -128,7 +128,7 @@ func unready(all []page) string {
 // counters are sums over the processes of a role, by the name of the figure.
 type counters map[string]float64
 
-// count adds up. A counter that one of the processes lacks is not in it.
+// count sums the counters. It omits a counter that any of the processes lacks.
 func count(all []page) counters {
 	sums, told, of := make(counters), make(map[string]int), make(map[string]int)
 	add := func(name string, v *float64) {
@@ -160,7 +160,7 @@ func count(all []page) counters {
 			delete(sums, name)
 		}
 	}
-	// Not what each replica wrote: an entry is one, whatever the number of its copies.
+	// Count each entry once, not once per replica.
 	for _, index := range applied {
 		sums["raft_entries"] += float64(index)
 	}

@@ -9,9 +9,9 @@ import (
 // Row compares one figure.
 type Row struct {
 	Figure string         `json:"figure"`
-	A      *report.Spread `json:"a"` // null: this revision does not tell it
+	A      *report.Spread `json:"a"` // null if this revision does not report the figure
 	B      *report.Spread `json:"b"`
-	// Ratio is of B to A, of the runs of one pair each; null where no pair has both, or A's is 0.
+	// Ratio is B/A within each pair; null if no pair has both values with a nonzero A.
 	Ratio *report.Spread `json:"ratio"`
 	// Lower and Higher count the pairs in which B's figure was below and above A's.
 	Lower  int `json:"lower"`
@@ -21,11 +21,11 @@ type Row struct {
 // Table compares the runs with one number of players.
 type Table struct {
 	Players int   `json:"players"`
-	Pairs   int   `json:"pairs"` // that are complete
+	Pairs   int   `json:"pairs"` // complete pairs
 	Rows    []Row `json:"rows"`
 }
 
-// compare makes a table for each number of players, in the order in which they come.
+// compare returns a table for each player count, in order of first appearance.
 func compare(runs []Run) (tables []Table) {
 	var players []int
 	for _, r := range runs {
@@ -54,7 +54,7 @@ func compare(runs []Run) (tables []Table) {
 	return tables
 }
 
-// compareFigure takes the figures of both sides by pair.
+// compareFigure compares one figure. a and b are keyed by pair number.
 func compareFigure(name string, a, b map[int]Figures) Row {
 	values := func(side map[int]Figures) (vs []float64) {
 		for _, f := range side {

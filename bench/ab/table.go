@@ -6,7 +6,7 @@ import (
 	"text/tabwriter"
 )
 
-// Print writes the tables as people read them.
+// Print writes the tables as text.
 func (r Result) Print(out io.Writer) error {
 	fmt.Fprintf(out, "A %v\nB %v\n", r.A, r.B)
 	for _, t := range r.Tables {

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Passwords guesses at the password of one name.
+// Passwords guesses the password of one account.
 func Passwords(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
 		l.say(hello())
@@ -20,13 +20,13 @@ func Passwords(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// AlteredTokens resumes with a token that was good before one of its characters was another one.
+// AlteredTokens resumes with a valid token in which one character has been changed.
 func AlteredTokens(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
 		good := l.token(ctx, target, false)
 		l.say(hello())
 		for good != "" {
-			at := len(good) / 2 // in what is signed, or in the signature
+			at := len(good) / 2 // in the signed payload or in the signature
 			at += rand.N(len(good) - at - 1)
 			other := byte('A' + rand.N(26))
 			if other == good[at] {
@@ -40,7 +40,7 @@ func AlteredTokens(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// ReplayedTokens resumes with the token of somebody who has logged out.
+// ReplayedTokens resumes with the token of a player that has logged out.
 func ReplayedTokens(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) { l.insist(l.token(ctx, target, true)) })
 }
@@ -50,14 +50,14 @@ func ExpiredTokens(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) { l.insist(target.Expired) })
 }
 
-// insist shows a token to both methods that take one, again and again.
+// insist sends the token to auth.resume and auth.return alternately until the connection closes.
 func (l *line) insist(token string) {
 	l.say(hello())
 	for i := 0; l.say(call([]string{"auth.resume", "auth.return"}[i%2], &wirepb.ResumeRequest{Token: token})) && l.answer() != nil; i++ {
 	}
 }
 
-// token is that of a guest who comes for it and goes; "" = it has not worked. It is no part of the attack.
+// token logs in as a guest on a separate connection and returns the token, or "" on failure. This is not counted in Seen.
 func (l *line) token(ctx context.Context, target Target, logsOut bool) (token string) {
 	aside := &notes{seen: Seen{Ends: map[string]int{}, Refused: map[string]int{}}}
 	conn, err := target.From.Dialer()(ctx, target.Addr)
@@ -84,7 +84,7 @@ func (l *line) token(ctx context.Context, target Target, logsOut bool) (token st
 	return token
 }
 
-// HTTPPasswords guesses at the passwords of many names at once, each of which costs the hash of one.
+// HTTPPasswords guesses the passwords of many accounts. Each attempt costs the server one password hash.
 func HTTPPasswords(ctx context.Context, target Target) (Seen, error) {
 	return target.requests(ctx, func(ask asking) {
 		for ask("POST", "/api/v1/auth/login", &wirepb.LoginRequest{Name: fmt.Sprint("player", rand.N(1000)), Password: "correct horse"}, nil) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Admin lists the attacks on the port that gateways have for operators. Where a page elsewhere abuses an operator's browser, or a program of his is
-// broken, Target.Token is his.
+// Admin lists the attacks on a gateway's admin port. Attacks that model a foreign page abusing an operator's browser, or a
+// faulty operator tool, use Target.Token as the operator's token.
 func Admin() []Attack {
 	const hold = `{"hold":true}`
 	return []Attack{
@@ -39,10 +39,11 @@ func Admin() []Attack {
 	}
 }
 
-// fewOrders is how many give orders at once: the port drops connections of whoever has the most, unanswered, and these are to see their answers.
+// fewOrders limits concurrent admin requests. The port drops connections of the client that has the most without a response,
+// and these attacks need to see their responses.
 const fewOrders = 5
 
-// ordering sends an order with one of the headers on each connection, and counts all that is answered.
+// ordering sends an admin request with one of the header sets on each connection, and counts the responses.
 func ordering(body string, headers ...string) func(context.Context, Target) (Seen, error) {
 	return func(ctx context.Context, target Target) (Seen, error) {
 		var requests []string

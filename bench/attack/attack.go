@@ -1,13 +1,13 @@
-// Package attack does to a cluster what strangers may try: it spends what others need, as fast as it can.
+// Package attack runs attacks against a local cluster, mostly to exhaust resources that legitimate clients need.
 //
 //	for _, a := range attack.Client() {
 //		seen, err := a.Run(ctx, attack.Target{Addr: "127.0.0.1:7700", Size: 1000})
 //	}
 //
-// Each attack lasts until ctx ends, or until it can do no more, and tells what it saw. It does not judge
-// that: whoever starts one (bench/siege) looks at the cluster and at honest players meanwhile. There is one file for each
-// kind of door. Strangers have no secret; what a stolen key is good for is tried with Target.Authority and Target.Token. Nothing
-// beyond this machine is ever attacked. Only bench and tests import it.
+// Each attack runs until ctx is done or it can do no more, and reports what it observed. It does not judge the outcome:
+// the caller (bench/siege) watches the cluster and legitimate players meanwhile. There is one file for each kind of listener.
+// Attackers have no credentials, except where Target.Authority and Target.Token model stolen ones. Only loopback addresses
+// can be targeted. Only bench and tests import it.
 package attack
 
 import (
@@ -22,44 +22,44 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// Attack is one way of spending what others need.
+// Attack is one named attack.
 type Attack struct {
-	Name string // as a command's argument: half-frames
-	Does string // in a few words
+	Name string // command-line name, such as half-frames
+	Does string // short description
 	Run  func(ctx context.Context, target Target) (Seen, error)
 }
 
-// Target is what is attacked, and from where.
+// Target is the address to attack and the attacker's resources.
 type Target struct {
-	Addr string            // IP:port of this machine
-	From *origin.Addresses // nil = as the system chooses
-	Size int               // connections at once; 0 = 100
+	Addr string            // loopback IP:port
+	From *origin.Addresses // source addresses; nil = chosen by the OS
+	Size int               // concurrent connections; 0 = 100
 
-	// Enough ends the attack before its context does. It is asked ten times a second; nil = never.
+	// Enough stops the attack early by returning true. It is called ten times a second, and may be nil.
 	Enough func(Seen) bool
 
-	Authority *peer.Authority // of the cluster, for attacks by one of its processes; others need none
-	Token     string          // of the status pages, for attacks by whoever may read them; others need none
-	Expired   string          // a player's token whose login has run out, for ExpiredTokens
+	Authority *peer.Authority // the cluster's CA; only for attacks that act as a cluster process
+	Token     string          // status or admin token; only for attacks that act as its holder
+	Expired   string          // an expired player token, for ExpiredTokens
 }
 
-// Seen is what became of an attack. Whoever is refused for a reason that he is not told has "closed".
+// Seen is the outcome of an attack. A connection closed without a stated reason counts as "closed" in Ends.
 type Seen struct {
-	Opened   int            `json:"opened"`            // connections that came to be
-	Failed   int            `json:"failed"`            // connections that did not
+	Opened   int            `json:"opened"`            // connections established
+	Failed   int            `json:"failed"`            // failed connection attempts
 	Held     int            `json:"held"`              // connections that were open at the end
-	Most     int            `json:"most"`              // connections that were open at the same time
+	Most     int            `json:"most"`              // peak of concurrent connections
 	Sent     int            `json:"sent"`              // messages
-	Answered int            `json:"answered"`          // of these, with success
+	Answered int            `json:"answered"`          // successful responses
 	Caught   int            `json:"caught,omitempty"`  // connections that others made to the attacker
-	Stolen   int            `json:"stolen,omitempty"`  // answers that gave him what is another player's
-	Ends     map[string]int `json:"ends,omitempty"`    // connections that the other side has ended, by its reason
-	Refused  map[string]int `json:"refused,omitempty"` // messages, by the code of the answer
+	Stolen   int            `json:"stolen,omitempty"`  // responses that exposed or affected another player's data
+	Ends     map[string]int `json:"ends,omitempty"`    // connections closed by the server, by reason
+	Refused  map[string]int `json:"refused,omitempty"` // rejected messages, by response code
 
-	open int // connections now
+	open int // currently open connections
 }
 
-// notes are what all connections of an attack have seen together.
+// notes collects the observations of all connections of an attack.
 type notes struct {
 	mu   sync.Mutex
 	seen Seen
@@ -79,7 +79,7 @@ func (n *notes) result() Seen {
 	return s
 }
 
-// check keeps everybody else's machines out of it.
+// check rejects any target that is not a loopback address.
 func (target Target) check() error {
 	if addr, err := netip.ParseAddrPort(target.Addr); err != nil || !addr.Addr().Unmap().IsLoopback() {
 		return fmt.Errorf("attack: %q is not a loopback address; only this machine can be targeted", target.Addr)
@@ -87,10 +87,10 @@ func (target Target) check() error {
 	return nil
 }
 
-// enoughEvery is how often Target.Enough is asked.
+// enoughEvery is the interval between calls of Target.Enough.
 const enoughEvery = 100 * time.Millisecond
 
-// each runs one attacker for each connection until ctx ends, or it is enough.
+// each runs one attacker per connection until ctx is done or Target.Enough returns true.
 func (target Target) each(ctx context.Context, attacker func(ctx context.Context, n *notes)) (Seen, error) {
 	if err := target.check(); err != nil {
 		return Seen{}, err

@@ -43,37 +43,36 @@ func Client() []Attack {
 	}
 }
 
-// pause is how long an attacker waits before he connects again, so that it is the cluster that is
-// attacked and not the machine's scheduler.
+// pause is the delay before an attacker reconnects, so that the attack loads the cluster rather than the OS scheduler.
 const pause = 10 * time.Millisecond
 
-// Connections connects and hangs up, without a pause.
+// Connections repeatedly connects and disconnects.
 func Connections(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) { l.Close() })
 }
 
-// Silent keeps connections on which nothing is said.
+// Silent holds connections open without sending anything.
 func Silent(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) { l.listen() })
 }
 
-// Beginnings keeps connections of which nobody can know yet what they will speak.
+// Beginnings holds connections open after one byte, too little to detect the protocol.
 func Beginnings(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
-		l.write([]byte("P")) // POST, PATCH, a header of the PROXY protocol
+		l.write([]byte("P")) // could start POST, PATCH or a PROXY protocol header
 		l.listen()
 	})
 }
 
-// Handshakes has the gateway compute them.
+// Handshakes makes the gateway perform TLS handshakes in a loop.
 func Handshakes(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
-		tls.Client(l.Conn, &tls.Config{InsecureSkipVerify: true}).HandshakeContext(ctx) // however it ends, the next one begins
+		tls.Client(l.Conn, &tls.Config{InsecureSkipVerify: true}).HandshakeContext(ctx) // the result does not matter
 		l.Close()
 	})
 }
 
-// ProxyHeaders logs in from addresses that are others'.
+// ProxyHeaders logs in behind a PROXY protocol header with a spoofed source address.
 func ProxyHeaders(ctx context.Context, target Target) (Seen, error) {
 	header := "\r\n\r\n\x00\r\nQUIT\n\x21\x11\x00\x0c" + "\xc0\x00\x02\x01" + "\xc0\x00\x02\x02" + "\x12\x34\x1e\x14"
 	return target.lines(ctx, func(l *line) {
@@ -83,15 +82,15 @@ func ProxyHeaders(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// HalfFrames keeps connections on which a long frame has just begun.
+// HalfFrames holds connections open after the first byte of a long frame.
 func HalfFrames(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
-		l.write([]byte{0, 0, 0x10, 0, 0x2a}) // 4 KiB, the most that is taken from a stranger, and one byte of it
+		l.write([]byte{0, 0, 0x10, 0, 0x2a}) // a length of 4 KiB, the limit before login, and one byte of the body
 		l.listen()
 	})
 }
 
-// Unnamed keeps connections of which nobody knows whose they are.
+// Unnamed keeps connections alive with pings and never logs in.
 func Unnamed(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
 		l.say(hello())
@@ -100,12 +99,12 @@ func Unnamed(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Guests makes players that nobody is.
+// Guests creates guest players in a loop.
 func Guests(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) { l.login() })
 }
 
-// Tokens lets the gateway check signatures.
+// Tokens resumes with a made-up token, to make the gateway verify signatures.
 func Tokens(ctx context.Context, target Target) (Seen, error) {
 	resume := call("auth.resume", &wirepb.ResumeRequest{Token: "dGVh.aG91c2U"})
 	return target.lines(ctx, func(l *line) {
@@ -115,7 +114,7 @@ func Tokens(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Chatter has everybody in the lobby listen to the attacker.
+// Chatter floods the lobby chat.
 func Chatter(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
 		for l.login(); l.say(call("chat.say", &wirepb.SayRequest{Text: "cheap tea", Key: 1 + rand.Uint64N(math.MaxUint64)})) && l.answer() != nil; {
@@ -123,16 +122,16 @@ func Chatter(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Pings has the gateway answer without a pause.
+// Pings floods the gateway with pings.
 func Pings(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, ping(), true) }
 
-// Calls has the nodes answer without a pause.
+// Calls floods the nodes with calls.
 func Calls(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, list(), true) }
 
-// Deaf is Calls by somebody who reads nothing of what he has asked for.
+// Deaf is like Calls, but never reads the replies.
 func Deaf(ctx context.Context, target Target) (Seen, error) { return target.flood(ctx, list(), false) }
 
-// LongFrames has the gateway keep what it cannot use yet.
+// LongFrames makes the gateway buffer a 64 KiB frame that is never completed.
 func LongFrames(ctx context.Context, target Target) (Seen, error) {
 	frame := make([]byte, 64<<10)
 	copy(frame, []byte{0, 0, 0xff, 0xff})
@@ -157,12 +156,12 @@ func list() *wirepb.Envelope { return call("queue.list", &wirepb.ListRequest{}) 
 func call(method string, m proto.Message) *wirepb.Envelope {
 	payload, err := proto.Marshal(m)
 	if err != nil {
-		panic(err) // a message of this package
+		panic(err) // the messages are built in this package
 	}
 	return &wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 1, Method: method, Payload: payload}}}
 }
 
-// flood logs in and says the same again and again, and perhaps hears the answers.
+// flood logs in and sends one message repeatedly. It reads the replies only if listens is set.
 func (target Target) flood(ctx context.Context, what *wirepb.Envelope, listens bool) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
 		if !l.login() {
@@ -188,21 +187,21 @@ func (target Target) flood(ctx context.Context, what *wirepb.Envelope, listens b
 // line is one connection of an attacker.
 type line struct {
 	net.Conn
-	below  net.Conn // the same over TCP, without what is spoken on it
+	below  net.Conn // the underlying TCP connection
 	ctx    context.Context
 	notes  *notes
 	frames *wire.Reader
-	busy   bool // in the middle of a frame, so that nothing can be answered
+	busy   bool // a frame is partly sent, so pings cannot be answered
 }
 
-// lines attacks over Size connections. Whoever loses his connects again.
+// lines runs the attack on Size connections, and reconnects each one that closes.
 func (target Target) lines(ctx context.Context, attack func(*line)) (Seen, error) {
 	return target.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) { return dial(ctx, target.Addr) }, attack)
 }
 
 type dialling func(ctx context.Context, addr string) (net.Conn, error)
 
-// over is lines over whatever open makes of a connection.
+// over is like lines, but connects with open, which may add a transport such as WebSocket.
 func (target Target) over(ctx context.Context, open func(context.Context, dialling) (net.Conn, error), attack func(*line)) (Seen, error) {
 	return target.each(ctx, func(ctx context.Context, n *notes) {
 		var below net.Conn
@@ -258,7 +257,7 @@ func (l *line) say(e *wirepb.Envelope) bool {
 	return err == nil && l.write(b)
 }
 
-// repeat says the same at intervals, until stop.
+// repeat sends e at each interval until stop is called.
 func (l *line) repeat(every time.Duration, e *wirepb.Envelope) (stop func()) {
 	done, ended := make(chan struct{}), make(chan struct{})
 	go func() {
@@ -280,7 +279,7 @@ func (l *line) repeat(every time.Duration, e *wirepb.Envelope) (stop func()) {
 	}
 }
 
-// login makes a guest of the attacker.
+// login logs in as a guest and reports success.
 func (l *line) login() bool {
 	if !l.say(hello()) || !l.say(call("auth.guest", &wirepb.GuestRequest{})) {
 		return false
@@ -295,7 +294,7 @@ func (l *line) listen() {
 	}
 }
 
-// answer is the next reply; nil = the connection has ended. It answers the gateway's pings, as a client does.
+// answer returns the next reply, or nil once the connection has closed. It answers the gateway's pings, as a client does.
 func (l *line) answer() *wirepb.Reply {
 	for {
 		body, err := l.frames.Next()
@@ -332,7 +331,7 @@ func (l *line) answer() *wirepb.Reply {
 	}
 }
 
-// ended notes that the other side has closed without a word.
+// ended records that the server closed the connection without giving a reason.
 func (l *line) ended(err error) {
 	if l.ctx.Err() != nil || errors.Is(err, net.ErrClosed) || errors.Is(err, os.ErrDeadlineExceeded) {
 		return

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// HTTP lists the attacks on the clients' port by those who speak HTTP there.
+// HTTP lists the HTTP attacks on the client port.
 func HTTP() []Attack {
 	const (
 		guest   = "POST /api/v1/auth/guest HTTP/1.1\r\nHost: localhost\r\n"
@@ -63,10 +63,10 @@ func HTTP() []Attack {
 	}
 }
 
-// last ends a header behind which nothing else is asked.
+// last ends the headers of a connection's final request.
 const last = "\r\nConnection: close\r\n\r\n"
 
-// Requests asks for what costs least, as often as it gets an answer.
+// Requests sends the cheapest request, GET /version, in a closed loop.
 func Requests(ctx context.Context, target Target) (Seen, error) {
 	return target.requests(ctx, func(ask asking) {
 		for ask("GET", "/version", nil, nil) {
@@ -74,7 +74,7 @@ func Requests(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// HTTPGuests makes players that nobody is.
+// HTTPGuests creates guest players over HTTP in a loop.
 func HTTPGuests(ctx context.Context, target Target) (Seen, error) {
 	return target.requests(ctx, func(ask asking) {
 		for ask("POST", "/api/v1/auth/guest", &wirepb.GuestRequest{}, nil) {
@@ -82,7 +82,7 @@ func HTTPGuests(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// texts sends one of the requests on each connection, and counts all that is answered.
+// texts sends one of the raw requests, chosen at random, on each connection, and counts all responses.
 func texts(requests ...string) func(context.Context, Target) (Seen, error) {
 	return func(ctx context.Context, target Target) (Seen, error) {
 		return target.lines(ctx, func(l *line) {
@@ -97,7 +97,7 @@ func texts(requests ...string) func(context.Context, Target) (Seen, error) {
 	}
 }
 
-// status notes the next answer. false = the connection has ended, or is of no more use.
+// status records the next response. It returns false if the connection has closed or the response is an error.
 func (l *line) status(answers *bufio.Reader) bool {
 	r, err := http.ReadResponse(answers, nil)
 	if err == nil {

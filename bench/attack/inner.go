@@ -22,7 +22,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Inner lists the attacks on the port where a node expects the other processes of its cluster.
+// Inner lists the attacks on a node's port for cluster-internal traffic.
 func Inner() []Attack {
 	return []Attack{
 		{"silent", "connect and say nothing", Silent},
@@ -33,16 +33,15 @@ func Inner() []Attack {
 	}
 }
 
-// HalfHandshakes keeps connections on which a handshake has just begun.
+// HalfHandshakes holds connections open in the middle of a TLS ClientHello.
 func HalfHandshakes(ctx context.Context, target Target) (Seen, error) {
 	return target.lines(ctx, func(l *line) {
-		l.write([]byte{22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3}) // a ClientHello of 508 bytes, and two of these
+		l.write([]byte{22, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3}) // the header of a 508-byte ClientHello, and two bytes of its body
 		l.await()
 	})
 }
 
-// forgers say that they are a node, with a certificate that says so too, in all but who has signed it. Whom the other side lets in is
-// answered.
+// forgers poses as a node with a certificate that is correct except for its CA. An accepted handshake counts as Answered.
 func forgers(protocol string) func(context.Context, Target) (Seen, error) {
 	return func(ctx context.Context, target Target) (Seen, error) {
 		if err := target.check(); err != nil {
@@ -83,8 +82,8 @@ func forgers(protocol string) func(context.Context, Target) (Seen, error) {
 	}
 }
 
-// overhear returns the cluster's id, which every process tells whoever begins a handshake, and the name of a node that is not the one
-// at the door.
+// overhear reads the cluster id from the certificate that the target presents to any TLS client. It also returns a node name
+// that differs from the target's.
 func (target Target) overhear(ctx context.Context) (cluster, name string) {
 	cluster, name = "teahouse", "node-1"
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
@@ -105,11 +104,11 @@ func (target Target) overhear(ctx context.Context) (cluster, name string) {
 		}
 		return errors.New("that was all")
 	}})
-	c.HandshakeContext(ctx) // its error says that it was all
+	c.HandshakeContext(ctx) // always fails: VerifyConnection aborts it
 	return cluster, name
 }
 
-// forged is a certificate of a node by an authority of one's own.
+// forged returns a node certificate signed by a newly created CA.
 func forged(cluster, name string) (cert tls.Certificate, err error) {
 	a, err := peer.NewAuthority(cluster)
 	if err != nil {
@@ -130,7 +129,7 @@ func forged(cluster, name string) (cert tls.Certificate, err error) {
 	return tls.LoadX509KeyPair(filepath.Join(dir, "tls.crt"), filepath.Join(dir, "tls.key"))
 }
 
-// RogueGateway has the key of a gateway and wants to be more.
+// RogueGateway uses a gateway certificate to call methods reserved for other roles.
 func RogueGateway(ctx context.Context, target Target) (Seen, error) {
 	return target.rogue(ctx, peer.RoleGateway, forbidden(peer.RoleGateway))
 }
@@ -145,7 +144,7 @@ func forbidden(role string) (names []string) {
 	return names
 }
 
-// RogueNode has the key of a node and wants to play for others.
+// RogueNode uses a node certificate to call player methods and methods reserved for other roles.
 func RogueNode(ctx context.Context, target Target) (Seen, error) {
 	methods := forbidden(peer.RoleNode)
 	for _, m := range wire.NewMethods().All() {
@@ -154,7 +153,7 @@ func RogueNode(ctx context.Context, target Target) (Seen, error) {
 	return target.rogue(ctx, peer.RoleNode, methods)
 }
 
-// rogue calls one method after the other as a process of the cluster. One stolen key is one connection, whatever Size is.
+// rogue calls the methods in turn as a cluster process. It models one stolen key, so it uses one connection and ignores Size.
 func (target Target) rogue(ctx context.Context, role string, methods []string) (Seen, error) {
 	if target.Authority == nil {
 		return Seen{}, errors.New("attack: this test requires a certificate of the cluster")

@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Player lists the attacks on what is one player's. Each makes its victim first, at the port that clients connect to.
+// Player lists the attacks on one player's data. Each first creates its victim through the client port.
 func Player() []Attack {
 	return []Attack{
 		{"others-numbers", "name another player and his table in every field of every method", OthersNumbers},
@@ -32,7 +32,7 @@ func Player() []Attack {
 	}
 }
 
-// victim logs in.
+// victim logs in the player to attack.
 func (target Target) victim(ctx context.Context, cfg client.Config) (*client.Client, error) {
 	if err := target.check(); err != nil {
 		return nil, err
@@ -41,8 +41,8 @@ func (target Target) victim(ctx context.Context, cfg client.Config) (*client.Cli
 	return client.Dial(ctx, cfg)
 }
 
-// OthersNumbers takes methods and fields from the protocol's definition, so a new one is tried as well. What tells of the victim's table is stolen, and so is
-// whatever succeeds at it.
+// OthersNumbers calls the methods with the victim's player or table id in their fields. Methods and fields come from the protocol
+// definition, so new ones are covered. A reply that reveals the victim's table, or a successful call on it, counts as Stolen.
 func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
 	victim, err := target.victim(ctx, client.Config{})
 	if err != nil {
@@ -61,9 +61,9 @@ func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
 	methods := slices.DeleteFunc(wire.NewMethods().All(), func(m wire.Method) bool { return m.Login || slices.Contains(ownSession, m.Name) })
 	numbers := [...]uint64{uint64(victim.Player()), uint64(table)}
 	var attackers atomic.Uint64
-	var next [len(numbers)]atomic.Uint64 // all who name one number go through the list together
+	var next [len(numbers)]atomic.Uint64 // attackers that use the same id share a position in methods
 	return target.lines(ctx, func(l *line) {
-		// Each keeps to one number: who has blocked the table's as a player's is told it again, and has stolen nothing.
+		// Each attacker uses one id only. If it blocked the table id as a player id, later replies would echo it and look like a leak.
 		his := attackers.Add(1) % uint64(len(numbers))
 		for in := l.login(); in; {
 			m, number := methods[next[his].Add(1)%uint64(len(methods))], numbers[his]
@@ -75,7 +75,7 @@ func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
 				return
 			}
 			told := dynamicpb.NewMessage(m.Response)
-			proto.Unmarshal(r.Payload, told) // as far as it goes
+			proto.Unmarshal(r.Payload, told) // a partial decode is enough
 			tells := number != uint64(table) && Tells(told, uint64(table))
 			if tells || m.Scope == wirepb.Scope_TABLE && r.Code == wirepb.Code_OK {
 				l.notes.add(func(s *Seen) { s.Stolen++ })
@@ -102,7 +102,7 @@ func resign(ctx context.Context, victim *client.Client, id game.TableID) {
 	}
 }
 
-// Named makes a request that has the number in all of its numbers, and the name in all of its texts.
+// Named returns a request with number in every singular uint64 and fixed64 field and name in every singular string field.
 func Named(of protoreflect.MessageDescriptor, number uint64, name string) proto.Message {
 	m := dynamicpb.NewMessage(of)
 	for i := range of.Fields().Len() {
@@ -122,8 +122,8 @@ func Named(of protoreflect.MessageDescriptor, number uint64, name string) proto.
 	return m
 }
 
-// Tells reports whether the number stands anywhere in m: in a field of the kinds that Named fills, or whole in a text. Its digits within a time or
-// a hash tell nothing.
+// Tells reports whether number occurs anywhere in m, as a uint64 value or as a whole word in a string. The same digits inside a
+// timestamp or hash do not count.
 func Tells(m proto.Message, number uint64) (tells bool) {
 	protorange.Range(m.ProtoReflect(), func(at protopath.Values) error {
 		switch v := at.Index(-1).Value.Interface().(type) {
@@ -138,7 +138,7 @@ func Tells(m proto.Message, number uint64) (tells bool) {
 	return tells
 }
 
-// OneCode counts as stolen each log-in but the first.
+// OneCode uses one recovery code on all connections at once. Every success after the first counts as Stolen.
 func OneCode(ctx context.Context, target Target) (Seen, error) {
 	name, password := fmt.Sprint("Ann", time.Now().UnixMilli()%1e10), rand.Text()
 	victim, err := target.victim(ctx, client.Config{Name: name, Password: password, Register: true})
@@ -161,7 +161,7 @@ func OneCode(ctx context.Context, target Target) (Seen, error) {
 	return seen, err
 }
 
-// rest keeps an attacker within the rate of a session, for an attack that is not about that.
+// rest sleeps to stay below the session's rate limit, for attacks that do not test that limit.
 func (l *line) rest(d time.Duration) {
 	retry.Sleep(l.ctx, d)
 }

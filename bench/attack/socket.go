@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/client/endpoint"
 )
 
-// Socket lists the attacks on the clients' port by those who speak WebSocket there, as RFC 6455 forbids it.
+// Socket lists the attacks on the client port that violate or abuse WebSocket (RFC 6455).
 func Socket() []Attack {
 	return []Attack{
 		{"bad-frames", "open a socket and send frames that there are not", BadFrames},
@@ -22,7 +22,7 @@ func Socket() []Attack {
 	}
 }
 
-// BadFrames sends what no client may.
+// BadFrames sends invalid frames.
 func BadFrames(ctx context.Context, target Target) (Seen, error) {
 	bad := []ws.Header{
 		{Fin: true, OpCode: ws.OpBinary, Rsv: ws.Rsv(true, false, false), Length: 1},
@@ -40,7 +40,7 @@ func BadFrames(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Unmasked says Hello without a mask.
+// Unmasked sends an unmasked frame, which only a server may do.
 func Unmasked(ctx context.Context, target Target) (Seen, error) {
 	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{Fin: true, OpCode: ws.OpBinary, Length: 2})
@@ -48,7 +48,7 @@ func Unmasked(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Fragments never ends a message, and lets it grow by nothing.
+// Fragments sends an endless message of empty continuation frames.
 func Fragments(ctx context.Context, target Target) (Seen, error) {
 	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{OpCode: ws.OpBinary, Masked: true})
@@ -56,12 +56,12 @@ func Fragments(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// SocketPings has the gateway answer what costs a client nothing.
+// SocketPings floods the gateway with WebSocket pings.
 func SocketPings(ctx context.Context, target Target) (Seen, error) {
 	return target.sockets(ctx, func(l *line) { l.floods(ws.Header{Fin: true, OpCode: ws.OpPing, Masked: true, Length: 125}) })
 }
 
-// Unclosed keeps a connection of which it has said that it is over.
+// Unclosed sends a Close frame but keeps the TCP connection open.
 func Unclosed(ctx context.Context, target Target) (Seen, error) {
 	return target.sockets(ctx, func(l *line) {
 		l.frame(ws.Header{Fin: true, OpCode: ws.OpClose, Masked: true})
@@ -77,7 +77,7 @@ func Unclosed(ctx context.Context, target Target) (Seen, error) {
 func (l *line) frame(h ws.Header) bool {
 	frame := make([]byte, ws.HeaderSize(h)+int(h.Length))
 	if err := ws.WriteHeader(into{frame}, h); err != nil {
-		panic(err) // a header of this package
+		panic(err) // the headers are built in this package
 	}
 	if _, err := l.below.Write(frame); err != nil {
 		return false
@@ -91,7 +91,7 @@ type into struct{ b []byte }
 
 func (i into) Write(p []byte) (int, error) { return copy(i.b, p), nil }
 
-// floods sends the same frame again and again, and hears what is said to it.
+// floods sends one frame repeatedly while reading the responses.
 func (l *line) floods(h ws.Header) {
 	heard := make(chan struct{})
 	go func() {

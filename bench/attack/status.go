@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 )
 
-// Status lists the attacks on the port of a status page.
+// Status lists the attacks on a process's status port.
 func Status() []Attack {
 	return []Attack{
 		{"silent", "connect and say nothing", Silent},
@@ -15,10 +15,10 @@ func Status() []Attack {
 	}
 }
 
-// doing are the pages that do something.
+// doing lists the status endpoints that have side effects.
 var doing = []string{"/gc", "/fault"}
 
-// Tokenless asks for everything that a page may have but the probes.
+// Tokenless requests the status endpoints, other than the probes, without a token.
 func Tokenless(ctx context.Context, target Target) (Seen, error) {
 	target.Token = ""
 	return target.requests(ctx, func(ask asking) {
@@ -28,7 +28,7 @@ func Tokenless(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// Getters is a link in a web page, or a crawler, that an operator's browser follows.
+// Getters sends GET to the endpoints with side effects, as a crawler or a link in an operator's browser would.
 func Getters(ctx context.Context, target Target) (Seen, error) {
 	return target.requests(ctx, func(ask asking) { ask("GET", doing[rand.N(len(doing))], nil, nil) })
 }

@@ -1,13 +1,12 @@
-// Package audit compares what the seats of a table experienced with the records of the table's
-// hands and with the database, and counts broken promises:
+// Package audit compares the messages that the seats of a table received with the table's hand archives
+// and with the database, and counts violated guarantees:
 //
-//	seat.Stream.Event(push.Number, push.Payload, now) // of each push, while it plays
+//	seat.Stream.Event(push.Number, push.Payload, now) // for each push during play
 //	result, err := audit.Check(audit.Table{ID: id, Seats: seats, Hands: hands})
 //
-// Each hand is replayed from its archive. The resulting streams must be those that the seats
-// received, byte for byte; and every tile in every message that a seat received must be one that it
-// could know then, according to the engine's full events and not to the code that decides what to
-// show.
+// Each hand is replayed from its archive. The resulting streams must match those that the seats
+// received, byte for byte. Every tile in a received message must be one that the seat was entitled to know
+// at that time. This is judged from the engine's full events, independently of the code that filters them.
 //
 // It is pure: it does no I/O and starts nothing. Only bench imports it.
 package audit

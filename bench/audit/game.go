@@ -10,8 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// played is what a table was opened with, according to its seats; nil if they were told
-// nothing.
+// played returns the table's Opened event as any seat received it, or nil if none did.
 func played(t Table) *wirepb.Opened {
 	for _, s := range t.Seats {
 		if payload, ok := s.Stream.at(1); ok {

@@ -11,14 +11,13 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Seat is what one client experienced at one table.
+// Seat records what one client sent and received at one table.
 type Seat struct {
 	Player game.PlayerID
-	// Cut is when the client stopped listening although the table went on; zero = it
-	// stayed to the end. What it did not hear is then no finding.
+	// Cut is when the client stopped receiving while the table continued; zero if it stayed to the end.
+	// Events that it missed after Cut are not violations.
 	Cut time.Time
-	// Out is how much of the time between two moments the client could not act or not
-	// hear; nil = never.
+	// Out returns how long between from and to the client could not send or receive; nil = never.
 	Out    func(from, to time.Time) time.Duration
 	Stream Stream
 	Moves  []Move
@@ -30,42 +29,41 @@ type Seat struct {
 type Move struct {
 	Prompt uint64
 	Number uint64 // 0 = not acknowledged
-	Hash   uint64 // of its payload, by HashMove
-	// Sent and Answered are by one clock of all clients; the latter counts only with a Number.
+	Hash   uint64 // HashMove of the payload
+	// Sent and Answered use a clock shared by all clients. Answered is valid only if Number is set.
 	Sent, Answered time.Duration
 }
 
-// HashMove is Move.Hash of a payload.
+// HashMove computes Move.Hash for a payload.
 func HashMove(payload []byte) uint64 { return xxhash.Sum64(payload) }
 
-// Stream is what a table pushed to a seat, in order of arrival. The zero value is empty. It holds
-// no pointer per event, so that a million of them cost the garbage collector nothing.
+// Stream holds a table's pushes to one seat, in arrival order. The zero value is empty. It has
+// no pointer per event, so that millions of events add no garbage collection work.
 type Stream struct {
 	packed    [][]byte // older events; see Pack
 	data      []byte
 	events    []span
 	snapshots []snapshot
 	last      uint64 // number of the newest event
-	again     uint64 // what was asked for again has come up to here
+	again     uint64 // number of the last event received; below last while a requested repeat is arriving
 	asked     uint64 // first event of a repeat that was requested and has not begun; 0 = none
-	disorder  int    // messages that came twice unasked, late or too early
+	disorder  int    // messages that were unrequested duplicates or out of order
 }
 
 // span is an event whose payload ends at end in data and begins where the previous one ends.
 type span struct {
 	number uint64
 	end    int
-	at     int64 // when it came, Unix nanoseconds
+	at     int64 // arrival time, Unix nanoseconds
 }
 
 type snapshot struct {
-	number  uint64 // of the last event in it
+	number  uint64 // number of the last event that it covers
 	payload []byte
 }
 
-// Event notes a push of kind EVENT. An event that is not the next one counts as
-// wrong: between a gateway and its client nothing comes twice and nothing is left
-// out.
+// Event records a push of kind EVENT. An out-of-sequence event is a violation: a gateway must neither
+// duplicate nor skip events, except for a repeat that the client requested (see Again).
 func (s *Stream) Event(number uint64, payload []byte, at time.Time) {
 	payload = compactEvent(payload)
 	if number == s.asked && number != s.again+1 {
@@ -99,9 +97,8 @@ func (s *Stream) Attached() {
 	}
 }
 
-// Snapshot notes a push of kind SNAPSHOT, which stands for all events up to
-// number. One that lies behind what the client knows counts as wrong: only
-// a stale leader would send it.
+// Snapshot records a push of kind SNAPSHOT, which replaces all events up to number. A snapshot older than
+// the client's newest event is a violation: only a stale leader would send it.
 func (s *Stream) Snapshot(number uint64, payload []byte) {
 	if number < s.last {
 		s.disorder++
@@ -123,7 +120,7 @@ func (s *Stream) Size() int {
 	return size
 }
 
-// at is the payload of an event.
+// at returns the payload of an event.
 func (s *Stream) at(number uint64) (payload []byte, ok bool) {
 	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
 	if i == len(s.events) || s.events[i].number != number {
@@ -132,7 +129,7 @@ func (s *Stream) at(number uint64) (payload []byte, ok bool) {
 	return s.payload(i), true
 }
 
-// when is the time at which an event came.
+// when returns the arrival time of an event.
 func (s *Stream) when(number uint64) (at time.Time, ok bool) {
 	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
 	if i == len(s.events) || s.events[i].number != number {
@@ -141,7 +138,7 @@ func (s *Stream) when(number uint64) (at time.Time, ok bool) {
 	return time.Unix(0, s.events[i].at), true
 }
 
-// around is from the last event that came before this one to the first that came after it.
+// around returns the period from the arrival of the last event below number to that of the first event at or above it.
 func (s *Stream) around(number uint64) (p report.Period) {
 	i := sort.Search(len(s.events), func(i int) bool { return s.events[i].number >= number })
 	if i > 0 {

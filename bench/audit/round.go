@@ -10,7 +10,7 @@ import (
 // round is the progress of a round as its seats learned it. A snapshot replaces the events that a seat missed, so the end of a
 // hand may be known only from what followed it.
 type round struct {
-	promised uint32             // hands of the round
+	promised uint32             // announced number of hands
 	dealt    uint32             // the newest hand
 	ended    map[uint32][]int64 // scores by hand, as a seat received them, or else as the replay gives them
 	over     bool

@@ -16,7 +16,7 @@ import (
 // game.Strength.
 const Random = "random"
 
-// MaxHands bounds the hands of one run.
+// MaxHands is the maximum number of hands in one run.
 const MaxHands = 100_000_000
 
 // Config describes a run.
@@ -67,7 +67,7 @@ func Run(ctx context.Context, cfg Config) (*Report, error) {
 		return nil, err
 	}
 	start := time.Now()
-	deals := max(2, (cfg.Hands+len(seatings)-1)/len(seatings)) // one alone has no deviation
+	deals := max(2, (cfg.Hands+len(seatings)-1)/len(seatings)) // a standard deviation needs two deals
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var (

@@ -10,5 +10,5 @@
 // The players see only what View gives their seat. The results depend on the configuration alone;
 // only the times in a Report do not.
 //
-// Climb has them play on the ladder of a running cluster instead, beside the bots of its players. The bench tool imports it.
+// Climb instead plays on the bot ladder of a running cluster, alongside users' bots. The bench tool imports this package.
 package bots

@@ -20,16 +20,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// answerWithin bounds a log-in or a call, with its repetitions.
+// answerWithin is the timeout of a login or a call, including retries.
 const answerWithin = time.Minute
 
-// Ladder is how bots stand on a cluster.
+// Ladder holds the standings on a cluster's bot ladder.
 type Ladder struct {
-	Own    []Rung `json:"own"`    // those of this run
-	Listed []Rung `json:"listed"` // the best of all who have played enough
+	Own    []Rung `json:"own"`    // the bots of this run
+	Listed []Rung `json:"listed"` // the best bots among those with enough deals
 }
 
-// Rung is a wirepb.Rung.
+// Rung is the JSON form of a wirepb.Rung.
 type Rung struct {
 	Name  string `json:"name"`
 	Deals uint64 `json:"deals"`
@@ -37,8 +37,8 @@ type Rung struct {
 	Sure  int64  `json:"sure"`
 }
 
-// Climb has a bot of each strength play so many deals on the ladder of the cluster at addr, as anybody's program would. They belong to an
-// account that is made for it and deleted afterwards, so they take nobody's place for long.
+// Climb has one bot of each strength play the given number of deals on the ladder of the cluster at addr, using the public API.
+// The bots belong to a temporary account that is deleted afterwards, so they do not stay in the ranking.
 func Climb(ctx context.Context, addr string, deals int, strengths ...game.Strength) (_ *Ladder, err error) {
 	if err := greet.Await(ctx, addr); err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func Climb(ctx context.Context, addr string, deals int, strengths ...game.Streng
 	defer func() {
 		defer owner.Close()
 		gone := ask(context.WithoutCancel(ctx), owner, "account.delete", &wirepb.DeleteRequest{Password: password}, nil)
-		// The log-ins end first, so the Bye may overtake the answer. The call's own code is OUTCOME_UNKNOWN then.
+		// Deletion revokes the logins first, so the Bye may arrive before the reply. The call then fails with OUTCOME_UNKNOWN.
 		if game.CodeOf(owner.Err(), wirepb.Code_OK) != wirepb.Code_LOGGED_OUT {
 			err = errors.Join(err, gone)
 		}
@@ -81,7 +81,7 @@ func Climb(ctx context.Context, addr string, deals int, strengths ...game.Streng
 	return l, nil
 }
 
-// climb is all that a program has to do.
+// climb logs in as one bot and plays until it has completed the deals.
 func climb(ctx context.Context, bot client.Config, deals int, strength game.Strength) (Rung, error) {
 	mahjong, err := tablegame.New(tablegame.Config{})
 	if err != nil {
@@ -123,7 +123,7 @@ func ask(ctx context.Context, c *client.Client, method string, request, reply pr
 	return nil
 }
 
-// Print writes the ladder for people.
+// Print writes the ladder as text.
 func (l *Ladder) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(w, "rank\tbot\tdeals\tpoints per 100 deals vs. the strong bot\tlower bound (95 %)")
@@ -132,7 +132,7 @@ func (l *Ladder) Print(out io.Writer) error {
 	}
 	for _, r := range l.Own {
 		if !slices.Contains(l.Listed, r) {
-			fmt.Fprintf(w, "–\t%s\t%d\t%+d\t–\n", r.Name, r.Deals, r.Mean) // of a few deals nothing is sure
+			fmt.Fprintf(w, "–\t%s\t%d\t%+d\t–\n", r.Name, r.Deals, r.Mean) // too few deals for a lower bound
 		}
 	}
 	return w.Flush()

@@ -6,10 +6,10 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// longest is the longest latency that is measured exactly.
+// longest is the histogram's upper limit; longer latencies are clamped to it.
 const longest = 10 * time.Second
 
-// latency collects how long decisions took, in nanoseconds to three digits.
+// latency is a histogram of decision times, in nanoseconds with three significant digits.
 type latency struct{ h *hdrhistogram.Histogram }
 
 func (l *latency) open() {

@@ -17,7 +17,7 @@ var seatings = [...][mahjong.Seats]int{
 	{0, 0, 1, 1}, {1, 0, 0, 1}, {1, 1, 0, 0}, {0, 1, 1, 0}, {0, 1, 0, 1}, {1, 0, 1, 0},
 }
 
-// deal is number n of the deals of a seed.
+// deal returns the nth deal of a seed.
 func deal(seed, n uint64) mahjong.Deal {
 	var key [32]byte
 	binary.BigEndian.PutUint64(key[:], seed)

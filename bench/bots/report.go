@@ -47,7 +47,7 @@ type Side struct {
 // Clear reports whether the interval excludes zero, in favour of A.
 func (r *Report) Clear() bool { return r.Low > 0 }
 
-// Print writes the report for people.
+// Print writes the report as text.
 func (r *Report) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "%s against %s\t%s, %d hands: %d deals in six seatings\n", r.A, r.B, r.Rules.Mode, r.Hands, r.Deals)
@@ -60,8 +60,8 @@ func (r *Report) Print(out io.Writer) error {
 	return w.Flush()
 }
 
-// tally sums up. Of the differences it keeps the sums for mean and deviation; they are whole
-// numbers, so the order in which workers finish does not matter.
+// tally accumulates results. For mean and deviation it keeps the sum of the differences and of their squares. These are
+// integers, so the order in which workers finish does not matter.
 type tally struct {
 	deals       int
 	sum, square int
@@ -90,7 +90,7 @@ func (t *tally) add(o *tally) {
 	}
 }
 
-// z95 is the 97.5 % quantile of the normal distribution, that of a mean over many deals.
+// z95 is the 97.5 % quantile of the normal distribution, which approximates a mean over many deals.
 const z95 = 1.959964
 
 func (t *tally) report(cfg Config, took time.Duration) *Report {

@@ -1,9 +1,9 @@
-// Package chaos plays on a cluster whose network is broken by a plan:
+// Package chaos runs a swarm on a cluster while injecting the network and process faults of a plan:
 //
 //	result, err := chaos.Run(ctx, chaos.Config{Executable: executable, Dir: dir, Plan: plan, Players: 200})
 //
-// Each process of the cluster is on a host of its own, and so are the players, all in this process's lab (netlab.Enter comes
-// first). It takes Linux, root and MariaDB. Only bench and system tests import it.
+// Each cluster process gets its own simulated host, and the players share another, all in this process's network lab
+// (call netlab.Enter first). It requires Linux, root and MariaDB. Only bench and system tests import it.
 //
 // Extra clients join and cancel queues during the swarm, and their history must be linearizable. The archive fixes the order of
 // moves for the audit. Every prompt that a player could not answer must fall within a planned fault or before the plan began. The
@@ -33,51 +33,51 @@ import (
 	"teahouse/deploy/systest/netlab"
 )
 
-// Config says what to play and what to break. Executable, Dir and Plan must be set.
+// Config describes the load and the faults. Executable, Dir and Plan must be set.
 type Config struct {
 	Executable string // see cluster.Config
-	Dir        string // an empty folder
+	Dir        string // an empty directory
 	Plan       Plan
 	Play       swarm.Play
 	Queues     string // see cluster.Config
 
-	Front           string        // what gives the gateways one address, such as FrontProxy; "" = nothing, and players know all of them
+	Front           string        // how the gateways share one address, such as FrontProxy; "" = players get every gateway's address
 	Nodes, Gateways int           // default 3 and 2
 	Players         int           // default 200
-	Pace            time.Duration // mean thinking time; 0 = at once
-	Seed            uint64        // of the network and of thinking times
-	Objects         bool          // a client of S3 puts and reads objects meanwhile, at the first gateway
+	Pace            time.Duration // mean think time; 0 = no delay
+	Seed            uint64        // seeds the network and the think times
+	Objects         bool          // also run an S3 client that writes and reads objects at the first gateway
 
-	Report func(Second) // called for each second of the play, and for each step; nil = nobody
+	Report func(Second) // called every second and at each step; may be nil
 	// Progress is as in swarm.Config.
 	Progress func(swarm.Progress)
 	Logger   *slog.Logger // default: none
 }
 
-// Second is what has happened since the one before it.
+// Second reports on the interval since the previous report.
 type Second struct {
 	At     time.Duration
 	Moves  int           // acknowledged
-	Outage time.Duration // the longest so far of any player since the last step
-	Step   string        // of the plan; the rest is of the time before it
+	Outage time.Duration // longest outage of any player since the last step
+	Step   string        // the plan step about to be taken, if any; the other fields describe the time before it
 	Replicas
 }
 
-// Result is what came of it.
+// Result is the outcome of a run.
 type Result struct {
 	Plan     string         `json:"plan"`
 	Sections []Section      `json:"sections"`
 	Summary  report.Summary `json:"summary"`
-	Moving   string         `json:"moving"` // why nodes and shards had not come to rest a minute after the last player had left; "" = they had
+	Moving   string         `json:"moving"` // why the cluster had not converged a minute after the last player left; "" = it had
 	// TicketsSkipped says that the cluster had no queue for the audit of tickets.
 	TicketsSkipped bool          `json:"tickets_skipped,omitempty"`
 	Objects        objects.Audit `json:"objects,omitzero"`
-	// Tickets is what became of those who joined queues and cancelled meanwhile, see package history; Stuck is as in queue.Summary.
+	// Tickets audits the extra clients that joined and cancelled queues (see package history). Stuck is as in queue.Summary.
 	Tickets history.Result `json:"tickets"`
 	Stuck   int            `json:"tickets_stuck"`
 	// Unexplained counts the prompts since the plan began that a player could not answer although no fault was in force.
 	Unexplained int `json:"prompts_unexplained"`
-	// Interrupted says that the run was not made to its end. Then Moving and Objects say nothing.
+	// Interrupted reports that the run was cut short. Moving and Objects are then meaningless.
 	Interrupted bool `json:"interrupted,omitzero"`
 }
 
@@ -87,28 +87,29 @@ type Section struct {
 	Seconds  float64 `json:"seconds"`
 	Moves    int     `json:"moves"`
 	OutageMS float64 `json:"longest_outage_ms"` // see package outage
-	GapMS    float64 `json:"longest_gap_ms"`    // of answered moves
-	Terms    int     `json:"terms"`             // that began, of all groups
+	GapMS    float64 `json:"longest_gap_ms"`    // longest gap between acknowledged moves
+	Terms    int     `json:"terms"`             // new Raft terms, summed over all groups
 	Behind   int     `json:"behind"`            // entries that the slowest replica lacked at the end
 }
 
-// Calm is how long the play goes on after the last step.
+// Calm is how long play continues after the last step.
 const Calm = 10 * time.Second
 
-// patience bounds each wait for the cluster: for the first moves, for a replica to move, and for nodes and shards to come to rest at the end.
+// patience is the timeout of each wait for the cluster: for the first moves, for a replica to move, and for final convergence.
 const patience = time.Minute
 
-// Held says whether every promise held: the audits are clean, everybody plays again, and all nodes have what they should.
+// Held reports whether every guarantee held: the audits are clean, all players have recovered, and the cluster has converged.
 func (r Result) Held() bool {
 	return r.Summary.Audit.Clean() && r.Summary.Outages.Open == 0 && r.Moving == "" && r.Objects.Clean() &&
 		r.Tickets.Audit.Clean() && r.Stuck == 0 && r.Unexplained == 0 && !r.Interrupted
 }
 
-// The players of a run have rounds of different lengths, so that they do not meet: the swarm of one hand, the crowd of two, and who only queues of more.
+// crowdHands is the round length of the overload crowd. Different lengths keep a run's groups of players from being matched
+// together: the swarm plays one hand, the crowd two, and the queue-only clients ask for more.
 const crowdHands = 2
 
-// Run plays the plan on a cluster of its own. If ctx ends while the plan is played, no further step is taken: the network is mended,
-// the play ends in order and is audited, and the result is Interrupted. With an error there is no result.
+// Run executes the plan on a new cluster. If ctx is done during the plan, no further step is taken: the network is healed,
+// the swarm stops gracefully and is audited, and the result is Interrupted. The result is invalid if there is an error.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Nodes == 0 {
 		cfg.Nodes = 3
@@ -170,7 +171,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	parent := ctx
-	ctx, cancel := context.WithCancelCause(context.WithoutCancel(ctx)) // the audits outlast an interruption
+	ctx, cancel := context.WithCancelCause(context.WithoutCancel(ctx)) // the audits must still run after an interruption
 	defer cancel(nil)
 	steps, interrupt := context.WithCancel(ctx)
 	defer interrupt()
@@ -197,14 +198,14 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	p.crowd.cfg = swarm.Config{State: c.File, Addr: front.addr, Players: 9 * cfg.Players, Hands: crowdHands, Pace: cfg.Pace, Duration: last + Calm}
 	p.crowd.cfg.Queue, p.crowd.cfg.Mode, p.crowd.cfg.Binary = cfg.Play.Queue, cfg.Play.Mode, cfg.Play.Binary
 	if cfg.Queues != "" || cmp.Or(cfg.Play.Queue, "bench") != "bench" {
-		p.crowd.cfg.Hands = 1 // as the players: other queues need not offer longer rounds
+		p.crowd.cfg.Hands = 1 // like the swarm: other queues may not offer longer rounds
 	}
 	go func() {
 		defer close(broken)
-		defer s.Stop() // by the plan's clock: on the swarm's own, a slow start would cost the plan its last steps
+		defer s.Stop() // use the plan's clock: with the swarm's, a slow start would cut off the last steps
 		switch r.Sections, err = p.run(steps); {
 		case parent.Err() != nil:
-			err = nil // of a step that was under way
+			err = nil // ignore the error of an interrupted step
 			lab.Mend()
 			queuers.Stop()
 		case err != nil:
@@ -242,18 +243,18 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		r.Objects = keeper.Audit(parent)
 	}
 	if r.Interrupted = parent.Err() != nil; r.Interrupted {
-		r.Objects = objects.Audit{} // half an audit would call the rest lost
+		r.Objects = objects.Audit{} // a partial audit would report the unchecked objects as lost
 	}
 	return r, nil
 }
 
-// hosts are those of the lab, one for each process.
+// hosts places each cluster process on its own lab host.
 type hosts struct{ lab *netlab.Lab }
 
 func (h hosts) Addr(name string) string {
 	host, err := h.lab.Host(name)
 	if err != nil {
-		return "" // Start says why
+		return "" // Start reports the error
 	}
 	return host.Addr().String()
 }
@@ -266,7 +267,8 @@ func (h hosts) Start(name string, cmd *exec.Cmd) error {
 	return host.Start(cmd)
 }
 
-// failure is why the parts of a run have ended. One that fails cancels the others, whose errors would only hide its own.
+// failure joins the errors of a run's parts. A failing part cancels the others, so cancellation errors are dropped unless
+// there is no other error.
 func failure(errs ...error) error {
 	own := slices.DeleteFunc(slices.Clone(errs), func(err error) bool { return errors.Is(err, context.Canceled) })
 	return cmp.Or(errors.Join(own...), errors.Join(errs...))

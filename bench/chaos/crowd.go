@@ -7,14 +7,14 @@ import (
 	"teahouse/bench/swarm"
 )
 
-// crowd is the players of an overload, and what they do to the others. Nobody audits what they are told.
+// crowd runs the extra players of an overload step and measures their effect on the main swarm. They are not audited.
 type crowd struct {
 	cfg    swarm.Config
-	vanish func() // nil = they are not there
+	vanish func() // stops the crowd; nil = not running
 
-	usual float64   // moves a second of the others, before
-	left  time.Time // zero = they have not
-	since []count   // of the others' moves
+	usual float64   // the main swarm's moves per second before the overload
+	left  time.Time // when the crowd left; zero = not yet
+	since []count   // samples of the main swarm's move count since then
 }
 
 type count struct {
@@ -34,7 +34,7 @@ func (c *crowd) come(ctx context.Context, usual float64) error {
 	gone := make(chan struct{})
 	go func() {
 		defer close(gone)
-		s.Run(ctx) // it ends by ctx, or because too many were refused
+		s.Run(ctx) // returns on cancellation, or if too many players were rejected
 	}()
 	c.vanish, c.usual, c.left, c.since = func() { cancel(); <-gone }, usual, time.Time{}, nil
 	return nil
@@ -48,17 +48,18 @@ func (c *crowd) leave() {
 	}
 }
 
-// note takes how many moves the others have made in all.
+// note records a sample of the main swarm's total move count.
 func (c *crowd) note(at time.Time, moves int) {
 	if !c.left.IsZero() {
 		c.since = append(c.since, count{at, moves})
 	}
 }
 
-// steady is for how many counts the moves must be back: players who have been held up all move at once.
+// steady is the number of samples over which the rate must have recovered: delayed players all move at once, causing a spike.
 const steady = 3
 
-// recovery is how long after the crowd had left the others were back at 90 %, or for how long they were seen not to be; 0 = there was no crowd.
+// recovery returns how long after the crowd left the main swarm regained 90 % of its move rate. If it never did, the result is
+// the time observed; without a crowd, it is 0.
 func (c *crowd) recovery() (took time.Duration) {
 	for i, from := range c.since {
 		if took = from.at.Sub(c.left); i+steady < len(c.since) {

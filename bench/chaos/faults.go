@@ -7,12 +7,12 @@ import (
 	"teahouse/bench/report"
 )
 
-// faults notes when something was broken.
+// faults records the periods in which a fault was active.
 type faults struct {
-	begun   time.Time // of the plan; until then the cluster starts, at whatever speed the machine has
-	now     []string  // what is: the lines, processes by name, the load
+	begun   time.Time // start of the plan; before it, the cluster is starting up at the machine's own speed
+	now     []string  // active faults: "the lines", "the load", or process names
 	periods []report.Period
-	stalls  []report.Period // which end by themselves
+	stalls  []report.Period // disk stalls, which end without a step
 }
 
 func (f *faults) note(at time.Time, s Step) {
@@ -42,7 +42,7 @@ func (f *faults) note(at time.Time, s Step) {
 	}
 }
 
-// unexplained counts the periods, from the plan's begin on, in which nothing was.
+// unexplained counts the periods that begin after the start of the plan and overlap no fault.
 func (f *faults) unexplained(periods []report.Period) (n int) {
 	for _, p := range periods {
 		if !p.From.Before(f.begun) && !slices.ContainsFunc(slices.Concat(f.periods, f.stalls), p.Overlaps) {

@@ -20,11 +20,11 @@ import (
 	"teahouse/deploy/systest/netlab"
 )
 
-// What may give all gateways one address.
+// Ways to put all gateways behind one address.
 const (
-	FrontProxy   = "haproxy" // on a host of its own, called proxy
-	FrontAddress = "address" // a virtual one, at gateway-1 until a step moves it
-	FrontName    = "name"    // one with both addresses, which take turns
+	FrontProxy   = "haproxy" // HAProxy on its own host, named proxy
+	FrontAddress = "address" // a virtual IP address, on gateway-1 until a step moves it
+	FrontName    = "name"    // a round-robin DNS name with both gateways' addresses
 )
 
 const (
@@ -33,13 +33,13 @@ const (
 	domainName = "play.test"
 )
 
-// virtual is the address that moves.
+// virtual is the IP address of FrontAddress.
 var virtual = netip.AddrFrom4([4]byte{10, 77, 1, 1})
 
-// front is one of them.
+// front is the setup for one value of Config.Front.
 type front struct {
 	addr  string   // for players; "" = each gateway's own
-	flags []string // of the gateways
+	flags []string // extra gateway flags
 	start func(ctx context.Context, dir string) (stop func(), err error)
 }
 
@@ -74,7 +74,7 @@ func newFront(lab *netlab.Lab, kind string) (f front, err error) {
 	return f, err
 }
 
-// startProxy starts HAProxy with the configuration that operators get, and returns once a gateway greets through it.
+// startProxy starts HAProxy with the shipped configuration, and returns once a gateway answers through it.
 func startProxy(ctx context.Context, lab *netlab.Lab, dir, one, other string) (stop func(), err error) {
 	host, err := lab.Host(proxyHost)
 	if err != nil {
@@ -116,7 +116,7 @@ func startProxy(ctx context.Context, lab *netlab.Lab, dir, one, other string) (s
 	}
 }
 
-// answerNames makes this process know a name with these addresses, and no other, until stop.
+// answerNames replaces this process's DNS resolver with one that answers every A query with addresses, until stop is called.
 func answerNames(addresses ...string) (stop func()) {
 	before := net.DefaultResolver
 	var asked atomic.Uint32
@@ -132,7 +132,7 @@ func answerNames(addresses ...string) (stop func()) {
 	return func() { net.DefaultResolver = before }
 }
 
-// answerName answers one question, as over TCP. Each answer begins with another address.
+// answerName answers one DNS query in TCP framing. The addresses are rotated by first.
 func answerName(conn io.ReadWriter, first int, addresses []string) error {
 	var length [2]byte
 	if _, err := io.ReadFull(conn, length[:]); err != nil {

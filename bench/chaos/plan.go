@@ -18,32 +18,32 @@ import (
 	"teahouse/pkg/value"
 )
 
-// Plan is what is to go wrong, in order of time.
+// Plan is a list of faults and repairs in time order.
 type Plan struct {
 	Name  string
-	About string // the comment that it begins with
+	About string // the file's leading comment
 	Steps []Step
 }
 
 // Step is one line of a plan:
 //
-//	5s    between node-1 node-2,node-3 loss=0.35     # both ways; "line" is one way, and * is everybody
-//	20s   mend                                       # all lines
-//	21s   kill node-1                                # or stop, cont, term
-//	22s   wipe node-2                                # kills it, and its data are gone
-//	23s   disk-stall:2s node-3                       # or disk-error, disk-full, which end it; they take go run -tags faults ./bench
+//	5s    between node-1 node-2,node-3 loss=0.35  # both directions; "line" is one direction, and * is every host
+//	20s   mend                                    # heals all network links
+//	21s   kill node-1                             # or stop, cont, term
+//	22s   wipe node-2                             # kills it and deletes its data
+//	23s   disk-stall:2s node-3                    # or disk-error, disk-full (fatal); all need go run -tags faults ./bench
 //	25s   start node-1
-//	30s   add                                        # one more node, which joins
-//	30s   moving                                     # waits until a node is given a replica that others have
-//	30s   overload                                   # nine times as many players come
-//	31s   relief                                     # and vanish
-//	31s   address gateway-2                          # the virtual address moves there, see FrontAddress
+//	30s   add                                     # adds a node to the cluster
+//	30s   moving                                  # waits until a replica is being copied to a node
+//	30s   overload                                # adds nine times as many players
+//	31s   relief                                  # disconnects them
+//	31s   address gateway-2                       # moves the virtual address there, see FrontAddress
 type Step struct {
 	At     time.Duration
 	Text   string   // without the time
 	Action string   // line, between, mend, a signal, wipe, disk, start, add, moving, overload, relief, address
-	From   []string // names of processes, clients, or "" for everybody
-	To     []string // of lines
+	From   []string // process names, Clients, or "" for all hosts
+	To     []string // the other end, for line and between
 	Line   netlab.Line
 	Disk   failover.Fault
 }
@@ -60,17 +60,17 @@ var plans embed.FS
 
 const planSuffix = ".plan"
 
-// maxPlan bounds a plan or a gate file, in bytes.
+// maxPlan is the size limit of a plan or gate file, in bytes.
 const maxPlan = 1 << 20
 
-// listComma is a comma with the spaces that people put around it.
+// listComma matches a list separator with any surrounding spaces.
 var listComma = regexp.MustCompile(`\s*[,、]\s*`)
 
-// Plans are the names of the plans that come with the program.
+// Plans returns the names of the built-in plans.
 func Plans() (names []string) {
 	files, err := fs.ReadDir(plans, "plans")
 	if err != nil {
-		panic(err) // they are in the program
+		panic(err) // the directory is embedded
 	}
 	for _, f := range files {
 		names = append(names, strings.TrimSuffix(f.Name(), planSuffix))
@@ -78,7 +78,7 @@ func Plans() (names []string) {
 	return names
 }
 
-// Open reads a plan from a file, or one that comes with the program by its name.
+// Open returns the built-in plan of that name, or else reads the plan from that file.
 func Open(name string) (Plan, error) {
 	text, err := plans.ReadFile("plans/" + name + planSuffix)
 	if err != nil {
@@ -192,7 +192,7 @@ func parseStep(words []string) (s Step, err error) {
 	return s, nil
 }
 
-// parseLine sets one property of a line: key=value, or a word.
+// parseLine sets one property of a network link from key=value or a keyword.
 func parseLine(l *netlab.Line, word string) (err error) {
 	key, text, _ := strings.Cut(word, "=")
 	share := func(of *float64) {

@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// play carries the plan out while the swarm plays.
+// play executes the plan while the swarm runs.
 type play struct {
 	cfg    Config
 	lab    *netlab.Lab
@@ -26,15 +26,15 @@ type play struct {
 	timeline *report.Recorder
 
 	sections []Section
-	begun    time.Time // of the section under way
-	moves    int       // before it
-	terms    int       // likewise
+	begun    time.Time // start of the current section
+	moves    int       // move count at that time
+	terms    int       // term count at that time
 
 	faults faults
 	crowd  crowd
 }
 
-// run returns Calm after the last step, when ctx ends, or when a step cannot be taken.
+// run executes the steps. It returns when Calm has passed after the last one, when ctx is done, or when a step fails.
 func (p *play) run(ctx context.Context) ([]Section, error) {
 	if !p.warm(ctx) {
 		return nil, nil
@@ -85,7 +85,7 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 	}
 }
 
-// warm waits for a move of every other player: a fault that hits no play shows nothing.
+// warm waits for half as many moves as there are players: a fault on an idle cluster would show nothing.
 func (p *play) warm(ctx context.Context) bool {
 	select {
 	case <-p.swarm.Playing():
@@ -164,7 +164,7 @@ func (p *play) spoil(ctx context.Context, name string, fault failover.Fault) err
 	return failover.Spoil(ctx, state.Pages(), state.Processes[i], fault)
 }
 
-// kind is what the step is on a timeline.
+// kind returns the step's marker kind on a timeline.
 func (s Step) kind() string {
 	switch s.Action {
 	case "mend", "start", "add", "cont", "relief":
@@ -173,7 +173,7 @@ func (s Step) kind() string {
 	return report.Fault
 }
 
-// moving waits until a node gets a replica that others have.
+// moving waits until a replica is being copied to a node.
 func (p *play) moving(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("no replica is being moved"))
 	defer cancel()

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Random makes a plan of about that length from a seed: one fault after the other, some of them two at once, each mended after
-// seconds. All of them are of kinds that cost no client his connection.
+// Random generates a plan of about the given length from a seed. Faults come one or two at a time, and each is healed after
+// a few seconds. None of them disconnects a client.
 func Random(seed uint64, lasts time.Duration, nodes, gateways int) (Plan, error) {
 	if nodes < 3 || gateways < 1 {
 		return Plan{}, fmt.Errorf("a random plan requires at least three nodes and one gateway, got %d and %d", nodes, gateways)
@@ -34,7 +34,7 @@ func Random(seed uint64, lasts time.Duration, nodes, gateways int) (Plan, error)
 	return plan, err
 }
 
-// randomFault returns a step against a node, and the one that ends it if mending the lines does not.
+// randomFault returns a fault step against a node, and the step that ends it; end is "" if "mend" does.
 func randomFault(r *rand.Rand, victim, nodes, gateways int) (begin, end string) {
 	pick := func(of ...string) string { return of[r.IntN(len(of))] }
 	node := fmt.Sprint("node-", 1+victim)

@@ -8,13 +8,13 @@ import (
 	"teahouse/bench/target"
 )
 
-// Replicas is what the nodes say of their groups, as far as they can be asked.
+// Replicas summarizes the Raft groups, as reported by the reachable nodes.
 type Replicas struct {
-	Terms  int `json:"terms"`  // that began since the play did, of all groups: each is an election, or a lead that was given
+	Terms  int `json:"terms"`  // new terms in all groups since the run began; each is an election or a leadership transfer
 	Behind int `json:"behind"` // entries that the slowest replica has not applied
 }
 
-// watch asks the nodes, which may take long, beside what needs its time.
+// watch polls the nodes in the background, so that slow responses do not delay the plan.
 type watch struct {
 	mu  sync.Mutex
 	now Replicas
@@ -26,11 +26,11 @@ func (w *watch) latest() Replicas {
 	return w.now
 }
 
-// run asks once a second until ctx ends.
+// run polls once a second until ctx is done.
 func (w *watch) run(ctx context.Context, t target.Target) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
-	first := make(map[uint32]uint64) // terms, by group
+	first := make(map[uint32]uint64) // first term seen, by group
 	for {
 		terms, applied := make(map[uint32]uint64), make(map[uint32]uint64)
 		var now Replicas

@@ -1,4 +1,4 @@
-// Package child runs other programs for a while, and sees to it that none outlives this process:
+// Package child runs child processes and ensures that none outlives this process:
 //
 //	p, err := child.Start(child.Program{Name: "nginx", Args: args, Log: file})
 //	defer p.Stop()
@@ -23,9 +23,9 @@ import (
 type Program struct {
 	Name string
 	Args []string
-	Dir  string // "" = this process's
-	Log  string // file for all that it says
-	// Polite is a program that ends its own children when it is told to end.
+	Dir  string // working directory; "" = this process's
+	Log  string // file for stdout and stderr
+	// Polite marks a program that stops its own children on SIGTERM.
 	Polite bool
 }
 
@@ -34,14 +34,14 @@ type Process struct {
 	program Program
 	cmd     *exec.Cmd
 	ended   chan struct{} // closed when it has been waited for
-	err     error         // then
+	err     error         // result of Wait; valid once ended is closed
 }
 
-// grace is how long a polite process may take to end.
+// grace is how long a Polite process may take to exit after SIGTERM.
 const grace = 20 * time.Second
 
-// Start runs a program in a process group of its own, so that Ctrl-C in the terminal reaches this
-// process alone, which ends the others in order.
+// Start runs a program in its own process group, so that Ctrl-C in the terminal reaches only this
+// process, which then stops its children gracefully.
 func Start(program Program) (*Process, error) {
 	p := &Process{program: program, ended: make(chan struct{})}
 	out, err := os.OpenFile(program.Log, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
@@ -55,7 +55,7 @@ func Start(program Program) (*Process, error) {
 	dieWithParent(p.cmd.SysProcAttr, program.Polite)
 	started := make(chan error)
 	go func() { // ends with the process
-		// The kernel's word for parent is the thread that started it, so that must not end before.
+		// Pdeathsig fires when the starting thread exits, so keep that thread alive as long as the child.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		err := p.cmd.Start()
@@ -68,13 +68,13 @@ func Start(program Program) (*Process, error) {
 	return p, <-started
 }
 
-// Group is the id of the process, and of the group of all that it has started.
+// Group returns the process id, which is also the id of its process group.
 func (p *Process) Group() int { return p.cmd.Process.Pid }
 
 // Ended is closed when the process has ended.
 func (p *Process) Ended() <-chan struct{} { return p.ended }
 
-// Wait waits for a process that ends by itself, or ends it with ctx.
+// Wait waits for the process to exit. If ctx is done first, it stops the process.
 func (p *Process) Wait(ctx context.Context) error {
 	select {
 	case <-p.ended:
@@ -85,7 +85,7 @@ func (p *Process) Wait(ctx context.Context) error {
 	return p.Failure()
 }
 
-// Failure is why an ended process failed, with the last that it said.
+// Failure returns the error of an exited process with its last output, or nil if it succeeded.
 func (p *Process) Failure() error {
 	if p.err == nil {
 		return nil
@@ -93,7 +93,7 @@ func (p *Process) Failure() error {
 	return fmt.Errorf("%s: %w%s", filepath.Base(p.program.Name), p.err, p.LastWords())
 }
 
-// Stop ends the process and what it has started.
+// Stop kills the process group. A Polite process first gets SIGTERM and a grace period.
 func (p *Process) Stop() error {
 	if p.program.Polite {
 		p.cmd.Process.Signal(syscall.SIGTERM)
@@ -118,7 +118,7 @@ const (
 	lastBytes = 4096
 )
 
-// LastWords are the last lines of the output, to be put behind an error.
+// LastWords returns the last lines of output, formatted for appending to an error message.
 func (p *Process) LastWords() string {
 	f, err := os.Open(p.program.Log)
 	if err != nil {

@@ -2,8 +2,8 @@ package child
 
 import "syscall"
 
-// dieWithParent lets a child not outlive this process, even one that is killed: a polite
-// child is told to end, another one is killed.
+// dieWithParent makes the kernel signal the child when this process dies, even if it is killed:
+// SIGTERM for a polite child, otherwise SIGKILL.
 func dieWithParent(attr *syscall.SysProcAttr, polite bool) {
 	attr.Pdeathsig = syscall.SIGKILL
 	if polite {

@@ -4,5 +4,5 @@ package child
 
 import "syscall"
 
-// dieWithParent can do nothing: no other kernel offers it.
+// dieWithParent does nothing: the parent-death signal is used only on Linux.
 func dieWithParent(*syscall.SysProcAttr, bool) {}

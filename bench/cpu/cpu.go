@@ -1,4 +1,4 @@
-// Package cpu reads how much processor time processes of this machine have used, and how much memory they have.
+// Package cpu reads the CPU time and memory use of local processes.
 //
 //	before, err := cpu.Process(pid)
 //	all, err := cpu.Group(pgid)
@@ -16,10 +16,10 @@ import (
 	"time"
 )
 
-// userHZ is the unit of /proc/PID/stat, the same on every Linux.
+// userHZ is the number of clock ticks per second in /proc/PID/stat, the same on every Linux.
 const userHZ = 100
 
-// Process is the user and system time of a process.
+// Process returns the user and system CPU time of a process.
 func Process(pid int) (time.Duration, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -29,16 +29,16 @@ func Process(pid int) (time.Duration, error) {
 	return used, err
 }
 
-// Members are the processes of a group that run now.
+// Members returns the running processes of a process group.
 func Members(id int) (pids []int, err error) {
 	_, err = group(id, func(file string) {
-		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file))) // is a number
+		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file))) // the glob matches only process directories
 		pids = append(pids, pid)
 	})
 	return pids, err
 }
 
-// Group is the time of all processes of a group that run now.
+// Group returns the total CPU time of the running processes of a process group.
 func Group(id int) (sum time.Duration, err error) { return group(id, func(string) {}) }
 
 func group(id int, member func(file string)) (sum time.Duration, err error) {
@@ -49,7 +49,7 @@ func group(id int, member func(file string)) (sum time.Duration, err error) {
 	for _, file := range all {
 		text, err := os.ReadFile(file)
 		if err != nil {
-			continue // it has ended
+			continue // the process has exited
 		}
 		used, group, err := parseStat(text)
 		if err != nil {
@@ -63,8 +63,8 @@ func group(id int, member func(file string)) (sum time.Duration, err error) {
 	return sum, nil
 }
 
-// parseStat reads the group, utime and stime: the fields 5, 14 and 15. The second field is a name
-// in brackets, which may hold anything.
+// parseStat reads the process group, utime and stime: fields 5, 14 and 15. Field 2 is the command name
+// in parentheses, which may contain any character.
 func parseStat(text []byte) (used time.Duration, group int, err error) {
 	fields := bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
 	if len(fields) < 13 {
@@ -79,7 +79,7 @@ func parseStat(text []byte) (used time.Duration, group int, err error) {
 	return time.Duration(numbers[1]+numbers[2]) * time.Second / userHZ, numbers[0], nil
 }
 
-// Memory is what a process has of the system, in bytes.
+// Memory returns the resident set size of a process, in bytes.
 func Memory(pid int) (uint64, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/statm", pid))
 	if err != nil {
@@ -92,7 +92,7 @@ func Memory(pid int) (uint64, error) {
 	return pages * uint64(os.Getpagesize()), nil
 }
 
-// Moved are the bytes that a process has read and written, by files and sockets.
+// Moved returns the bytes that a process has read and written, on files and sockets.
 func Moved(pid int) (uint64, error) {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/io", pid))
 	if err != nil {
@@ -105,7 +105,7 @@ func Moved(pid int) (uint64, error) {
 	return read + written, nil
 }
 
-// Stopped says whether a process was told to stand still, as by SIGSTOP.
+// Stopped reports whether a process is stopped, as by SIGSTOP.
 func Stopped(pid int) bool {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -115,7 +115,7 @@ func Stopped(pid int) bool {
 	return len(fields) > 0 && string(fields[0]) == "T"
 }
 
-// Self is the user and system time of this process.
+// Self returns the user and system CPU time of this process.
 func Self() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {

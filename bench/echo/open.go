@@ -21,20 +21,20 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// MaxPayload is the longest message in bytes: a node echoes 4 KiB with what is around it.
+// MaxPayload is the largest payload in bytes: a node echoes at most 4 KiB, including the encoding overhead.
 const MaxPayload = 4000
 
-// Config says who is connected where.
+// Config describes the connections to open.
 type Config struct {
-	Addr string // as that of client.Config
-	// Plain speaks no protocol of a gateway, but frames of a length and as many bytes, which must come back as they are.
+	Addr string // as in client.Config
+	// Plain sends length-prefixed frames instead of the gateway protocol. They must be echoed unchanged.
 	Plain       bool
 	Connections int
 	Payload     int // bytes of a message; 0 to MaxPayload
 	From        *origin.Addresses
 
-	Calls []*wirepb.Call      // of each connection after its log-in; they must succeed. Their ids are set here
-	Hears func(notice []byte) // gets each encoded Notice that any connection is sent; nil = nobody
+	Calls []*wirepb.Call      // made on each connection after login, and must succeed; their ids are ignored
+	Hears func(notice []byte) // called with each encoded Notice that any connection receives; may be nil
 }
 
 func (c Config) check() error {
@@ -48,35 +48,35 @@ func (c Config) check() error {
 	return err
 }
 
-// Crowd are connections, to a gateway with a guest logged in on each. Its methods are called one at a time.
+// Crowd is a set of connections, each logged in as a guest unless Config.Plain is set. It is not safe for concurrent use.
 type Crowd struct {
 	hears   func(notice []byte)
 	poller  *poll.Poller
 	lines   []*line
-	request []byte // a frame
-	answer  []byte // the body of the frame that comes back
-	run     *run   // under way; nil = none
-	err     error  // why a connection is of no use any more
+	request []byte // the frame to send
+	answer  []byte // the expected body of the response frame
+	run     *run   // the current run, or nil
+	err     error  // set when a connection has failed
 }
 
 // line is one connection.
 type line struct {
 	crowd *Crowd
 	conn  net.Conn
-	wire  *halved // the same, below WebSocket or TLS
+	wire  *halved // the TCP connection below WebSocket or TLS
 	in    *wire.Reader
 	busy  bool
 	third bool      // see Load.Halves
-	due   time.Time // when the message under way should have been sent
+	due   time.Time // scheduled send time of the message in flight
 }
 
-// at once at most are connected; a login takes an entry of the coordinator's log.
+// connecting limits concurrent connection attempts: each login takes an entry in the coordinator's log.
 const connecting = 64
 
-// busyPause is how long a connection waits at most before it asks again.
+// busyPause is the longest delay before a call is retried after BUSY.
 const busyPause = 500 * time.Millisecond
 
-// loginWithin bounds one connection and its login, all others waiting too.
+// loginWithin is the timeout for one connection and its login, including time spent queued behind the others.
 const loginWithin = 30 * time.Second
 
 // Open connects and logs in.
@@ -110,7 +110,7 @@ func Open(ctx context.Context, cfg Config) (_ *Crowd, err error) {
 	return c, nil
 }
 
-// whileOpening answers what keeps the first connections alive until the last ones have come.
+// whileOpening answers keep-alives on the established connections until all are open.
 func (c *Crowd) whileOpening(opening *sync.WaitGroup) {
 	over := make(chan struct{})
 	go func() { // ends with the last connection
@@ -124,7 +124,7 @@ func (c *Crowd) whileOpening(opening *sync.WaitGroup) {
 		case <-tick.C:
 			for range len(c.lines)/poll.Batch + 1 {
 				if c.poller.Wait(time.Time{}) != nil {
-					break // whoever uses the connections hears of it
+					break // the next user of the poller gets the error
 				}
 			}
 		case <-over:
@@ -133,7 +133,7 @@ func (c *Crowd) whileOpening(opening *sync.WaitGroup) {
 	}
 }
 
-// frames makes what is sent again and again, and what has to come back.
+// frames builds the request frame and the expected response.
 func (c *Crowd) frames(cfg Config) (err error) {
 	data := make([]byte, cfg.Payload)
 	for i := range data {
@@ -156,12 +156,12 @@ func (c *Crowd) frames(cfg Config) (err error) {
 	return err
 }
 
-// The ids of the calls. A connection has one at a time.
+// Call ids. A connection has one call in flight at a time.
 const loginID, echoID = 1, 2
 
-// open makes every so-many-th connection, beginning with first.
+// open opens the connections first, first+every, first+2*every, and so on.
 func (c *Crowd) open(ctx context.Context, cfg Config, first, every int) error {
-	var tcp *halved // the one below the transport
+	var tcp *halved // the most recently dialed TCP connection
 	dialer, err := endpoint.New(cfg.Addr, endpoint.Config{First: uint32(first), TCP: func(ctx context.Context, addr string) (net.Conn, error) {
 		conn, err := cfg.From.Dialer()(ctx, addr)
 		tcp = &halved{Conn: &poll.Conn{Conn: conn}}
@@ -183,12 +183,12 @@ func (c *Crowd) open(ctx context.Context, cfg Config, first, every int) error {
 	return nil
 }
 
-// halved is a connection that can send the halves of a message apart.
+// halved is a connection that can send a message in two halves, holding back the second.
 type halved struct {
 	*poll.Conn
-	halve bool   // the next message
-	rest  []byte // of the one that has begun; nil = none has
-	then  []byte // what was said meanwhile
+	halve bool   // split the next write
+	rest  []byte // the second half; nil = no message is split
+	then  []byte // later writes, queued behind rest
 }
 
 func (h *halved) Write(p []byte) (int, error) {
@@ -204,7 +204,7 @@ func (h *halved) Write(p []byte) (int, error) {
 	return len(p), err
 }
 
-// finish sends the rest, and what was said behind it.
+// finish sends the second half and the writes queued behind it.
 func (h *halved) finish() error {
 	all := append(h.rest, h.then...)
 	h.rest, h.then = nil, nil
@@ -218,9 +218,9 @@ func (l *line) open(ctx context.Context, dialer *endpoint.Dialer, cfg Config) (e
 	if l.conn, err = dialer.Dial(ctx); err != nil {
 		return err
 	}
-	room := 0 // an idle connection's memory counts
+	room := 0 // no read buffer, to keep idle connections small
 	if cfg.Payload > 0 {
-		room = 4 * (wire.HeaderLen + len(l.crowd.answer)) // so that few answers come in two pieces
+		room = 4 * (wire.HeaderLen + len(l.crowd.answer)) // so that few responses are split over two reads
 	}
 	l.in = wire.NewReader(l.conn, 64<<10, room)
 	if cfg.Plain {
@@ -241,7 +241,7 @@ func (l *line) login(calls []*wirepb.Call) error {
 	}
 	for _, c := range calls {
 		err := l.ask(c)
-		for game.CodeOf(err, 0) == wirepb.Code_BUSY { // all come at once
+		for game.CodeOf(err, 0) == wirepb.Code_BUSY { // all connections call at the same time
 			time.Sleep(time.Duration(rand.N(int64(busyPause))))
 			err = l.ask(c)
 		}
@@ -252,7 +252,7 @@ func (l *line) login(calls []*wirepb.Call) error {
 	return nil
 }
 
-// ask calls, behind what has to be said first, and waits for the answer.
+// ask sends the envelopes in first, then the call, and waits for the reply.
 func (l *line) ask(c *wirepb.Call, first ...*wirepb.Envelope) error {
 	c = &wirepb.Call{Id: loginID, Method: c.Method, Table: c.Table, Payload: c.Payload}
 	var out []byte

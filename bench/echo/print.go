@@ -6,7 +6,7 @@ import (
 	"text/tabwriter"
 )
 
-// Print writes the result as people read it.
+// Print writes the result as text.
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	loop := "closed loop"

@@ -11,7 +11,7 @@ import (
 	"teahouse/bench/poll"
 )
 
-// Serve sends everything back that comes, until ctx ends. It closes ln. It is what stands behind a proxy that is measured,
+// Serve echoes all input until ctx is done, and closes ln. It is the backend of proxy benchmarks and must be cheap,
 // so one goroutine serves all connections.
 func Serve(ctx context.Context, ln net.Listener) error {
 	defer ln.Close()
@@ -20,7 +20,7 @@ func Serve(ctx context.Context, ln net.Listener) error {
 		return err
 	}
 	defer poller.Close()
-	buf := make([]byte, 64<<10) // only for the goroutine that waits
+	buf := make([]byte, 64<<10) // used only by the goroutine that calls poller.Wait
 	var accepting sync.WaitGroup
 	defer accepting.Wait()
 	defer ln.Close()
@@ -72,7 +72,7 @@ func accept(ln net.Listener, serve func(net.Conn) error) error {
 	}
 }
 
-// Relay is the shortest proxy that Go has: two goroutines with io.Copy for each connection. It closes ln and ends with ctx.
+// Relay is a minimal TCP proxy with two io.Copy goroutines per connection. When ctx is done, it closes ln and returns.
 func Relay(ctx context.Context, ln net.Listener, to string) error {
 	defer context.AfterFunc(ctx, func() { ln.Close() })()
 	var running sync.WaitGroup

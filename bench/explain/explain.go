@@ -80,7 +80,7 @@ func (e *explainer) explain() {
 	}
 }
 
-// context is the situation, including what it implies: some happen only at self-draws.
+// context returns the situation of the win. It adds self-draw where another flag implies it.
 func (e *explainer) context() mahjong.Context {
 	ctx := e.hand.Context
 	if ctx&(mahjong.CtxGangShangHua|mahjong.CtxHaiDiLaoYue|mahjong.CtxTianHu|mahjong.CtxDiHu) != 0 {
@@ -89,7 +89,7 @@ func (e *explainer) context() mahjong.Context {
 	return ctx
 }
 
-// why names what keeps a complete hand from winning.
+// why explains the suit rules that keep a hand from winning.
 func (e *explainer) why() {
 	suits := 0
 	for s := mahjong.Wan; s <= mahjong.Tiao; s++ {
@@ -123,7 +123,7 @@ func (e *explainer) win(score *mahjong.Score) {
 	e.line("%s", e.price(score.Fan))
 }
 
-// price says who pays how much.
+// price describes the payments for a win.
 func (e *explainer) price(fan int) string {
 	value := e.rules.Base << fan
 	if !e.context().Has(mahjong.CtxZimo) {
@@ -186,8 +186,8 @@ func (e *explainer) discards() {
 	}
 }
 
-// distance says how far a hand of 13 tiles is from waiting. A hand can look as if it waited, and yet
-// win with nothing: because it has a third suit, or because it holds all that it waits for itself.
+// distance describes how far a hand of 13 tiles is from ready. A hand can have a ready shape and still be unable to win:
+// it has a third suit, or it holds every copy of its winning tiles.
 func (e *explainer) distance(s *mahjong.Shape, a bot.Advice) string {
 	switch {
 	case a.Shanten > 0:

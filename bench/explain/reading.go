@@ -55,7 +55,7 @@ type reader struct {
 	pair                string
 }
 
-// read splits the tiles from kind k on into so many sets and a pair. It reports whether that is
+// read splits the tiles from kind k on into the given number of sets and a pair. It reports whether that is
 // possible; if so, the groups are filled in.
 func (r *reader) read(k, sets int) bool {
 	for k < mahjong.NumKinds && r.counts[k] == 0 {

@@ -17,12 +17,12 @@ import (
 // The faults of a node's log store, as the nodes name them. A node has them only if
 // it was built with the tag "faults".
 const (
-	diskError = "error" // syncs fail, which ends the process
+	diskError = "error" // syncs fail, and the process exits
 	diskStall = "stall" // writes and syncs wait, for Fault.Stop
-	diskFull  = "full"  // there is no space, which ends the process
+	diskFull  = "full"  // the disk is full, and the process exits
 )
 
-// errNotSpoilable says how to get a cluster whose disks fail on demand.
+// errNotSpoilable explains how to build a cluster with disk fault injection.
 var errNotSpoilable = errors.New("this cluster cannot inject disk faults; build deploy/local with -tags faults")
 
 // parseDisk reads what follows "disk-": "error", "full" or "stall:DURATION".
@@ -46,7 +46,7 @@ func (f Fault) diskString() string {
 	return s
 }
 
-// spoilable finds out whether the cluster's disks fail on demand.
+// spoilable returns an error unless all running nodes support disk fault injection.
 func spoilable(ctx context.Context, state cluster.State) error {
 	for _, p := range state.Processes {
 		if p.Role == roleNode && p.Runs() {
@@ -58,7 +58,7 @@ func spoilable(ctx context.Context, state cluster.State) error {
 	return nil
 }
 
-// Spoil makes the log store of a node fail. A stall ends by itself.
+// Spoil injects a fault into a node's log store. A stall ends by itself.
 func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fault) error {
 	ctx, cancel := context.WithTimeout(ctx, spoilWithin)
 	defer cancel()
@@ -76,11 +76,11 @@ func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fa
 	return nil
 }
 
-// spoilWithin bounds one request for a fault.
+// spoilWithin is the timeout of one fault injection request.
 const spoilWithin = 5 * time.Second
 
-// mend ends a fault of the disk. Only a stall is survived; else it waits for the
-// victim's end and starts it again, on a disk that is well.
+// mend clears a disk fault. A node survives only a stall; after other faults, mend waits for the
+// victim to exit and restarts it with a healthy disk.
 func (f *Failover) mend(ctx context.Context, v victim) error {
 	if f.cfg.Fault.Disk == diskStall {
 		return Spoil(ctx, f.pages, v.process, Fault{Disk: "none"})

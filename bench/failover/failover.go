@@ -1,14 +1,14 @@
-// Package failover breaks one process of a local cluster again and again while a
-// swarm plays, brings it back, and measures what the players noticed:
+// Package failover repeatedly injects a fault into one process of a local cluster while a
+// swarm plays, restores the process, and measures the effect on the players:
 //
 //	f, err := failover.New(failover.Config{State: file, Tries: 20, Fault: fault, Role: failover.Leader})
 //	result, err := f.Run(ctx)
 //
-// Each try has a swarm and an audit of its own. A fault counts only if moves were
-// unanswered on what it hit; otherwise the try is repeated.
+// Each try has its own swarm and audit. A fault counts only if moves were in flight
+// on the victim; otherwise the try is repeated.
 //
-// The faults go through the supervisor of deploy/local, so it works on clusters on
-// this machine only. Those of a disk go to the node itself, which must be built with
+// Faults are injected through the supervisor of deploy/local, so the cluster must run on
+// this machine. Disk faults are sent to the node itself, which must be built with
 // the tag "faults". Only bench and system tests import it.
 package failover
 
@@ -41,38 +41,38 @@ const (
 	Leader      Role = "leader"      // a node that leads a shard with tables in play
 	Coordinator Role = "coordinator" // the node that leads the coordinator's group
 	Follower    Role = "follower"    // a node that leads nothing, but replicates tables in play
-	Gateway     Role = "gateway"     // a gateway; the others take its clients
+	Gateway     Role = "gateway"     // a gateway; its clients move to the others
 	Database    Role = "database"    // the database that deploy/local runs
-	Registry    Role = "registry"    // the registry that deploy/local runs; it forgets everybody
-	All         Role = "all"         // every process at once; the clients have to come back
+	Registry    Role = "registry"    // the registry that deploy/local runs; it loses all registrations
+	All         Role = "all"         // every process at once; all clients must reconnect
 )
 
-// besides says whether the role is of a server that the cluster uses.
+// besides reports whether the role is an external service: the database or the registry.
 func (r Role) besides() bool { return r == Database || r == Registry }
 
-// node says whether the role is of a node.
+// node reports whether the victim is a node.
 func (r Role) node() bool { return r != Gateway && r != All && !r.besides() }
 
 // Fault is what is done to the victim.
 type Fault struct {
-	// Stop is how long the process is stopped before it goes on; 0 = it is killed,
-	// and started again once the play goes on without it.
+	// Stop is how long the process is paused with SIGSTOP. With 0, it is killed
+	// and restarted once play has resumed without it.
 	Stop time.Duration
-	// Term asks a process to end, with SIGTERM, instead of killing it.
+	// Term sends SIGTERM instead of SIGKILL.
 	Term bool
-	// Down is how long at least a killed process stays away.
+	// Down is the minimum time for which a killed process stays down.
 	Down time.Duration
-	// Wipe deletes the data of a killed node, which comes back as another server.
-	// Once that has replaced the old one another node is killed too.
+	// Wipe deletes the data of a killed node, which returns as a new Raft server.
+	// Once that has replaced the old server, another node is killed too.
 	Wipe bool
-	// Disk is what the log store of a node does instead, for Stop if it is a stall.
+	// Disk selects a fault of the node's log store instead of a signal. A stall lasts for Stop.
 	Disk string
-	// None does nothing to the victim. It is the control: the longest wait of a second of play is not
-	// zero without a fault either, and no fault can be measured below it.
+	// None injects no fault. It is the control: waits are not zero without a fault either,
+	// so it shows the smallest effect that can be measured.
 	None bool
 }
 
-// noFault is how Fault.None is written.
+// noFault is the text form of Fault.None.
 const noFault = "none"
 
 // ParseFault reads "term", "term:DURATION", "kill", "kill:DURATION", "stop:DURATION", "wipe", "disk-error",
@@ -115,35 +115,35 @@ func (f Fault) signal() syscall.Signal {
 	return syscall.SIGKILL
 }
 
-// Try is one fault and what came of it. Times count from the fault.
+// Try is one fault and its outcome. Times count from the fault.
 type Try struct {
 	Victim      string       `json:"victim"`
 	Fault       string       `json:"fault"`
-	DetectionMS *float64     `json:"detection_ms"`             // until the first other node noted it; null if none did, as for a gateway
-	LeaderMS    *float64     `json:"leader_ms"`                // until the first of its groups had a new leader that serves; null if it led none
-	AllMS       *float64     `json:"all_leaders_ms"`           // until the last of them had
-	GapMS       float64      `json:"gap_ms"`                   // longest answer to a move in the whole try
-	FaultGapMS  float64      `json:"fault_gap_ms"`             // the same from the fault until the victim was brought back
-	HealGapMS   float64      `json:"heal_gap_ms"`              // the same until all was healed, before the hands were played out
-	BackGapMS   float64      `json:"return_gap_ms"`            // the same of that second part alone: what the victim's return costs
+	DetectionMS *float64     `json:"detection_ms"`             // until another node first detected it; null if none did, as for a gateway
+	LeaderMS    *float64     `json:"leader_ms"`                // until the first of its groups had a new serving leader; null if it led none
+	AllMS       *float64     `json:"all_leaders_ms"`           // until all of its groups had one
+	GapMS       float64      `json:"gap_ms"`                   // longest wait for a move's reply in the whole try
+	FaultGapMS  float64      `json:"fault_gap_ms"`             // the same, from the fault until the victim was restored
+	HealGapMS   float64      `json:"heal_gap_ms"`              // the same, until the cluster had healed, before the last hands were played out
+	BackGapMS   float64      `json:"return_gap_ms"`            // the same, only from the victim's return until healed
 	OutageMS    float64      `json:"longest_outage_ms"`        // longest outage of a player in the whole try; see package outage
-	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // the same from the fault until the victim was brought back
-	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // the same until all was healed
-	BackOutMS   float64      `json:"return_longest_outage_ms"` // the same of that second part alone
+	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // the same, from the fault until the victim was restored
+	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // the same, until the cluster had healed
+	BackOutMS   float64      `json:"return_longest_outage_ms"` // the same, only from the victim's return until healed
 	OutageCause string       `json:"longest_outage_cause"`
-	Felt        int          `json:"players_1s"` // who were out for 1 s or more
+	Felt        int          `json:"players_1s"` // players with an outage of 1 s or more
 	Unreachable int          `json:"prompts_unreachable"`
-	InFlight    int          `json:"in_flight"` // moves unanswered on what was hit; of a follower, those it replicates
+	InFlight    int          `json:"in_flight"` // unanswered moves on the victim; for a follower, those that it replicates
 	Moves       int          `json:"moves_acked"`
 	Hands       int          `json:"hands_finished"`
 	Disconnects int          `json:"disconnects"`
-	Resumes     int          `json:"resumes"`    // of these; fewer = somebody did not come back
-	Departures  int          `json:"departures"` // to another gateway, as planned
-	Snapshots   int          `json:"snapshots"`  // that somebody got instead of the single events
+	Resumes     int          `json:"resumes"`    // fewer than Disconnects = a client did not reconnect
+	Departures  int          `json:"departures"` // planned migrations to another gateway
+	Snapshots   int          `json:"snapshots"`  // snapshots that clients received in place of events
 	Audit       report.Audit `json:"audit"`
 	NotAudited  string       `json:"not_audited,omitempty"` // checks that could not be made, one per line
 
-	Outage *Outage `json:"outage,omitempty"` // of the database
+	Outage *Outage `json:"outage,omitempty"` // only for the Database role
 }
 
 // Result is what failover prints with --json.
@@ -151,7 +151,7 @@ type Result struct {
 	Role      Role      `json:"role"`
 	Fault     string    `json:"fault"`
 	Tries     []Try     `json:"tries"`
-	Repeated  []Try     `json:"repeated"` // did not strike what they were to strike
+	Repeated  []Try     `json:"repeated"` // tries that missed their target and do not count
 	Detection Quantiles `json:"detection_ms"`
 	Leader    Quantiles `json:"leader_ms"`
 	All       Quantiles `json:"all_leaders_ms"`
@@ -159,14 +159,14 @@ type Result struct {
 	Longest   Quantiles `json:"longest_outage_ms"`
 	FaultGap  Quantiles `json:"fault_gap_ms"`
 	BackGap   Quantiles `json:"return_gap_ms"`
-	Turns     []Turn    `json:"turns,omitempty"` // of faults that took turns
+	Turns     []Turn    `json:"turns,omitempty"` // results per fault, if Config.Turns is set
 
-	Latency  report.Millis    `json:"move_latency_ms"` // of the moves of all tries
+	Latency  report.Millis    `json:"move_latency_ms"` // over the moves of all tries
 	Run      *report.Run      `json:"run,omitempty"`
 	Timeline *report.Timeline `json:"timeline,omitempty"` // of all tries
 }
 
-// Held says whether every promise held in every try, the repeated ones included.
+// Held reports whether every guarantee held in every try, including the repeated ones.
 func (r Result) Held() bool {
 	for _, tries := range [][]Try{r.Tries, r.Repeated} {
 		for _, t := range tries {
@@ -178,34 +178,33 @@ func (r Result) Held() bool {
 	return true
 }
 
-// disconnects says whether the fault may cost connections: a gateway that is killed does, one that is
-// asked to end does not.
+// disconnects reports whether the fault may disconnect clients. Killing a gateway may; stopping it with SIGTERM must not.
 func (t Try) disconnects(role Role) bool {
 	return t.Fault != noFault && (role == All || role == Gateway && !strings.HasPrefix(t.Fault, "term"))
 }
 
-// Config says what to break and how. Only State must be set.
+// Config selects the victim and the fault. Only State must be set.
 type Config struct {
 	State string // state file of the cluster
-	Addr  string // overrides the address in it
+	Addr  string // overrides the state file's address
 
 	Tries int   // default 20
 	Fault Fault // default: kill
-	// Turns are faults that take turns, instead of Fault: Tries for each of them.
+	// Turns lists faults to alternate between, instead of Fault. Each gets Tries tries.
 	Turns []Fault
 	Role  Role // default Any
 
 	Play    swarm.Play
 	Players int           // default 200
-	Hands   uint32        // a round; default 1. A round does not end without the database
-	Pace    time.Duration // mean thinking time; 0 = at once
-	Seed    uint64        // chooses victims and thinking times
+	Hands   uint32        // per round; default 1. A round cannot end while the database is down
+	Pace    time.Duration // mean think time; 0 = no delay
+	Seed    uint64        // seeds the choice of victims and the think times
 
-	Warmup time.Duration // of play before the fault; default 1.5 s
-	Calm   time.Duration // of play without the victim, and again when all is healed; default 1 s
-	Heal   time.Duration // bounds every wait for the cluster; default 60 s
+	Warmup time.Duration // play before the fault; default 1.5 s
+	Calm   time.Duration // play without the victim, and again after healing; default 1 s
+	Heal   time.Duration // timeout of each wait for the cluster; default 60 s
 
-	Report   func(try Try, counts bool) // called after each try; nil = nobody
+	Report   func(try Try, counts bool) // called after each try; may be nil
 	Progress func(swarm.Progress)       // as in swarm.Config
 	// Acknowledged is as in swarm.Config.
 	Acknowledged func(game.TableID, game.PlayerID, audit.Move)
@@ -262,7 +261,7 @@ func (c Config) withDefaults() (Config, error) {
 type Failover struct {
 	cfg    Config
 	client *cluster.Client
-	pages  status.Client // of the cluster's processes, once Run has asked for the state
+	pages  status.Client // client for the processes' status endpoints; set by Run
 	rand   *rand.Rand
 	stop   chan struct{} // closed by Stop
 	once   sync.Once
@@ -270,7 +269,7 @@ type Failover struct {
 	timeline report.Recorder
 }
 
-// New finds the cluster.
+// New validates cfg and opens the cluster's state file.
 func New(cfg Config) (*Failover, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
@@ -285,17 +284,17 @@ func New(cfg Config) (*Failover, error) {
 	}, nil
 }
 
-// Stop ends the run after the try that is under way.
+// Stop ends the run after the current try.
 func (f *Failover) Stop() { f.once.Do(func() { close(f.stop) }) }
 
-// maxRepeats bounds the tries that hit nothing, for each that is wanted.
+// maxRepeats limits the tries that miss, per requested try.
 const maxRepeats = 3
 
-// minNodes is how many must run before one of them is broken.
+// minNodes is the number of running nodes required for a node fault.
 const minNodes = 3
 
-// Run makes the tries. The result is whole even if a promise was broken: see Held.
-// An error says that the run could not go on.
+// Run executes the tries. The result is complete even if a guarantee was violated: see Held.
+// An error means that the run could not continue.
 func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	r = Result{Role: f.cfg.Role, Fault: f.cfg.faultNames()}
 	defer func() {
@@ -342,8 +341,8 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	return r, nil
 }
 
-// struck says whether the fault hit moves in flight, and a leader where it was to: while it
-// took aim, all that the victim led may have moved away.
+// struck reports whether the fault hit moves in flight and, if the role requires it, a leader. The victim may have
+// lost all its leaderships while aim was waiting.
 func (t Try) struck(role Role) bool {
 	leader := (role == Leader || role == Coordinator) && t.Fault != noFault
 	return t.InFlight > 0 && (!leader || t.LeaderMS != nil)
@@ -358,7 +357,7 @@ func (f *Failover) stopped() bool {
 	}
 }
 
-// String is the form that ParseFault reads.
+// String returns the form that ParseFault reads.
 func (f Fault) String() string {
 	switch {
 	case f.None:

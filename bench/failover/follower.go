@@ -20,9 +20,8 @@ func follower(status host.Status) bool {
 	return tables > 0
 }
 
-// demote makes a node a follower: every node leads some shards by preference,
-// but one that has just started leads nothing, until it has been there for a
-// moment.
+// demote restarts a node to obtain a pure follower. Every node is the preferred leader of some shards,
+// but leads none for a short time after it starts.
 func (f *Failover) demote(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()

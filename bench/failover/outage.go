@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// Outage is what the time without the database did.
+// Outage describes the effect of a database outage.
 type Outage struct {
-	Moves     int     `json:"moves"`     // acknowledged meanwhile
-	Unsettled int     `json:"unsettled"` // finished hands that waited when it came back
-	Delayed   int     `json:"delayed"`   // shards that dealt no more, because so many waited
-	DrainMS   float64 `json:"drain_ms"`  // from its return until none waited
+	Moves     int     `json:"moves"`     // acknowledged during the outage
+	Unsettled int     `json:"unsettled"` // finished hands awaiting settlement at its end
+	Delayed   int     `json:"delayed"`   // shards that had stopped dealing because of that backlog
+	DrainMS   float64 `json:"drain_ms"`  // from the database's return until the backlog was gone
 }
 
-// outage looks at the backlog.
+// outage reads the settlement backlog from the shard leaders.
 func (f *Failover) outage(ctx context.Context, moves int) (*Outage, error) {
 	state, err := f.client.State(ctx)
 	if err != nil {
@@ -35,8 +35,8 @@ func (f *Failover) outage(ctx context.Context, moves int) (*Outage, error) {
 	return o, nil
 }
 
-// drain waits until a moment has no backlog beyond what play itself makes: every
-// shard that was seen has been at zero once. It returns the time that took.
+// drain waits until each shard's backlog has been zero at least once; play keeps adding to it, so they
+// need not all be zero together. It returns the time that took.
 func (f *Failover) drain(ctx context.Context) (ms float64, err error) {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()

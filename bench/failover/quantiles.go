@@ -25,7 +25,7 @@ func (q Quantiles) String() string {
 	return fmt.Sprintf("p50 %.0f ms,%s p99 %.0f ms, max %.0f ms", q.Median, p90, q.P99, q.Max)
 }
 
-// quantiles takes the nearest ranks; all zero without values.
+// quantiles uses the nearest-rank method. It returns zeros for no values.
 func quantiles(values []float64) Quantiles {
 	if len(values) == 0 {
 		return Quantiles{}
@@ -35,7 +35,7 @@ func quantiles(values []float64) Quantiles {
 	return Quantiles{Median: rank(50), P90: rank(90), P99: rank(99), Max: rank(100)}
 }
 
-// overTries are the quantiles of a figure over the tries that have it (not nil).
+// overTries returns the quantiles of a figure over the tries in which it is not nil.
 func overTries(tries []Try, figure func(Try) *float64) Quantiles {
 	var values []float64
 	for _, t := range tries {

@@ -18,11 +18,11 @@ import (
 // longPlay is the duration of a try's swarm; it is stopped long before.
 const longPlay = time.Hour
 
-// undisturbed is how long after a fault no node is asked for its status, which would take the processors that elections need. Nodes
-// note themselves since when they serve.
+// undisturbed is the delay after a fault before nodes are polled, because status requests would take CPU from the elections.
+// No precision is lost: nodes record when they began to serve.
 const undisturbed = 100 * time.Millisecond
 
-// try runs a swarm, breaks something, brings it back and audits.
+// try runs a swarm, injects the fault, restores the victim and audits.
 func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -77,8 +77,8 @@ func ignore(err, kind error) error {
 	return err
 }
 
-// fault breaks the victim while s plays, waits until the play goes on without it,
-// brings it back and waits until all is healed.
+// fault injects the fault while s plays, waits until play resumes without the victim,
+// restores it and waits until the cluster has healed.
 func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err error) {
 	if err := sleep(ctx, f.cfg.Warmup); err != nil {
 		return try, err
@@ -87,7 +87,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		if err := f.demote(ctx); err != nil {
 			return try, err
 		}
-		s.ForgetGap() // what that has cost is not the fault's
+		s.ForgetGap() // do not attribute the demotion's gap to the fault
 	}
 	v, err := f.choose(ctx)
 	if err != nil {
@@ -98,7 +98,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	if err := f.aim(ctx, busy); err != nil {
 		return try, err
 	}
-	s.Lap() // all begin their hands at once, which is not the fault's
+	s.Lap() // exclude the initial burst, when all tables start at once
 	began, moves := time.Now(), s.Moves()
 	if err := f.hit(ctx, v); err != nil {
 		return try, err
@@ -107,7 +107,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 	try.InFlight = f.inFlight(ctx, busy)
 	broken := true
 	defer func() {
-		if broken { // whatever went wrong: leave no stopped or missing process behind
+		if broken { // after an error, leave no stopped or missing process behind
 			err = errors.Join(err, f.revive(context.WithoutCancel(ctx), v))
 		}
 	}()
@@ -167,7 +167,7 @@ func lap(s *swarm.Swarm) (gap, outage float64) {
 	return float64(s.LongestGap().Microseconds()) / 1000, float64(s.LongestOutage().Microseconds()) / 1000
 }
 
-// hit does it. The data of who is to lose it goes once it is known what that hit.
+// hit injects the fault. For a wipe it only kills: the caller deletes the data after counting the moves in flight.
 func (f *Failover) hit(ctx context.Context, v victim) error {
 	switch {
 	case f.cfg.Fault.None:
@@ -178,8 +178,7 @@ func (f *Failover) hit(ctx context.Context, v victim) error {
 	return f.client.Kill(ctx, v.name, f.cfg.Fault.signal())
 }
 
-// aim waits until moves are unanswered on the victim, so that the fault hits some;
-// it gives up waiting after aimFor.
+// aim waits up to aimFor until moves are in flight on the victim, so that the fault hits some.
 func (f *Failover) aim(ctx context.Context, busy func() int) error {
 	deadline := time.Now().Add(aimFor)
 	for busy() < 2 && time.Now().Before(deadline) {
@@ -187,7 +186,7 @@ func (f *Failover) aim(ctx context.Context, busy func() int) error {
 			return err
 		}
 		if time.Until(deadline) < aimFor/2 && busy() > 0 {
-			return nil // one must do
+			return nil // settle for one
 		}
 	}
 	return nil
@@ -195,9 +194,8 @@ func (f *Failover) aim(ctx context.Context, busy func() int) error {
 
 const aimFor = 2 * time.Second
 
-// inFlight are the moves that are unanswered once the fault is there. Where moves are
-// answered without the victim, or by a gateway that is about to end, those that aim saw may
-// have been by now, and the next ones count.
+// inFlight counts the unanswered moves just after the fault. If moves are still answered, without the victim or by a gateway
+// that is shutting down, those that aim saw may be done already. It then waits up to Calm for the next ones.
 func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 	deadline := time.Now().Add(f.cfg.Calm)
 	for {
@@ -246,7 +244,7 @@ func isRunning(ctx context.Context, c *cluster.Client, name string) bool {
 	return false
 }
 
-// healthy waits until every group has a leader and level replicas.
+// healthy waits until every group has a leader and its replicas have caught up.
 func (f *Failover) healthy(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()

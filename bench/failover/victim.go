@@ -16,17 +16,17 @@ const (
 	roleGateway = "gateway"
 )
 
-// victim is a process right before its fault.
+// victim describes a process just before its fault.
 type victim struct {
 	name    string
 	role    string
-	process cluster.Process // not of All
-	groups  map[uint32]bool // that it led
+	process cluster.Process // unset for the role All
+	groups  map[uint32]bool // groups that it led
 
-	follows map[uint32]bool // that it replicated, if the role is Follower
+	follows map[uint32]bool // groups that it replicated, if the role is Follower
 }
 
-// running are the names of the processes of a role that are not about to end.
+// running returns the names of a role's processes that are running and not about to exit.
 func running(state cluster.State, role string) (names []string) {
 	for _, p := range state.Processes {
 		if p.Role == role && p.Runs() {
@@ -36,7 +36,7 @@ func running(state cluster.State, role string) (names []string) {
 	return names
 }
 
-// choose finds a victim, at random among those that fit.
+// choose picks a random victim among the eligible processes, waiting for one if necessary.
 func (f *Failover) choose(ctx context.Context) (victim, error) {
 	if f.cfg.Role == All {
 		return victim{name: cluster.Everything, role: string(All)}, nil
@@ -69,10 +69,10 @@ func (f *Failover) choose(ctx context.Context) (victim, error) {
 	}
 }
 
-// pollEvery is how often nodes are asked while something is awaited.
+// pollEvery is the interval between status requests during a wait.
 const pollEvery = 20 * time.Millisecond
 
-// fitting are the names of the processes that may be the victim.
+// fitting returns the names of the processes eligible as the victim.
 func (f *Failover) fitting(state cluster.State, statuses map[string]host.Status) []string {
 	if f.cfg.Role == Gateway || f.cfg.Role.besides() {
 		return running(state, string(f.cfg.Role))
@@ -91,23 +91,23 @@ func (f *Failover) fitting(state cluster.State, statuses map[string]host.Status)
 	})
 }
 
-// survivors asks all nodes but the victim.
+// survivors fetches the status of all nodes but the victim.
 func (f *Failover) survivors(ctx context.Context, v victim) (map[string]host.Status, error) {
 	state, err := f.client.State(ctx)
 	if err != nil {
 		return nil, err
 	}
-	// A stopped process would let every question wait for its time-out.
+	// A request to a stopped process would block until its timeout.
 	state.Processes = slices.DeleteFunc(state.Processes, func(p cluster.Process) bool { return p.Name == v.name })
 	return state.Statuses(ctx), nil
 }
 
-// succession is how long the groups of a victim took to their new leaders, in
+// succession is the time until the first and the last of a victim's groups had a new leader, in
 // milliseconds; nil if it led none.
 type succession struct{ first, last *float64 }
 
-// newLeaders waits until other nodes serve all groups of the victim. Of the
-// coordinator only its own group counts as the first.
+// newLeaders waits until other nodes serve all groups of the victim. For the role
+// Coordinator, first is the time of the coordinator's group only.
 func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (succession, error) {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()
@@ -116,7 +116,7 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 		if err != nil {
 			return succession{}, err
 		}
-		if f.cfg.Fault.None { // the control has asked too, since players feel that
+		if f.cfg.Fault.None { // the control polls once too, because polling affects the players
 			return succession{}, nil
 		}
 		served := make(map[uint32]bool)
@@ -128,7 +128,7 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 				}
 				served[g.Group] = true
 				if g.ServingSince < began.UnixMicro() {
-					continue // it had moved there while the fault took aim
+					continue // leadership had moved before the fault, during aim
 				}
 				if f.cfg.Role != Coordinator || g.Group == 0 {
 					next.first = earlier(next.first, began, g.ServingSince)
@@ -147,8 +147,8 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 	}
 }
 
-// detection is when the first other node noted that its link to the victim was lost;
-// nil if none did.
+// detection returns the milliseconds until another node first recorded the loss of its link to the victim,
+// or nil if none did.
 func (f *Failover) detection(ctx context.Context, v victim, began time.Time) (*float64, error) {
 	if v.role != roleNode {
 		return nil, nil

@@ -11,8 +11,8 @@ import (
 	"teahouse/bench/swarm"
 )
 
-// prove kills another node after one was replaced: the play goes on only if the
-// new server votes.
+// prove kills another node after a wiped one was replaced. Play can continue only if the
+// new server has become a voter.
 func (f *Failover) prove(ctx context.Context, s *swarm.Swarm, wiped victim) (err error) {
 	state, err := f.client.State(ctx)
 	if err != nil {

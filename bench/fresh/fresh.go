@@ -1,9 +1,9 @@
-// Package fresh starts a cluster for one measurement, which others must not have touched:
+// Package fresh starts a new, unused cluster for one measurement:
 //
 //	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: executable, Nodes: 1})
 //	defer c.Stop()
 //
-// Its nodes answer bench.echo, and its gateways speak TLS too. Only bench imports it.
+// Its nodes answer bench.echo. Its gateways also accept TLS, unless cluster.Config.Hosts is set. Only bench imports it.
 package fresh
 
 import (
@@ -15,17 +15,17 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// Cluster is one that runs.
+// Cluster is a running cluster.
 type Cluster struct {
 	File  string // its state file
 	State cluster.State
 	end   context.CancelFunc
 	ended chan struct{}
-	err   error // then
+	err   error // result of the supervisor; valid once ended is closed
 }
 
-// Start returns once the cluster serves. dir is an empty folder for all that it writes, and the clients' address a free one. The end of ctx does
-// not end it: Stop does, in order.
+// Start returns once the cluster serves. dir is an empty directory for all its files. Clients connect on a free port.
+// Cancelling ctx later does not stop the cluster; call Stop.
 func Start(ctx context.Context, dir string, cfg cluster.Config) (*Cluster, error) {
 	up := make(chan struct{})
 	cfg.Data, cfg.State, cfg.Listen = filepath.Join(dir, "data"), filepath.Join(dir, "state.json"), "127.0.0.1:0"
@@ -55,7 +55,7 @@ func Start(ctx context.Context, dir string, cfg cluster.Config) (*Cluster, error
 	return c, nil
 }
 
-// spoken is called for messages for people; the first one comes when everything runs.
+// spoken is a writer that calls itself on each write. The supervisor's first output means that all processes are running.
 type spoken func()
 
 func (s spoken) Write(text []byte) (int, error) {
@@ -63,7 +63,7 @@ func (s spoken) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// Stop ends the cluster and waits for that.
+// Stop shuts the cluster down gracefully and waits for it.
 func (c *Cluster) Stop() error {
 	c.end()
 	<-c.ended

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Config is what is known besides the history.
+// Config holds the facts that Check needs in addition to the history.
 type Config struct {
 	// Seats is how many players a table must have; 0 = any number, for queues that are
 	// shared with others or filled with bots.
@@ -21,49 +21,49 @@ type Config struct {
 	// Over lists the tables of each player that are known to be over, so that the player may have
 	// queued again.
 	Over map[game.PlayerID][]game.TableID
-	// Absence is for how long a player must have been away before the cluster may end his ticket; default 10 s. The
-	// history's times are in nanoseconds then.
+	// Absence is how long a player must be offline before the cluster may expire the ticket; default 10 s.
+	// If the history has Away ops, its times must be in nanoseconds.
 	Absence time.Duration
-	// Within bounds each search; default 10 s.
+	// Within is the timeout of each search; default 10 s.
 	Within time.Duration
 }
 
-// Result is what became of the tickets, and what is impossible.
+// Result counts the outcomes of the tickets and the violations found.
 type Result struct {
 	Tickets   int `json:"tickets"`
 	Matched   int `json:"matched"`
 	Cancelled int `json:"cancelled"`
 	Queued    int `json:"still_queued"`
-	Ended     int `json:"ended_away"` // by the cluster, because the player was away
+	Ended     int `json:"ended_away"` // expired by the cluster because the player was offline
 	Tables    int `json:"tables"`
 
 	Audit Audit    `json:"audit"`
 	Notes []string `json:"-"` // a sentence for each finding, at most maxNotes
 }
 
-// Audit counts broken promises; all zero is the only good result.
+// Audit counts violated guarantees; all must be zero.
 type Audit struct {
 	Lost             int `json:"tickets_lost"` // neither matched nor cancelled nor queued
 	CancelledMatched int `json:"cancelled_and_matched"`
-	TwoFates         int `json:"tickets_with_two_fates"` // more than one of those
-	EndedPresent     int `json:"ended_while_present"`    // by the cluster, although the player had not been away for long enough
+	TwoFates         int `json:"tickets_with_two_fates"` // more than one outcome
+	EndedPresent     int `json:"ended_while_present"`    // expired although the player had not been offline for long enough
 	BoundTwice       int `json:"players_bound_twice"`
 	Unticketed       int `json:"tables_without_ticket"` // a player at a table for which it held no ticket
 	WrongTables      int `json:"tables_wrong"`          // number of players differs from the seats
 	Unread           int `json:"players_unread"`        // the final binding was not read
 	Impossible       int `json:"players_impossible"`    // no order of its commands explains the player's answers
-	ImpossiblePairs  int `json:"tables_impossible"`     // no order explains the answers of all who met there
+	ImpossiblePairs  int `json:"tables_impossible"`     // no order explains the answers of all players who shared tables
 	Undecided        int `json:"searches_undecided"`    // the search took too long
 }
 
 // Clean reports whether nothing was found.
 func (a Audit) Clean() bool { return a == Audit{} }
 
-// maxNotes bounds the notes. The counts go on.
+// maxNotes limits the notes, but not the counts.
 const maxNotes = 20
 
-// Check finds what cannot have happened. Each player must be Read after the answers to all of its
-// commands: that is the player's final state.
+// Check looks for violations in a history. Each player must have a Read after the answers to all of its
+// commands, which gives the player's final state.
 func Check(ops []Op, cfg Config) Result {
 	if cfg.Within == 0 {
 		cfg.Within = 10 * time.Second
@@ -72,7 +72,7 @@ func Check(ops []Op, cfg Config) Result {
 		cfg.Absence = 10 * time.Second
 	}
 	c := &checker{cfg: cfg, ops: make(map[game.PlayerID][]Op), tables: tables(ops, cfg.Over)}
-	told := make(map[uint64]bool) // ended tickets; whoever comes back is told again
+	told := make(map[uint64]bool) // expired tickets; the notice is repeated on each reconnect
 	for _, o := range ops {
 		if o.Kind == Ended && told[o.Ticket] {
 			continue
@@ -109,7 +109,7 @@ func Check(ops []Op, cfg Config) Result {
 
 type checker struct {
 	cfg    Config
-	ops    map[game.PlayerID][]Op // by call
+	ops    map[game.PlayerID][]Op // sorted by call time
 	tables []*table
 	result Result
 }
@@ -169,8 +169,8 @@ func (c *checker) search(count *int, players []game.PlayerID) {
 	}
 }
 
-// lapse returns when a ticket ended whose player was told of it: once he had been away for long enough, and before he was
-// back. Without such an absence it returns the op as it is.
+// lapse converts an Ended notice into a lapse op that spans the time in which the ticket can have expired: from Absence after
+// the player went offline until the reconnect. Without such an absence, it returns the op unchanged.
 func (c *checker) lapse(told Op) Op {
 	for _, o := range slices.Backward(c.ops[told.Player]) {
 		if from := o.Call + int64(c.cfg.Absence); o.Kind == Away && o.Return <= told.Return && from <= o.Return {

@@ -21,9 +21,9 @@ func (c *checker) fates(p game.PlayerID) {
 		tickets   = make(map[uint64]bool)         // whose number the player was told
 		cancelled = make(map[uint64]bool)         // for sure
 		perhaps   = make(map[uint64]bool)         // possibly cancelled
-		ended     = make(map[uint64]bool)         // because the player was away
-		told      = make(map[uint64]game.TableID) // what they became
-		tables    []game.TableID                  // all of these
+		ended     = make(map[uint64]bool)         // expired while the player was offline
+		told      = make(map[uint64]game.TableID) // the table that each ticket became
+		tables    []game.TableID                  // all tables in told
 		unnamed   = 0                             // joins that may have given a ticket with an unknown number
 	)
 	for _, o := range ops {

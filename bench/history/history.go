@@ -1,13 +1,13 @@
-// Package history records what players asked of a queue and the answers, and checks that it could
-// have happened: that some order of the commands, each taking effect between its call and its
-// answer, explains every answer.
+// Package history records players' queue commands and their answers, and checks that the history is
+// linearizable: some order of the commands, each taking effect between its call and its
+// answer, must explain every answer.
 //
 //	ops = append(ops, history.Op{Player: 7, Kind: history.Join, Call: t0, Return: t1, Got: 33})
 //	result := history.Check(ops, history.Config{Seats: 4})
 //
 // Porcupine searches for the order, for each player alone and then for all players of a table
-// together, against a sequential model (see step). A match and its confirmation, which nobody
-// calls, are put into the history wherever a player was told of its table.
+// together, against a sequential model (see step). A match and its confirmation are not client
+// calls; Check inserts them wherever a player learned of its table.
 //
 // The package has no clock and does no I/O. Only bench imports it.
 package history
@@ -20,25 +20,25 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Kind is what was asked or told.
+// Kind is the type of a call or notification.
 type Kind uint8
 
-// The kinds. Calls are what a player asks; Told is unsolicited.
+// The kinds. Join, Cancel and Read are a player's calls; Told and Ended are notifications.
 const (
-	Join   Kind = iota + 1 // for a ticket
-	Cancel                 // Op.Ticket
-	Read                   // of the binding; a resume answers it too
-	Told                   // that the ticket Op.Got became Op.Table
+	Join   Kind = iota + 1 // requests a ticket
+	Cancel                 // cancels Op.Ticket
+	Read                   // reads the binding; a resume also returns it
+	Told                   // the ticket Op.Got became Op.Table
 	Away                   // no call: the player had no connection from Op.Call to Op.Return
-	Ended                  // told that the cluster has ended Op.Ticket because the player was away
+	Ended                  // the cluster expired Op.Ticket because the player was offline
 
-	// Nobody calls these; Check adds them.
+	// Internal steps, which Check adds.
 	earlier // the effect of a join's attempt before a resume, if any
 	match   // four tickets become a table that its shard has not confirmed
 	refuse  // the shard takes no tables: the tickets are queued again
 	seat    // the shard has confirmed
 	release // the table is over
-	lapse   // a ticket ends because its player is away
+	lapse   // a ticket expires because its player is offline
 )
 
 // Open is the Return of an unanswered Op: it may take effect at any later time.
@@ -48,10 +48,10 @@ const Open = math.MaxInt64
 type Op struct {
 	Player game.PlayerID
 	Kind   Kind
-	Queue  string // Join: players of one queue meet
-	Ticket uint64 // Cancel: which
+	Queue  string // for Join: only players of the same queue are matched
+	Ticket uint64 // for Cancel: the ticket to cancel
 
-	Call, Return int64 // any clock that never goes back; Return: Open = no answer
+	Call, Return int64 // any monotonic clock; Return is Open if there was no answer
 
 	Code  wirepb.Code
 	Got   uint64       // ticket in the answer, or 0
@@ -63,7 +63,7 @@ type Op struct {
 
 func (o Op) open() bool { return o.Return == Open }
 
-// String is for reading findings.
+// String formats the op for violation notes.
 func (o Op) String() string {
 	text := fmt.Sprintf("player %d ", o.Player)
 	switch o.Kind {

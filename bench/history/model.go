@@ -27,7 +27,7 @@ func (p place) bound() bool { return p.table != 0 && !p.pending }
 // waits reports whether, to its knowledge, the player holds a ticket.
 func (p place) waits() bool { return p.ticket != 0 && !p.bound() }
 
-// named is p once its ticket is known to have this number; false if it has another one.
+// named returns p with its ticket identified as this number, or false if the ticket has another number.
 func (p place) named(ticket uint64) (place, bool) {
 	switch {
 	case p.ticket == ticket:
@@ -76,7 +76,7 @@ func (p place) step(o Op) (place, bool) {
 	return p, false
 }
 
-// maybe is a join without an answer. One without effect may be placed where it can have none.
+// maybe applies a join whose outcome is unknown. If the join had no effect, the search can order it where the player is not idle.
 func (p place) maybe(o Op) place {
 	if p.idle() {
 		p.ticket, p.queue = some, o.Queue
@@ -154,7 +154,7 @@ func (p place) read(o Op) (place, bool) {
 // event is a step of one player or, for a match or the like, of several at once.
 type event struct {
 	Op
-	players []int // whose: indices in the model's state
+	players []int // the players affected, as indices into the model's state
 }
 
 // model is the model of n players together. A table is made at one moment from one queue, in which

@@ -14,8 +14,8 @@ type table struct {
 	id      game.TableID
 	players []game.PlayerID // those who were told of it, sorted
 	heard   int64           // a player was told of it before this time
-	seated  int64           // a player was told that it sits there before this time; Open = nobody was, but see sure
-	sure    bool            // somebody sat there
+	seated  int64           // a player learned of its seat before this time; Open = none did, but see sure
+	sure    bool            // at least one player sat there
 }
 
 // seats reports whether the answer means that the player sits at Op.Table. The refusal of a cancel
@@ -55,8 +55,8 @@ func tables(ops []Op, over map[game.PlayerID][]game.TableID) []*table {
 	return slices.SortedFunc(maps.Values(byID), func(a, b *table) int { return cmp.Compare(a.id, b.id) })
 }
 
-// events is what the cluster did by itself, for the players of a model. Each event may have
-// happened at any time before somebody was told of it.
+// events returns the cluster's internal steps for this table, for the players of a model. Each may have
+// happened at any time before a player learned of it.
 func (t *table) events(index map[game.PlayerID]int) (events []event) {
 	var players []int
 	for _, p := range t.players {

@@ -1,9 +1,9 @@
-// Package idle measures what clients cost a gateway who are logged in and do nothing: memory, and the processor time of
+// Package idle measures what idle, logged-in clients cost a gateway: memory, and the CPU time of
 // their heartbeats.
 //
 //	rows, err := idle.Run(ctx, idle.Config{Executable: executable, Clients: 15000, Duration: time.Minute, Transports: []string{"tcp"}})
 //
-// Each transport has a gateway of its own, because memory that others have used before is not given back at once. Only bench
+// Each transport gets a new gateway, because a process does not return freed memory to the OS at once. Only bench
 // imports it.
 package idle
 
@@ -28,26 +28,26 @@ import (
 type Config struct {
 	Executable   string // see cluster.Config
 	Clients      int
-	Duration     time.Duration // in which heartbeats are measured; each client has one in 10 s
-	Transports   []string      // of tcp, tls, ws and wss
+	Duration     time.Duration // how long CPU time is measured; each client has one heartbeat every 10 s
+	Transports   []string      // any of tcp, tls, ws and wss
 	GatewayFlags []string
-	Began        func(what string) // called before each step that takes a while; nil = nobody
+	Began        func(what string) // called before each slow step; may be nil
 }
 
 // Row is what one client costs over one transport.
 type Row struct {
 	Transport  string  `json:"transport"`
 	Clients    int     `json:"clients"`
-	HeapBytes  float64 `json:"heap_bytes"`  // live, after a collection
-	StackBytes float64 `json:"stack_bytes"` // after that too
-	RSSBytes   float64 `json:"rss_bytes"`   // before it
-	CPUPercent float64 `json:"cpu_percent"` // of one processor, for all clients together
+	HeapBytes  float64 `json:"heap_bytes"`  // live heap after garbage collection
+	StackBytes float64 `json:"stack_bytes"` // after garbage collection
+	RSSBytes   float64 `json:"rss_bytes"`   // before garbage collection
+	CPUPercent float64 `json:"cpu_percent"` // percent of one core, for all clients together
 }
 
-// settle is how long what the logins left behind may take.
+// settle is the wait for the work caused by the logins to finish.
 const settle = 3 * time.Second
 
-// Run measures one transport after the other. With an error it returns what was measured before.
+// Run measures each transport in turn. With an error, it returns the rows measured so far.
 func Run(ctx context.Context, cfg Config) (rows []Row, err error) {
 	if cfg.Clients < 1 || cfg.Duration <= 0 || len(cfg.Transports) == 0 {
 		return nil, errors.New("idle: --clients, --duration and --transport are required")
@@ -141,7 +141,7 @@ func (p page) now(ctx context.Context) (status.Process, error) {
 	return said.Process, err
 }
 
-// collected is what is in use. Stacks shrink by half in each collection.
+// collected forces garbage collection and then reads the status. It collects four times, because each cycle at most halves a stack.
 func (p page) collected(ctx context.Context) (status.Process, error) {
 	for range 4 {
 		if err := p.client.Post(ctx, p.addr, "/gc", nil, nil); err != nil {
@@ -151,7 +151,7 @@ func (p page) collected(ctx context.Context) (status.Process, error) {
 	return p.now(ctx)
 }
 
-// Print writes rows as people read them.
+// Print writes rows as a text table.
 func Print(out io.Writer, rows []Row) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(w, "\tclients\theap\tstacks\tresident\tCPU")

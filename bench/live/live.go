@@ -1,11 +1,11 @@
-// Package live shows a play in the terminal while it lasts:
+// Package live shows the progress of a load test in the terminal:
 //
-//	view := live.New("200 players") // nil where nobody looks: print lines there
+//	view := live.New("200 players") // nil without a terminal: print lines instead
 //	cfg.Progress = view.Progress
 //	err := view.Run(s.Stop, func() error { sum, err = s.Run(ctx); return err })
 //
-// It has the whole screen meanwhile, and leaves it as it was. The first Ctrl-C ends the play in order, the second one everything at once, as
-// without it. Only bench imports it.
+// It uses the alternate screen and restores the terminal afterwards. As without the view, the first Ctrl-C stops the run
+// gracefully and the second exits at once. Only bench imports it.
 package live
 
 import (
@@ -26,27 +26,27 @@ import (
 	"teahouse/pkg/process"
 )
 
-// View is one play's. A nil one shows nothing.
+// View is the live display of one run. A nil View shows nothing.
 type View struct {
 	program *tea.Program
 	model   *model
 
 	mu    sync.Mutex
-	shows bool   // Run has begun: before it nobody takes messages
-	said  []line // for after the play
-	more  int    // beyond maxLines
+	shows bool   // Run has started; before that, program.Send would block
+	said  []line // output to write after the run
+	more  int    // lines dropped beyond maxLines
 }
 
-// line is what was written for somebody.
+// line is deferred output and its destination.
 type line struct {
 	to   io.Writer
 	text []byte
 }
 
-// maxLines bounds what is kept until the end; what is beyond it is counted.
+// maxLines limits the deferred output; further lines are only counted.
 const maxLines = 10_000
 
-// New is nil unless a person looks at this program's output: both ends of it are a terminal, and no shell has put it into the background.
+// New returns nil unless stdin and stdout are a capable terminal and the process is in the foreground.
 func New(title string) *View {
 	in, out := os.Stdin.Fd(), os.Stdout.Fd()
 	if !term.IsTerminal(in) || !term.IsTerminal(out) || os.Getenv("TERM") == "dumb" {
@@ -59,16 +59,16 @@ func New(title string) *View {
 	return &View{model: m, program: tea.NewProgram(m, tea.WithoutSignalHandler())}
 }
 
-// Words are what the figures are called.
+// Words are the labels of the figures.
 type Words struct {
 	Rate string // at most nine letters
-	Done string // after their number
-	Over string // while the run comes to its end
+	Done string // follows the count of completed items
+	Over string // shown while the run winds down
 }
 
 var ofPlay = Words{"moves/s", "hands played", "finishing open hands"}
 
-// Call gives the figures other names than those of a play.
+// Call replaces the default labels, which are those of a swarm.
 func (v *View) Call(w Words) {
 	if v != nil {
 		v.model.words = w
@@ -77,10 +77,10 @@ func (v *View) Call(w Words) {
 
 func (m *model) called() Words { return cmp.Or(m.words, ofPlay) }
 
-// Progress shows how the play is doing.
+// Progress updates the display.
 func (v *View) Progress(p swarm.Progress) { v.program.Send(p) }
 
-// Lines shows each line that is written to it, and writes it to another place once the terminal is free again.
+// Lines returns a writer that shows each line on the screen, and copies it to the writer to after the view has closed.
 func (v *View) Lines(to io.Writer) io.Writer {
 	if v == nil {
 		return to
@@ -115,7 +115,7 @@ type said string
 // over ends the view.
 type over struct{}
 
-// Run plays, and shows it. stop is called by the first Ctrl-C.
+// Run calls play and shows the view until it returns. The first Ctrl-C calls stop.
 func (v *View) Run(stop func(), play func() error) error {
 	if v == nil {
 		return play()
@@ -138,7 +138,7 @@ func (v *View) Run(stop func(), play func() error) error {
 	if v.model.abandoned {
 		os.Exit(process.Interrupted)
 	}
-	if failed != nil { // no terminal any more: nobody looks
+	if failed != nil { // the terminal has failed, so stop the run
 		v.model.stop()
 		failed = fmt.Errorf("terminal: %w", failed)
 	}
@@ -154,10 +154,10 @@ func (v *View) Run(stop func(), play func() error) error {
 	return err
 }
 
-// model is the screen as bubbletea wants it.
+// model is the screen's bubbletea model.
 type model struct {
 	title         string
-	words         Words // none = those of a play
+	words         Words // zero = ofPlay
 	width, height int
 	stop          func()
 	stopping      bool
@@ -208,7 +208,7 @@ func (m *model) View() tea.View {
 	return v
 }
 
-// progress keeps what is new.
+// progress records an update, and adds its chart point and events.
 func (m *model) progress(p swarm.Progress) {
 	m.now = p
 	if !p.Playing || p.Over {

@@ -20,17 +20,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Watched is what it costs that many people watch one table.
+// Watched is the cost of many spectators at one table.
 type Watched struct {
 	Clients int                `json:"clients"`
-	Items   int                `json:"items"`   // there were to see, while all watched
-	Seen    int                `json:"seen"`    // by all clients together
-	Node    map[string]float64 `json:"node"`    // processor time in ms a second: "nobody", "one" and "all" watch
-	Gateway map[string]float64 `json:"gateway"` // the same, of all gateways together
+	Items   int                `json:"items"`   // items broadcast while all clients watched
+	Seen    int                `json:"seen"`    // items received by all clients together
+	Node    map[string]float64 `json:"node"`    // CPU time in ms per second, by phase: "nobody", "one" and "all"
+	Gateway map[string]float64 `json:"gateway"` // the same for all gateways together
 }
 
-// Watch starts a cluster with one table, at which auto-play and bots play at the pace of people, and lets nobody, one and all clients watch it, for
-// cfg.Duration each. It needs no Rate.
+// Watch starts a cluster with one table, where auto-play and bots play at a human pace. It measures with no spectator, one,
+// and cfg.Clients, for cfg.Duration each. cfg.Rate is ignored.
 func Watch(ctx context.Context, cfg Config) (r Watched, err error) {
 	if cfg.Clients < 1 || cfg.Duration <= 0 {
 		return r, errors.New("lobby: --clients and --duration must be positive")
@@ -65,7 +65,7 @@ func Watch(ctx context.Context, cfg Config) (r Watched, err error) {
 	playing.Go(func() error {
 		for {
 			if _, err := table.Receive(ctx); err != nil {
-				return err // with the context, or the round
+				return err // ctx is done, or the round is over
 			}
 		}
 	})
@@ -84,7 +84,7 @@ func Watch(ctx context.Context, cfg Config) (r Watched, err error) {
 	return r, nil
 }
 
-// sitDown lets auto-play play for a client.
+// sitDown seats a client at a table and turns on auto-play.
 func sitDown(ctx context.Context, c *client.Client) (*client.Table, error) {
 	if _, err := c.Join(ctx, &wirepb.JoinRequest{Queue: "standard"}); err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (r *Watched) watch(ctx context.Context, c *fresh.Cluster, table game.TableI
 		})
 	}
 	type place struct{ hand, from uint32 }
-	counts, begun := make(map[place]bool), false // what some saw before all were there does not count
+	counts, begun := make(map[place]bool), false // items first seen before all clients joined do not count
 	crowd, err := echo.Open(ctx, echo.Config{
 		Addr: c.Addr("tcp"), Connections: clients, Calls: []*wirepb.Call{{Method: "table.watch", Table: uint64(table)}},
 		Hears: func(notice []byte) {
@@ -133,14 +133,14 @@ func (r *Watched) watch(ctx context.Context, c *fresh.Cluster, table game.TableI
 		return nil, err
 	}
 	defer crowd.Close()
-	if err := crowd.Idle(ctx, 2*time.Second); err != nil { // all are there, and have seen the hand so far
+	if err := crowd.Idle(ctx, 2*time.Second); err != nil { // let all spectators catch up with the hand
 		return nil, err
 	}
 	r.Items, r.Seen, begun = 0, 0, true
 	return measured(ctx, c, func() error { return crowd.Idle(ctx, d) })
 }
 
-// Print writes the result as people read it.
+// Print writes the result as text.
 func (r Watched) Print(out io.Writer) error {
 	_, err := fmt.Fprintf(out, "%d spectators at one table: %d items, %d of %d deliveries\n"+
 		"CPU time per second with no, one and all spectators: node %.1f, %.1f and %.1f ms; gateway %.1f, %.1f and %.1f ms\n",

@@ -21,10 +21,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// gatherers is how many log in at a time before a storm.
+// gatherers limits concurrent logins before a storm.
 const gatherers = 64
 
-// storm is the clients of two gateways, of which one dies.
+// storm measures the reconnects that follow when one of two gateways is killed.
 type storm struct {
 	cluster *fresh.Cluster
 	clients []visitor
@@ -74,11 +74,11 @@ func (s *storm) read(ctx context.Context, victim string) (r reading, err error) 
 
 type visitor struct {
 	worker
-	gateway atomic.Pointer[string] // that has welcomed him last
-	resumed chan struct{}          // has a token once he is back
+	gateway atomic.Pointer[string] // the gateway that sent the latest Welcome
+	resumed chan struct{}          // signalled when the client has resumed
 }
 
-// gather logs all in, at the gateway that the system picks.
+// gather logs in all clients. The OS picks the gateway for each.
 func (s *storm) gather(ctx context.Context) error {
 	all, ctx := errgroup.WithContext(ctx)
 	all.SetLimit(gatherers)
@@ -107,7 +107,7 @@ func (v *visitor) back() {
 	}
 }
 
-// blow kills the gateway of the first client, and waits until each of its clients has had an answer through the other.
+// blow kills the first client's gateway, and waits until each of its clients has had a reply through the other gateway.
 func (s *storm) blow(ctx context.Context, took *times) error {
 	control, err := cluster.Open(s.cluster.File)
 	if err != nil {

@@ -18,7 +18,7 @@ type way struct {
 	step func(*worker, context.Context) error
 }
 
-// ways are in an order in which each finds what it needs of the one before.
+// ways lists the measured operations. Order matters: each uses the token or account from an earlier one.
 func ways() []way {
 	return []way{
 		{"guests", (*worker).guest}, {"resumes", (*worker).resume}, {"binding reads", (*worker).binding},
@@ -26,7 +26,7 @@ func ways() []way {
 	}
 }
 
-// worker comes in again and again, and has one connection at a time.
+// worker logs in repeatedly, with one connection at a time.
 type worker struct {
 	addr           string
 	client         *client.Client
@@ -52,7 +52,7 @@ func (w *worker) login(ctx context.Context) error {
 	return w.again(ctx, client.Config{Name: w.name, Password: w.password})
 }
 
-// again is enter for the same player.
+// again is like enter, but checks that the player id is unchanged.
 func (w *worker) again(ctx context.Context, cfg client.Config) error {
 	was := w.client.Player()
 	if err := w.enter(ctx, cfg); err != nil {
@@ -77,13 +77,13 @@ func (w *worker) close() {
 	}
 }
 
-// calm is no load, to compare with.
+// calm is the baseline without load.
 func (c Config) calm(ctx context.Context, _ *times) error {
 	retry.Sleep(ctx, c.Duration)
 	return ctx.Err()
 }
 
-// repeat has each worker take a step until the time is over, at least once.
+// repeat has each worker run step in a loop for c.Duration, at least once.
 func (c Config) repeat(workers []worker, step func(*worker, context.Context) error) load {
 	return func(ctx context.Context, took *times) error {
 		end := time.Now().Add(c.Duration)

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/raftgroup/store"
 )
 
-// server locates one replica each of several groups.
+// server is one node's stored logs, with one replica for each of its groups.
 type server struct {
 	name      string
 	snapshots map[raftgroup.GroupID]uint64 // last index, by group

@@ -29,24 +29,24 @@ import (
 
 // Config says what to compare.
 type Config struct {
-	Data  string // the cluster's folder, with the nodes' folders in it
+	Data  string // the cluster's data directory, which contains the nodes' directories
 	Moves []Move // the acknowledged ones
 }
 
 // Report is what was found.
 type Report struct {
-	Servers []string `json:"servers"` // the nodes' folders
+	Servers []string `json:"servers"` // names of the nodes' directories
 	Groups  []Group  `json:"groups"`
 	Moves   Moves    `json:"moves"`
-	Notes   []string `json:"notes"` // what is wrong, at most maxNotes
+	Notes   []string `json:"notes"` // descriptions of the violations, at most maxNotes
 }
 
 // Group is the verdict on the logs of one group.
 type Group struct {
 	Group    uint32 `json:"group"`    // 0 = the coordinator's
 	Replicas int    `json:"replicas"` // servers with a log or a snapshot of it
-	First    uint64 `json:"first"`    // the compared entries: those that
-	Last     uint64 `json:"last"`     // all replicas hold; 0 to 0 = none
+	First    uint64 `json:"first"`    // first index that all replicas hold; 0 = none
+	Last     uint64 `json:"last"`     // last such index
 	Entries  int    `json:"entries"`  // held by at least one replica
 	Compared int    `json:"compared"` // held by at least two replicas
 
@@ -56,11 +56,11 @@ type Group struct {
 	Apart     int `json:"apart"`      // indexes at the end where replicas differ: not committed everywhere
 }
 
-// Moves is what became of the acknowledged moves.
+// Moves counts the acknowledged moves by search result.
 type Moves struct {
 	Acknowledged int `json:"acknowledged"`
 	Found        int `json:"found"`
-	Missing      int `json:"missing"` // although the shard's log is complete
+	Missing      int `json:"missing"` // not found on a majority, and compaction does not explain it
 	Unseen       int `json:"unseen"`  // not found, but the beginning of the log is compacted away
 }
 
@@ -71,10 +71,10 @@ func (r Report) Clean() bool {
 	})
 }
 
-// maxNotes bounds the notes of a Report. The counts go on.
+// maxNotes limits the notes of a Report, but not its counts.
 const maxNotes = 20
 
-// Check compares the logs in all node folders of cfg.Data. It fails if one of the nodes is running.
+// Check compares the logs in all node directories of cfg.Data. It fails if one of the nodes is running.
 func Check(ctx context.Context, cfg Config) (Report, error) {
 	files, err := filepath.Glob(filepath.Join(cfg.Data, "*", "disk.json"))
 	if err != nil {

@@ -35,11 +35,11 @@ type replica struct {
 	coord  *coordinator.Coordinator
 	host   *raftgroup.Host
 	stop   func() error
-	led    atomic.Uint64 // term
+	led    atomic.Uint64 // the last term in which it led
 	closed sync.Once
 }
 
-// tokens are not looked at by anybody.
+// tokens is a stub signer; the benchmark never verifies tokens.
 type tokens struct{}
 
 func (tokens) Sign(token.Claims, time.Time) (string, error)       { return "token", nil }
@@ -139,7 +139,7 @@ func (g *group) start(
 	r.stop = func() (err error) {
 		r.closed.Do(func() {
 			g.leader.CompareAndSwap(r, nil)
-			err = r.host.Close() // first: nothing is given away in order
+			err = r.host.Close() // close first, so that leadership is not transferred gracefully
 			cancel()
 			running.Wait()
 		})
@@ -148,7 +148,7 @@ func (g *group) start(
 	return nil
 }
 
-// ask puts a request to whoever leads.
+// ask sends a request to the current leader.
 func (g *group) ask(req *linkpb.Request) *linkpb.Response {
 	r := g.leader.Load()
 	if r == nil {
@@ -159,7 +159,7 @@ func (g *group) ask(req *linkpb.Request) *linkpb.Response {
 	return <-answer
 }
 
-// kill stops the leader, without a word to the others.
+// kill stops the leader without notifying the other replicas.
 func (g *group) kill() {
 	if r := g.leader.Load(); r != nil {
 		_ = r.stop()

@@ -16,28 +16,28 @@ import (
 )
 
 const (
-	// keepEvery is how often a Keeper puts an object and reads one, whether or not the last ones are answered; keepWithin is how long each may take.
+	// keepEvery is the interval at which a Keeper starts one write and one read (open loop). keepWithin is the timeout of each.
 	keepEvery, keepWithin = 500 * time.Millisecond, 10 * time.Second
 )
 
-// Audit is what became of the objects that a Keeper has put.
+// Audit counts the outcomes of a Keeper's writes and reads.
 type Audit struct {
 	Acknowledged int `json:"acknowledged"`
-	Refused      int `json:"refused"` // or not answered in time
-	Read         int `json:"read"`    // while things broke
-	Unread       int `json:"unread"`  // likewise: reads that failed
-	Wrong        int `json:"wrong"`   // reads that brought other bytes, or said that there is no such object
-	Lost         int `json:"lost"`    // acknowledged, and not to be had in the end
+	Refused      int `json:"refused"` // writes that failed or timed out
+	Read         int `json:"read"`    // successful reads during the faults
+	Unread       int `json:"unread"`  // failed reads during the faults
+	Wrong        int `json:"wrong"`   // reads that returned wrong bytes or NoSuchKey
+	Lost         int `json:"lost"`    // acknowledged objects that could not be read at the end
 }
 
-// Clean reports whether the store has kept its word.
+// Clean reports whether no object was corrupted or lost.
 func (a Audit) Clean() bool { return a.Wrong == 0 && a.Lost == 0 }
 
 func (a Audit) String() string {
 	return fmt.Sprintf("%d writes acknowledged, %d failed; %d reads succeeded, %d failed; %d wrong, %d lost", a.Acknowledged, a.Refused, a.Read, a.Unread, a.Wrong, a.Lost)
 }
 
-// Keeper puts and reads objects while somebody else breaks the cluster.
+// Keeper writes and reads objects while the caller injects faults.
 type Keeper struct {
 	client *minio.Client
 
@@ -46,16 +46,16 @@ type Keeper struct {
 	audit Audit
 }
 
-// NewKeeper makes a bucket, and reaches it by the cluster's first gateway.
+// NewKeeper creates a bucket and connects to it through the cluster's first gateway.
 func NewKeeper(ctx context.Context, state cluster.State) (*Keeper, error) {
 	client, err := open(ctx, state)
 	return &Keeper{client: client}, err
 }
 
-// content is the object of a number.
+// content returns the deterministic content of object n.
 func content(n int) []byte { return blobstoretest.Content(uint64(n), 1000+n*79_193%400_000) }
 
-// Run goes on until ctx ends.
+// Run writes and reads until ctx is done.
 func (k *Keeper) Run(ctx context.Context) {
 	var asking sync.WaitGroup
 	defer asking.Wait()
@@ -103,7 +103,7 @@ func (k *Keeper) readAny(ctx context.Context) {
 	}
 }
 
-// read reports whether an acknowledged object has come as it was put. What breaks off must be right as far as it goes.
+// read reports whether an acknowledged object was read back intact. A read that breaks off must still return a correct prefix.
 func (k *Keeper) read(ctx context.Context, n int) bool {
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
 	defer cancel()
@@ -122,7 +122,7 @@ func (k *Keeper) read(ctx context.Context, n int) bool {
 	return err == nil
 }
 
-// Audit reads every object that was acknowledged, once Run has ended and the cluster is whole. Each has three tries.
+// Audit reads every acknowledged object, with three attempts each. Call it after Run has returned and the cluster has healed.
 func (k *Keeper) Audit(ctx context.Context) Audit {
 	k.audit.Acknowledged = len(k.kept)
 	for _, n := range k.kept {

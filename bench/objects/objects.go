@@ -1,8 +1,9 @@
-// Package objects measures the object store as other projects meet it: with a client of S3, at a gateway, beside a plain file server of net/http.
+// Package objects benchmarks the object store with an S3 client through a gateway, and compares it with a net/http file server.
 //
 //	r, err := objects.Run(ctx, objects.Config{Executable: executable})
 //
-// Both are asked in turns by one client that throws everything away, so what differs is the way from the disk to the socket. Only bench imports it.
+// One client downloads from both alternately and discards the data, so only the path from disk to socket differs.
+// Only bench imports it.
 package objects
 
 import (
@@ -36,29 +37,29 @@ import (
 
 // Config is what to measure.
 type Config struct {
-	Executable string // this program, which plays the nodes too
+	Executable string // this program, which also runs as the nodes
 	Nodes      int
-	Size       int64 // bytes of the large object
-	Rounds     int   // downloads of it, and of the file
+	Size       int64 // size of the large object, in bytes
+	Rounds     int   // downloads of it from each server
 	Small      int   // objects of SmallSize bytes
 	SmallSize  int
-	Workers    int  // that put and get them
-	Repair     bool // a node loses its disk at the end
+	Workers    int  // concurrent clients for the small objects
+	Repair     bool // at the end, wipe a node's disk and measure the repair
 }
 
-// Result has medians, in bytes or objects a second.
+// Result holds the measurements. Rates are in bytes per second unless noted.
 type Result struct {
-	Put      float64      `json:"put"`    // of the large object, in parts
-	Get      []float64    `json:"get"`    // by a gateway, each round
-	File     []float64    `json:"file"`   // by the plain file server
-	GetCPU   float64      `json:"getCPU"` // seconds of processors for all downloads, with what the client takes
+	Put      float64      `json:"put"`    // multipart upload of the large object
+	Get      []float64    `json:"get"`    // download through a gateway, per round
+	File     []float64    `json:"file"`   // download from the file server, per round
+	GetCPU   float64      `json:"getCPU"` // CPU seconds for all downloads, including the client
 	FileCPU  float64      `json:"fileCPU"`
-	SmallPut float64      `json:"smallPut"` // objects a second
+	SmallPut float64      `json:"smallPut"` // objects per second
 	SmallGet float64      `json:"smallGet"`
 	Size     int64        `json:"size"`
 	Small    int          `json:"small"`
-	Lost     folder.Usage `json:"lost"`     // with a disk
-	Repaired float64      `json:"repaired"` // seconds from that node's start until it had all of it again; 0 = not measured
+	Lost     folder.Usage `json:"lost"`     // data on the wiped disk
+	Repaired float64      `json:"repaired"` // seconds from that node's restart until it had as many objects again; 0 = not measured
 }
 
 func median(of []float64) float64 {
@@ -69,7 +70,7 @@ func median(of []float64) float64 {
 	return all[len(all)/2]
 }
 
-// Print writes it for people.
+// Print writes the result as text.
 func (r Result) Print(w io.Writer) error {
 	ratios := make([]float64, len(r.Get))
 	for i := range r.Get {
@@ -88,7 +89,7 @@ small objects: %.0f uploads/s, %.0f downloads/s
 	return err
 }
 
-// Run starts a cluster for it.
+// Run starts a cluster and runs the benchmark on it.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	dir, err := os.MkdirTemp("", "teahouse-objects-")
 	if err != nil {
@@ -172,7 +173,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	return r, err
 }
 
-// repair wipes a node, and waits until it keeps as much as before.
+// repair wipes a node and waits until it stores as many objects as before.
 func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds float64, err error) {
 	const name = "node-1"
 	control, err := cluster.Open(stateFile)
@@ -192,7 +193,7 @@ func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds f
 	if lost, err = keeps(); err == nil {
 		err = control.Wipe(ctx, name)
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute+time.Duration(lost.Bytes>>20)*time.Second) // repairs are eight times as fast
+	ctx, cancel := context.WithTimeout(ctx, time.Minute+time.Duration(lost.Bytes>>20)*time.Second) // allows 1 MiB/s; repairs are eight times as fast
 	defer cancel()
 	began := time.Now()
 	if err == nil {
@@ -200,7 +201,7 @@ func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds f
 	}
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
-	for now := (folder.Usage{}); err == nil; <-tick.C { // the end of ctx is an error of keeps
+	for now := (folder.Usage{}); err == nil; <-tick.C { // keeps fails once ctx is done
 		if now, err = keeps(); err == nil && now.Objects >= lost.Objects {
 			return lost, time.Since(began).Seconds(), nil
 		}
@@ -210,7 +211,7 @@ func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds f
 
 const bucket = "bench"
 
-// open makes a bucket, and a client with a key to it.
+// open creates a bucket and returns a client with a key for it.
 func open(ctx context.Context, state cluster.State) (*minio.Client, error) {
 	links, err := state.Operator()
 	if err != nil {
@@ -228,7 +229,7 @@ func open(ctx context.Context, state cluster.State) (*minio.Client, error) {
 	return minio.New(first, &minio.Options{Creds: credentials.NewStaticV4(key.Access, key.Secret, "")})
 }
 
-// used is the processor time of the cluster and of this process.
+// used returns the total CPU time of the cluster and this process.
 func used(state cluster.State) (time.Duration, error) {
 	sum := cpu.Self()
 	for _, p := range state.Processes {
@@ -253,7 +254,7 @@ func write(name string, size int64) error {
 	return errors.Join(err, f.Close())
 }
 
-// serve is the plain file server.
+// serve starts the plain file server.
 func serve(dir string) (address string, stop func(), err error) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -293,7 +294,7 @@ func download(ctx context.Context, from string, size int64) (speed float64, err 
 	return float64(size) / time.Since(began).Seconds(), nil
 }
 
-// each has the workers do something for each small object, and returns how often a second.
+// each calls do for each small object on cfg.Workers goroutines, and returns the calls per second.
 func each(cfg Config, do func(i int) error) (rate float64, err error) {
 	var next atomic.Int64
 	var working sync.WaitGroup

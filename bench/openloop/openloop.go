@@ -1,13 +1,12 @@
-// Package openloop says when something is to be done if it is to be done so many times a second,
-// however long each takes:
+// Package openloop schedules operations at a fixed rate, regardless of how long each takes:
 //
 //	due := schedule.Take(time.Now()) // wait until then, do it, and
-//	latency.Record(time.Since(due))  // count from when it should have been done
+//	latency.Record(time.Since(due)) // measure from the scheduled time
 //
-// Who is late does not make the next ones later: what a slow answer keeps from being asked counts as
-// waiting. A closed loop, in which each asks when the one before is answered, leaves that out.
+// A late operation does not shift later ones, so the delay that a slow reply causes to other requests counts as latency.
+// A closed loop, which sends each request after the previous reply, omits that delay (coordinated omission).
 //
-// It waits for nothing and asks no clock. Only bench imports it.
+// The package never sleeps or reads a clock. Only bench imports it.
 package openloop
 
 import (
@@ -24,10 +23,10 @@ type Schedule struct {
 	begun int
 }
 
-// New plans so many a second; rate must be above 0.
+// New returns a schedule of rate operations per second; rate must be above 0.
 func New(rate float64) *Schedule { return &Schedule{rate: rate} }
 
-// Take is the time of the next one, which may be past. Who takes it does it.
+// Take claims the next operation and returns its scheduled time, which may be in the past. The caller must perform it.
 func (s *Schedule) Take(now time.Time) time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -39,7 +38,7 @@ func (s *Schedule) Take(now time.Time) time.Time {
 	return due
 }
 
-// Missing is how many were due by now and have not been taken: nobody was free to.
+// Missing returns how many operations were due by now but not taken, because no worker was free.
 func (s *Schedule) Missing(now time.Time) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()

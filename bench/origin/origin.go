@@ -1,9 +1,9 @@
-// Package origin lets a bench command connect from many addresses of this machine, so that a gateway sees
-// many homes instead of one:
+// Package origin lets a bench command connect from many source addresses of this machine, so that a gateway's
+// per-address limits see many clients instead of one:
 //
 //	var from origin.Addresses
 //	flags.Var(&from, "from", "…") // 127.1.0.0/24
-//	cfg.Dial = from.Dialer()      // of one player, who keeps his address
+//	cfg.Dial = from.Dialer() // for one player, which keeps its address
 //
 // Linux has all of 127.0.0.0/8 on its loopback interface; any other address must be configured. Only
 // bench and tests import it.
@@ -18,14 +18,14 @@ import (
 	"sync/atomic"
 )
 
-// Addresses are those of an IPv4 network, given out in turns. The zero value leaves the choice to the
-// system. It is a flag's value.
+// Addresses hands out the addresses of an IPv4 network in rotation. The zero value lets the OS choose the source
+// address. It can be used as a flag value.
 type Addresses struct {
 	network netip.Prefix
 	given   atomic.Uint32
 }
 
-// Dialer connects from the next address, always the same.
+// Dialer takes the next address and returns a dial function that always connects from it.
 func (a *Addresses) Dialer() func(ctx context.Context, addr string) (net.Conn, error) {
 	var d net.Dialer
 	if from := a.next(); from.IsValid() {
@@ -65,5 +65,5 @@ func (a *Addresses) String() string {
 	return a.network.String()
 }
 
-// Type is what a flag's help calls the value.
+// Type returns the value's name in flag help.
 func (a *Addresses) Type() string { return "NETWORK" }

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Cause is what an outage began with.
+// Cause is the reason an outage began.
 type Cause uint8
 
 // The causes.
@@ -17,7 +17,7 @@ const (
 	None       Cause = iota
 	Unanswered       // something was sent and not answered
 	Connection       // the connection was lost
-	Unheard          // others at the table were told something that the player was not
+	Unheard          // other seats received an event that the player had not
 )
 
 // String is the cause in words.
@@ -25,7 +25,7 @@ func (c Cause) String() string {
 	return [...]string{"none", "unanswered send", "lost connection", "event that others had"}[c]
 }
 
-// Span is an outage. To is that of the proof of life, or, of one that lasts, now.
+// Span is an outage. To is its end, or the current time if it is ongoing.
 type Span struct {
 	From, To time.Time
 	Cause    Cause
@@ -35,36 +35,36 @@ type Span struct {
 func (s Span) Length() time.Duration { return s.To.Sub(s.From) }
 
 const (
-	// remembered is the length from which on Keeper.Out knows of an outage.
+	// remembered is the minimum length of the outages that are kept for Keeper.Out.
 	remembered = 100 * time.Millisecond
-	// maxSpans bounds those; the oldest go.
+	// maxSpans limits the kept outages; the oldest are dropped.
 	maxSpans = 256
-	// maxPings bounds the heartbeats that wait for an answer; the oldest one stays.
+	// maxPings limits the tracked unanswered heartbeats; newer ones are ignored.
 	maxPings = 64
-	// sendAgain is how soon after a connection is back, or after the last answer, a call is
-	// sent again that was in doubt. What comes later is another one, of the same kind.
+	// sendAgain is the window after a reconnect or the last reply in which a call counts as the retry of an
+	// in-doubt call of the same kind. A later one counts as a new call.
 	sendAgain = 2 * time.Second
 )
 
-// Keeper is the book of one player. The zero value is a player who has sent nothing.
+// Keeper tracks the outages of one player. The zero value is ready to use.
 //
-// It reads no clock: every method is told the time, which never goes back.
+// It reads no clock: callers pass the time, which must be monotonic.
 type Keeper struct {
 	floor   time.Time     // nothing before it counts
-	calls   []call        // on the present connection, without an answer; 0 is the login
-	pings   []time.Time   // likewise, oldest first
-	down    time.Time     // since when there is no connection; zero = there is one
+	calls   []call        // unanswered calls on the current connection; id 0 is the login
+	pings   []time.Time   // send times of unanswered heartbeats, oldest first
+	down    time.Time     // start of the current disconnection; zero = connected
 	cause   Cause         // of down
-	back    time.Time     // what down was until the first answer on the next connection; zero = nothing was
-	doubt   map[kind]call // what may be sent again, by its first sending
-	said    time.Time     // the last answer, or the login, on the present connection
+	back    time.Time     // the previous value of down, until the first definite reply after the login
+	doubt   map[kind]call // calls that may be retried, with their first send time
+	said    time.Time     // time of the last reply or login on the current connection
 	longest Span          // since Lap
 	ever    Span          // the longest since Forget
-	recent  Span          // the longest that has ended since Recent was asked
+	recent  Span          // the longest that has ended since the last call of Recent
 	spans   []Span
 }
 
-// kind tells calls that are sent again from others.
+// kind identifies a call for matching it with its retry.
 type kind struct {
 	method string
 	table  uint64
@@ -81,11 +81,11 @@ const attach = "table.attach"
 
 func login(method string) bool { return strings.HasPrefix(method, "auth.") }
 
-// Sent takes what the player sends.
+// Sent records a message that the player sends.
 func (k *Keeper) Sent(e *wirepb.Envelope, now time.Time) {
 	switch b := e.Body.(type) {
 	case *wirepb.Envelope_Hello:
-		k.pings = nil // nobody answers those of a connection that is over
+		k.pings = nil // pings on the previous connection will never be answered
 	case *wirepb.Envelope_Ping:
 		if len(k.pings) < maxPings {
 			k.pings = append(k.pings, now)
@@ -99,7 +99,7 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 	sent := call{kind: kind{c.Method, c.Table}, since: now, cause: Unanswered}
 	if login(c.Method) {
 		if before, again := k.take(0); again {
-			sent.since = before.since // the attempt before was not answered
+			sent.since = before.since // the previous attempt did not succeed
 		}
 		k.calls = append(k.calls, sent)
 		return
@@ -114,7 +114,7 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 	case again && fresh:
 		sent.since, sent.cause = first.since, first.cause
 	case c.Method == attach && !k.back.IsZero() && fresh:
-		// Whoever sits at a table can do something again only once that has answered.
+		// A seated player cannot act until the attach is answered, so count from the disconnection.
 		sent.since, sent.cause = k.back, k.cause
 	}
 	sent.id = c.Id
@@ -132,7 +132,7 @@ func (k *Keeper) take(id uint64) (c call, ok bool) {
 	return c, true
 }
 
-// inDoubt notes a call that may be sent again. The oldest of each kind counts.
+// inDoubt records a call that may be retried. It keeps the oldest of each kind.
 func (k *Keeper) inDoubt(c call) {
 	if k.doubt == nil {
 		k.doubt = make(map[kind]call)
@@ -142,7 +142,7 @@ func (k *Keeper) inDoubt(c call) {
 	}
 }
 
-// Received takes what the player is sent.
+// Received records a message that the player receives.
 func (k *Keeper) Received(e *wirepb.Envelope, now time.Time) {
 	switch b := e.Body.(type) {
 	case *wirepb.Envelope_Pong:
@@ -187,7 +187,7 @@ func (k *Keeper) loggedIn(c call, now time.Time) {
 	k.back, k.down = k.down, time.Time{}
 }
 
-// Lost says that the connection of a logged-in player is gone.
+// Lost records that a logged-in player's connection is lost.
 func (k *Keeper) Lost(now time.Time) {
 	first := Span{now, now, Connection}
 	if since, ok := k.waiting(); ok && since.From.Before(now) {
@@ -202,10 +202,10 @@ func (k *Keeper) Lost(now time.Time) {
 	k.calls, k.pings, k.back = nil, nil, time.Time{}
 }
 
-// Late says that the player has now been told what others were told before, at since.
+// Late records that the player has only now received an event that another seat received at since.
 func (k *Keeper) Late(since, now time.Time) { k.add(Span{since, now, Unheard}) }
 
-// waiting is the oldest of what is sent and not answered.
+// waiting returns the oldest unanswered call or heartbeat.
 func (k *Keeper) waiting() (s Span, ok bool) {
 	if len(k.pings) > 0 {
 		s, ok = Span{From: k.pings[0], Cause: Unanswered}, true
@@ -218,8 +218,7 @@ func (k *Keeper) waiting() (s Span, ok bool) {
 	return s, ok
 }
 
-// Open is the outage that lasts; false = the player is neither without an answer nor without a
-// connection.
+// Open returns the ongoing outage, or false if the player is connected and awaits no reply.
 func (k *Keeper) Open(now time.Time) (Span, bool) {
 	s, ok := k.waiting()
 	if !k.down.IsZero() && (!ok || !s.From.Before(k.down)) {
@@ -229,7 +228,7 @@ func (k *Keeper) Open(now time.Time) (Span, bool) {
 	return k.Clip(s), ok
 }
 
-// Longest is the longest outage so far, that which lasts included.
+// Longest returns the longest outage since Lap, including an ongoing one.
 func (k *Keeper) Longest(now time.Time) Span {
 	if open, ok := k.Open(now); ok && open.Length() > k.longest.Length() {
 		return open
@@ -237,7 +236,7 @@ func (k *Keeper) Longest(now time.Time) Span {
 	return k.longest
 }
 
-// Recent is the longest outage that has ended since it was last asked, or that lasts.
+// Recent returns the longest outage that has ended since the previous call or is ongoing.
 func (k *Keeper) Recent(now time.Time) Span {
 	s := k.recent
 	k.recent = Span{}
@@ -247,16 +246,15 @@ func (k *Keeper) Recent(now time.Time) Span {
 	return s
 }
 
-// Forget lets Longest begin anew: nothing before now counts any more, and of what lasts only
-// the rest.
+// Forget resets Longest, Ever and Recent. An ongoing outage counts only from now.
 func (k *Keeper) Forget(now time.Time) {
 	k.floor, k.longest, k.ever, k.recent = now, Span{}, Span{}, Span{}
 }
 
-// Lap lets Longest begin anew, and not Ever. An outage that lasts counts whole.
+// Lap resets Longest, but not Ever. An ongoing outage counts in full.
 func (k *Keeper) Lap() { k.longest = Span{} }
 
-// Ever is Longest of all laps.
+// Ever returns the longest outage over all laps.
 func (k *Keeper) Ever(now time.Time) Span {
 	if s := k.Longest(now); s.Length() > k.ever.Length() {
 		return s
@@ -264,8 +262,8 @@ func (k *Keeper) Ever(now time.Time) Span {
 	return k.ever
 }
 
-// Out is how much of the time between two moments lay in outages, the last 256 of more than 100 ms
-// and that which lasts.
+// Out returns how much of the time between from and to lay in outages. It considers the ongoing one and the last 256
+// of at least 100 ms.
 func (k *Keeper) Out(from, to time.Time) (d time.Duration) {
 	spans := slices.Clone(k.spans)
 	if open, ok := k.Open(to); ok {
@@ -306,7 +304,7 @@ func (k *Keeper) add(s Span) {
 	k.spans = append(k.spans, s)
 }
 
-// Clip is what counts of an outage, after Forget.
+// Clip removes the part of an outage that precedes the last Forget.
 func (k *Keeper) Clip(s Span) Span {
 	if s.From.Before(k.floor) {
 		s.From = k.floor

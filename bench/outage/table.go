@@ -13,36 +13,36 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Table compares what the seats of one table are told. Streams are numbered by seat, and a seat is
-// asked, and confirmed, what others do not learn of; what is left comes to all seats, in one order.
-// The beats of this order are counted from each hand's start, so that seats can be compared.
+// Table compares when the seats of one table receive events. Event numbers differ by seat, because prompts and
+// acknowledgements are private. The other events, called beats, reach all seats in the same order.
+// Beats are numbered from the start of each hand, which makes the seats comparable.
 type Table struct {
 	seats []place
-	beats []beat // which somebody has not heard, and the newest; oldest first
+	beats []beat // those that some seat has not received, and the newest; oldest first
 	game  string
 }
 
-// place is how far a seat has heard.
+// place is a seat's position in the sequence of beats.
 type place struct {
 	player game.PlayerID
 	at     uint64    // its newest beat
-	heard  time.Time // when anything came
-	lost   bool      // a snapshot came: it does not count until the next hand starts
+	heard  time.Time // time of its last push
+	lost   bool      // it received a snapshot, so its position is unknown until the next hand starts
 }
 
 type beat struct {
 	number uint64
-	first  time.Time // when the first seat heard it
+	first  time.Time // when the first seat received it
 }
 
 const (
-	// maxBeats bounds the beats that are remembered; of one behind that the next one counts.
+	// maxBeats limits the stored beats; the next stored beat stands in for a dropped one.
 	maxBeats = 4096
-	// perHand is more than the beats of a hand.
+	// perHand exceeds the number of beats in any hand.
 	perHand = 1 << 24
 )
 
-// NewTable makes the book of a table at which nobody has heard anything yet.
+// NewTable returns a Table whose seats have received nothing yet.
 func NewTable() *Table { return new(Table) }
 
 // seat returns the player's place, and adds it if it is new. The pointer is valid until the next one is added.
@@ -56,9 +56,8 @@ func (t *Table) seat(player game.PlayerID) *place {
 	return &t.seats[len(t.seats)-1]
 }
 
-// Heard takes a push of the table to a player. late says that another seat had heard of it at since.
-// ours are the players who are measured: those are expected as soon as one of them hears that the
-// table is open.
+// Heard records a push to a player. late reports that another seat had already received it, at since.
+// ours selects the measured players; they are tracked as soon as one of them receives the Opened event.
 func (t *Table) Heard(player game.PlayerID, p *wirepb.Push, ours func(game.PlayerID) bool, now time.Time) (since time.Time, late bool) {
 	s := t.seat(player)
 	s.heard = now
@@ -87,14 +86,14 @@ func (t *Table) Heard(player game.PlayerID, p *wirepb.Push, ours func(game.Playe
 	return since, late
 }
 
-// Left says that the player has nothing more to hear. It returns how many still have.
+// Left stops tracking the player, and returns the number of players that remain.
 func (t *Table) Left(player game.PlayerID) int {
 	t.seats = slices.DeleteFunc(t.seats, func(s place) bool { return s.player == player })
 	t.trim()
 	return len(t.seats)
 }
 
-// Owed calls yield for each player whom others have left behind, with the time since when.
+// Owed calls yield for each player that lags behind another seat, with the start of the lag.
 func (t *Table) Owed(yield func(game.PlayerID, time.Time)) {
 	for _, s := range t.seats {
 		if since, late := t.owed(&s); late {
@@ -103,9 +102,9 @@ func (t *Table) Owed(yield func(game.PlayerID, time.Time)) {
 	}
 }
 
-// owed is when somebody was told the first thing that s was not.
+// owed returns when another seat received the first beat that s lacks.
 func (t *Table) owed(s *place) (since time.Time, late bool) {
-	if s.lost { // whatever comes to it is a proof; only the time since then is known
+	if s.lost { // its position is unknown, so only beats after its last push count
 		i := slices.IndexFunc(t.beats, func(b beat) bool { return b.number > s.at && b.first.After(s.heard) })
 		if i < 0 {
 			return since, false
@@ -126,7 +125,7 @@ func (t *Table) newest() uint64 {
 	return t.beats[len(t.beats)-1].number
 }
 
-// find is the beat of that number, or the next one that is remembered.
+// find returns the index of the beat with that number, or of the next stored one.
 func (t *Table) find(number uint64) (i int, found bool) {
 	i, _ = slices.BinarySearchFunc(t.beats, number, func(b beat, n uint64) int {
 		switch {
@@ -140,24 +139,24 @@ func (t *Table) find(number uint64) (i int, found bool) {
 	return i, i < len(t.beats)
 }
 
-// trim forgets what everybody has heard.
+// trim drops the beats that all seats have received.
 func (t *Table) trim() {
 	least := t.newest()
 	for _, s := range t.seats {
 		least = min(least, s.at)
 	}
-	// A beat that all have heard is needed no more, but the newest says where the table is.
+	// Keep the newest beat even if all seats have it: it marks the table's position.
 	i, _ := t.find(least)
 	if i = min(i, len(t.beats)-1); i > 0 {
 		t.beats = slices.Delete(t.beats, 0, i)
 	}
 	if len(t.beats) > maxBeats {
-		// The first is the last that everybody has heard, and the second says since when somebody is behind.
+		// Keep the first two: the last beat that all seats have, and the one that dates the slowest seat's lag.
 		t.beats = slices.Delete(t.beats, 2, len(t.beats)-maxBeats+2)
 	}
 }
 
-// step says to whom an event is told.
+// step classifies an event by its recipients.
 type step uint8
 
 const (
@@ -182,11 +181,11 @@ const (
 	fieldResigned    = 16
 )
 
-// fieldAnswered is the field of mahjongpb.Event that only its own seat is told.
+// fieldAnswered is the field of mahjongpb.Event that is sent only to the answering seat.
 const fieldAnswered = 2
 
-// weigh looks at an event as briefly as it can: it is called for each one that any seat is told.
-// hand is that which starts, 0 = none.
+// weigh classifies an event with minimal decoding, because it runs for every push to every seat.
+// hand is the number of the hand that the event starts, or 0.
 func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, hand uint32) {
 	field, kind, n := protowire.ConsumeTag(payload)
 	if n < 0 || kind != protowire.BytesType {
@@ -230,7 +229,7 @@ func (t *Table) weighGame(event []byte) step {
 			return common
 		}
 	}
-	return private // of a game that nobody here knows hands and ends are compared, and no more
+	return private // for an unknown game, only the generic table events are compared
 }
 
 func (t *Table) open(o *wirepb.Opened, ours func(game.PlayerID) bool) {

@@ -1,9 +1,9 @@
-// Package page makes one HTML file of a measurement, to be passed around:
+// Package page renders a measurement as one self-contained HTML file:
 //
 //	err := page.WriteFile("report.html", page.Swarm(summary))
 //
-// The file holds all that it shows, charts included, and asks nobody for anything: its own policy forbids that. Every text in it is escaped,
-// whoever has written it. Only bench imports it.
+// The file embeds everything, including the charts, and its content security policy forbids network requests. All text in it
+// is escaped. Only bench imports it.
 package page
 
 import (
@@ -22,15 +22,15 @@ import (
 // Page is what a report shows, from top to bottom.
 type Page struct {
 	Title   string
-	Held    bool   // every promise did
+	Held    bool   // all guarantees held
 	Verdict string // in a few words
 	// Warnings say why the figures may mislead.
 	Warnings []string
 	Run      *report.Run
 	Tiles    []Tile
-	// Timeline is drawn as charts with one axis; nil or without points = there are none.
+	// Timeline is drawn as charts with a shared time axis; nil or empty = no charts.
 	Timeline *report.Timeline
-	// Asked is what players ask for in it; "" = moves.
+	// Asked names the requests that the charts count; "" = "Moves".
 	Asked  string
 	Tables []Table
 }
@@ -52,10 +52,10 @@ func (p Page) WithFailure(err error) Page {
 	return p
 }
 
-// Tile is a figure that matters.
+// Tile is a headline figure.
 type Tile struct{ Name, Value, Note string }
 
-// Table has a head, or none, and rows.
+// Table is a table of text; Head is optional.
 type Table struct {
 	Title string
 	Note  string
@@ -84,7 +84,7 @@ var pages = template.Must(template.New("page").Funcs(template.FuncMap{
 	"day": func(t time.Time) string { return t.Format("2 January 2006, 15:04 MST") },
 }).Parse(layout))
 
-// Write writes the file.
+// Write renders the page as HTML.
 func Write(out io.Writer, p Page) error {
 	shown := struct {
 		Page
@@ -102,7 +102,7 @@ func Write(out io.Writer, p Page) error {
 	return pages.Execute(out, shown)
 }
 
-// WriteFile writes it to file; an empty name writes nothing.
+// WriteFile renders the page to file; an empty name writes nothing.
 func WriteFile(file string, p Page) error {
 	if file == "" {
 		return nil

@@ -1,4 +1,4 @@
-// Package plan says what a cluster for so many players takes: nodes, gateways, processors, memory, network, disk and database.
+// Package plan estimates the resources for a number of players: nodes, gateways, CPU, memory, network, disk and database.
 //
 //	p, err := plan.Make(plan.Known(), plan.Load{Players: 10_000, Pace: 10 * time.Second, Cores: 4, Use: 0.5})
 //	p.Print(os.Stdout)
@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// Costs are medians of several rounds. A move has its part of all that belongs to a play: heartbeats, matches, settlements.
+// Costs are medians of several rounds. Per-move costs include a share of all other work: heartbeats, matching and settlement.
 type Costs struct {
 	Run       report.Run `json:"run"`
 	Rounds    int        `json:"rounds"`
@@ -26,16 +26,16 @@ type Costs struct {
 	MovesPerS float64    `json:"moves_per_s"`
 	Queue     string     `json:"queue"` // "" = bench
 
-	GatewayMoveUS  float64 `json:"gateway_us_per_move"` // processor time
-	NodesMoveUS    float64 `json:"nodes_us_per_move"`   // of all nodes together: three keep each table
+	GatewayMoveUS  float64 `json:"gateway_us_per_move"` // CPU time
+	NodesMoveUS    float64 `json:"nodes_us_per_move"`   // all nodes together; each table has three replicas
 	DatabaseMoveUS float64 `json:"database_us_per_move"`
-	ClientUS       float64 `json:"gateway_us_per_client_second"` // of one who does nothing
+	ClientUS       float64 `json:"gateway_us_per_client_second"` // CPU time per second for an idle client
 
-	GatewayIdle  float64 `json:"gateway_idle_cores"` // of a process while nobody plays
+	GatewayIdle  float64 `json:"gateway_idle_cores"` // cores that one process uses without players
 	NodeIdle     float64 `json:"node_idle_cores"`
 	DatabaseIdle float64 `json:"database_idle_cores"`
 
-	GatewayMB  float64 `json:"gateway_mb"`            // memory of such a process
+	GatewayMB  float64 `json:"gateway_mb"`            // memory of an idle process
 	NodeMB     float64 `json:"node_mb"`               // after some play
 	DatabaseMB float64 `json:"database_mb"`           // likewise
 	ClientKB   float64 `json:"gateway_kb_per_client"` // over TLS
@@ -44,7 +44,7 @@ type Costs struct {
 	GatewayBytes float64 `json:"gateway_bytes_per_move"` // in and out, to clients and nodes
 	RaftBytes    float64 `json:"raft_bytes_per_move"`    // between nodes
 	LogBytes     float64 `json:"log_bytes_per_move"`     // written by all nodes
-	Syncs        float64 `json:"log_syncs_per_move"`     // likewise; fewer with more moves at once
+	Syncs        float64 `json:"log_syncs_per_move"`     // by all nodes; fewer at a higher load
 	Entries      float64 `json:"log_entries_per_move"`   // in one replica of each group
 
 	Batched Batched `json:"batched"` // zero = not measured
@@ -72,12 +72,12 @@ var figures []byte
 func Known() Costs {
 	var c Costs
 	if err := errors.Join(json.Unmarshal(known, &c), json.Unmarshal(figures, &c)); err != nil {
-		panic(err) // a test reads it
+		panic(err) // embedded data, which a test parses
 	}
 	return c
 }
 
-// Read reads what was measured on another machine.
+// Read loads costs that bench plan --measure has saved.
 func Read(file string) (c Costs, err error) {
 	if err := textfile.ReadJSON(file, 1<<20, &c, textfile.JSONOptions{AllowUnknown: true}); err != nil {
 		return c, err

@@ -26,19 +26,19 @@ type Config struct {
 	Executable string        // see cluster.Config
 	Players    int           // at the lower load; the higher one has three times as many
 	Queue      string        // default "standard"
-	Duration   time.Duration // of a round
+	Duration   time.Duration // of each round
 	Rounds     int
-	Began      func(what string) // called before each step that takes a while
+	Began      func(what string) // called before each slow step
 }
 
 const (
 	nodes       = 3
 	heavier     = 3 // players at the higher load, relative to the lower
 	idleClients = 2000
-	calm        = 10 * time.Second // for what a start leaves behind, and again to see what processes take without players
+	calm        = 10 * time.Second // the wait after startup, and the length of the idle measurement
 )
 
-// Measure starts a cluster with MariaDB, lets players play in several rounds, and says what a unit of everything has cost.
+// Measure starts a cluster with MariaDB, runs several rounds of load, and returns the unit costs.
 func Measure(ctx context.Context, cfg Config) (c Costs, err error) {
 	if cfg.Players < 16 || cfg.Rounds < 1 || cfg.Duration <= 0 {
 		return c, errors.New("plan: a measurement requires at least 16 players, a duration and one round")
@@ -116,7 +116,7 @@ func (c *Costs) play(ctx context.Context, cfg Config, dir string) (err error) {
 	return err
 }
 
-// round plays once and notes what that has cost while everybody played: neither the logins nor the end count, when players answer at once.
+// round runs one swarm and records its steady-state costs. It excludes the logins and the wind-down, when players do not think.
 func (c *Costs) round(ctx context.Context, cfg Config, home *fresh.Cluster, number int, note func(*float64, float64)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -186,13 +186,13 @@ func (c *Costs) databaseCosts(first, last counted, sum report.Summary) (moveUS, 
 	return moveUS, queries
 }
 
-// window is what was seen between two moments of a play.
+// window holds the measurements of a steady-state interval.
 type window struct {
 	before, after counted
 	moves, held   float64
 }
 
-// watch looks after a fifth of the play, and shortly before its end.
+// watch measures from 20 % to 90 % of the round's duration.
 func watch(ctx context.Context, cfg Config, state cluster.State, s *swarm.Swarm) (w window, err error) {
 	select {
 	case <-s.Playing():
@@ -222,12 +222,12 @@ func wait(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// counted are sums over the processes of a role, since they began.
+// counted holds cumulative counters, summed over the processes of each role.
 type counted struct {
 	at    time.Time
 	cpu   map[string]float64 // seconds
-	mb    map[string]float64 // now
-	moved map[string]float64 // bytes
+	mb    map[string]float64 // current resident memory
+	moved map[string]float64 // bytes read and written
 
 	raft, log, syncs, entries, queries float64
 }
@@ -235,7 +235,7 @@ type counted struct {
 func look(ctx context.Context, state cluster.State) (counted, error) {
 	c := counted{at: time.Now(), cpu: make(map[string]float64), mb: make(map[string]float64), moved: make(map[string]float64)}
 	for _, p := range state.Processes {
-		pids, err := cpu.Members(p.PID) // a database is a child of what watches it
+		pids, err := cpu.Members(p.PID) // the database runs as a child of its watchdog process
 		for _, pid := range pids {
 			used, failed := cpu.Process(pid)
 			memory, none := cpu.Memory(pid)
@@ -260,7 +260,7 @@ func look(ctx context.Context, state cluster.State) (counted, error) {
 	return c, nil
 }
 
-// live is what is in use of all nodes' heaps, in MB.
+// live forces garbage collection and returns the total live heap of all nodes, in MB.
 func live(ctx context.Context, state cluster.State) (mb float64, err error) {
 	pages := state.Pages()
 	for _, p := range state.Processes {
@@ -280,7 +280,7 @@ func live(ctx context.Context, state cluster.State) (mb float64, err error) {
 
 // archives returns the mean size of a hand's record, in the database or in the archive store.
 func archives(ctx context.Context, dsn string) (bytes float64, err error) {
-	db, err := sql.Open("mysql", strings.TrimPrefix(dsn, "mysql:")) // gormstore has brought the driver
+	db, err := sql.Open("mysql", strings.TrimPrefix(dsn, "mysql:")) // gormstore registers the driver
 	if err != nil {
 		return 0, err
 	}

@@ -12,12 +12,12 @@ import (
 	"teahouse/bench/report"
 )
 
-// Load is what the cluster is for.
+// Load is the workload to plan for.
 type Load struct {
-	Players int           `json:"players"` // at tables at the same time
+	Players int           `json:"players"` // concurrent seated players
 	Pace    time.Duration `json:"pace"`    // between two moves of one player
-	Cores   int           `json:"cores"`   // processors of a machine
-	Use     float64       `json:"use"`     // share of them that may be busy with one machine of a kind away
+	Cores   int           `json:"cores"`   // CPU cores per machine
+	Use     float64       `json:"use"`     // maximum CPU utilization while one machine of each kind is down
 
 	MaxTables      int `json:"max_tables,omitempty"`       // the nodes' --max-tables; 0 = ClusterTables
 	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = the default
@@ -30,21 +30,21 @@ type Load struct {
 	ViewBytes  int `json:"view_bytes,omitempty"` // of one seat
 }
 
-// The bounds of a cluster that a plan must respect, as the programs have them by default.
+// The programs' default limits, which a plan must respect.
 const (
-	ShardTables    = 4096    // tables of a shard; twice as many if it is the only one of its node
-	ShardsPerNode  = 2       // that lead at a node of a cluster created below level 10; a plan is for a new cluster, which has one
-	ClusterTables  = 100_000 // in all
-	GatewayClients = 50_000  // of a gateway
+	ShardTables    = 4096    // tables per shard; twice as many if its node leads only one shard
+	ShardsPerNode  = 2       // shards led per node in a cluster created below level 10; a plan is for a new cluster, which has one
+	ClusterTables  = 100_000 // tables per cluster
+	GatewayClients = 50_000  // clients per gateway
 )
 
 const (
-	minNodes    = 3 // with fewer, play waits for the restart of one
+	minNodes    = 3 // with fewer, play stalls while a node restarts
 	minGateways = 2
-	full        = 0.8 // of a bound is as much as a plan uses
+	full        = 0.8 // fraction of a limit that a plan may use
 )
 
-// Plan is what a load takes: so many clusters, and of each one the rest.
+// Plan is the estimate for a load. Apart from Clusters and Load, its figures are for one cluster.
 type Plan struct {
 	Clusters   int     `json:"clusters"`
 	Load       Load    `json:"load"`
@@ -53,7 +53,7 @@ type Plan struct {
 	Tables     int     `json:"tables"`
 	Nodes      int     `json:"nodes"`
 	Shards     int     `json:"shards"`
-	NodeCores  float64 `json:"node_cores"` // in use, of each while all run
+	NodeCores  float64 `json:"node_cores"` // cores in use per node while all are up
 	NodeMB     float64 `json:"node_mb"`
 	Gateways   int     `json:"gateways"`
 	GateCores  float64 `json:"gateway_cores"`
@@ -67,12 +67,12 @@ type Plan struct {
 	LogMB      float64 `json:"node_log_mb_per_s"`
 	Syncs      float64 `json:"node_syncs_per_s"`
 	PauseMS    float64 `json:"failover_pause_ms"` // 0 = not measured
-	Beyond     float64 `json:"times_measured"`    // moves a second, against the measurement
+	Beyond     float64 `json:"times_measured"`    // the move rate as a multiple of the highest measured one
 	costs      Costs
 	matches    matchCosts
 }
 
-// Make computes.
+// Make computes the plan for a load from unit costs.
 func Make(c Costs, l Load) (p Plan, err error) {
 	if l.Players < 1 || l.Pace <= 0 || l.Cores < 1 || !(l.Use > 0 && l.Use <= 1) {
 		return p, errors.New("plan: --players, --pace and --cores must be positive, and --use between 0 and 1")
@@ -88,9 +88,9 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	p.Tables, p.MovesPerS = (l.Players+3)/4, float64(l.Players)/l.Pace.Seconds()
 	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/max(c.MovesPerS, c.Batched.MovesPerS, c.Large.MovesPerS)
 	sizes := l.sizes(c.MovesPerHand)
-	room := float64(l.Cores) * l.Use // processors that a machine gives
+	room := float64(l.Cores) * l.Use // usable cores per machine
 
-	// One machine of each kind may be away, and the others carry all of it.
+	// The remaining machines must carry the load while one of each kind is down.
 	if room <= c.NodeIdle || room <= c.GatewayIdle {
 		return p, errors.New("plan: the idle load alone exceeds the CPU budget; increase --cores or --use")
 	}
@@ -119,7 +119,7 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	return p, nil
 }
 
-// Rows are the plan as a table: what, how much, and why so much.
+// Rows returns the plan as table rows: resource, amount and explanation.
 func (p Plan) Rows() [][3]string {
 	n := report.Number
 	return append([][3]string{
@@ -137,7 +137,7 @@ func (p Plan) Rows() [][3]string {
 	}, p.matches.rows()...)
 }
 
-// Print writes the table, and what was measured and what not.
+// Print writes the plan as a table, followed by its Basis.
 func (p Plan) Print(out io.Writer) error {
 	if p.Clusters > 1 {
 		fmt.Fprintf(out, "At %d tables per cluster, %d players need %d separate clusters, and players cannot meet across clusters.\n"+
@@ -155,7 +155,7 @@ func (p Plan) Print(out io.Writer) error {
 	return err
 }
 
-// Basis says plainly what stands behind the figures.
+// Basis describes which figures were measured and which are extrapolated.
 func (p Plan) Basis() string {
 	c := p.costs
 	load := fmt.Sprintf("%d players at %s moves per second", c.Players, report.Number(c.MovesPerS))
@@ -180,7 +180,7 @@ func (p Plan) Basis() string {
 		"To measure your own machine, run bench plan --measure."
 }
 
-// Units are the costs as a table: what, how much.
+// Units returns the unit costs as table rows: description and amount.
 func (c Costs) Units() [][2]string {
 	n := report.Number
 	units := [][2]string{

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// askPassword reads a password that nobody sees; a new one twice.
+// askPassword reads a password without echo. When registering, it asks twice.
 func askPassword(cfg Config) (string, error) {
 	ask := func(what string) (string, error) {
 		fmt.Fprintf(os.Stderr, "%s %s: ", what, cfg.Account)
@@ -36,7 +36,7 @@ func askPassword(cfg Config) (string, error) {
 	return password, err
 }
 
-// enter logs in to an account, and returns who plays from then on.
+// enter logs in to an account, or registers it, and returns the updated login.
 func (l login) enter(ctx context.Context, cfg Config, password string) (login, error) {
 	if password == "" {
 		return l, errors.New("play: the password must not be empty")
@@ -48,7 +48,7 @@ func (l login) enter(ctx context.Context, cfg Config, password string) (login, e
 	c, err := client.Dial(ctx, access)
 	switch game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_HAS_ACCOUNT, wirepb.Code_TOKEN_INVALID, wirepb.Code_TOKEN_EXPIRED, wirepb.Code_LOGGED_OUT:
-		if access.Guest != "" { // that was no guest, or is none any more
+		if access.Guest != "" { // the stored token is not, or no longer, a guest's
 			access.Guest = ""
 			c, err = client.Dial(ctx, access)
 		}

@@ -17,27 +17,27 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// login is who plays at a cluster, kept from one start of the program to the next.
+// login is the player's identity at one cluster, saved between runs of the program.
 type login struct {
 	Addr     string        `json:"addr"`
 	Name     string        `json:"name,omitempty"`
 	Token    string        `json:"token,omitempty"` // a secret
 	Language game.Language `json:"language,omitempty"`
-	// Seed is what the player's nonces are made of, so that he knows them again after a restart. It is a secret.
+	// Seed is the secret from which the player's nonces are derived, so that they can be recomputed after a restart.
 	Seed string `json:"seed"`
 }
 
-// nonce is what the player adds to a deal. Nobody who does not know the seed can tell it before.
+// nonce is the player's contribution to a deal. It is unpredictable without the seed.
 func (l login) nonce(table game.TableID, hand uint32) []byte {
 	mac := hmac.New(sha256.New, []byte(l.Seed))
 	fmt.Fprintf(mac, "%d/%d", table, hand)
 	return mac.Sum(nil)[:16]
 }
 
-// maxLogin bounds the file, in bytes.
+// maxLogin is the size limit of the file, in bytes.
 const maxLogin = 16 << 10
 
-// loginFile is where the login at a cluster is kept: by its address, in the user's own folder.
+// loginFile returns the default login file for a cluster address, in the user's configuration directory.
 func loginFile(addr string) (string, error) {
 	dir, err := os.UserConfigDir()
 	if err != nil {

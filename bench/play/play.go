@@ -1,9 +1,9 @@
-// Package play is the game in a terminal, for people:
+// Package play is the interactive terminal client:
 //
 //	err := play.Run(ctx, play.Config{Addr: "wss://play.example"}) // until the player leaves
 //
-// Package seat keeps what the player knows of his table, package screen shows it and knows what a key means; both are
-// pure. Here are the terminal, the network and the file with the login. The bench tool imports it.
+// Package seat holds the player's knowledge of the table, and package screen renders it and interprets keys; both are
+// pure. This package handles the terminal, the network and the login file. The bench tool imports it.
 package play
 
 import (
@@ -30,19 +30,19 @@ import (
 
 // Config says where to play. Addr must be set.
 type Config struct {
-	Addr string // of the gateways, as in client.Config
-	// Login is the file that keeps who the player is; "" = one for each cluster, in the user's folder.
+	Addr string // gateway addresses, as in client.Config
+	// Login is the file that stores the player's identity; "" = one per cluster in the user's configuration directory.
 	Login string
-	// Account is the name of an account to log in to first; "" = who the file says, or a guest. Register makes it, of the guest in the file
-	// if there is one. The password is asked for in the terminal.
+	// Account is an account to log in to first; "" = the identity in the file, or a new guest. Register creates the account,
+	// upgrading the file's guest if there is one. The password is read from the terminal.
 	Account  string
 	Register bool
-	// Language is "" for that of the last time, or else of the system.
+	// Language defaults to the last one used, or else the system's.
 	Language game.Language
-	Logger   *slog.Logger // default: none, as the screen is the player's
+	Logger   *slog.Logger // default: none, because the game occupies the terminal
 }
 
-// AddFlags adds what a player decides, but for the address.
+// AddFlags adds the player's flags, except for the address.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Login, "login", "", "`FILE` that stores your login (default: one per cluster, in your user directory); use another file to play as another player")
 	f.StringVar(&c.Account, "account", "", "`NAME` of your account; prompts once for its password")
@@ -65,7 +65,7 @@ func (l *language) Set(text string) error {
 
 func (*language) Type() string { return "string" }
 
-// Run shows the game on the terminal until the player leaves or ctx ends. The terminal is as before then.
+// Run shows the game until the player quits or ctx is done, and then restores the terminal.
 func Run(ctx context.Context, cfg Config) error {
 	if info, err := os.Stdout.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
 		return errors.New("play: an interactive terminal is required")
@@ -138,12 +138,12 @@ func Run(ctx context.Context, cfg Config) error {
 	cancel()
 	work.Wait()
 	if errors.Is(err, tea.ErrProgramKilled) && context.Cause(ctx) != nil && !errors.Is(err, io.ErrUnexpectedEOF) {
-		return nil // asked to end
+		return nil // ctx was cancelled
 	}
 	return err
 }
 
-// systemLanguage is what the environment says.
+// systemLanguage derives the language from the locale environment variables.
 func systemLanguage() game.Language {
 	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
 		if v := os.Getenv(name); v != "" {
@@ -156,7 +156,7 @@ func systemLanguage() game.Language {
 	return game.English
 }
 
-// model is the screen as bubbletea wants it.
+// model adapts the screen to bubbletea.
 type model struct {
 	screen *screen.Model
 	do     func(wish any)
@@ -179,7 +179,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.PasteMsg:
 		m.press(screen.Key{Text: msg.Content})
 	case tea.KeyPressMsg:
-		m.screen.Told(screen.Now{Time: time.Now()}) // a question may be younger than the last tick
+		m.screen.Told(screen.Now{Time: time.Now()}) // the prompt may be newer than the last tick
 		if m.press(screen.Key{Name: msg.String(), Text: msg.Text}) {
 			return m, tea.Quit
 		}

@@ -16,22 +16,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// session does on the network what the player wishes, and tells the screen what becomes of it.
+// session executes the player's actions (wishes) on the network and sends updates (news) to the screen.
 type session struct {
 	addr  string
 	games func(string) game.Game
 	log   *slog.Logger
-	tell  func(news any) // does not wait for the session
-	file  string         // of the login
+	tell  func(news any) // sends an update to the screen; never waits for the session
+	file  string         // the login file
 
 	mu    sync.Mutex
 	login login
 
-	wishes chan any                     // that the loop answers
-	table  atomic.Pointer[client.Table] // where the player sits; nil = nowhere
+	wishes chan any                     // actions for the run loop
+	table  atomic.Pointer[client.Table] // the player's table; nil = not seated
 }
 
-// do answers a wish. What happens at the table is done here; the rest is the loop's.
+// do executes an action. It handles table actions and language changes itself, and passes the rest to the run loop.
 func (s *session) do(ctx context.Context, wish any) {
 	var err error
 	t := s.table.Load()
@@ -75,7 +75,7 @@ func codeOf(err error) wirepb.Code {
 	return game.CodeOf(err, wirepb.Code_UNAVAILABLE)
 }
 
-// remember keeps the login in its file. That is a comfort: without it the player is a new guest next time.
+// remember updates the login and saves it. A failure is only logged: the player would be a new guest next time.
 func (s *session) remember(change func(*login)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -126,14 +126,14 @@ func again(wish any) bool {
 	return ok
 }
 
-// keep remembers the newest token.
+// keep saves the client's newest token.
 func (s *session) keep(c *client.Client) {
 	if token := c.Token(); token != "" {
 		s.remember(func(l *login) { l.Token = token })
 	}
 }
 
-// await takes wishes until one that is meant.
+// await discards actions until meant accepts one. It returns false if ctx is done first.
 func (s *session) await(ctx context.Context, meant func(wish any) bool) bool {
 	for {
 		select {
@@ -147,12 +147,12 @@ func (s *session) await(ctx context.Context, meant func(wish any) bool) bool {
 	}
 }
 
-// unknown says whether a login is over for good.
+// unknown reports whether the code means that the token is permanently invalid.
 func unknown(c wirepb.Code) bool {
 	return c == wirepb.Code_TOKEN_INVALID || c == wirepb.Code_TOKEN_EXPIRED || c == wirepb.Code_LOGGED_OUT
 }
 
-// dial logs in: as who the player was, or else as the guest that he wants to be. It returns nil once ctx ends.
+// dial logs in with the saved token, or else asks for a name and logs in as a guest. It returns nil once ctx is done.
 func (s *session) dial(ctx context.Context) *client.Client {
 	why := wirepb.Code_OK
 	for {
@@ -170,7 +170,7 @@ func (s *session) dial(ctx context.Context) *client.Client {
 		}
 		c, err := client.Dial(ctx, client.Config{
 			Addr: s.addr, Name: who.Name, Token: who.Token, Program: "teahouse-play", Games: s.games, Logger: s.log,
-			BackoffMax: time.Second, // somebody sits and waits
+			BackoffMax: time.Second, // retry quickly: a person is waiting
 			Hooks: client.Hooks{
 				Disconnected: func(error) { s.tell(screen.Line{Up: false}) },
 				Resumed:      func() { s.tell(screen.Line{Up: true}) },
@@ -191,7 +191,7 @@ func (s *session) dial(ctx context.Context) *client.Client {
 		why = codeOf(err)
 		if unknown(why) {
 			s.remember(func(l *login) { l.Token = "" })
-		} else if who.Token != "" { // nothing is wrong with the login
+		} else if who.Token != "" { // the token is still valid
 			s.tell(screen.Over{Code: why})
 			if !s.await(ctx, again) {
 				return nil
@@ -200,7 +200,7 @@ func (s *session) dial(ctx context.Context) *client.Client {
 	}
 }
 
-// stay goes from the lobby to tables and back until the client ends.
+// stay alternates between the lobby and tables until the client closes.
 func (s *session) stay(ctx context.Context, c *client.Client) {
 	ctx, cancel := context.WithCancel(ctx)
 	var watch sync.WaitGroup
@@ -228,16 +228,16 @@ func (s *session) stay(ctx context.Context, c *client.Client) {
 	}
 }
 
-// lookEvery is how often the lobby asks who waits and plays.
+// lookEvery is how often the lobby refreshes the queue list.
 const lookEvery = 2 * time.Second
 
-// found is how a wait in a queue has ended.
+// found is the outcome of waiting in a queue.
 type found struct {
 	table game.TableID
 	err   error
 }
 
-// lobby shows what can be played, and queues for it; it returns the table that came of it, or 0 if ctx ended.
+// lobby shows the available games and handles queueing. It returns the matched table, or 0 if ctx is done.
 func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 	s.tell(screen.In{})
 	s.standing(ctx, c)
@@ -253,13 +253,13 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 		var one sync.WaitGroup
 		stop = func() {
 			cancel()
-			one.Wait() // else it might still tell of a ticket that is gone
+			one.Wait() // otherwise it could still report progress of a stale ticket
 		}
 		out := make(chan found, 1)
 		one.Go(func() { s.queue(waiting, c, &ticket, out) })
 		ended = out
 	}
-	queue() // a ticket may have outlived the last start of the program
+	queue() // a ticket from the program's previous run may still be queued
 	for {
 		if ticket.Load() == 0 {
 			list := &wirepb.ListReply{}
@@ -308,7 +308,7 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 	}
 }
 
-// queue tells how a ticket comes on, and says how it ended. Without a ticket it waits for nothing until ctx ends.
+// queue reports a ticket's progress to the screen and sends the outcome to ended. Without a ticket it sends nothing.
 func (s *session) queue(ctx context.Context, c *client.Client, ticket *atomic.Uint64, ended chan<- found) {
 	p, err := c.WaitProgress(ctx, nil)
 	for ; p != nil; p, err = c.WaitProgress(ctx, p) {
@@ -324,7 +324,7 @@ func (s *session) queue(ctx context.Context, c *client.Client, ticket *atomic.Ui
 	}
 }
 
-// standing tells what the player has done so far.
+// standing fetches the player's profile, recent hands and ratings for the screen.
 func (s *session) standing(ctx context.Context, c *client.Client) {
 	profile, hands := &wirepb.ProfileReply{}, &wirepb.HandsReply{}
 	err := errors.Join(c.Call(ctx, "account.profile", 0, &wirepb.ProfileRequest{}, profile),
@@ -368,13 +368,13 @@ func (s *session) sit(ctx context.Context, c *client.Client, id game.TableID) er
 	}
 	s.keep(c)
 	if err := t.Leave(ctx); err != nil {
-		s.log.Info("the table does not know that it is left", "err", err) // it ends without that too
+		s.log.Info("the table does not know that it is left", "err", err) // the table closes without this too
 	}
 	s.await(ctx, func(w any) bool { _, ok := w.(screen.Lobby); return ok })
 	return nil
 }
 
-// contribute adds to the deal what the table cannot know, so that it cannot choose the wall.
+// contribute sends a secret nonce for the deal, so that the server cannot choose the wall.
 func (s *session) contribute(ctx context.Context, t *client.Table, w *proof.Witness, hand uint32) {
 	nonce := s.known().nonce(t.ID(), hand)
 	if _, err := t.Contribute(ctx, hand, nonce); err == nil {
@@ -382,7 +382,7 @@ func (s *session) contribute(ctx context.Context, t *client.Table, w *proof.Witn
 	}
 }
 
-// check compares the deals of a round with what the table had committed to.
+// check verifies the round's deals against the table's commitments.
 func (s *session) check(w *proof.Witness) (c screen.Checked) {
 	for _, r := range w.Records() {
 		// An earlier start of this program may have added the nonce.

@@ -42,7 +42,7 @@ func (m *Model) pressBoard(k Key) []any {
 	return nil
 }
 
-// free moves the choice off a stone, to the nearest free point.
+// free moves the cursor to the nearest free point.
 func (m *Model) free() {
 	v := m.t.Gomoku
 	taken := func(x, y int) bool {
@@ -62,13 +62,13 @@ func (m *Model) free() {
 func (m *Model) stone(move *gomokupb.Move) []any {
 	payload, err := proto.Marshal(move)
 	if err != nil {
-		return nil // no move fails
+		return nil // a Move always encodes
 	}
 	m.play.sent = m.t.Question.Number
 	return m.wish(Move{m.t.Question.Number, payload})
 }
 
-// boardView is a plain board: X is black, O is white, the newest stone stands in parentheses and the own choice in brackets.
+// boardView draws the board: X is black, O is white, the newest stone is in parentheses and the cursor in brackets.
 func (m *Model) boardView() string {
 	t, v := m.t, m.t.Gomoku
 	if v == nil {
@@ -134,7 +134,7 @@ func times(stake int64) string {
 	return fmt.Sprintf("   x%d", stake)
 }
 
-// boardSide is what stands beside the board.
+// boardSide returns the lines shown beside the board.
 func (m *Model) boardSide() (lines []string) {
 	t, v := m.t, m.t.Gomoku
 	for at, s := range t.Seats {

@@ -12,27 +12,27 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// hand is the own seat at a table of mahjong: the tiles as they stand on the screen, and what is picked.
+// hand is the player's mahjong hand in display order, with the current selection.
 type hand struct {
 	tiles []uint32 // kinds, the void suit last
-	drawn int      // index of the tile that stands apart, -1 = none
+	drawn int      // index of the drawn tile, shown apart; -1 = none
 
-	asked  uint64 // the newest question
+	asked  uint64 // number of the newest prompt
 	since  time.Time
-	sent   uint64 // question whose answer is on its way, or taken
-	picked []int  // of tiles
-	suit   int    // picked as void, -1 = none
-	sure   answer // waits for a yes
+	sent   uint64 // prompt whose answer is in flight or accepted
+	picked []int  // selected indices into tiles
+	suit   int    // selected void suit; -1 = none
+	sure   answer // the move awaiting confirmation
 	hint   string
 }
 
-// answer is a move with the reason why it is asked about.
+// answer is a move and the text that asks to confirm it.
 type answer struct {
 	move *mahjongpb.Move
 	why  string
 }
 
-// guard is for how long a question takes no answer: the key may have been meant for something else.
+// guard is how long keys are ignored after a new prompt: they may have been meant for the previous screen.
 const guard = 250 * time.Millisecond
 
 // told brings the hand up to date with the table.
@@ -72,7 +72,7 @@ func last(kind, void uint32) int {
 // positions are the keys of the tiles, in order.
 const positions = "1234567890-=[]"
 
-// question is what may be answered now.
+// question returns the prompt that can be answered now, or nil.
 func (m *Model) question() *seat.Question {
 	if m.t == nil || m.t.Question == nil || m.t.Question.Number == m.play.sent {
 		return nil
@@ -97,7 +97,7 @@ func call(c mahjongpb.Call) *mahjongpb.Move {
 	return &mahjongpb.Move{Answer: &mahjongpb.Move_Call{Call: c}}
 }
 
-// choices are the calls that a question offers.
+// choices lists the calls that a prompt offers.
 func (m *Model) choices(p *mahjongpb.Prompt) (all []choice) {
 	preview := func(a mahjongpb.Preview_Answer, kind uint32) string {
 		for _, v := range p.Previews {
@@ -129,7 +129,7 @@ func (m *Model) choices(p *mahjongpb.Prompt) (all []choice) {
 		}
 		all = append(all, choice{"h", label, preview(mahjongpb.Preview_HU, 0), call(mahjongpb.Call_HU)})
 	}
-	gangs := []string{"g", "f", "v", "b"} // a hand has room for no more
+	gangs := []string{"g", "f", "v", "b"} // a hand allows at most four kongs
 	gang := func(a mahjongpb.Preview_Answer, kind uint32, move *mahjongpb.Move) {
 		if len(gangs) > 0 {
 			all = append(all, choice{gangs[0], m.say("Kong ", "杠") + m.tile(kind), preview(a, kind), move})
@@ -186,7 +186,7 @@ func (m *Model) pressTable(k Key) []any {
 
 func (m *Model) pressQuestion(k Key, p *mahjongpb.Prompt) []any {
 	h := &m.play
-	if h.sure.move != nil { // only a yes means yes
+	if h.sure.move != nil { // any key but y cancels
 		move := h.sure.move
 		h.sure = answer{}
 		if k.Name == "y" {
@@ -243,7 +243,7 @@ func (m *Model) pressQuestion(k Key, p *mahjongpb.Prompt) []any {
 	m.pick(k, func(kind uint32) bool { return slices.Contains(p.Discard, kind) }, 1)
 	again := len(k.Name) == 1 && strings.Contains(positions, k.Name) && len(before) == 1 && len(h.picked) == 0
 	if again {
-		h.picked = before // its key once more means it
+		h.picked = before // pressing the key again confirms the discard
 	}
 	if (again || k.Name == "enter") && len(h.picked) == 1 {
 		return m.consider(&mahjongpb.Move{Answer: &mahjongpb.Move_Discard{Discard: h.tiles[h.picked[0]]}}, p)
@@ -251,7 +251,7 @@ func (m *Model) pressQuestion(k Key, p *mahjongpb.Prompt) []any {
 	return nil
 }
 
-// pick chooses up to n tiles that may be chosen, by their keys or by arrows.
+// pick selects up to n tiles that may allows, by position keys or arrows.
 func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 	h := &m.play
 	at := -1
@@ -259,7 +259,7 @@ func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 		at = strings.Index(positions, k.Name)
 	}
 	if step := map[string]int{"left": -1, "right": 1}[k.Name]; step != 0 && n == 1 && len(h.tiles) > 0 {
-		at = len(h.tiles) - 1 // the drawn one is the nearest
+		at = len(h.tiles) - 1 // start at the drawn tile
 		if len(h.picked) == 1 {
 			at = h.picked[0] + step
 		}
@@ -283,7 +283,7 @@ func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 		h.picked = []int{at}
 	case n == 1:
 		m.notice, m.noticed = m.say("Discard your void suit first.", "请先打出缺门的牌。"), m.now
-	case !may(h.tiles[at]): // another suit: begin anew
+	case !may(h.tiles[at]): // another suit: restart the selection
 		h.picked = []int{at}
 	case len(h.picked) < n:
 		h.picked = append(h.picked, at)
@@ -292,7 +292,7 @@ func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 
 func (m *Model) anySuit() bool { return strings.Contains(string(m.t.Rules), `"swap_suits":"any"`) }
 
-// consider answers, or asks first if that would throw away what comes rarely.
+// consider sends the move, or first asks for confirmation if it would skip a win or a kong.
 func (m *Model) consider(move *mahjongpb.Move, p *mahjongpb.Prompt) []any {
 	switch {
 	case move.GetCall() == mahjongpb.Call_HU:
@@ -309,14 +309,14 @@ func (m *Model) consider(move *mahjongpb.Move, p *mahjongpb.Prompt) []any {
 func (m *Model) answer(move *mahjongpb.Move) []any {
 	payload, err := proto.Marshal(move)
 	if err != nil {
-		return nil // no move fails
+		return nil // a Move always encodes
 	}
 	m.play.sent = m.t.Question.Number
 	m.play.picked = nil
 	return m.wish(Move{m.t.Question.Number, payload})
 }
 
-// suggest picks what a bot would choose: of the tiles to swap and the void suit, and everything at a table without a clock.
+// suggest selects a bot's choice. It works for the swap and the void suit at any table, and for all prompts at an untimed one.
 func (m *Model) suggest(p *mahjongpb.Prompt) {
 	free := p.Kind == mahjongpb.Prompt_SWAP || p.Kind == mahjongpb.Prompt_VOID
 	g := m.games(m.t.Game)

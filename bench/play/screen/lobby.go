@@ -20,7 +20,7 @@ type offer struct {
 	mode  *wirepb.ModeInfo
 }
 
-// offered keeps what people play: the queue for measurements is none of it.
+// offered stores the available modes, except those of the bench queue.
 func (m *Model) offered(queues []*wirepb.QueueInfo) {
 	var all []offer
 	for _, q := range queues {
@@ -31,7 +31,7 @@ func (m *Model) offered(queues []*wirepb.QueueInfo) {
 			all = append(all, offer{q, mode})
 		}
 	}
-	if len(m.offers) == 0 { // who has played nothing yet begins alone with bots, and nobody waits for him
+	if len(m.offers) == 0 { // preselect a bots-only queue for a new player, who then keeps no other player waiting
 		for i, o := range all {
 			if o.queue.Alone && m.profile.GetHands() == 0 {
 				m.at = i
@@ -74,7 +74,7 @@ func (m *Model) pressDoor(k Key) []any {
 	return nil
 }
 
-// maxName is the longest name in characters, as auth.guest takes it.
+// maxName is the longest name that auth.guest accepts, in characters.
 const maxName = 32
 
 func (m *Model) doorView() string {
@@ -94,7 +94,7 @@ func (m *Model) doorView() string {
 	return m.centred(lines)
 }
 
-// other says how to read the other language, in that one.
+// other returns the name of the other language, in that language.
 func (m *Model) other() string { return m.say("中文", "English") }
 
 func (m *Model) pressLobby(k Key) []any {
@@ -125,7 +125,7 @@ func (m *Model) pressLobby(k Key) []any {
 	return nil
 }
 
-// modeName is the name of a mode, by the rule set of its game that is called so.
+// modeName returns the label and help of a mode, from the game's preset of the same name.
 func (m *Model) modeName(mode, of string) (label, help string) {
 	if g := m.games(of); g != nil {
 		for _, p := range g.Options().Presets {
@@ -169,7 +169,7 @@ func (m *Model) queueName(q *wirepb.QueueInfo) string {
 	return clean(q.Name)
 }
 
-// wait says how long who joins now will wait.
+// wait describes the expected wait for a player who joins now.
 func (m *Model) wait(o offer) string {
 	stake, hands := m.chosen(o)
 	if o.queue.Alone {
@@ -186,7 +186,7 @@ func (m *Model) wait(o offer) string {
 	return ""
 }
 
-// own is the player's name; the cluster's database does not know it before his first hand.
+// own returns the player's name. The database has it only after the first hand, so the typed name is the fallback.
 func (m *Model) own() string {
 	if name := clean(m.profile.GetName()); name != "" {
 		return name
@@ -252,7 +252,7 @@ func (m *Model) queueView() string {
 	return m.centred(append(lines, "", m.say("Esc  cancel", "Esc  取消")))
 }
 
-// ruleLines are the rules of the table, or of the mode that is looked at.
+// ruleLines returns the rules of the current table, or of the selected mode.
 func (m *Model) ruleLines() (lines []string) {
 	of, text := "", []byte(nil)
 	if m.place == table {

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// logLines are the newest n lines of what has happened, the last one below.
+// logLines returns the newest n lines of the event log, wrapped to width w, oldest first.
 func (m *Model) logLines(n, w int) (lines []string) {
 	for _, l := range slices.Backward(m.t.Log) {
 		if len(lines) >= n {
@@ -33,7 +33,7 @@ func (m *Model) logLines(n, w int) (lines []string) {
 	return lines
 }
 
-// told says what has happened; nothing if the table shows it well enough. Strong is what nobody should miss.
+// told describes an event, or returns "" if the table already shows it. strong marks important events.
 func (m *Model) told(l seat.Line) (text string, strong bool) {
 	switch {
 	case l.Auto != nil:
@@ -84,7 +84,7 @@ func (m *Model) toldMahjong(e *mahjongpb.Event) (text string, strong bool) {
 	return "", false
 }
 
-// gain is what a seat got with an event.
+// gain formats the points that a seat received in an event.
 func (m *Model) gain(items []*mahjongpb.Item, to uint32) string {
 	sum := int64(0)
 	for _, i := range items {
@@ -98,7 +98,7 @@ func (m *Model) gain(items []*mahjongpb.Item, to uint32) string {
 	return " " + points(sum)
 }
 
-// helpLines are all keys.
+// helpLines returns the key help.
 func (m *Model) helpLines() []string {
 	rows := [][3]string{
 		{"1 2 .. 0 - = [ ]", "select a tile; press again to discard it", "选中对应的牌；再按一次打出"},

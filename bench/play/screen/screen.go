@@ -1,12 +1,13 @@
-// Package screen is the game as a terminal shows it: what is known, what a key does, and what stands on the screen.
+// Package screen is the terminal client's user interface: its state, key handling and rendering.
 //
 //	m := screen.New(screen.Config{Language: game.English, Games: games})
 //	m.Told(screen.Size{Width: 80, Height: 24})
-//	wishes := m.Press(screen.Key{Name: "enter"}) // what the program has to do for the player
+//	wishes := m.Press(screen.Key{Name: "enter"}) // actions for the program to execute
 //	text := m.View()
 //
-// News go in, wishes come out. It is pure: it has no network and no clock but the news Now. A question takes no answer in
-// its first 250 ms, and nothing that throws a win away goes by one key. Only bench play imports it.
+// Updates (news) go in through Told, and actions (wishes) come out of Press. The package is pure: it has no network, and no
+// clock but the Now update. Keys are ignored for the first 250 ms of a prompt, and skipping a win always needs confirmation.
+// Only bench play imports it.
 package screen
 
 import (
@@ -18,10 +19,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Config is what a program begins with.
+// Config holds the initial settings.
 type Config struct {
 	Language game.Language
-	Name     string // that is proposed to a new guest
+	Name     string // suggested to a new guest
 	// Games returns a game by its name, or nil for one that this program does not know.
 	Games func(name string) game.Game
 }
@@ -29,70 +30,70 @@ type Config struct {
 // Key is a key that was pressed: "enter", "ctrl+c", "a". Text is what it types, if anything.
 type Key struct{ Name, Text string }
 
-// News are what Told takes.
+// The updates that Told accepts.
 type (
-	// Size is that of the terminal in cells.
+	// Size is the terminal's size in cells.
 	Size struct{ Width, Height int }
 	// Now is the time, a few times a second.
 	Now struct{ time.Time }
-	// Door asks for a name: nobody is logged in. Code says why not any more, OK = there is no reason.
+	// Door asks for a guest name because no player is logged in. Code is why the last login failed or ended, or OK.
 	Door struct{ Code wirepb.Code }
 	// In says that the player is logged in and sits at no table.
 	In struct{}
-	// Offers is what can be played.
+	// Offers lists the available queues.
 	Offers struct{ Queues []*wirepb.QueueInfo }
-	// Standing is what the player has done so far.
+	// Standing is the player's profile, recent hands and ratings.
 	Standing struct {
 		Profile *wirepb.ProfileReply
 		Hands   []*wirepb.HandLine
 		Ratings []*wirepb.ModeRecord
 	}
-	// Waiting is how far the ticket has come; nil = nothing is known yet.
+	// Waiting is the ticket's progress; nil = not known yet.
 	Waiting struct{ *wirepb.Progress }
 	// Seated says that the player has a seat.
 	Seated struct {
 		Table game.TableID
 		Own   int
 	}
-	// Happened is an event of the table, and the game's view behind it.
+	// Happened is a table event, with the game's view after it.
 	Happened struct {
 		client.Event
 		View []byte
 	}
 	// Line says whether there is a connection.
 	Line struct{ Up bool }
-	// Leader says whether anybody runs the table.
+	// Leader says whether the table's shard has a leader.
 	Leader struct{ Known bool }
-	// Answered says what became of a wish; a Code other than OK refuses it.
+	// Answered is the result of an action; a Code other than OK means that it failed.
 	Answered struct{ Code wirepb.Code }
-	// Checked is what could be proved of a round's deals, once it is over.
+	// Checked is the result of verifying a finished round's deals.
 	Checked struct{ Deals, Wrong int }
-	// Over ends the session for good.
+	// Over reports that the session has ended and will not reconnect by itself.
 	Over struct{ Code wirepb.Code }
 )
 
-// Wishes are what Press returns, for the program to do. Each but Quit is answered with news.
+// The actions that Press returns for the program to execute. All but Speak and Quit are answered with an update.
 type (
 	// SitDown logs a new guest in.
 	SitDown struct{ Name string }
 	// Join asks for a table.
 	Join struct{ *wirepb.JoinRequest }
-	// Cancel gives the ticket back.
+	// Cancel leaves the queue.
 	Cancel struct{}
-	// Move answers a question.
+	// Move answers a prompt.
 	Move struct {
 		Prompt  uint64
 		Payload []byte
 	}
-	// AutoPlay turns it on or off.
+	// AutoPlay turns auto-play on or off.
 	AutoPlay struct{ On bool }
-	// Ready wants the next hand.
+	// Ready signals that the player is ready for the next hand.
 	Ready struct{ Hand uint32 }
-	// Lobby goes back there from a table that is over.
+	// Lobby returns to the lobby from a finished table.
 	Lobby struct{}
 	// TakeOver takes the seat back from another window.
 	TakeOver struct{}
-	// Speak remembers the language.
+	// Speak saves the language.
 	Speak struct{ game.Language }
 	// Quit ends the program. The seat is kept.
 	Quit struct{}
@@ -110,14 +111,14 @@ const (
 	over
 )
 
-// sheet lies over the place.
+// sheet is an overlay on the current place.
 type sheet int
 
 const (
 	none sheet = iota
 	help
 	rules
-	record // what the player has done so far
+	record // the player's statistics
 	leave  // "leave the table?"
 )
 
@@ -131,16 +132,16 @@ type Model struct {
 	sheet         sheet
 	scroll        int
 
-	typed   string // the name at the door
-	busy    bool   // a wish is not answered yet
+	typed   string // the name typed on the login screen
+	busy    bool   // an action awaits its result
 	notice  string
 	noticed time.Time
-	down    time.Time   // since when there is no connection; zero = there is one
-	alone   bool        // nobody runs the table
+	down    time.Time   // when the connection was lost; zero = connected
+	alone   bool        // the table's shard has no leader
 	ending  wirepb.Code // why the session is over
 
 	offers  []offer
-	at      int // of offers
+	at      int // selected index into offers
 	stake   int
 	hands   int
 	profile *wirepb.ProfileReply
@@ -151,16 +152,16 @@ type Model struct {
 	t       *seat.Table
 	play    hand
 	entry   entry
-	point   [2]int // of the board
+	point   [2]int // the cursor on the gomoku board
 	checked *Checked
 }
 
-// New begins while the program logs in.
+// New returns a Model in the logging-in state.
 func New(cfg Config) *Model {
 	return &Model{words: words{cfg.Language}, games: cfg.Games, typed: cfg.Name, width: 80, height: 24}
 }
 
-// Told takes news in.
+// Told applies an update.
 func (m *Model) Told(news any) {
 	switch n := news.(type) {
 	case Size:
@@ -204,7 +205,7 @@ func (m *Model) Told(news any) {
 	}
 }
 
-// noticeTime is how long a notice stands.
+// noticeTime is how long a notice is shown.
 const noticeTime = 6 * time.Second
 
 func (m *Model) refused(c wirepb.Code) {
@@ -221,7 +222,7 @@ func (m *Model) line(up bool) {
 	}
 }
 
-// happened takes in what the table tells. What no table would tell is left out; the program asks for a view then.
+// happened applies a table event. An invalid one is shown as a notice and otherwise ignored.
 func (m *Model) happened(h Happened) {
 	if m.t == nil {
 		return
@@ -244,13 +245,13 @@ func (m *Model) happened(h Happened) {
 	}
 }
 
-// wish is an answer to a key that the program has to give.
+// wish returns w as the result of a key press, and marks the model busy until it is answered.
 func (m *Model) wish(w any) []any {
 	m.busy = true
 	return []any{w}
 }
 
-// Press does what a key means now.
+// Press handles a key and returns the resulting actions.
 func (m *Model) Press(k Key) []any {
 	if k.Name == "ctrl+c" {
 		return []any{Quit{}}
