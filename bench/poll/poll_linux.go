@@ -42,7 +42,7 @@ type Conn struct {
 	drained bool // there was nothing more to read
 }
 
-// Take takes c over from Go's own poller. ready is called by Wait whenever there is something to read, or the end.
+// Take moves c from Go's network poller to p. Wait calls ready whenever c is readable or closed.
 func (p *Poller) Take(c *Conn, ready func()) error {
 	raw, err := c.Conn.(*net.TCPConn).SyscallConn()
 	if err != nil {
@@ -52,7 +52,7 @@ func (p *Poller) Take(c *Conn, ready func()) error {
 	if err = errors.Join(failed, err); err != nil {
 		return os.NewSyscallError("fcntl", err)
 	}
-	// Closing one of two descriptors ends nothing, and Go's poller forgets the connection.
+	// The duplicate descriptor keeps the socket open; this only removes it from Go's poller.
 	c.Conn.Close()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -66,12 +66,12 @@ func (p *Poller) Take(c *Conn, ready func()) error {
 	return os.NewSyscallError("epoll_ctl", unix.EpollCtl(p.fd, unix.EPOLL_CTL_ADD, c.fd, &event))
 }
 
-// Wait calls the functions of the connections that are ready, and returns. It waits for them until the given time; the zero
-// time is long past.
+// Wait blocks until connections are ready or until the given time, and calls their ready functions. With the zero
+// time, it does not block.
 func (p *Poller) Wait(until time.Time) error {
 	left := unix.NsecToTimespec(int64(max(0, time.Until(until))))
-	// Raw, because Go's scheduler would look for other work in each of these many short waits, which costs several times the
-	// processor time of a message. If it needs this thread, it interrupts the wait.
+	// A raw syscall, because Go's scheduler would look for other work in each of these many short waits, which costs several times
+	// the CPU time of a message. If the runtime needs this thread, it interrupts the wait.
 	n, _, errno := unix.RawSyscall6(unix.SYS_EPOLL_PWAIT2, uintptr(p.fd), uintptr(unsafe.Pointer(&p.events[0])), uintptr(len(p.events)), uintptr(unsafe.Pointer(&left)), 0, 0)
 	if errno == unix.EINTR {
 		return nil
@@ -83,7 +83,7 @@ func (p *Poller) Wait(until time.Time) error {
 		p.mu.Lock()
 		c := p.conns[event.Fd]
 		p.mu.Unlock()
-		if c != nil { // else it was closed by one of those before it
+		if c != nil { // nil if an earlier callback closed it
 			c.drained = false
 			c.ready()
 		}
@@ -119,11 +119,11 @@ func (c *Conn) Read(b []byte) (int, error) {
 	case n == 0 && len(b) > 0:
 		return 0, io.EOF
 	}
-	c.drained = n < len(b) // saves the read that would say so
+	c.drained = n < len(b) // avoids a read that would return EAGAIN
 	return n, nil
 }
 
-// Write waits while the other end does not read, for patience at most.
+// Write blocks while the peer is not reading, and fails after a stall of patience.
 func (c *Conn) Write(b []byte) (n int, err error) {
 	if c.poller == nil {
 		return c.Conn.Write(b)
@@ -155,11 +155,11 @@ func (c *Conn) Close() error {
 		return net.ErrClosed
 	}
 	delete(c.poller.conns, int32(c.fd))
-	return unix.Close(c.fd) // the last one, so that epoll forgets it too
+	return unix.Close(c.fd) // closing the last descriptor also removes it from epoll
 }
 
-// Punctual lets the calling thread wake up when it is due, and not when it suits the kernel, up to 50 µs later. The
-// goroutine must keep to it: runtime.LockOSThread.
+// Punctual minimizes the calling thread's timer slack, which by default delays wake-ups by up to 50 µs. The
+// caller must have called runtime.LockOSThread.
 func Punctual() error {
 	return os.NewSyscallError("prctl", unix.Prctl(unix.PR_SET_TIMERSLACK, 1, 0, 0, 0))
 }

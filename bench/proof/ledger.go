@@ -38,8 +38,8 @@ func (k kinds) list() (tiles []uint32) {
 	return tiles
 }
 
-// ledger works out what the seats gave away in the swap. That is secret, but all hands are shown at the end, so what
-// came into a hand and never left it must have gone then. It takes only events that a game.Follower has accepted.
+// ledger reconstructs which tiles each seat passed in the swap. That is secret, but all hands are revealed at the end, so a tile
+// that entered a hand and is unaccounted for must have been passed. It takes only events that a game.Follower has accepted.
 type ledger struct {
 	rules     mahjong.Rules
 	wall      []mahjong.Tile
@@ -47,7 +47,7 @@ type ledger struct {
 	direction int // of the swap
 	dealt     [mahjong.Seats]kinds
 
-	excess [mahjong.Seats]kinds // what came in less what went out, without the swap
+	excess [mahjong.Seats]kinds // tiles gained minus tiles accounted for, ignoring the swap
 	given  []uint32             // by the seat itself
 	rob    bool                 // a bu-gang is declared, and nobody has robbed it yet
 	over   bool
@@ -135,8 +135,8 @@ func (l *ledger) swaps(seat int) (given [mahjong.Seats]kinds, err error) {
 	if err := l.pass(seat, own, &given); err != nil || l.direction != 2 {
 		return given, err
 	}
-	// Across, the two others have swapped with each other only. If they gave tiles of the same kind there are several answers, which
-	// lead to the same hands.
+	// In a swap across the table, the other two seats exchanged only with each other. If they passed tiles of the same kind, there
+	// are several solutions, which all lead to the same hands.
 	other := (seat + 1) % mahjong.Seats
 	tiles := l.dealt[other].list()
 	for a := range tiles {
@@ -153,7 +153,7 @@ func (l *ledger) swaps(seat int) (given [mahjong.Seats]kinds, err error) {
 	return given, err
 }
 
-// pass works out, from what one seat gave, what the seats gave that come after it in the direction.
+// pass derives, from the tiles that one seat passed, those of the following seats in the swap direction.
 func (l *ledger) pass(first int, gave kinds, given *[mahjong.Seats]kinds) error {
 	for s := first; ; {
 		if !l.swappable(gave, l.dealt[s]) {

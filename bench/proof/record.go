@@ -1,14 +1,14 @@
-// Package proof checks, from what one seat was told, that a hand was dealt as the table had
-// committed to: the seed fits the only commitment, the seat's own nonce is included, and a hand that is
-// dealt from the resulting wall, and played as the seat was told, tells the seat exactly the same.
+// Package proof verifies, from the events that one seat received, that a hand was dealt as the table had
+// committed. The seed must match the only commitment and the seat's nonce must be included. A replay from
+// the resulting wall must then produce exactly the events that the seat received.
 //
 //	w := proof.NewWitness(table, seat)
 //	w.Told(event) // each event of the stream
 //	for _, r := range w.Records() { verdict := r.Check() }
 //
-// Check trusts nothing but the record: it needs no cluster. A record cannot show when the
-// commitment came; the witness accepts only those that came before the deal in the stream. Hands are
-// played by the rules as this build knows them, so a later one may refuse a record. Only bench imports it.
+// Check trusts nothing but the record and needs no cluster. A record cannot show when a commitment
+// arrived; the witness accepts only those that preceded the deal in the stream. Hands are replayed with
+// this build's rules, so a later build may reject a record. Only bench imports it.
 package proof
 
 import (
@@ -22,19 +22,19 @@ import (
 	"teahouse/pkg/mahjong/tablegame"
 )
 
-// Hex is bytes that are hexadecimal digits in JSON.
+// Hex is a byte slice that is hex-encoded in JSON.
 type Hex []byte
 
-// MarshalText writes digits.
+// MarshalText encodes h as hex.
 func (h Hex) MarshalText() ([]byte, error) { return []byte(hex.EncodeToString(h)), nil }
 
-// UnmarshalText reads digits.
+// UnmarshalText decodes hex.
 func (h *Hex) UnmarshalText(text []byte) (err error) {
 	*h, err = hex.DecodeString(string(text))
 	return err
 }
 
-// Record is what one seat was told of one hand, a JSON object.
+// Record holds the events and commitments that one seat received for one hand. It is stored as a JSON object.
 type Record struct {
 	Version int             `json:"version"` // 3
 	Table   uint64          `json:"table"`
@@ -43,12 +43,11 @@ type Record struct {
 	Game    string          `json:"game"`
 	Rules   json.RawMessage `json:"rules"`
 	Players []uint64        `json:"players"` // by seat; 0 = a bot
-	// Commitments are all different ones that were told before the deal. The first one counts, and more than
-	// one is a breach.
+	// Commitments are the distinct commitments received before the deal. More than one is a violation.
 	Commitments []Hex `json:"commitments"`
 	Nonce       Hex   `json:"nonce"`  // acknowledged before the deal; empty = none
 	Dealer      int   `json:"dealer"` // as told at the deal
-	// Totals is what each seat had won or lost in the round before, in stakes; none = nothing.
+	// Totals is each seat's score in the round before this hand, divided by the stake; empty = all zero.
 	Totals []int64 `json:"totals,omitempty"`
 	Told   []Hex   `json:"told"` // the game's events, in order
 
@@ -57,13 +56,13 @@ type Record struct {
 	Nonces []Hex `json:"nonces"` // by seat
 }
 
-// version of a Record. Version 1 had none written; version 2 had the own tiles and the draws in place of all events.
+// version is the Record format. Version 1 had no version field; version 2 stored only the seat's tiles and the draws.
 const version = 3
 
 // Verdict is what a record shows.
 type Verdict struct {
-	Problems []string       // what does not fit; none = the hand was fair as far as the record can tell
-	Unproven []string       // what it cannot tell
+	Problems []string       // mismatches; none = the hand was fair as far as the record can prove
+	Unproven []string       // properties that the record cannot prove
 	Wall     []mahjong.Tile // of a hand of mahjong, if there are no problems
 }
 
@@ -89,13 +88,13 @@ func (r *Record) Check() (v Verdict) {
 		return v
 	}
 	seed := [fair.SeedLen]byte(r.Seed)
-	// Who commits twice may have seen the nonces in between.
+	// A table that commits twice may have seen the nonces in between.
 	if len(r.Commitments) != 1 {
 		wrong("%d commitments before the deal, want one", len(r.Commitments))
 	} else if !fair.Check(r.Commitments[0], seed, r.Table, r.Hand) {
 		wrong("the revealed seed does not match the commitment")
 	}
-	// With a nonce from nobody, the table could choose the wall once it knows the others'.
+	// With a nonce that belongs to no player, the table could choose the wall after seeing the real nonces.
 	if len(r.Nonces) != seats {
 		wrong("%d nonces for %d seats", len(r.Nonces), seats)
 		return v

@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// checkHand deals the hand again and plays it as the seat was told that it was played: an honest table would have
-// told exactly the same. follower is that of the seat, before the deal.
+// checkHand redeals the hand, replays the moves that the seat observed, and checks that the resulting events match those
+// received. follower is the seat's Follower, before the deal.
 func (r *Record) checkHand(g game.Game, seed [fair.SeedLen]byte, follower game.Follower, v *Verdict) error {
 	rules, err := mahjong.ParseRules(r.Rules)
 	if err != nil {
@@ -59,13 +59,13 @@ func (r *Record) checkHand(g game.Game, seed [fair.SeedLen]byte, follower game.F
 	return p.run()
 }
 
-// replay drives a hand by what a seat was told of it.
+// replay drives a hand from the events that one seat received.
 type replay struct {
 	hand    game.Hand
 	seat    int
 	told    []Hex
 	events  []*mahjongpb.Event // told, decoded
-	at      int                // how many of them the hand has told too
+	at      int                // number of events that the replay has reproduced
 	given   [mahjong.Seats]kinds
 	multiHu bool
 }
@@ -83,7 +83,7 @@ func (p *replay) run() error {
 	return nil
 }
 
-// compare finds the hand's events in what the seat was told.
+// compare matches the replay's events against the next received ones.
 func (p *replay) compare(events []game.Event) error {
 	for _, e := range events {
 		want := e.Seats[p.seat]
@@ -105,7 +105,7 @@ func (p *replay) compare(events []game.Event) error {
 	return nil
 }
 
-// next does what must have happened before the next event: one answer, or time that passes.
+// next performs the step that must have preceded the next event: one move, or the end of a hold.
 func (p *replay) next() (game.Step, error) {
 	if own := p.events[p.at].GetAnswered(); own != nil {
 		return p.move(p.seat, own.Move)
@@ -119,7 +119,7 @@ func (p *replay) next() (game.Step, error) {
 		if err := proto.Unmarshal(open.Payload, asked); err != nil {
 			return game.Step{}, err
 		}
-		// The seat's own secret answers were told.
+		// The seat's own secret answers appear as events, and are handled above.
 		if asked.Kind != mahjongpb.Prompt_TURN && seat == p.seat {
 			continue
 		}
@@ -141,7 +141,7 @@ func (p *replay) move(seat int, m *mahjongpb.Move) (game.Step, error) {
 	return p.hand.Move(seat, payload)
 }
 
-// answer is what a seat must have answered, nil if nothing leads to the next event.
+// answer infers a seat's move from the next event, or returns nil if no move leads to it.
 func (p *replay) answer(seat int, asked *mahjongpb.Prompt) *mahjongpb.Move {
 	next := p.events[p.at]
 	switch asked.Kind {
@@ -181,10 +181,10 @@ func (p *replay) anGang(seat int, asked *mahjongpb.Prompt) uint32 {
 			}
 		}
 	}
-	return mahjong.NumKinds // none: refused
+	return mahjong.NumKinds // an invalid kind, which the engine rejects
 }
 
-// claim is what a seat answered that was offered a tile.
+// claim infers the answer of a seat that was offered a tile.
 func (p *replay) claim(seat uint32, asked *mahjongpb.Prompt) mahjongpb.Call {
 	switch b := p.events[p.at].GetBody().(type) {
 	case *mahjongpb.Event_Peng:
@@ -204,8 +204,8 @@ func (p *replay) claim(seat uint32, asked *mahjongpb.Prompt) mahjongpb.Call {
 				return mahjongpb.Call_HU
 			}
 		}
-		// Where only one may win, a later seat may have wanted to as well. If it had passed it might not be offered
-		// the next one, so this allows more.
+		// If only one seat may win, a later seat may also have claimed the win. Passing could bar it from the next
+		// win, so assuming a claim accepts more valid histories.
 		after := func(s uint32) uint32 { return (s + mahjong.Seats - b.Win.From) % mahjong.Seats }
 		if asked.Hu && !p.multiHu && after(seat) > after(b.Win.Seat) {
 			return mahjongpb.Call_HU

@@ -12,11 +12,11 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// maxLine bounds a line of input, in bytes; a record takes about 10,000.
+// maxLine is the size limit of an input line, in bytes; a record takes about 10,000.
 const maxLine = 1 << 20
 
-// Verify reads records, one JSON object per line, and writes what does not fit, what no record can prove, and how
-// many hands were checked. It returns an error if anything was wrong, or if there was nothing to check. With
+// Verify reads records, one JSON object per line. It writes the mismatches, the properties left unproven, and the number
+// of hands checked. It returns an error if a record is wrong, or if there is none. With
 // walls it also writes each wall, in drawing order.
 func Verify(ctx context.Context, in io.Reader, out io.Writer, walls bool) error {
 	lines := textfile.NewScanner("", in, maxLine)

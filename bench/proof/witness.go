@@ -11,13 +11,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Witness makes records of what one seat is told. It is not safe for concurrent use.
+// Witness builds records from the events that one seat receives. It is not safe for concurrent use.
 type Witness struct {
 	table   game.TableID
 	seat    int
 	opened  *wirepb.Opened
 	hand    uint32  // the last one dealt
-	ended   bool    // and has ended
+	ended   bool    // that hand has ended
 	totals  []int64 // of the round so far, by seat
 	records map[uint32]*Record
 	over    bool // the seeds are revealed

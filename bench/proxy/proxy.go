@@ -1,4 +1,4 @@
-// Package proxy sits between clients and a gateway and mistreats queue commands: it delays and
+// Package proxy sits between clients and a gateway and injects faults into queue commands: it delays and
 // repeats them, lets later messages overtake them, and breaks connections.
 //
 //	p, err := proxy.Listen(proxy.Config{Target: "127.0.0.1:7700", Seed: 1, Delay: 0.2, Repeat: 0.2, Reorder: 0.2, Cut: 0.05})
@@ -28,13 +28,13 @@ import (
 // Config says what to do to queue commands. Target is required.
 type Config struct {
 	Target string // the gateway, as in client.Config.Addr
-	Seed   uint64 // for all random choices; the n-th connection has its own
+	Seed   uint64 // for all random choices; each connection derives its own stream
 
 	// Delay holds a command and all that follows it, Reorder only the command. Repeat sends a copy
 	// later. Cut breaks the connection soon after. Each is a probability per command.
 	Delay, Reorder, Repeat, Cut float64
 
-	MaxHold time.Duration // bounds each delay; default 30 ms
+	MaxHold time.Duration // limit of each delay; default 30 ms
 	Linger  time.Duration // how long the gateway's side outlives the client's; default 200 ms
 }
 
@@ -59,7 +59,7 @@ func (c Config) withDefaults() (Config, error) {
 	return c, nil
 }
 
-// Counts are what was done so far.
+// Counts are the connections, commands and injected faults so far.
 type Counts struct {
 	Connections int `json:"connections"`
 	Commands    int `json:"queue_commands"`

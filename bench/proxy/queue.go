@@ -21,7 +21,7 @@ type held struct {
 	loose bool // later frames may overtake it
 }
 
-// maxFrame bounds the frames that the proxy reads; the gateway's own bound is lower.
+// maxFrame is the largest frame that the proxy reads; the gateway's own limit is lower.
 const maxFrame = 1 << 20
 
 // read reads the client's frames and decides what to do with each, until the client is gone.
@@ -110,7 +110,7 @@ type due struct {
 	frame []byte
 }
 
-// maxHeld bounds the delayed frames; any more are not delayed.
+// maxHeld limits the delayed frames; any more are not delayed.
 const maxHeld = 256
 
 func newQueue(cfg Config, client, gateway net.Conn) *queue {

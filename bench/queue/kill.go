@@ -14,23 +14,23 @@ import (
 	"teahouse/pkg/retry"
 )
 
-// Kill is what the death of the coordinator's leader cost.
+// Kill is the effect of killing the coordinator's leader.
 type Kill struct {
 	Victim   string  `json:"victim"`
 	LeaderMS float64 `json:"leader_ms"` // until another node led the coordinator
-	GapMS    float64 `json:"gap_ms"`    // longest answer to a queue command that was under way or came in the second after
+	GapMS    float64 `json:"gap_ms"`    // longest latency of a queue command in flight at the kill or sent in the following second
 	at       int64   // in the history's time
 }
 
 // leader is the process that leads the coordinator.
 type leader struct {
 	name string
-	key  string        // of its process
+	key  string        // identifies its process
 	cpu  time.Duration // used so far
-	at   int64         // since when, Unix microseconds
+	at   int64         // start of its leadership, Unix microseconds
 }
 
-// leader asks the nodes until one of them says that it leads.
+// leader polls the nodes until one reports that it leads the coordinator.
 func (b *Bench) leader(ctx context.Context) (leader, error) {
 	for {
 		if l, ok := leads(b.target.Look(ctx)); ok {
@@ -42,7 +42,7 @@ func (b *Bench) leader(ctx context.Context) (leader, error) {
 	}
 }
 
-// pollEvery is how often nodes are asked while something is awaited.
+// pollEvery is the interval between status requests during a wait.
 const pollEvery = 10 * time.Millisecond
 
 func leads(looks []target.Look) (leader, bool) {
@@ -65,7 +65,7 @@ func (b *Bench) measure(ctx context.Context, l leader) (stop func() float64) {
 				return (p.CPU - l.cpu).Seconds() / time.Since(began).Seconds()
 			}
 		}
-		return 0 // it is gone
+		return 0 // the process has exited
 	}
 }
 
@@ -89,7 +89,7 @@ func (b *Bench) kill(ctx context.Context) (*Kill, error) {
 		return nil, err
 	}
 	next, err := b.leader(ctx)
-	for err == nil && next.name == victim.name { // what the dying one said; another one may have taken over before
+	for err == nil && next.name == victim.name { // a stale answer from the dying leader
 		if !retry.Sleep(ctx, pollEvery) {
 			err = ctx.Err()
 			break
@@ -98,10 +98,10 @@ func (b *Bench) kill(ctx context.Context) (*Kill, error) {
 	}
 	k.LeaderMS = float64(max(0, next.at-began.UnixMicro())) / 1000
 	retry.Sleep(ctx, calm)
-	// Whatever went wrong: leave no missing process behind.
+	// Restart the victim even after an error.
 	err = errors.Join(err, b.cluster.Start(context.WithoutCancel(ctx), victim.name))
 	return k, errors.Join(err, b.cluster.AwaitHealthy(ctx))
 }
 
-// calm is how long the cluster goes on without the victim.
+// calm is how long the cluster runs without the victim.
 const calm = time.Second

@@ -12,13 +12,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// kind is a kind of table: who waits for the same one meets.
+// kind is a table type. Only players waiting for the same kind are matched.
 type kind struct {
 	mode         string
 	stake, hands uint32
 }
 
-// request asks for a seat.
+// request returns the join request for this kind.
 func (k kind) request() *wirepb.JoinRequest {
 	return &wirepb.JoinRequest{Queue: queueName, Mode: k.mode, Stake: k.stake, Hands: k.hands}
 }
@@ -30,11 +30,11 @@ func fourSeats(m *wirepb.ModeInfo) bool {
 	return m.Seats == seats && cmp.Or(m.MinSeats, seats) == seats
 }
 
-// listEvery is how old a list of queues may be.
+// listEvery is the maximum age of the cluster's cached queue list.
 const listEvery = time.Second
 
-// offered asks the cluster which kinds of tables the run can have for itself. The list may still show those
-// who waited in a run just before, so it asks again.
+// offered picks table kinds for which no other players are waiting. It retries, because the list may still show
+// the players of a run that has just ended.
 func (b *Bench) offered(ctx context.Context) error {
 	var free []kind
 	offered := false
@@ -59,8 +59,8 @@ func (b *Bench) offered(ctx context.Context) error {
 	if len(free) < b.cfg.Queues {
 		return fmt.Errorf("queue %q has %d table types with no waiting players, but %d are needed: lower --queues", queueName, len(free), b.cfg.Queues)
 	}
-	// Short rounds, because the tables play on after the run; and at random, so that runs that begin at the same time
-	// seldom meet.
+	// Prefer short rounds, because the tables keep playing after the run. Choose at random, so that concurrent runs
+	// seldom pick the same kinds.
 	slices.SortStableFunc(free, func(a, b kind) int { return cmp.Compare(a.hands, b.hands) })
 	free = free[:min(len(free), 2*b.cfg.Queues)]
 	rand.Shuffle(len(free), func(i, j int) { free[i], free[j] = free[j], free[i] })
@@ -68,7 +68,7 @@ func (b *Bench) offered(ctx context.Context) error {
 	return nil
 }
 
-// freeKinds are those for which nobody waits.
+// freeKinds returns the kinds without waiting players.
 func freeKinds(list *wirepb.ListReply) (free []kind) {
 	for _, q := range list.Queues {
 		if q.Name != queueName {

@@ -16,16 +16,16 @@ const step = 500 * time.Millisecond
 // meter counts what players do, for the timeline.
 type meter struct {
 	mu       sync.Mutex
-	took     *report.Latency // of the commands that were answered since the last step
-	commands int             // likewise
-	lost     int             // connections, likewise
+	took     *report.Latency // latencies of the commands answered since the last step
+	commands int             // commands answered since the last step
+	lost     int             // connections lost since the last step
 	longest  time.Duration
-	matched  int // players who were told of a table
-	asked    int // commands that were answered, of the whole run
-	cut      int // connections, likewise
+	matched  int // players notified of a match
+	asked    int // commands answered in the whole run
+	cut      int // connections lost in the whole run
 }
 
-// answered takes a command's answer.
+// answered records a command's latency.
 func (m *meter) answered(took time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -51,7 +51,7 @@ func (m *meter) disconnected() {
 	m.cut++
 }
 
-// step is what has happened since the last one.
+// step fills s with the activity since the previous step.
 func (m *meter) step(s *report.Step) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -59,7 +59,7 @@ func (m *meter) step(s *report.Step) {
 	m.took, m.commands, m.lost = nil, 0, 0
 }
 
-// observe records the play and reports it about once a second, until end is called.
+// observe records the timeline and reports progress about once a second, until end is called.
 func (b *Bench) observe(ctx context.Context) (end func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	watch := swarm.NewWatch(ctx, b.target, &b.timeline)
@@ -107,7 +107,7 @@ func (b *Bench) observe(ctx context.Context) (end func()) {
 	})
 }
 
-// out is the longest outage since the last call, and how many players are out for long.
+// out returns the longest outage since the last call, and the number of players in an ongoing outage of at least felt.
 func (b *Bench) out(now time.Time) (longest time.Duration, out int) {
 	for _, p := range b.players {
 		p.watch(func(k *outage.Keeper, _ time.Time) {

@@ -18,22 +18,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// player is one client, with what it asked and was told.
+// player is one client and its history.
 type player struct {
 	b     *Bench
 	index int
 
-	rand   *rand.Rand // of the goroutine that runs
+	rand   *rand.Rand // used only by the goroutine of run
 	client *client.Client
 	id     game.PlayerID
 
 	mu       sync.Mutex
 	ops      []history.Op
-	greeted  bool          // a login's answer comes next
+	greeted  bool          // the next reply is that of the login
 	told     uint64        // ticket of the newest match
-	lost     int64         // when the last connection was lost, or a player who had hung up came back
-	away     bool          // it has hung up: nothing is lost
-	loginFor time.Duration // the first one took
+	lost     int64         // when the last connection was lost, or the player returned from hangUp
+	away     bool          // disconnected on purpose, which does not count as a loss
+	loginFor time.Duration // duration of the first login
 	kept     outage.Keeper
 }
 
@@ -70,7 +70,7 @@ func (p *player) note(o history.Op) {
 	p.ops = append(p.ops, o)
 }
 
-// history is what the player asked and was told so far.
+// history returns the player's operations so far.
 func (p *player) history() []history.Op {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -92,8 +92,8 @@ func (p *player) disconnected(error) {
 	p.kept.Lost(time.Now())
 }
 
-// received takes what tells of the player's binding unasked: hints of a match, and what a
-// resume is answered.
+// received records unsolicited information about the player's binding: match notices, and the
+// reply to a resume.
 func (p *player) received(e *wirepb.Envelope) {
 	p.watch(func(k *outage.Keeper, now time.Time) { k.Received(e, now) })
 	switch b := e.Body.(type) {
@@ -110,7 +110,7 @@ func (p *player) received(e *wirepb.Envelope) {
 			return
 		}
 		if m := n.GetMatched(); m != nil {
-			if m.Ticket != p.told { // a later hint is the same news
+			if m.Ticket != p.told { // ignore a repeated notice
 				p.told = m.Ticket
 				p.b.meter.told()
 			}
@@ -126,7 +126,7 @@ func (p *player) resumed(r *wirepb.Reply) {
 	lost := p.lost
 	p.mu.Unlock()
 	if lost == 0 || r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, login) != nil {
-		return // the first login has nothing to tell
+		return // not a successful resume
 	}
 	now := p.b.now()
 	p.note(history.Op{Kind: history.Away, Call: lost, Return: now})
@@ -134,14 +134,14 @@ func (p *player) resumed(r *wirepb.Reply) {
 	p.ended(login.Unqueued, now)
 }
 
-// ended takes the news that the cluster has ended a ticket.
+// ended records a notice that the cluster has expired a ticket.
 func (p *player) ended(m *wirepb.Unqueued, now int64) {
 	if m.GetCode() == wirepb.Code_WAS_AWAY {
 		p.note(history.Op{Kind: history.Ended, Ticket: m.Ticket, Call: now, Return: now})
 	}
 }
 
-// hangUp closes the connection and comes back after a while with a new program.
+// hangUp closes the connection and, after away, logs in again with a new client.
 func (p *player) hangUp(ctx context.Context, away time.Duration) error {
 	token, from := p.client.Token(), p.b.now()
 	p.mu.Lock()
@@ -153,7 +153,7 @@ func (p *player) hangUp(ctx context.Context, away time.Duration) error {
 	p.note(history.Op{Kind: history.Away, Call: from, Return: back})
 	p.mu.Lock()
 	p.away, p.lost = false, back
-	p.kept = outage.Keeper{} // what he has left unanswered is no outage; nor does it count what he felt before
+	p.kept = outage.Keeper{} // a deliberate absence is no outage; this also drops earlier outages
 	p.mu.Unlock()
 	return p.dial(ctx, token)
 }

@@ -1,15 +1,15 @@
-// Package queue loads the coordinator: many players join queues, half of them cancel, some
-// of them twice or too late or with an old ticket, while its leader may be killed and a proxy
-// may mistreat their commands. Afterwards every binding is read from the coordinator, and
-// the whole history is checked.
+// Package queue load-tests the coordinator. Many players join queues and some cancel, including
+// duplicate, late and stale cancels. Meanwhile its leader may be killed, and a proxy may inject faults
+// into the commands. Afterwards every binding is read from the coordinator, and the whole
+// history is checked.
 //
 //	b, err := queue.New(queue.Config{State: file, Players: 1000, Cancel: 0.5, Kill: true})
 //	summary, err := b.Run(ctx)
 //
-// Whoever gets a table leaves it alone: the load is to be on the queues. The tables wait
-// ten seconds for their seats and then play themselves, slowly, which may go on after the
-// run. Each run spreads over kinds of tables, by mode and number of hands, for which nobody waits when it
-// begins. Two runs at the same time on one cluster may choose the same one and find each other.
+// Matched players never attach to their tables, so that the load stays on the queues. The tables wait
+// ten seconds for them and then auto-play slowly, possibly beyond the end of the run. Each run spreads over
+// table kinds (mode, stake and number of hands) that have no waiting players when it begins. Two concurrent
+// runs on one cluster may pick the same kind, and their players are then matched together.
 //
 // It starts no cluster. Only bench and tests import it.
 package queue
@@ -33,28 +33,28 @@ import (
 	"teahouse/pkg/retry"
 )
 
-// Config is what a run does. Only State or Addr must be set.
+// Config describes a run. Only State or Addr must be set.
 type Config struct {
 	State       string   // state file of the cluster; "" = it has none
-	Addr        string   // of a gateway; overrides that of the state file
-	Status      []string // status pages of nodes, without a state file
-	StatusToken string   // what these want to see, if anything
+	Addr        string   // gateway address; overrides the state file's
+	Status      []string // nodes' status endpoints, if there is no state file
+	StatusToken string   // their token, if they need one
 
 	Players   int           // default 1000
-	Cancel    float64       // share of the tickets that their players give back
-	Absent    float64       // share of those with a ticket who hang up, some for so long that they lose it
-	Duration  time.Duration // in which players join; 0 = all at once
-	Queues    int           // how many kinds of tables they spread over; default 8, at most as many as are free
-	MinHands  uint32        // shorter rounds are left to others
+	Cancel    float64       // fraction of tickets that are cancelled
+	Absent    float64       // fraction of ticket holders that disconnect, some until the ticket expires
+	Duration  time.Duration // period over which players join; 0 = all at once
+	Queues    int           // number of table kinds to use; default 8; that many must be free
+	MinHands  uint32        // skip kinds with shorter rounds
 	Rate      float64       // joins a second, in an open loop, instead of at random; 0 = none
 	SpawnRate float64       // logins a second; 0 = all at once
-	Kill      bool          // the coordinator's leader, in the middle; it is started again
-	Faults    bool          // a proxy mistreats the commands
+	Kill      bool          // kill the coordinator's leader halfway, and restart it
+	Faults    bool          // send the commands through a fault-injecting proxy
 	Seed      uint64        // of players and faults
 
-	Grace  time.Duration // bounds what comes after Duration; default 60 s
+	Grace  time.Duration // timeout for the work after Duration; default 60 s
 	Logger *slog.Logger  // default: none
-	// Progress is called about once a second while players join; nil = nobody looks on. A command counts as a move there, a table as a hand.
+	// Progress, if not nil, is called about once a second while players join. It reports commands as moves and tables as hands.
 	Progress func(swarm.Progress)
 }
 
@@ -85,17 +85,17 @@ func (c Config) withDefaults() (Config, error) {
 
 const (
 	seats     = 4       // of a table
-	queueName = "bench" // has no bots: who finds no company waits
+	queueName = "bench" // has no bots, so a player without opponents keeps waiting
 )
 
 // Bench is one run.
 type Bench struct {
 	cfg     Config
-	cluster *cluster.Client // nil = nobody kills
+	cluster *cluster.Client // nil without a state file
 	target  target.Target
 	rate    *openloop.Schedule // of joins; nil = at random
 	addr    string
-	kinds   []kind // of tables: the queues of this run
+	kinds   []kind // the table kinds of this run
 	players []*player
 	began   time.Time // all times of the history count from here
 
@@ -105,8 +105,8 @@ type Bench struct {
 	timeline report.Recorder
 
 	mu      sync.Mutex
-	due     report.Latency // joins, from when they should have been made
-	missing int            // joins that were due when the play ended
+	due     report.Latency // join latency from the scheduled time
+	missing int            // scheduled joins that were never sent
 
 	stopped chan struct{} // closed by Stop
 	once    sync.Once
@@ -138,11 +138,10 @@ func New(cfg Config) (*Bench, error) {
 	return b, nil
 }
 
-// Stop ends the joining before its time; the rest goes on.
+// Stop ends the joining early; the audit still runs.
 func (b *Bench) Stop() { b.once.Do(func() { close(b.stopped) }) }
 
-// Run makes the run. The summary is whole even if a promise was broken: see Held. It may be
-// called once.
+// Run executes the test, and may be called once. The summary is complete even if a guarantee was violated: see Held.
 func (b *Bench) Run(ctx context.Context) (s Summary, err error) {
 	b.began = time.Now()
 	if err := greet.Await(ctx, b.addr); err != nil {
@@ -203,10 +202,10 @@ func (b *Bench) login(ctx context.Context, s *Summary) error {
 	return b.offered(ctx)
 }
 
-// tail is how long tickets wait once nobody joins any more.
+// tail is how long tickets keep waiting after the last join.
 const tail = time.Second
 
-// play lets them join and cancel until the time is over, and kills meanwhile.
+// play has the players join and cancel until the time is up, and kills the leader if configured.
 func (b *Bench) play(ctx context.Context, s *Summary) error {
 	ctx, cancel := context.WithTimeout(ctx, b.cfg.Duration+b.cfg.Grace)
 	defer cancel()
@@ -229,7 +228,7 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 		}
 		load = b.measure(ctx, leader)
 	}
-	b.each(func(p *player) error { p.forget(began); return nil }) // the logins are no part of it
+	b.each(func(p *player) error { p.forget(began); return nil }) // exclude the logins from the outages
 	killed := make(chan error, 1)
 	go func() {
 		if b.cfg.Kill {
@@ -267,7 +266,7 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 	return nil
 }
 
-// each does something for all players at once. It returns the first error.
+// each calls do for all players concurrently. It returns the first error.
 func (b *Bench) each(do func(*player) error) error {
 	var wg sync.WaitGroup
 	var once sync.Once
@@ -292,5 +291,5 @@ func (b *Bench) closeAll() {
 	})
 }
 
-// now is the time of the history.
+// now returns the history's clock: nanoseconds since the run began.
 func (b *Bench) now() int64 { return int64(time.Since(b.began)) }

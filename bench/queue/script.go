@@ -10,24 +10,24 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What players do besides joining and cancelling, by chance.
+// Probabilities and timings of the players' behaviour.
 const (
-	impatient  = 0.1 // a command is given up at once; a later one tells what came of it
+	impatient  = 0.1 // abandons a command almost at once; a later one reveals its outcome
 	joinsTwice = 0.2
 	readsThen  = 0.2
-	cancelsOld = 0.3 // with a ticket from before
+	cancelsOld = 0.3 // cancels a stale ticket
 	cancelsTwo = 0.3
 	bothAtOnce = 0.1 // cancels and joins at the same moment
 	joinsAgain = 0.7 // after a cancel
 
 	cancelAfter = 50 * time.Millisecond // mean; about as long as a match takes
-	patience    = 2 * time.Millisecond  // at most, of the impatient
+	patience    = 2 * time.Millisecond  // longest timeout of an impatient command
 
 	shortAbsence, longAbsence = 2 * time.Second, 11 * time.Second
 )
 
-// run joins and cancels until the player is matched, or open ends: then nobody joins or waits
-// any more, and ctx bounds what is under way.
+// run joins and cancels until the player is matched or open is done. Commands in flight at that point
+// continue until ctx is done.
 func (p *player) run(ctx, open context.Context) {
 	if p.b.rate == nil {
 		retry.Sleep(open, time.Duration(p.rand.Float64()*float64(p.b.cfg.Duration)))
@@ -51,7 +51,7 @@ func (p *player) run(ctx, open context.Context) {
 			p.read(ctx)
 		}
 		if p.chance(p.b.cfg.Absent) {
-			// Away for a moment, or for so long that the cluster ends the ticket.
+			// Disconnect briefly, or long enough for the ticket to expire.
 			away := time.Duration(p.rand.Int64N(int64(shortAbsence)))
 			if p.chance(0.5) {
 				away += longAbsence
@@ -66,7 +66,7 @@ func (p *player) run(ctx, open context.Context) {
 			p.client.WaitMatched(open) // why it returns does not matter: the binding is read at the end
 			return
 		}
-		if !p.chance(0.2) { // who does cancels before any match
+		if !p.chance(0.2) { // the other 20 % cancel at once, before any match
 			p.wait(open, time.Duration(p.rand.ExpFloat64()*float64(cancelAfter)))
 		}
 		if old != 0 && p.chance(cancelsOld) {
@@ -77,7 +77,7 @@ func (p *player) run(ctx, open context.Context) {
 	}
 }
 
-// take gets a ticket; 0 = there is none, because the player sits at a table.
+// take joins a queue and returns the ticket, or 0 if the player is seated or got no answer.
 func (p *player) take(ctx context.Context, queue int) uint64 {
 	if p.chance(impatient) {
 		p.hurried(ctx, func(ctx context.Context) { p.join(ctx, queue) })
@@ -105,8 +105,8 @@ func (p *player) giveBack(ctx context.Context, queue int, ticket uint64) bool {
 	return o.Code != wirepb.Code_AT_TABLE
 }
 
-// hurried calls something with little time. Its effect may come later than the player asks
-// for the next thing, but no later than that is answered: numbers only grow.
+// hurried runs a command with a very short timeout. It may take effect after the player's next command
+// is sent, but not after that is answered, because command numbers only grow.
 func (p *player) hurried(ctx context.Context, do func(context.Context)) {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(p.rand.Int64N(int64(patience))))
 	defer cancel()
@@ -117,7 +117,7 @@ func (p *player) hurried(ctx context.Context, do func(context.Context)) {
 func (p *player) wait(ctx context.Context, d time.Duration) {
 	ctx, cancel := context.WithTimeout(ctx, d)
 	defer cancel()
-	p.client.WaitMatched(ctx) // the next answer tells which
+	p.client.WaitMatched(ctx) // the next reply shows whether it was matched
 }
 
 func (p *player) chance(c float64) bool { return p.rand.Float64() < c }

@@ -13,14 +13,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// binding is a player's end.
+// binding is a player's final state.
 type binding struct {
 	ticket uint64
 	table  game.TableID
 }
 
-// settle reads everybody's binding from the coordinator until nothing changes any more and
-// nobody waits who has company for a table. It returns how many still did when ctx ended.
+// settle reads all bindings from the coordinator until they are stable and no queue holds enough players
+// for a table. It returns the number of players still in such queues if ctx is done first.
 func (b *Bench) settle(ctx context.Context) (stuck int, err error) {
 	var before []binding
 	for {
@@ -47,10 +47,10 @@ func (b *Bench) settle(ctx context.Context) (stuck int, err error) {
 	}
 }
 
-// settleEvery is the pause between two looks at all bindings.
+// settleEvery is the pause between two reads of all bindings.
 const settleEvery = 100 * time.Millisecond
 
-// stuck are the tickets of queues in which enough wait for a table.
+// stuck counts the tickets in queues that hold enough players for a table.
 func (b *Bench) stuck(now []binding) (n int) {
 	waiting := make(map[string]int)
 	for i, p := range b.players {
@@ -66,7 +66,7 @@ func (b *Bench) stuck(now []binding) (n int) {
 	return n
 }
 
-// queueOf is the queue of a ticket: that of the newest join at the time that it was told.
+// queueOf returns the queue of the join that obtained a ticket, or else that of the player's last join.
 func (p *player) queueOf(ticket uint64) (queue string) {
 	for _, o := range p.history() {
 		if o.Kind == history.Join {
@@ -79,13 +79,13 @@ func (p *player) queueOf(ticket uint64) (queue string) {
 	return queue
 }
 
-// over asks for the settled hands of who sits nowhere: their tables are over.
+// over returns the finished tables of each player without a table, from the player's settled hands.
 func (b *Bench) over(ctx context.Context) (map[game.PlayerID][]game.TableID, error) {
 	lists := make([][]game.TableID, len(b.players))
 	err := b.each(func(p *player) error {
 		ops := p.history()
 		if ops[len(ops)-1].Table != 0 {
-			return nil // bound: to a first table, or one more is a finding
+			return nil // still seated: at its first table, or the audit reports a violation
 		}
 		reply := &wirepb.HandsReply{}
 		if err := p.client.Repeat(ctx, "account.hands", 0, &wirepb.HandsRequest{Limit: 100}, reply); err != nil {
@@ -105,7 +105,7 @@ func (b *Bench) over(ctx context.Context) (map[game.PlayerID][]game.TableID, err
 	return over, err
 }
 
-// leave gives back the tickets that are left, so that none of them stays behind.
+// leave cancels the remaining tickets, so that none outlives the run.
 func (b *Bench) leave(ctx context.Context) {
 	b.each(func(p *player) error {
 		if o := p.read(ctx); o.Got != 0 {

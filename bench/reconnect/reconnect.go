@@ -1,18 +1,17 @@
-// Package reconnect cuts one player's connection again and again and looks what
-// is left behind, in the client, the gateways and the nodes:
+// Package reconnect repeatedly cuts one player's connection and checks for resource
+// leaks in the client, the gateways and the nodes:
 //
 //	r, err := reconnect.Run(ctx, reconnect.Config{State: file, Times: 100})
 //	if !r.Held() { … }
 //
-// The player sits at a table with three others of its own, who think. It is cut
-// in turn by a plain close, by a reset, and by a reset in the middle of a frame,
-// and comes back as its client sees fit: with several gateways on the address,
-// through whichever the kernel picks.
+// The player sits at a table with three other idle clients. The cuts alternate
+// between a plain close, a reset, and a reset in the middle of a frame. The client
+// reconnects by itself; if several gateways share the address, the kernel picks one.
 //
-// What is left is compared after a warm-up and after all, once the cluster is
-// quiet: not one goroutine or descriptor more, and the heap within a bound. So
-// nobody else should play meanwhile. It works on clusters on this machine only. Only
-// bench and tests import it.
+// Resource use is compared after a warm-up and at the end, once the cluster is quiet.
+// Goroutines and descriptors must not grow at all, and the heap only within a limit, so
+// the cluster should have no other load. Descriptors are checked only on a local cluster.
+// Only bench and tests import it.
 package reconnect
 
 import (
@@ -31,14 +30,14 @@ import (
 // Config says what to do. Only State or Addr must be set.
 type Config struct {
 	State       string        // state file of the cluster; "" = it has none
-	Addr        string        // of a gateway; overrides that of the state file
-	Status      []string      // status pages of nodes and gateways, without a state file
-	StatusToken string        // what these want to see, if anything
-	Times       int           // cuts that count; default 100
-	Warmup      int           // cuts before them; default 20
-	Quiet       time.Duration // bounds each wait for what comes and goes; default 30 s
+	Addr        string        // gateway address; overrides the state file's
+	Status      []string      // status endpoints of nodes and gateways, if there is no state file
+	StatusToken string        // their token, if they need one
+	Times       int           // measured cuts; default 100
+	Warmup      int           // unmeasured cuts before them; default 20
+	Quiet       time.Duration // timeout of each wait for resource use to settle; default 30 s
 
-	From *origin.Addresses // where players come from, each from one address; nil = as the system chooses
+	From *origin.Addresses // source addresses, one per player; nil = chosen by the OS
 }
 
 func (c Config) withDefaults() (Config, error) {
@@ -63,25 +62,25 @@ func (c Config) withDefaults() (Config, error) {
 // Result is what was found.
 type Result struct {
 	Times     int       `json:"times"`
-	Resumes   int       `json:"resumes"`  // of these, how many the session survived
-	Switches  int       `json:"switches"` // came back through another gateway
-	Wrong     int       `json:"wrong"`    // events that came twice, or too early
+	Resumes   int       `json:"resumes"`  // cuts that the session survived
+	Switches  int       `json:"switches"` // reconnects through another gateway
+	Wrong     int       `json:"wrong"`    // duplicate events and gaps
 	TookMS    float64   `json:"took_ms"`  // the mean time from a cut to the first answer
 	Processes []Process `json:"processes"`
 
 	LongestOutageMS float64  `json:"longest_outage_ms"` // see package outage
-	NotAudited      []string `json:"not_audited"`       // what nobody could look at
+	NotAudited      []string `json:"not_audited"`       // checks that could not be made
 }
 
-// Process is what the client, all gateways together, or all nodes together held
-// before, and the least that they held after.
+// Process is the resource use of the client, of all gateways, or of all nodes: before the cuts,
+// and the minimum seen after them.
 type Process struct {
 	Name   string `json:"name"`
 	Before Usage  `json:"before"`
 	After  Usage  `json:"after"`
 }
 
-// Usage is what a process holds.
+// Usage is a process's resource use.
 type Usage struct {
 	Goroutines  int    `json:"goroutines"`
 	Descriptors int    `json:"descriptors"`
@@ -92,14 +91,14 @@ func (u Usage) String() string {
 	return fmt.Sprintf("%d goroutines, %d descriptors, %d KiB", u.Goroutines, u.Descriptors, u.HeapBytes>>10)
 }
 
-// What a heap may grow by: a session that stays costs more than perCut, and a
-// process has caches of its own that fill.
+// Allowed heap growth, in bytes. A leaked session costs more than perCut; caches allows for a
+// process's own caches filling up.
 const (
 	perCut = 2 << 10
 	caches = 1 << 20
 )
 
-// held reports whether nothing is left of so many cuts.
+// held reports whether nothing leaked in that many cuts.
 func (p Process) held(cuts int) bool {
 	return p.After.Goroutines <= p.Before.Goroutines && p.After.Descriptors <= p.Before.Descriptors &&
 		p.After.HeapBytes <= p.Before.HeapBytes+caches+uint64(cuts)*perCut
@@ -115,7 +114,7 @@ func (r Result) Held() bool {
 	return r.Times > 0 && r.Resumes == r.Times && r.Wrong == 0 && len(r.Processes) > 0
 }
 
-// find is the address of the gateways and the processes that can be looked at.
+// find returns the gateways' address and the processes that can be inspected.
 func (c Config) find(ctx context.Context) (addr string, state cluster.State, err error) {
 	if c.State != "" {
 		control, err := cluster.Open(c.State)
@@ -143,7 +142,7 @@ func (c Config) find(ctx context.Context) (addr string, state cluster.State, err
 	return addr, state, nil
 }
 
-// notAudited names what nobody could look at.
+// notAudited lists the checks that this configuration does not allow.
 func (c Config) notAudited() []string {
 	switch {
 	case c.State != "":
@@ -154,7 +153,7 @@ func (c Config) notAudited() []string {
 	return []string{"resource leaks in nodes and gateways (needs --status URL,…)"}
 }
 
-// Run plays, cuts and looks. An error says that it could not.
+// Run executes the test. An error means that it could not be completed.
 func Run(ctx context.Context, cfg Config) (Result, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {

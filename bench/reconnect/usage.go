@@ -15,21 +15,20 @@ import (
 	"teahouse/pkg/status"
 )
 
-// usage is what this process, or all processes of a role, hold.
+// usage is the resource use of this process, or of all processes of a role.
 type usage struct {
 	name string
 	Usage
 }
 
-// lookEvery is how often a waiting caller looks.
+// lookEvery is the sampling interval.
 const lookEvery = 500 * time.Millisecond
 
-// settleLooks is how many looks in a row must show the same: a process has work
-// of its own, such as asking the registry, that comes and goes.
+// settleLooks is how many consecutive samples must be equal: processes have periodic
+// work of their own, such as polling the registry.
 const settleLooks = 4
 
-// settled waits until the processes hold the same for a while, at most as long
-// as patience, and returns that.
+// settled waits up to patience for stable goroutine and descriptor counts, and returns the last sample.
 func settled(ctx context.Context, state cluster.State, patience time.Duration) (now []usage, err error) {
 	deadline := time.Now().Add(patience)
 	var last []usage
@@ -53,8 +52,8 @@ func equal(a, b []usage) bool {
 	return true
 }
 
-// again waits until each process has held no more than before, at most as long
-// as patience, and returns the least that it held.
+// again waits up to patience until each process has been at or below its earlier counts, and
+// returns the minimum seen.
 func again(ctx context.Context, state cluster.State, before []usage, patience time.Duration) ([]usage, error) {
 	deadline := time.Now().Add(patience)
 	return look(ctx, state, func(_, least []usage) bool {
@@ -67,8 +66,7 @@ func again(ctx context.Context, state cluster.State, before []usage, patience ti
 	})
 }
 
-// look looks until enough says so of what it sees and of the least that was
-// seen, which it returns.
+// look samples until enough accepts the current sample and the minimum so far. It returns the minimum.
 func look(ctx context.Context, state cluster.State, enough func(now, least []usage) bool) (least []usage, err error) {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -96,11 +94,10 @@ func look(ctx context.Context, state cluster.State, enough func(now, least []usa
 	}
 }
 
-// all looks at the nodes, the gateways and this process. All gateways are one
-// line, and all nodes: connections, and leaderships, move between them.
+// all samples the nodes, the gateways and this process. It sums over all gateways and over all
+// nodes, because connections and leaderships move between them.
 func all(ctx context.Context, state cluster.State) ([]usage, error) {
-	// Every question has a connection of its own, which is gone when it is
-	// answered: asking must not change what is asked about.
+	// No keep-alive: an idle connection would add to the counts being measured.
 	asker := state.Pages()
 	asker.HTTP = &http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
 	http.DefaultClient.CloseIdleConnections()
@@ -114,14 +111,14 @@ func all(ctx context.Context, state cluster.State) ([]usage, error) {
 			Process status.Process `json:"process"`
 		}
 		err := asker.Post(ctx, addr, "/gc", nil, &page)
-		if errors.Is(err, status.ErrNoSuch) { // a page without a token: what is said of memory includes garbage
+		if errors.Is(err, status.ErrNoSuch) { // without a status token there is no /gc, so the heap includes garbage
 			err = asker.Read(ctx, addr, &page)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", p.Name, err)
 		}
 		said, n := page.Process, 0
-		if p.PID != 0 { // one of this machine
+		if p.PID != 0 { // a local process
 			if n, err = target.Descriptors(p.PID); err != nil {
 				return nil, fmt.Errorf("%s: %w", p.Name, err)
 			}

@@ -22,8 +22,8 @@ type victim struct {
 	clients  []*client.Client // the first one is cut
 	from     func(ctx context.Context, addr string) (net.Conn, error)
 	conn     atomic.Pointer[watched]
-	resumed  chan struct{} // a token once it is resumed
-	cut      int           // so far
+	resumed  chan struct{} // signalled after each resume
+	cut      int           // cuts so far
 	switches atomic.Int64
 
 	mu      sync.Mutex
@@ -74,7 +74,7 @@ func sit(ctx context.Context, addr string, from *origin.Addresses) (_ *victim, e
 	return v, err
 }
 
-// join queues and sits down; what the table says is left to wait.
+// join queues and attaches to the matched table. The table's events are left unread.
 func join(ctx context.Context, c *client.Client) error {
 	if _, err := c.Join(ctx, &wirepb.JoinRequest{Queue: "bench", Hands: 1}); err != nil {
 		return err
@@ -97,7 +97,7 @@ func (v *victim) dial(ctx context.Context, addr string) (net.Conn, error) {
 	return w, nil
 }
 
-// watched is a connection that notes how its client began.
+// watched is a connection that records the first byte written, to identify the protocol.
 type watched struct {
 	*net.TCPConn
 	first atomic.Pointer[byte]
@@ -111,7 +111,7 @@ func (w *watched) Write(b []byte) (int, error) {
 	return w.TCPConn.Write(b)
 }
 
-// half is the beginning of 256 bytes in whatever the client speaks.
+// half returns the start of a 256-byte frame in the connection's protocol.
 func (w *watched) half() []byte {
 	switch first := w.first.Load(); {
 	case first != nil && *first == 0x16: // TLS
@@ -122,7 +122,7 @@ func (w *watched) half() []byte {
 	return []byte{0, 0, 1, 0, 0x2a}
 }
 
-// received notes which gateway speaks.
+// received tracks outages and counts gateway switches.
 func (v *victim) received(e *wirepb.Envelope) {
 	v.watch(func(k *outage.Keeper, now time.Time) { k.Received(e, now) })
 	w := e.GetWelcome()
@@ -137,8 +137,8 @@ func (v *victim) received(e *wirepb.Envelope) {
 	v.gateway = w.Gateway
 }
 
-// back notes a resume. Nobody may be waiting for it: whoever else breaks connections
-// must not make the client wait.
+// back signals a resume. It must not block the client: a connection may also break
+// for other reasons, when no caller is waiting.
 func (v *victim) back() {
 	select {
 	case v.resumed <- struct{}{}:
@@ -146,7 +146,7 @@ func (v *victim) back() {
 	}
 }
 
-// forget takes back what back has noted.
+// forget clears a pending signal from back.
 func (v *victim) forget() {
 	select {
 	case <-v.resumed:
@@ -154,7 +154,7 @@ func (v *victim) forget() {
 	}
 }
 
-// cuts cuts the connection so many times, each time when the session goes on.
+// cuts cuts the connection the given number of times, and waits for the resume after each.
 func (v *victim) cuts(ctx context.Context, times int) error {
 	for range times {
 		v.forget()
@@ -167,7 +167,7 @@ func (v *victim) cuts(ctx context.Context, times int) error {
 		case <-v.clients[0].Done():
 			return fmt.Errorf("cut %d has ended the client: %w", v.cut, v.clients[0].Err())
 		}
-		// Somebody who asks something, so that the session is used.
+		// Make a call, so that the session is in use.
 		if err := v.clients[0].Repeat(ctx, "queue.binding", 0, &wirepb.BindingRequest{}, nil); err != nil {
 			return fmt.Errorf("after cut %d: %w", v.cut, err)
 		}
@@ -175,7 +175,7 @@ func (v *victim) cuts(ctx context.Context, times int) error {
 	return nil
 }
 
-// breakConn ends the present connection, in one of three ways.
+// breakConn closes the current connection in one of three ways.
 func (v *victim) breakConn(way int) {
 	c := v.conn.Load()
 	switch way % 3 {

@@ -8,7 +8,7 @@ import (
 	"strconv"
 )
 
-// Columns are the points by the names that they have in JSON.
+// Columns returns the points as one column per field, with the fields' JSON names.
 func (t *Timeline) Columns() (names []string, columns [][]float64) {
 	kind := reflect.TypeFor[Point]()
 	for i := range kind.NumField() {

@@ -27,11 +27,11 @@ func (l Load) matches(other Load) bool {
 	return l.Players == other.Players && math.Abs(ratio(l.Seconds, other.Seconds)-1) <= notable
 }
 
-// notable is from where on a difference has a word of its own: less is mostly noise.
+// notable is the smallest relative difference that is labelled better or worse; less is mostly noise.
 const notable = 0.1
 
-// Compare prints a table in which each measurement stands beside the first one, and returns an error that names each ratio to that which is
-// beyond a threshold. A run that failed its own checks meets no threshold, unless it is the first.
+// Compare prints each measurement beside the first, with their ratios. The error names each ratio that violates a threshold.
+// A run that failed its own checks meets no threshold, unless it is the first.
 func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	first := all[0]
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
@@ -94,7 +94,7 @@ func Compare(out io.Writer, all []Measured, thresholds []Threshold) error {
 	return broken
 }
 
-// verdict is a word for a ratio.
+// verdict returns "better", "worse", or "" for a ratio close to 1.
 func (f Figure) verdict(ratio float64) string {
 	switch {
 	case ratio <= 1+notable && ratio >= 1-notable:

@@ -14,13 +14,13 @@ import (
 
 // Run says what was run, when and on what.
 type Run struct {
-	Command string    `json:"command"` // as it was given
+	Command string    `json:"command"` // the command line
 	Version string    `json:"version"` // of the bench tool
 	Began   time.Time `json:"began"`
-	Machine string    `json:"machine"` // that bench ran on
+	Machine string    `json:"machine"` // the machine that bench ran on
 }
 
-// Begin is the run of this process, which begins now.
+// Begin describes this process's run, starting now.
 func Begin() *Run {
 	return &Run{
 		Command: "bench " + strings.Join(shown(os.Args[1:]), " "), Version: process.Version(), Began: time.Now().UTC().Truncate(time.Second),
@@ -46,10 +46,10 @@ func shown(args []string) []string {
 	return args
 }
 
-// machine is the processors and the system.
+// machine describes the CPUs and the OS.
 func machine() string {
 	text := fmt.Sprintf("%d CPUs, %s/%s", runtime.NumCPU(), runtime.GOOS, runtime.GOARCH)
-	info, _ := os.ReadFile("/proc/cpuinfo") // only Linux tells more
+	info, _ := os.ReadFile("/proc/cpuinfo") // exists only on Linux
 	for line := range strings.Lines(string(info)) {
 		if name, model, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(name) == "model name" {
 			return text + ", " + strings.TrimSpace(model)

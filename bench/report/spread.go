@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// Spread is what some values have in common.
+// Spread is the median and range of some values.
 type Spread struct {
 	Median float64 `json:"median"`
 	Min    float64 `json:"min"`
@@ -33,7 +33,7 @@ func (s *Spread) String() string {
 	return fmt.Sprintf("%s (%s–%s)", Number(s.Median), Number(s.Min), Number(s.Max))
 }
 
-// Number shows three digits, and all of a larger whole number.
+// Number formats v with three significant digits, without dropping digits before the decimal point.
 func Number(v float64) string {
 	if v == 0 || math.IsInf(v, 0) || math.IsNaN(v) {
 		return strconv.FormatFloat(v, 'f', 0, 64)

@@ -1,8 +1,8 @@
-// Package rules says in words which options a game has, and what a rule set means:
+// Package rules describes a game's options, or a rule set, in words:
 //
 //	err := rules.Print(os.Stdout, rules.Config{Game: "mahjong", Overrides: `{"cap":6}`, Language: game.English})
 //
-// What it says is package rulebook's; here are the games. The bench tool imports it.
+// The text comes from package rulebook; this package supplies the built-in games. The bench tool imports it.
 package rules
 
 import (
@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame"
 )
 
-// Config says what is asked.
+// Config selects the game and the rule set to describe.
 type Config struct {
 	Game     string
 	Language game.Language
@@ -26,7 +26,7 @@ type Config struct {
 	Overrides, Preset string
 }
 
-// Games are those that can be asked about.
+// Games returns the built-in games.
 func Games() ([]game.Game, error) {
 	mahjong, err := tablegame.New(tablegame.Config{})
 	return []game.Game{mahjong, gomoku.New()}, err
@@ -48,7 +48,7 @@ func Find(name string) (game.Game, error) {
 	return nil, fmt.Errorf("game %q: want %s", name, strings.Join(names, " or "))
 }
 
-// Print writes what is asked. Overrides that the game does not take are an error that names the option.
+// Print writes the description. If the game rejects an override, the error names the option.
 func Print(w io.Writer, cfg Config) error {
 	g, err := Find(cfg.Game)
 	if err != nil {

@@ -18,8 +18,8 @@ type Victim string
 
 // The victims.
 const (
-	Any         Victim = "any"         // one of all, those that come and leave included
-	Mover       Victim = "mover"       // one that has just come, or is being emptied
+	Any         Victim = "any"         // any member, including joining and leaving ones
+	Mover       Victim = "mover"       // a node that has just joined or is draining
 	Coordinator Victim = "coordinator" // the one that leads the coordinator's group
 )
 
@@ -32,15 +32,15 @@ func (v Victim) check() error {
 }
 
 const (
-	// strikeWithin is the time from a step's begin within which somebody is killed, since most is moved then. A mover is killed
-	// as soon as it is seen: it may be gone soon.
+	// strikeWithin is the window from the start of a step in which the kill happens, since most replicas move then. A Mover is
+	// killed as soon as it is seen, because it may be gone soon.
 	strikeWithin = 4 * time.Second
-	// awayFor is for how long at most who was killed stays away.
+	// awayFor is the longest time for which a killed node stays down.
 	awayFor = 3 * time.Second
 )
 
-// kill kills a node at a random moment before moving ends, or right then, and starts it again a little later. It returns the node's
-// name, or "" if no node fits.
+// kill kills a node at a random moment, at the latest when moving is done, and restarts it a little later. It returns the node's
+// name, or "" if no node was eligible.
 func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 	if s.cfg.Kill == "" {
 		return "", nil
@@ -57,7 +57,7 @@ func (s *Scale) kill(ctx, moving context.Context) (name string, err error) {
 				break
 			}
 		}
-		if err != nil { // it has just left, or nobody leads now
+		if err != nil { // the node has just left, or the coordinator has no leader
 			s.cfg.Logger.Info("no node has been killed yet", "node", name, "err", err)
 		}
 		if over && err == nil {
@@ -94,7 +94,7 @@ func (s *Scale) restart(ctx context.Context, name string) error {
 
 func (s *Scale) upTo(d time.Duration) time.Duration { return time.Duration(s.rand.Int64N(int64(d))) }
 
-// victim is somebody who runs now, or "" if nobody fits yet.
+// victim picks a random eligible running node, or returns "" if there is none yet.
 func (s *Scale) victim(ctx context.Context, before operator.Nodes) (string, error) {
 	state, err := s.client.State(ctx)
 	if err != nil {

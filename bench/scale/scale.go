@@ -1,12 +1,12 @@
-// Package scale grows and shrinks a cluster of this machine while a swarm plays, and measures what the players
-// noticed:
+// Package scale grows and shrinks a local cluster while a swarm plays, and measures the effect on the
+// players:
 //
 //	s, err := scale.New(scale.Config{State: file, Plan: []int{1, 3, 5, 3, 1}})
 //	result, err := s.Run(ctx)
 //
-// One swarm plays all the time, and one audit judges all of it. After each step nothing is changed for as long as
-// the step took: what players noticed then is what the step is compared with, and what moves cost at that size is
-// measured then.
+// One swarm plays throughout, and one audit covers the whole run. Each step is followed by a quiet period at least
+// as long as the step. That is the baseline for the step's effect on players, and the time in which the cost of a
+// move at the new size is measured.
 //
 // It works through the supervisor of deploy/local. Only bench and system tests import it.
 package scale
@@ -31,29 +31,29 @@ import (
 type Config struct {
 	State string // state file of the cluster
 
-	// Plan are numbers of nodes, one after the other. The cluster is brought to the first before the play. The same number again
-	// puts a new node into the place of the oldest.
+	// Plan is the sequence of node counts. The cluster is resized to the first before play starts. Repeating a count
+	// replaces the oldest node with a new one.
 	Plan []int
-	For  time.Duration // so long random numbers between the plan's least and most follow; 0 = none do
-	Kill Victim        // who is killed during each step, and started again; "" = nobody
+	For  time.Duration // until this much time has passed, add random sizes within the plan's range
+	Kill Victim        // the node to kill and restart during each step; "" = none
 
 	Play    swarm.Play
 	Players int           // default 120
-	Pace    time.Duration // mean thinking time; 0 = at once
-	Seed    uint64        // chooses numbers, victims and thinking times
+	Pace    time.Duration // mean think time; 0 = no delay
+	Seed    uint64        // seeds the sizes, victims and think times
 
 	// PlayersPerNode, if not 0, replaces Players and holds the load per node constant. Each size is then measured with its own
 	// swarm, and the cluster is resized while nobody plays.
 	PlayersPerNode int
 
-	Calm time.Duration // least time without a change after each step; default 10 s; below zero = none, and nothing is measured then
-	Heal time.Duration // bounds each step; default 10 min, since tables of a shard that ends are played out
+	Calm time.Duration // minimum quiet period after each step; default 10 s; negative = none, and no baseline
+	Heal time.Duration // timeout of each step; default 10 min, since a retiring shard finishes its tables
 
-	Report func(Step)   // called after each step; nil = nobody
+	Report func(Step)   // called after each step; may be nil
 	Logger *slog.Logger // default: none
 }
 
-// Check says what is wrong with all but State.
+// Check validates all fields but State.
 func (c Config) Check() error {
 	_, err := c.withDefaults()
 	return err
@@ -98,10 +98,10 @@ func (c Config) withDefaults() (Config, error) {
 // Result is what scale prints with --json.
 type Result struct {
 	Steps []Step         `json:"steps"`
-	Swarm report.Summary `json:"swarm"` // of the whole play; its longest gap and outage are those since the last step. With PlayersPerNode, of the last size
+	Swarm report.Summary `json:"swarm"` // the whole run, or the last size with PlayersPerNode; gap and outage are since the last step
 }
 
-// Held says whether every promise held and nobody lost his connection.
+// Held reports whether every guarantee held and no client was disconnected.
 func (r Result) Held() bool {
 	return r.Swarm.Audit.Clean() && r.Swarm.HandsFinished > 0 && r.Swarm.Disconnects == 0
 }
@@ -116,7 +116,7 @@ type Scale struct {
 	swarm  *swarm.Swarm
 }
 
-// New finds the cluster.
+// New validates cfg and opens the cluster's state file.
 func New(cfg Config) (*Scale, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
@@ -143,10 +143,11 @@ func New(cfg Config) (*Scale, error) {
 // longPlay is the duration of the swarm; it is stopped long before.
 const longPlay = 1000 * time.Hour
 
-// Stop ends the run after the step that is under way. It may be called once.
+// Stop ends the run after the current step. It may be called once.
 func (s *Scale) Stop() { close(s.stop) }
 
-// Run takes the steps. The result is whole even if a promise was broken: see Result.Held. An error says that the run could not go on.
+// Run executes the steps. The result is complete even if a guarantee was violated: see Result.Held. An error means that the run
+// could not continue.
 func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -172,7 +173,7 @@ func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	}
 	steps, err := s.steps(ctx)
 	if err != nil {
-		s.cfg.Logger.Error("scaling stopped early", "err", err) // what was played until then is judged all the same
+		s.cfg.Logger.Error("scaling stopped early", "err", err) // the play so far is still audited
 	}
 	s.swarm.Stop()
 	if failed := <-played; failed != nil {
@@ -182,7 +183,7 @@ func (s *Scale) Run(ctx context.Context) (r Result, err error) {
 	return r, err
 }
 
-// steps takes one after the other. The first changes nothing, to see what that size costs.
+// steps executes the steps in order. The first changes nothing and only measures the initial size.
 func (s *Scale) steps(ctx context.Context) (steps []Step, err error) {
 	began, at := time.Now(), 0
 	for i := 0; !s.stopped(); i++ {
@@ -203,7 +204,7 @@ func (s *Scale) steps(ctx context.Context) (steps []Step, err error) {
 	return steps, nil
 }
 
-// between is a random number from the plan's least to its most.
+// between returns a random size between the plan's minimum and maximum.
 func between(random *rand.Rand, plan []int) int {
 	least := slices.Min(plan)
 	return least + random.IntN(slices.Max(plan)-least+1)

@@ -15,33 +15,33 @@ import (
 
 // Step is one change of the cluster's size and the quiet time after it, which is at least as long.
 type Step struct {
-	From int `json:"from"` // 0 = it only looks
+	From int `json:"from"` // 0 = no change, only a measurement
 	To   int `json:"to"`
 
-	MovedS float64 `json:"moved_s"` // until all nodes had what they should
-	RestS  float64 `json:"rest_s"`  // until the last tables of shards that were too many had ended too
-	Killed string  `json:"killed"`  // who was killed meanwhile; "" = nobody
+	MovedS float64 `json:"moved_s"` // until the placement had converged
+	RestS  float64 `json:"rest_s"`  // until the retiring shards' last tables had also ended
+	Killed string  `json:"killed"`  // the node killed during the step; "" = none
 	During Felt    `json:"during"`
 
 	QuietS    float64    `json:"quiet_s"`
 	Quiet     Felt       `json:"quiet"`
-	Elections int        `json:"elections"`       // then
-	MovesPerS float64    `json:"moves_per_s"`     // then
-	CPU       report.CPU `json:"cpu_us_per_move"` // then
+	Elections int        `json:"elections"`       // in the quiet period
+	MovesPerS float64    `json:"moves_per_s"`     // in the quiet period
+	CPU       report.CPU `json:"cpu_us_per_move"` // in the quiet period
 
-	Tables     float64 `json:"tables_max_mean"`   // of all nodes, by weight; 1 = all have the same
-	TablesMean float64 `json:"tables_mean"`       // by weight; placement aims at no more than 1.25 times this, and one
+	Tables     float64 `json:"tables_max_mean"`   // maximum over mean of tables per node, by weight; 1 = even
+	TablesMean float64 `json:"tables_mean"`       // by weight; placement aims at no more than 1.25 times this, plus one
 	Replicas   float64 `json:"replicas_max_mean"` // like Tables
 	Leaders    float64 `json:"leaders_max_mean"`  // likewise
-	Usage      Usage   `json:"usage"`             // of the node that has the most of each
+	Usage      Usage   `json:"usage"`             // the maximum of each figure over the nodes
 
 	Busiest Work `json:"busiest_node"` // in the quiet period; the maximum of each figure
 	Mean    Work `json:"mean_node"`
 }
 
-// Felt is what players noticed in some time.
+// Felt is the players' worst experience in a period.
 type Felt struct {
-	GapMS    float64 `json:"longest_gap_ms"` // longest answered move
+	GapMS    float64 `json:"longest_gap_ms"` // longest wait for a move's reply
 	OutageMS float64 `json:"longest_outage_ms"`
 }
 
@@ -50,7 +50,7 @@ func (s *Scale) felt() Felt {
 	return Felt{ms(s.swarm.LongestGap()), ms(s.swarm.LongestOutage())}
 }
 
-// step changes the cluster, unless from is 0, and waits for as long again, if there is to be any calm.
+// step resizes the cluster, unless from is 0, and then measures the quiet period, unless that is disabled.
 func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 	step = Step{From: from, To: to}
 	if from != 0 {
@@ -93,7 +93,7 @@ func (s *Scale) step(ctx context.Context, from, to int) (step Step, err error) {
 	return step, err
 }
 
-// change brings the cluster to another size under play.
+// change resizes the cluster under load.
 func (s *Scale) change(ctx context.Context, step *Step) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Heal)
 	defer cancel()
@@ -114,7 +114,7 @@ func (s *Scale) change(ctx context.Context, step *Step) (err error) {
 	}
 	moved()
 	err = errors.Join(err, <-killed)
-	if err == nil && step.Killed != "" { // perhaps at the very end
+	if err == nil && step.Killed != "" { // the kill may have come after convergence
 		err = s.bring(ctx, step.To)
 	}
 	if err != nil {
@@ -128,7 +128,7 @@ func (s *Scale) change(ctx context.Context, step *Step) (err error) {
 	return nil
 }
 
-// bring makes n nodes run, and waits until they have what they should.
+// bring resizes the cluster to n nodes, and waits until it has converged and is healthy.
 func (s *Scale) bring(ctx context.Context, n int) error {
 	if err := s.resize(ctx, n); err != nil {
 		return err
@@ -139,7 +139,7 @@ func (s *Scale) bring(ctx context.Context, n int) error {
 	return s.client.AwaitHealthy(ctx)
 }
 
-// renew puts a new node into the place of the oldest of n.
+// renew replaces the oldest of n nodes with a new one.
 func (s *Scale) renew(ctx context.Context, n int) error {
 	now, err := s.client.Nodes(ctx, nil)
 	if err != nil {
@@ -173,7 +173,7 @@ func (s *Scale) resize(ctx context.Context, n int) error {
 	})
 }
 
-// insist does again what a killed node has interrupted.
+// insist retries do if kills are enabled, because a kill may have interrupted it.
 func (s *Scale) insist(ctx context.Context, do func() error) error {
 	for {
 		err := do()
@@ -187,8 +187,8 @@ func (s *Scale) insist(ctx context.Context, do func() error) error {
 	}
 }
 
-// playedOut waits until the tables of shards that are not needed any more have ended, and the shards with them, and until each
-// of the others is led by whom it prefers.
+// playedOut waits until the retiring shards have finished their tables and closed, and until every other shard
+// is led by its preferred node.
 func (s *Scale) playedOut(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Heal)
 	defer cancel()
@@ -212,12 +212,12 @@ func (s *Scale) playedOut(ctx context.Context) error {
 	}
 }
 
-// pollEvery is how often the cluster is asked while something is awaited.
+// pollEvery is the interval between cluster queries during a wait.
 const pollEvery = 250 * time.Millisecond
 
 func (s *Scale) say(what string) { s.cfg.Logger.Info("waiting", "for", what) }
 
-// unevenness is the most that a node has of something, by its weight, divided by the mean; 1 if nobody has any.
+// unevenness returns the maximum per-weight count over the nodes divided by the mean, and the mean. If all are 0, the ratio is 1.
 func unevenness(nodes []operator.Node, has func(operator.Node) int) (ratio, mean float64) {
 	var most float64
 	sum, weights := 0, 0

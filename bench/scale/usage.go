@@ -13,20 +13,20 @@ import (
 	"teahouse/pkg/status"
 )
 
-// Usage is what a node holds.
+// Usage is a node's resource use.
 type Usage struct {
 	HeapBytes   uint64 `json:"heap_bytes"` // after a collection
 	Goroutines  int    `json:"goroutines"`
 	Descriptors int    `json:"descriptors"`
-	DiskBytes   int64  `json:"disk_bytes"` // of its data folder, which is mostly logs
+	DiskBytes   int64  `json:"disk_bytes"` // size of its data directory, which is mostly Raft logs
 }
 
-// String is one part of a line.
+// String formats the usage for a report line.
 func (u Usage) String() string {
 	return fmt.Sprintf("heap %.1f MB, %d goroutines, %d descriptors, disk %.1f MB", float64(u.HeapBytes)/1e6, u.Goroutines, u.Descriptors, float64(u.DiskBytes)/1e6)
 }
 
-// usage is the most that any node holds of each.
+// usage returns the maximum of each figure over the nodes.
 func (s *Scale) usage(ctx context.Context) (most Usage, err error) {
 	state, err := s.client.State(ctx)
 	if err != nil {
@@ -58,7 +58,7 @@ func (s *Scale) usage(ctx context.Context) (most Usage, err error) {
 	return most, nil
 }
 
-// diskUsage sums the files of a folder, in which files come and go.
+// diskUsage sums the file sizes in a directory, ignoring files that are deleted meanwhile.
 func diskUsage(dir string) (sum int64, err error) {
 	err = filepath.WalkDir(dir, func(_ string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
@@ -75,10 +75,10 @@ func diskUsage(dir string) (sum int64, err error) {
 	return sum, err
 }
 
-// spent is processor time by role.
+// spent is CPU time by role.
 type spent struct{ Gateway, Nodes, Swarm time.Duration }
 
-// spent is what the processes that run now have used since they began.
+// spent returns the CPU time that the running processes have used since they started.
 func (s *Scale) spent(ctx context.Context) (sum spent) {
 	sum.Swarm = cpu.Self()
 	for _, l := range s.target.CPU(ctx) {

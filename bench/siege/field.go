@@ -16,18 +16,18 @@ import (
 	"teahouse/pkg/token"
 )
 
-// field is the cluster as an attacker and an operator see it.
+// field holds the cluster's addresses and credentials. A door is a kind of listener (see table.go).
 type field struct {
 	places    map[string][]string // addresses by door
-	missing   map[string]string   // why a door has none
-	pages     map[string][]string // status pages, by the door of those who have them
-	token     string              // of the pages
-	operators string              // token of an operator
+	missing   map[string]string   // why a door has no address
+	pages     map[string][]string // status endpoints, by the door of their processes
+	token     string              // status token
+	operators string              // admin token
 	expired   string              // see attack.Target
 	authority *peer.Authority     // nil = not known
 }
 
-// survey finds the doors of the cluster.
+// survey finds the cluster's listeners.
 func survey(ctx context.Context, cfg Config) (*field, error) {
 	t := target.Target{State: cfg.State, Addr: cfg.Addr, Status: cfg.Status, StatusToken: cfg.StatusToken}
 	if err := t.Check("siege"); err != nil {
@@ -90,7 +90,7 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 			_, port, _ = strings.Cut(p.Addresses["registry"], "://")
 		}
 		shown := p.Addresses["status"]
-		if door == "" || shown == "" { // a Consul agent has its own doors, and would keep what is written there
+		if door == "" || shown == "" { // skip a Consul agent: it is not part of Teahouse, and would keep the attacks' entries
 			continue
 		}
 		f.pages[door] = append(f.pages[door], shown)
@@ -110,7 +110,7 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 	return f, err
 }
 
-// read is what the pages of those behind a door say; one that does not answer is an error.
+// read fetches the status of the processes behind a door. A process that does not answer is an error.
 func (f *field) read(ctx context.Context, door string) (all []map[string]any, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
@@ -125,7 +125,7 @@ func (f *field) read(ctx context.Context, door string) (all []map[string]any, er
 	return all, err
 }
 
-// counters are the numbers on the pages of those behind a door, summed, by their path: Door.Full.
+// counters sums the numeric status fields of the processes behind a door, keyed by path, such as Door.Full.
 func (f *field) counters(ctx context.Context, door string) map[string]float64 {
 	sum := make(map[string]float64)
 	if door == overHTTP || door == socket || door == player || door == admin { // gateways count them
@@ -136,7 +136,7 @@ func (f *field) counters(ctx context.Context, door string) map[string]float64 {
 		of = doors()
 	}
 	for _, door := range of {
-		all, _ := f.read(ctx, door) // who does not answer now does so later
+		all, _ := f.read(ctx, door) // a process that fails now is read again later
 		for _, said := range all {
 			add(sum, "", said)
 		}
@@ -155,7 +155,7 @@ func add(sum map[string]float64, path string, v any) {
 	}
 }
 
-// facts are what attacks must leave as it was.
+// facts returns the cluster state that attacks must not change.
 func (f *field) facts(ctx context.Context) map[string]string {
 	facts := make(map[string]string)
 	var mute []string
@@ -198,7 +198,7 @@ func (f *field) facts(ctx context.Context) map[string]string {
 	return facts
 }
 
-// changes waits until all facts are as before, and says which are not after all.
+// changes waits up to patience for all facts to return to their earlier values, and describes those that did not.
 func (f *field) changes(ctx context.Context, before map[string]string, patience time.Duration) map[string]string {
 	late := time.After(patience)
 	tick := time.NewTicker(200 * time.Millisecond)

@@ -12,26 +12,26 @@ import (
 	"teahouse/bench/report"
 )
 
-// Result is what became of one attack.
+// Result is the outcome of one attack.
 type Result struct {
 	Attack    string         `json:"attack"` // door/name
 	Does      string         `json:"does"`
 	Expected  string         `json:"expected"`
-	Refused   map[string]int `json:"refused"`   // as expected; the status pages' counters are those of all attacks on this door
-	Unchanged []string       `json:"unchanged"` // what had to be
-	Broken    []string       `json:"broken"`    // what did not hold
+	Refused   map[string]int `json:"refused"`   // expected rejections seen; status counters include all attacks on this door
+	Unchanged []string       `json:"unchanged"` // facts that must not change
+	Broken    []string       `json:"broken"`    // violated expectations
 	Seen      attack.Seen    `json:"seen"`
 }
 
-// Report is the outcome of all.
+// Report is the outcome of all attacks.
 type Report struct {
 	Attacks     []Result       `json:"attacks"`
-	NotAttacked []string       `json:"not_attacked"` // and why
-	Calm        report.Summary `json:"calm"`         // of the honest players without attacks
-	Attacked    report.Summary `json:"attacked"`     // and with them
+	NotAttacked []string       `json:"not_attacked"` // skipped doors, with the reason
+	Calm        report.Summary `json:"calm"`         // the legitimate players without attacks
+	Attacked    report.Summary `json:"attacked"`     // the legitimate players under attack
 }
 
-// Broken lists what did not hold.
+// Broken lists all violated expectations.
 func (r Report) Broken() (all []string) {
 	for _, a := range r.Attacks {
 		for _, what := range a.Broken {
@@ -55,7 +55,7 @@ func (r Report) Broken() (all []string) {
 	return all
 }
 
-// Print writes the table and what honest players had of it.
+// Print writes the table of attacks and their effect on the legitimate players.
 func (r Report) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(w, "attack\texpected\tseen\tunchanged\t")

@@ -1,14 +1,14 @@
-// Package siege attacks a running cluster in every way that bench/attack knows, while honest players play, and judges whether the
-// attackers were refused as they should be and nobody else noticed:
+// Package siege runs all attacks of bench/attack on a running cluster while legitimate players play. It checks that the
+// attackers are rejected as expected and that the players are unaffected:
 //
 //	r, err := siege.Run(ctx, siege.Config{State: file})
 //	r.Print(os.Stdout)
 //	r.Held()
 //
-// What is expected of each attack, and what it must leave as it was, is one table (table.go). The attacks on one door go on beside each
-// other, each from addresses of its own in 127.1.0.0/16, until what is expected was seen; the players come from 127.2.0.0/16. So the cluster
-// must trust neither, and the machine must have these addresses, as Linux does. Latencies are reported and not judged, because they are the
-// machine's too. Only addresses of this machine are attacked. Only bench imports it.
+// table.go lists the expected rejections of each attack, and the state that it must not change. The attacks on one listener (door)
+// run concurrently, each from its own address in 127.1.0.0/16, until the expected rejections are seen. The players come from
+// 127.2.0.0/16. The cluster must trust neither range, and the machine must have these addresses, as Linux does. Latencies are
+// reported but not checked, because they depend on the machine. Only loopback addresses are attacked. Only bench imports it.
 package siege
 
 import (
@@ -29,15 +29,15 @@ import (
 // Config says what is attacked, and how hard. State or Addr must be set.
 type Config struct {
 	State       string   // state file of the cluster; "" = it has none
-	Addr        string   // of a gateway; overrides that of the state file
-	Status      []string // status pages, without a state file
-	StatusToken string   // what these want to see, if anything
+	Addr        string   // gateway address; overrides the state file's
+	Status      []string // status endpoints, if there is no state file
+	StatusToken string   // their token, if they need one
 
-	Players  int           // honest ones; default 40
+	Players  int           // legitimate players; default 40
 	Size     int           // connections of each attack; default 50
-	Calm     time.Duration // of the play without attacks, to compare with; default 10 s
-	Least    time.Duration // that each attack lasts; default 5 s
-	Patience time.Duration // for what is expected of it; default 60 s
+	Calm     time.Duration // baseline play without attacks; default 10 s
+	Least    time.Duration // minimum duration of each attack; default 5 s
+	Patience time.Duration // timeout for an attack's expected outcome; default 60 s
 	Only     []string      // attacks by name, such as client/guests; empty = all
 
 	Logger *slog.Logger // default: none
@@ -64,7 +64,7 @@ func setDefault[T comparable](v *T, value T) {
 	}
 }
 
-// Run attacks. The error says why it could not; what did not hold stands in the Report.
+// Run executes the attacks. An error means that it could not; violated expectations are in the Report.
 func Run(ctx context.Context, cfg Config) (r Report, err error) {
 	cfg, err = cfg.withDefaults()
 	if err != nil {
@@ -117,10 +117,10 @@ func Run(ctx context.Context, cfg Config) (r Report, err error) {
 	return r, err
 }
 
-// forever is how long players would play if nobody ended it.
+// forever is the duration of the swarm under attack; it is stopped long before.
 const forever = 24 * time.Hour
 
-// players are the honest ones, who play for some time.
+// players returns a swarm of legitimate players.
 func players(cfg Config, lasts time.Duration) (*swarm.Swarm, error) {
 	from := new(origin.Addresses)
 	if err := from.Set("127.2.0.0/16"); err != nil {
@@ -172,7 +172,7 @@ func (f *field) storm(ctx context.Context, cfg Config, door string, all []trial)
 	return results, "", nil
 }
 
-// try runs one attack until what is expected was seen.
+// try runs one attack until its expected rejections are seen, or until cfg.Patience has passed.
 func (f *field) try(ctx context.Context, cfg Config, t trial, addr string, before map[string]float64) (Result, error) {
 	r := Result{Attack: t.name(), Does: t.Does, Expected: t.expected(), Unchanged: t.unchanged}
 	from := new(origin.Addresses)

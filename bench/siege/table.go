@@ -8,44 +8,44 @@ import (
 	"teahouse/bench/attack"
 )
 
-// The doors, in the order in which they are attacked.
+// The doors (listeners), in the order in which they are attacked.
 const (
-	client   = "client"   // of the gateways
-	overHTTP = "http"     // the same, for those who speak that
-	socket   = "socket"   // the same, over WebSocket
-	player   = "player"   // the same, for who wants what is another one's
-	inner    = "inner"    // of the nodes, for links and Raft
+	client   = "client"   // the gateways' client port
+	overHTTP = "http"     // the same port, over HTTP
+	socket   = "socket"   // the same port, over WebSocket
+	player   = "player"   // the same port, for attacks on another player's data
+	inner    = "inner"    // the nodes' port for links and Raft
 	registry = "registry" // the embedded one
 	page     = "status"
-	admin    = "admin" // of the gateways, for operators
+	admin    = "admin" // the gateways' admin port
 )
 
 func doors() []string {
 	return []string{client, overHTTP, socket, player, inner, registry, page, admin}
 }
 
-// What attacks must leave as it was.
+// The facts that attacks must not change.
 const (
-	conns     = "connections" // of clients, at the gateways
-	members   = "members"     // of the cluster, and its level
-	links     = "links"       // of nodes with all others
-	instances = "instances"   // in the registry
-	pages     = "pages"       // answer whoever has the token
+	conns     = "connections" // client connections at the gateways
+	members   = "members"     // cluster membership and version (level)
+	links     = "links"       // links between cluster processes
+	instances = "instances"   // entries in the registry
+	pages     = "pages"       // the status endpoints answer requests with the token
 )
 
 // trial is an attack and what is expected of it.
 type trial struct {
 	attack.Attack
 	door      string
-	from      string   // an address of its own, so that no attack meets the limits of another one
-	refusals  []string // all must be seen: codes that the attacker gets, "closed", or counters of status pages (with a dot)
-	barred    bool     // nothing that it asks for may be granted
+	from      string   // its own source address, so that it does not hit another attack's rate limits
+	refusals  []string // all must be seen: response codes, "closed", or status counters (with a dot)
+	barred    bool     // none of its requests may succeed
 	unchanged []string
 }
 
 func (t trial) name() string { return t.door + "/" + t.Name }
 
-// table is what is expected: attack → refusals, whether it is barred → what must be unchanged.
+// table returns all attacks with their expectations.
 func table() []trial {
 	type row struct {
 		attack    string
@@ -167,16 +167,16 @@ func (t trial) expected() string {
 
 func isCounter(refusal string) bool { return strings.Contains(refusal, ".") }
 
-// counted reports whether a status page can tell whether the attack was refused.
+// counted reports whether any expected rejection is a status counter.
 func (t trial) counted() bool { return slices.ContainsFunc(t.refusals, isCounter) }
 
-// evidence is how often the attack was refused as expected; empty = never.
+// evidence counts each expected rejection that was seen.
 func (t trial) evidence(s attack.Seen, before, now map[string]float64) map[string]int {
 	found := make(map[string]int)
 	for _, refusal := range t.refusals {
 		n := s.Ends[refusal]
 		for code, times := range s.Refused {
-			if first, _, _ := strings.Cut(code, " "); first == refusal { // HTTP has its codes in words too
+			if first, _, _ := strings.Cut(code, " "); first == refusal { // an HTTP status also has text, as in "403 Forbidden"
 				n += times
 			}
 		}

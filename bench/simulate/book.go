@@ -13,22 +13,22 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// book records what players were promised, and checks that it is kept.
+// book records what was acknowledged to players, and checks the invariants.
 type book struct {
 	w     *world
 	games map[string]game.Game
 	codes codes
-	wrong string // the first broken promise
+	wrong string // the first violation
 
 	waits, departed int // see Result
 
 	images map[place][]byte // snapshots by group and index: equal on all replicas
 	newest map[game.GroupID]uint64
 
-	banned map[uint64]bool // players whose logins were ended, by the coordinator's log
+	banned map[uint64]bool // players whose logins the coordinator's log has revoked
 
-	commands map[command]bool  // that were in a shard's log
-	before   *coordpb.Snapshot // the coordinator's state, when it was looked at last
+	commands map[command]bool  // commands seen in a shard's log
+	before   *coordpb.Snapshot // the coordinator's state at the previous check
 
 	queue  queueBook
 	nodes  nodesBook
@@ -45,11 +45,11 @@ type place struct {
 type tableBook struct {
 	id      game.TableID
 	players []uint64
-	over    bool // from the shard's view: its bindings may go
+	over    bool // the shard has ended it, so its bindings may be released
 	epochs  map[uint64]uint64
-	told    map[told][]byte // events by player and number, whoever was told them
+	told    map[told][]byte // events by player and number, on any device
 	seen    []*seen
-	ended   map[uint32]bool // hands whose end somebody saw
+	ended   map[uint32]bool // hands whose end has been observed
 }
 
 type told struct {
@@ -65,7 +65,7 @@ func newBook(w *world) *book {
 
 func (b *book) broken() bool { return b.wrong != "" }
 
-// violate records a broken promise; the run ends.
+// violate records a violated invariant, which ends the run.
 func (b *book) violate(format string, args ...any) {
 	if b.wrong == "" {
 		b.wrong = fmt.Sprintf(format, args...)
@@ -225,7 +225,7 @@ func (b *book) tells(t *tableBook, player, number uint64, payload []byte) {
 	}
 }
 
-// seen is what one device got of one table.
+// seen is what one device received from one table.
 type seen struct {
 	t      *tableBook
 	b      *book
@@ -295,7 +295,7 @@ type watch struct{ last uint64 }
 
 type attach struct{ table, last uint64 }
 
-// frame checks what a gateway writes to a client: of each table exactly the next event.
+// frame checks a gateway's message to a client. Each table's events must arrive in exact sequence.
 func (b *book) frame(c *conn, e *wirepb.Envelope) {
 	b.w.told(e, c.called[e.GetReply().GetId()])
 	if wrong := b.codes.wrong(e, c.called[e.GetReply().GetId()]); wrong != "" {

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// pressBetween is the pause behind a hand, and the end of the round.
+// pressBetween handles a key between hands or after the round.
 func (m *Model) pressBetween(k Key) []any {
 	t := m.t
 	switch {
@@ -32,7 +32,7 @@ func (m *Model) pressBetween(k Key) []any {
 	return nil
 }
 
-// settlementView is how a hand has ended, seat by seat, with the reason of every point.
+// settlementView shows the result of a hand for each seat, with every payment.
 func (m *Model) settlementView() string {
 	t := m.t
 	end := t.Mahjong.GetEnd()
@@ -99,7 +99,7 @@ func (m *Model) betweenFoot() []string {
 	return []string{" " + state, " " + bold(keys)}
 }
 
-// nextDeal is how long the next hand waits at most.
+// nextDeal formats the longest time until the next deal.
 func (m *Model) nextDeal() string {
 	if left := m.t.DealBy.Sub(m.now); left > 0 {
 		return " (" + m.span(left) + ")"
@@ -107,7 +107,7 @@ func (m *Model) nextDeal() string {
 	return ""
 }
 
-// ranking is the seats: after a hand the winners in the order of winning, after a round by points.
+// ranking orders the seats: after a hand, winners first in the order of winning; after a round, by points.
 func (m *Model) ranking(end *mahjongpb.End) []int {
 	order := make([]int, len(m.t.Seats))
 	for i := range order {
@@ -123,7 +123,7 @@ func (m *Model) ranking(end *mahjongpb.End) []int {
 	return order
 }
 
-// places is by seat in which order it has won first; who has not comes last.
+// places returns each seat's position in the order of first wins. Seats without a win come last.
 func (m *Model) places() []int {
 	won := make([]int, len(m.t.Seats))
 	for i := range won {
@@ -139,7 +139,7 @@ func (m *Model) places() []int {
 	return won
 }
 
-// score is the seat's points of the hand.
+// score returns the seat's points for the hand.
 func (m *Model) score(at int, end *mahjongpb.End) int64 {
 	if r := m.t.Result; r != nil && r.Hand == m.t.Hand && at < len(r.Scores) {
 		return r.Scores[at]
@@ -195,7 +195,7 @@ func (m *Model) settledSeat(at int, end *mahjongpb.End) (lines []string) {
 	return lines
 }
 
-// found is what the end of the hand has found of a seat.
+// found describes a seat's status at the end of the hand.
 func (m *Model) found(at int, end *mahjongpb.End) string {
 	if wins := len(m.t.Mahjong.Seats[at].Wins); wins > 1 {
 		return bold(m.say("%d wins", "胡 %d 次", wins))
@@ -222,7 +222,7 @@ func (m *Model) found(at int, end *mahjongpb.End) string {
 	return m.say("no win", "未胡")
 }
 
-// items are the points that a seat has got and paid, one entry for each event with the partners in it.
+// items lists the points that a seat received and paid, one entry per event, naming the other players.
 func (m *Model) items(at int) (all []string) {
 	type key struct {
 		event uint32
@@ -264,7 +264,7 @@ func (m *Model) items(at int) (all []string) {
 	return all
 }
 
-// why is a reason for which points move.
+// why names the reason for a payment.
 func (m *Model) why(w mahjongpb.Item_Why) string {
 	switch w {
 	case mahjongpb.Item_WIN:

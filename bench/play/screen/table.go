@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// sideWidth is that of the log beside the table, where there is room for both.
+// sideWidth is the width of the log beside the table, if the terminal is wide enough for both.
 const sideWidth = 38
 
 func (m *Model) tableView() string {
@@ -109,7 +109,7 @@ func (m *Model) tableHead() string {
 	return ends(left, m.say("wall ", "余 ")+bold(fmt.Sprint(t.Mahjong.GetWall()))+" ", m.width)
 }
 
-// where says where a seat is, seen from the own one.
+// where names a seat's position relative to the player.
 func (m *Model) where(at int) string {
 	switch (at - m.t.Own + len(m.t.Seats)) % len(m.t.Seats) {
 	case 0:
@@ -122,7 +122,7 @@ func (m *Model) where(at int) string {
 	return m.say("left", "上家")
 }
 
-// name is how a sentence calls a seat.
+// name returns a seat's name for use in a sentence.
 func (m *Model) name(at int) string {
 	if at == m.t.Own || at < 0 || at >= len(m.t.Seats) {
 		return m.say("you", "我")
@@ -130,10 +130,10 @@ func (m *Model) name(at int) string {
 	return short(m.t.Seats[at].Name)
 }
 
-// short shortens a name to what a line has room for.
+// short truncates a name to 12 cells.
 func short(name string) string { return strings.TrimRight(fit(clean(name), 12), " ") }
 
-// seatLines are three: who sits there and what lies open, and the discards.
+// seatLines returns a seat's three lines: the player and melds, then the discards and wins.
 func (m *Model) seatLines(at, w int) []string {
 	s, v, t := m.t.Seats[at], m.t.Mahjong.Seats[at], m.t
 	mark := "  "
@@ -205,7 +205,7 @@ func (m *Model) seatState(at int) string {
 	return ""
 }
 
-// win is what a seat has won with, and from whom.
+// win describes the winning tile and its source.
 func (m *Model) win(w *mahjongpb.Win) string {
 	text := m.tile(w.GetTile())
 	if w.How == mahjongpb.Win_ZIMO {
@@ -214,7 +214,7 @@ func (m *Model) win(w *mahjongpb.Win) string {
 	return text + m.say(" from ", " 点炮：") + m.name(int(w.From))
 }
 
-// discards are the tiles in front of a seat that nobody has taken; the newest one stands in brackets.
+// discards returns a seat's unclaimed discards. One that can be claimed now is in brackets.
 func (m *Model) discards(at int) (tiles []string) {
 	v := m.t.Mahjong
 	s := v.Seats[at]
@@ -255,7 +255,7 @@ func (m *Model) shortRiver(at, w int) []string {
 	}
 }
 
-// handLines are the own tiles, and under each the key that picks it.
+// handLines renders the player's tiles, with the key that selects each below it.
 func (m *Model) handLines() []string {
 	h, v := &m.play, m.t.Mahjong
 	p := m.prompt()
@@ -291,7 +291,7 @@ func (m *Model) handLines() []string {
 	return []string{tiles, faint(keys)}
 }
 
-// clock is what is left of a time, or nothing if there is no limit.
+// clock formats the remaining time, or returns "" if there is no limit.
 func (m *Model) clock(c seat.Clock) string {
 	if c.Limit.IsZero() {
 		return ""
@@ -312,7 +312,7 @@ func (m *Model) clock(c seat.Clock) string {
 
 func seconds(d time.Duration) int { return int((max(0, d) + time.Second - 1) / time.Second) }
 
-// questionLines are always four: what is asked and for how long, and the answers.
+// questionLines returns exactly four lines with the prompt, its remaining time and the choices.
 func (m *Model) questionLines(w int) []string {
 	t, h := m.t, &m.play
 	title, time, body := "", "", []string(nil)
@@ -358,7 +358,7 @@ func (m *Model) questionLines(w int) []string {
 	return lines[:4]
 }
 
-// asks is a question of mahjong in words, with its answers.
+// asks returns the title and the choices of a mahjong prompt.
 func (m *Model) asks(p *mahjongpb.Prompt, w int) (title string, body []string) {
 	v, h := m.t.Mahjong, &m.play
 	switch p.Kind {
@@ -418,7 +418,7 @@ func (m *Model) asks(p *mahjongpb.Prompt, w int) (title string, body []string) {
 	return bold(title), body
 }
 
-// waits says with which tiles the hand would win, after the picked discard if it is the own turn.
+// waits lists the tiles that would complete the hand. On the player's turn, it assumes that the selected tile is discarded.
 func (m *Model) waits() string {
 	v, h := m.t.Mahjong, &m.play
 	if v.Void == nil || v.Seats[m.t.Own].Out || len(v.Seats[m.t.Own].Melds) > 4 {
@@ -464,7 +464,7 @@ func (m *Model) unseen(kind uint32) int {
 	}
 	count(v.Hand)
 	for i, s := range v.Seats {
-		count(s.River) // also what has been taken, so of melds and wins only the rest counts
+		count(s.River) // includes claimed tiles, so melds and wins add only their other tiles
 		if i != m.t.Own {
 			count(s.Hand)
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Styles. Nothing is told by colour alone, and without colours (NO_COLOR) the rest of them stays.
+// Styles. No information depends on colour alone, and the other styles still work with NO_COLOR.
 
 func bold(s string) string    { return ansi.NewStyle().Bold().Styled(s) }
 func faint(s string) string   { return ansi.NewStyle().Faint().Styled(s) }
@@ -17,7 +17,7 @@ func coloured(c ansi.BasicColor, s string) string {
 	return ansi.NewStyle().ForegroundColor(c).Styled(s)
 }
 
-// ofSuit colours what belongs to a suit.
+// ofSuit renders s in the colour of a suit.
 func ofSuit(suit uint32, s string) string {
 	return coloured([]ansi.BasicColor{ansi.Red, ansi.Cyan, ansi.Green}[min(suit, 2)], s)
 }
@@ -38,7 +38,7 @@ func right(s string, n int) string { return strings.Repeat(" ", max(0, n-width(s
 // ends puts one text at the left and one at the right end.
 func ends(a, b string, n int) string { return fit(a, max(0, n-width(b)-1)) + " " + b }
 
-// flow joins parts with a gap and begins a new line where one is full; lines behind the first are indented.
+// flow joins parts with a gap and wraps at n cells. Lines after the first are indented.
 func flow(parts []string, gap string, n int, indent string) (lines []string) {
 	line := ""
 	for _, p := range parts {
@@ -60,7 +60,7 @@ func flow(parts []string, gap string, n int, indent string) (lines []string) {
 // wrap breaks a text into lines, also between Chinese characters.
 func wrap(s string, n int) []string { return strings.Split(ansi.Wrap(s, n, ""), "\n") }
 
-// clean takes out of others' texts what a terminal would obey.
+// clean removes unprintable characters, such as terminal escapes, from untrusted text.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsPrint(r) {
@@ -70,7 +70,7 @@ func clean(s string) string {
 	}, s)
 }
 
-// page is exactly h lines of w cells: the head, as much of the body as there is room for, and the foot at the end.
+// page lays out h lines of at most w cells: the head, as much of the body as fits, and the foot at the bottom.
 func page(head, body, foot []string, w, h int) string {
 	room := max(0, h-len(head)-len(foot))
 	if len(body) > room {

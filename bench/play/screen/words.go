@@ -13,11 +13,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// words speaks a language. A text stands with its translation where it is used. Neither has a character of ambiguous width
-// (such as an ellipsis), which terminals set for Chinese draw two cells wide.
+// words formats text in one language. Each text is written next to its translation where it is used. Neither may contain a
+// character of ambiguous width (such as an ellipsis), which terminals set up for Chinese draw two cells wide.
 type words struct{ game.Language }
 
-// say chooses one of two texts, and fills in what args say.
+// say picks the text for the current language and formats it with args.
 func (w words) say(english, chinese string, args ...any) string {
 	text := game.Text{English: english, Chinese: chinese}.In(w.Language)
 	if len(args) == 0 {
@@ -28,7 +28,7 @@ func (w words) say(english, chinese string, args ...any) string {
 
 func (w words) list(parts []string) string { return strings.Join(parts, w.say(", ", "、")) }
 
-// suit is a suit as it stands behind a rank: m, p and s are what players write on a keyboard.
+// suit returns the suffix that follows a rank. In English it is the usual m, p or s.
 func (w words) suit(s uint32) string {
 	switch s {
 	case 0:
@@ -71,7 +71,7 @@ func (w words) group(kinds []uint32) string {
 	return b.String()
 }
 
-// meld writes what lies open: 555m, 5555m, or (5555m) for a concealed gang.
+// meld formats a meld: 555m, 5555m, or (5555m) for a concealed kong.
 func (w words) meld(m *mahjongpb.Meld) string {
 	switch {
 	case m.Kind == nil:
@@ -95,7 +95,7 @@ func (w words) span(d time.Duration) string {
 	return w.say("%d s", "%d 秒", int((d + time.Second - 1).Seconds()))
 }
 
-// title is the name of a winning hand, by Win.title: its parts say it in English, and the rules know the Chinese.
+// title names a winning hand by Win.title. For an unknown id, it lists the scoring elements.
 func (w words) title(id string, fans []*mahjongpb.FanItem) string {
 	english, chinese := handname.Title(id)
 	if english == "" {
@@ -112,7 +112,7 @@ func (w words) fan(id mahjongpb.Fan) string {
 	return cmp.Or(w.say(handname.Fan(mahjong.FanID(id))), id.String())
 }
 
-// sum writes what a hand is worth as the sum that it is.
+// sum formats a hand's fan as a sum of its scoring elements.
 func (w words) sum(fans []*mahjongpb.FanItem, total int32) string {
 	var all []string
 	for _, f := range fans {

@@ -1,9 +1,9 @@
-// Package seat keeps what a player knows of his table, by what the table tells him, for a program that shows it:
+// Package seat builds a player's view of a table from the table's events, for display:
 //
 //	t := seat.New(id, own)
-//	err := t.Told(event, view) // each event of client.Table, and the game's view behind it
+//	err := t.Told(event, view) // each event of client.Table, with the game's view after it
 //
-// It is pure: all times are those of the events. Bench play and its screens import it.
+// It is pure: all times come from the events. Bench play and its screens import it.
 package seat
 
 import (
@@ -22,7 +22,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Table is a table as one seat sees it. Points are those of the round: with the stake.
+// Table is a table as one seat sees it. Points include the stake multiplier.
 type Table struct {
 	ID    game.TableID
 	Own   int // the player's seat
@@ -33,26 +33,26 @@ type Table struct {
 	Rules json.RawMessage
 	Stake int64
 	Hands uint32 // of the round
-	Slow  bool   // no question has a time limit: this is practice
+	Slow  bool   // no prompt has a time limit, as in practice
 	Seats []Sitter
 
-	Hand    uint32 // that is played, or was played last; 0 = none yet
+	Hand    uint32 // the current or last hand; 0 = none yet
 	Dealer  int
 	Between bool // no hand is being played
-	// Mahjong or Gomoku is the view of the hand, also after its end; of another game there is neither.
+	// Mahjong or Gomoku is the hand's view, which remains after the hand ends. Both are nil for other games.
 	Mahjong *mahjongpb.View
 	Gomoku  *gomokupb.View
-	View    []byte // the same as bytes, as a game's Think wants it
+	View    []byte // the encoded view, as Game.Think takes it
 	Log     []Line // of this hand, oldest first
 
 	Question *Question
 	Turn     *Turn
 	Result   *Result // of the newest hand, if the player was there when it ended
 
-	DealBy   time.Time // when the next hand is dealt at the latest, if nobody is missing; zero = not known
-	Delayed  bool      // the next hand waits for the results of those before
+	DealBy   time.Time // latest time of the next deal, if no player is missing; zero = not known
+	Delayed  bool      // the next hand waits for earlier results to be settled
 	Ended    bool      // the round is over
-	Voided   bool      // it was broken off: the unfinished hand does not count
+	Voided   bool      // the round was aborted: the unfinished hand does not count
 	Reason   string    // why it was voided; may be empty
 	Ending   wirepb.Ending
 	Places   []uint32 // final, by seat, 1 = best; empty = the totals decide
@@ -60,7 +60,7 @@ type Table struct {
 	Released bool     // the players may queue again
 }
 
-// Sitter is who has a seat.
+// Sitter is the occupant of a seat.
 type Sitter struct {
 	Name  string
 	Bot   bool
@@ -71,10 +71,10 @@ type Sitter struct {
 	Total int64
 }
 
-// Question is open to the own seat.
+// Question is the player's open prompt.
 type Question struct {
-	Number   uint64            // what an answer names
-	Payload  []byte            // as a game's Think wants it
+	Number   uint64            // the prompt number that a move must cite
+	Payload  []byte            // as Game.Think takes it
 	Mahjong  *mahjongpb.Prompt // nil in other games
 	Moves    []json.RawMessage // the moves that a JSON game lists
 	Optional bool              // the seat may move but need not
@@ -84,11 +84,11 @@ type Question struct {
 
 // Clock is the time for an answer. The zero Clock never ends.
 type Clock struct {
-	Limit   time.Time // the end of the question's own time
-	Reserve time.Time // and of the seat's reserve behind it
+	Limit   time.Time // end of the prompt's time limit
+	Reserve time.Time // end of the seat's time bank, which follows it
 }
 
-// Turn says whom the table openly waits for.
+// Turn lists the seats that the table is publicly waiting for.
 type Turn struct {
 	Seats []uint32
 	Clock
@@ -137,24 +137,24 @@ type Result struct {
 	Hand    uint32
 	Scores  []int64
 	Mahjong *mahjongpb.Summary
-	Saved   bool // it is in the database for good
+	Saved   bool // it has been settled in the database
 }
 
-// Line is something that happened; one of its fields is set.
+// Line is an entry of the event log; one of its fields is set.
 type Line struct {
 	Mahjong *mahjongpb.Event
 	Auto    *wirepb.AutoPlayChanged
 	Seat    *wirepb.SeatChanged
 }
 
-// maxLines bounds the log; a hand has about 200 events.
+// maxLines limits the log; a hand has about 200 events.
 const maxLines = 400
 
-// New begins before the first event.
+// New returns a table before its first event.
 func New(id game.TableID, own int) *Table { return &Table{ID: id, Own: own, Stake: 1, Between: true} }
 
-// Told takes the next event of the seat, and the view that the game's follower has made of the hand with it (empty = none).
-// An error says that no table would tell this.
+// Told applies the seat's next event. view is the hand's view after it, from the game's Follower, or empty.
+// An error means that the event is invalid.
 func (t *Table) Told(e client.Event, view []byte) error {
 	if e.View != nil {
 		return t.shown(e, view)
@@ -359,7 +359,7 @@ func (t *Table) handEnded(h *wirepb.HandEnded) error {
 	return nil
 }
 
-// shown begins anew from a view of the table.
+// shown rebuilds the state from a snapshot of the table.
 func (t *Table) shown(e client.Event, view []byte) error {
 	v := e.View
 	if v.GetOpened() == nil {

@@ -1,4 +1,4 @@
-// Command terminal is bench play alone, for machines where the other programs do not run, such as those with Windows:
+// Command terminal is bench play as a standalone program, for systems such as Windows where the other programs do not run:
 //
 //	teahouse-play wss://play.example
 package main
