@@ -312,7 +312,7 @@ func (b *book) frame(c *conn, e *wirepb.Envelope) {
 		delete(c.opened, body.Reply.Id)
 		if ok && (body.Reply.Code == wirepb.Code_OK || body.Reply.Code == wirepb.Code_RESUME_INVALID) {
 			c.watch[a.table] = &watch{a.last}
-			delete(c.waits, a.table) // it may have been left meanwhile
+			delete(c.waits, a.table) // the client may have left the table meanwhile
 		}
 	case *wirepb.Envelope_Push:
 		p := body.Push
@@ -335,7 +335,7 @@ func (b *book) frame(c *conn, e *wirepb.Envelope) {
 	}
 }
 
-// notice checks that waiting begins and ends in turns.
+// notice checks that a table's Waiting notices alternate between start and end.
 func (b *book) notice(c *conn, p *wirepb.Push) {
 	n := &wirepb.Notice{}
 	if err := proto.Unmarshal(p.Payload, n); err != nil {

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// add makes one more node with an empty disk.
+// add creates a node with an empty disk.
 func (w *world) add() *node {
 	n := &node{process: process{w: w, name: fmt.Sprintf("node-%d", len(w.nodes)+1)}}
 	w.nodes = append(w.nodes, n)
@@ -20,7 +20,7 @@ func (w *world) add() *node {
 	return n
 }
 
-// join starts one more node, which asks to be a member.
+// join starts a new node, which asks to join the cluster.
 func (w *world) join() {
 	n := w.add()
 	n.boot()
@@ -32,7 +32,7 @@ func (w *world) join() {
 	}
 }
 
-// reshape has a node come or go.
+// reshape makes a random membership change.
 func (w *world) reshape() {
 	n := w.nodes[w.rand.IntN(len(w.nodes))]
 	switch w.rand.IntN(9) {
@@ -42,7 +42,7 @@ func (w *world) reshape() {
 		w.drain(n, true)
 	case 6:
 		w.drain(n, false)
-	case 7, 8: // it dies for good, if that is no loss of copies
+	case 7, 8: // a node dies permanently, if enough nodes remain for all replicas
 		stay := 0
 		for _, o := range w.nodes {
 			if o.member && !o.gone && !o.draining() {
@@ -53,7 +53,7 @@ func (w *world) reshape() {
 			w.tracef("%s is lost", n.name)
 			w.bereft, n.lost = true, true
 			w.killNode(n)
-			if o := w.nodes[w.rand.IntN(len(w.nodes))]; o.up && w.chance(2) { // and another one with it, for a while
+			if o := w.nodes[w.rand.IntN(len(w.nodes))]; o.up && w.chance(2) { // another node fails at the same time, temporarily
 				w.killNode(o)
 				w.after(w.between(time.Second, 3*time.Second), func() { w.bootNode(o) })
 			}
@@ -63,7 +63,7 @@ func (w *world) reshape() {
 
 func (w *world) drain(n *node, drain bool) { w.tend(&coordpb.Tend{Node: n.name, Drain: &drain}) }
 
-// tend is what an operator tells the coordinator's leader, if there is one.
+// tend sends an operator's command to the coordinator's leader, if there is one.
 func (w *world) tend(t *coordpb.Tend) {
 	for _, o := range w.nodes {
 		if o.up && !o.paused && o.replicas[0].leading {
@@ -73,12 +73,12 @@ func (w *world) tend(t *coordpb.Tend) {
 	}
 }
 
-// draining reports whether the node is to keep nothing in the end, as far as it knows.
+// draining reports whether the node's own view shows it as draining.
 func (n *node) draining() bool {
 	return slices.ContainsFunc(n.view.Members.GetMembers(), func(m *linkpb.Member) bool { return m.Name == n.name && m.Draining })
 }
 
-// dismissed ends a node that was let go.
+// dismissed permanently stops a node that was removed from the cluster.
 func (w *world) dismissed(n *node) {
 	if n.gone {
 		return
@@ -88,7 +88,7 @@ func (w *world) dismissed(n *node) {
 	w.killNode(n)
 }
 
-// changed checks a step of a group's leader, by what that knows of the others.
+// changed checks that a membership change keeps a responsive quorum, as the group's leader sees it.
 func (b *book) changed(r *replica, st raftgroup.Status, c raftgroup.Change, after, want []raftgroup.Member) {
 	count := func(members []raftgroup.Member) (voters, answering int) {
 		for _, m := range members {
@@ -113,15 +113,15 @@ func (b *book) changed(r *replica, st raftgroup.Status, c raftgroup.Change, afte
 	}
 }
 
-// nodesBook is what the coordinator's log said last.
+// nodesBook is the membership as of the last check of the coordinator's state.
 type nodesBook struct {
 	voters int
-	shut   map[uint32]bool // shards that get no tables
+	shut   map[uint32]bool // shards that accept no new tables
 
-	joined, left int // nodes
+	joined, left int // numbers of nodes
 }
 
-// shaped compares who keeps what with what was before.
+// shaped checks the coordinator's membership and shards against the previous state.
 func (b *book) shaped(s *coordpb.Snapshot) {
 	q, stay := &b.nodes, 0
 	for _, m := range s.Members.GetMembers() {
@@ -159,7 +159,7 @@ func (b *book) givenUp(name string, v coordinator.View) {
 	}
 }
 
-// unsettled names something that has not come to rest although nodes come and go no longer.
+// unsettled describes something that has not converged after the membership changes ended, or returns "".
 func (w *world) unsettled(l *replica) string {
 	if l.n.coord.View().Cluster == "" || !l.n.rests {
 		return fmt.Sprintf("the planner does not rest: %q", l.n.next)

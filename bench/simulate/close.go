@@ -24,7 +24,7 @@ type moveKey struct {
 	player, number uint64
 }
 
-// close compares what players were told with what the database and the replicas hold at the end. It
+// close compares what players received with the final state of the database and the replicas. It
 // returns the number of acknowledged moves.
 func (b *book) close() (moves int) {
 	for _, g := range b.w.groups {
@@ -107,8 +107,8 @@ func (b *book) compare(t *tableBook, record map[moveKey]recorded) (moves int) {
 	return moves
 }
 
-// replay replays a hand: it adds the moves to the record and checks that the events are those that
-// were told and that nobody timed out too early.
+// replay replays a hand. It adds the moves to the record, and checks that the events match those
+// received and that no seat timed out too early.
 func (b *book) replay(t *tableBook, record map[moveKey]recorded, hand game.HandResult) {
 	archive := &wirepb.HandArchive{}
 	if err := proto.Unmarshal(hand.Archive, archive); err != nil {

@@ -9,12 +9,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// codes checks that a client meets each code only where the protocol's definition says so: authors of
-// clients rely on it.
+// codes checks that each error code appears only where the protocol definition allows it, because client
+// authors rely on that.
 type codes struct{ methods *wire.Methods }
 
-// wrong describes what a gateway's message breaks; "" = nothing. method is that of the call that a
-// reply answers.
+// wrong describes how a gateway's message violates the definition, or returns "". For a reply, method is that of
+// the call.
 func (c codes) wrong(e *wirepb.Envelope, method string) string {
 	switch body := e.Body.(type) {
 	case *wirepb.Envelope_Reply:

@@ -9,15 +9,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// departure is a device's change to another gateway because its own is going away, as package client
-// makes it.
+// departure is a device's migration to another gateway after GoingAway. It mirrors package client.
 type departure struct {
-	conn  *conn        // the new one
+	conn  *conn        // the new connection
 	login *wirepb.Call // nil = it has not been sent
-	lost  error        // why the old connection has ended since then
+	lost  error        // set if the old connection closed after the login was sent
 }
 
-// retire ends a gateway as planned: its clients are told, and it ends a while later.
+// retire shuts a gateway down gracefully: it warns its clients, exits after in, and restarts after back.
 func (w *world) retire(g *gateway, in, back time.Duration) {
 	w.tracef("%s is going away", g.name)
 	g.retiring = true
@@ -31,7 +30,7 @@ func (w *world) retire(g *gateway, in, back time.Duration) {
 	})
 }
 
-// depart looks for another gateway at some moment before its own ends.
+// depart connects to another gateway at a random time before the current one exits.
 func (d *device) depart(c *conn, in time.Duration) {
 	w := d.w
 	d.after(w.between(0, in*3/4), func() {
@@ -103,12 +102,12 @@ func (d *device) resumeOnceQuiet(g *departure, until time.Duration) {
 	}
 }
 
-// lostOne takes the end of one of two connections. It reports whether the device is without any, and
+// lostOne handles the loss of one of the two connections. It reports whether the device is now offline, and
 // why.
 func (d *device) lostOne(c *conn, err error) (offline bool, why error) {
 	g := d.going
 	switch {
-	case c == g.conn && g.lost == nil: // the old one is still there
+	case c == g.conn && g.lost == nil: // the old connection is still open
 		d.going = nil
 		d.engine.Release()
 		d.flush()
@@ -116,7 +115,7 @@ func (d *device) lostOne(c *conn, err error) (offline bool, why error) {
 	case c == g.conn:
 		d.going = nil
 		return true, fmt.Errorf("between two gateways: %v", g.lost)
-	case c == d.conn && g.login != nil: // perhaps because of that
+	case c == d.conn && g.login != nil: // the new login may have superseded it
 		g.lost = err
 		return false, nil
 	case c == d.conn:
@@ -127,7 +126,7 @@ func (d *device) lostOne(c *conn, err error) (offline bool, why error) {
 	return false, nil
 }
 
-// drop leaves a connection; its gateway notices after a while.
+// drop abandons a connection; its gateway notices after the given delay.
 func (d *device) drop(c *conn, after time.Duration) {
 	c.left = true
 	c.gate.after(after, func() { c.gate.gone(c) })

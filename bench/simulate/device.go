@@ -17,29 +17,29 @@ var (
 	errSilent = errors.New("the gateway is silent")
 )
 
-// device is one program of a player, with its knowledge. A player who takes another device leaves
-// the old one running.
+// device is one client instance of a player. When the player switches to another device, the old one
+// keeps running.
 type device struct {
 	process
 	player   *player
 	engine   *engine.Engine
 	conn     *conn
 	state    stage
-	going    *departure // to another gateway; nil = it is content with its own
+	going    *departure // migration in progress, or nil
 	login    *wirepb.Call
 	failures int
 	heard    time.Duration
 	since    time.Duration // when it came online
 	epoch    uint64        // of its newest login
-	id       uint64        // the player of that
+	id       uint64        // the player id of that login
 	dead     bool
 
 	busyUntil   time.Duration // it reads nothing before then
-	closedUntil time.Duration // nor does it connect
+	closedUntil time.Duration // it does not connect before then
 
 	table   *engine.Table
 	joining bool
-	prompt  uint64       // newest one, 0 = answered or closed
+	prompt  uint64       // the newest prompt; 0 = answered or closed
 	best    []byte       // a legal answer to it, if the game can be followed
 	view    *engine.View // of table
 	left    bool
@@ -169,7 +169,7 @@ func (d *device) loggedIn(c *conn, r *wirepb.Reply) {
 	d.loggedOn(c, login)
 }
 
-// loggedOn goes on over a connection that has its login.
+// loggedOn brings the device online after a successful login on c.
 func (d *device) loggedOn(c *conn, login *wirepb.LoginReply) {
 	d.state, d.failures, d.since = online, 0, d.w.now
 	d.epoch, d.id = login.Epoch, login.Player

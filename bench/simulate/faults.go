@@ -12,35 +12,35 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// plan is what a seed draws before the run: the game, the bounds and the frequency of each fault,
-// as once in so many times; 0 = never.
+// plan holds the run's parameters, drawn from the seed: the game, the limits and the frequency of each fault.
+// A frequency n means once in n times; 0 = never.
 type plan struct {
 	game      string
 	rules     string
-	robbery   bool // mahjong, from a deal with a robbed gang
+	robbery   bool // mahjong, with a deal in which a kong is robbed
 	hands     int  // per round
 	rounds    int  // per player
 	players   int
 	unsettled int
 	maxEvents int
-	timeout   time.Duration // of a call in a gateway
-	level     uint32        // of the cluster, from its birth on
-	deserted  time.Duration // nobody need be at a table for so long until it plays on alone; 0 = never
-	idle      int           // players whom the coordinator remembers beyond need
+	timeout   time.Duration // timeout of a gateway's calls
+	level     uint32        // cluster version, from bootstrap on
+	deserted  time.Duration // time without any player after which a table auto-plays; 0 = never
+	idle      int           // idle players that the coordinator keeps in memory
 	chaos     time.Duration // duration of the faults
-	every     time.Duration // average pause between two disasters
+	every     time.Duration // mean interval between calls of disaster
 
 	slow, drop, lag, busy, refuse, hint   int // messages, replicas, proposals, creations, notices
 	zombie, repeat                        int // requests read from a broken link; late copies
 	database                              int
-	cancel, asleep, illegal, auto, giveUp int // players
+	cancel, asleep, illegal, auto, giveUp int // player behaviours
 	hold                                  int // calls between nodes that are delayed
-	moment                                int // elections just as something is applied
-	aim                                   int // the same, at what is over in a moment: a hand that ends, a bot that thinks
+	moment                                int // elections right after an entry is applied
+	aim                                   int // the same, aimed at short-lived states: a hand ending, a bot thinking
 	crash                                 int // leaders that die before their entry is synced
 	slowReader                            int
-	bans                                  int // logins that an operator ends, in the whole run
-	changes                               int // nodes that come or go, likewise
+	bans                                  int // number of logins that an operator revokes in the run
+	changes                               int // number of membership changes in the run
 }
 
 // draw makes the plan of a seed. Each kind of fault is absent from some runs and frequent in
@@ -74,14 +74,14 @@ func (w *world) draw() plan {
 	if w.chance(2) {
 		p.deserted = w.between(100*time.Millisecond, 1500*time.Millisecond)
 	}
-	if p.robbery { // faults last until it has come to that
+	if p.robbery { // keep injecting faults until the robbery is reached
 		p.chaos += 2 * time.Second
 	}
 	p.level = versions.Levels().Max
 	switch {
 	case w.chance(4):
 		p.level = versions.FirstLevel
-	case w.chance(3): // with time for it
+	case w.chance(3): // membership changes, which need a longer run
 		if w.chance(4) {
 			p.level = versions.Voters.Level() - 1
 		}
@@ -99,7 +99,7 @@ func pair(a, b string) [2]string {
 
 func (w *world) isCut(a, b string) bool { return w.cuts[pair(a, b)] }
 
-// disaster makes something happen, and schedules the next one.
+// disaster injects one random fault and schedules the next.
 func (w *world) disaster() {
 	if w.calm {
 		return
@@ -108,7 +108,7 @@ func (w *world) disaster() {
 	g := w.gateways[w.rand.IntN(len(w.gateways))]
 	p := w.players[w.rand.IntN(len(w.players))]
 	group := w.groups[w.rand.IntN(len(w.groups))]
-	if len(group.replicas) == 0 { // nobody has heard of it yet
+	if len(group.replicas) == 0 { // a new group without replicas yet
 		group = w.groups[0]
 	}
 	r := group.replicas[w.rand.IntN(len(group.replicas))]
@@ -129,7 +129,7 @@ func (w *world) disaster() {
 			w.killGateway(g)
 			w.after(back, func() { w.bootGateway(g) })
 		}
-	case 18, 19: // the same, as planned
+	case 18, 19: // a gateway shuts down gracefully
 		if g.up && !g.retiring {
 			w.retire(g, w.between(0, 1500*time.Millisecond), back)
 		}
@@ -144,7 +144,7 @@ func (w *world) disaster() {
 			w.cut(n.name, o)
 			w.after(back, func() { w.heal(n.name, o) })
 		}
-	case 7, 8, 9: // an election for no reason
+	case 7, 8, 9: // a spurious election
 		if r.n.up && r.n.paused {
 			break
 		}
@@ -187,7 +187,7 @@ func (w *world) disaster() {
 				w.tracef("installed")
 			}
 		}
-	case 15: // everything at once
+	case 15: // all nodes die at once
 		if w.chance(2) {
 			for _, n := range w.nodes {
 				if n.up {
@@ -200,7 +200,7 @@ func (w *world) disaster() {
 	w.after(w.between(0, 2*w.plan.every), w.disaster)
 }
 
-// ban ends a player's login, as an operator does.
+// ban revokes a player's login, as an operator would.
 func (w *world) ban() {
 	n, p := w.nodes[w.rand.IntN(len(w.nodes))], w.players[w.rand.IntN(len(w.players))]
 	if !n.up || p.id == 0 {
@@ -240,7 +240,7 @@ func (w *world) crash(n *node) {
 	})
 }
 
-// others reports whether a majority is left without n.
+// others reports whether all other nodes are running, so that losing n leaves a majority.
 func (w *world) others(n *node) bool {
 	for _, o := range w.nodes {
 		if o != n && !o.gone && (!o.up || o.paused) {
@@ -327,6 +327,6 @@ func (w *world) peace() {
 	}
 	clear(w.cuts)
 	if w.bereft {
-		w.join() // so that there is somebody to take what the lost one had
+		w.join() // a replacement for the lost node's replicas
 	}
 }

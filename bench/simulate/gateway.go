@@ -51,7 +51,7 @@ func (g *gateway) boot() {
 	g.after(sweepEvery, g.sweep)
 }
 
-// link connects to a node, for ever.
+// link creates a link to a node, which redials whenever it breaks.
 func (g *gateway) link(n *node) {
 	l := newLink(g, n)
 	g.links = append(g.links, l)
@@ -139,8 +139,8 @@ type conn struct {
 	toDev  wireEnd
 	closed bool              // on the gateway's side
 	left   bool              // on the client's side
-	waits  map[uint64]bool   // tables of which the client was told that nobody runs them
-	watch  map[uint64]*watch // what the client may get from each table
+	waits  map[uint64]bool   // tables that the client was told are leaderless
+	watch  map[uint64]*watch // stream position of each attached table
 	opened map[uint64]attach // the client's attaches in flight, by call
 	called map[uint64]string // methods of the client's calls in flight
 }

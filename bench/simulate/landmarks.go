@@ -9,11 +9,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Landmarks are states that are hard to get right, by name, with how often they were reached. A simulation that keeps its promises because it no longer comes
-// by these shows nothing, so a test demands each of them.
+// Landmarks counts, by name, how often the run reached states that are hard to get right. A simulation that passes because it
+// no longer reaches them proves nothing, so a test requires each of them.
 type Landmarks map[string]int
 
-// reach counts a landmark if the run is there. One that is never reached is known by its name all the same.
+// reach counts a landmark if there is true. It registers the name either way, so that unreached landmarks are visible.
 func (w *world) reach(name string, there bool) {
 	n := w.landmarks[name]
 	if there {
@@ -23,7 +23,7 @@ func (w *world) reach(name string, there bool) {
 	w.landmarks[name] = n
 }
 
-// tookOverTable marks what a new leader finds at a table.
+// tookOverTable records the landmarks of a table that a new leader takes over.
 func (w *world) tookOverTable(t *tablepb.Table) {
 	seats := func(is func(*tablepb.Seat) bool) bool { return slices.ContainsFunc(t.Seats, is) }
 	playing := t.Phase == tablepb.Phase_PLAYING
@@ -41,7 +41,7 @@ func (w *world) tookOverTable(t *tablepb.Table) {
 	w.reach("a take-over while somebody is away from his table", playing && seats(func(s *tablepb.Seat) bool { return s.Player != 0 && !s.Attached }))
 }
 
-// shardCommand marks a command of a shard's log.
+// shardCommand records the landmarks of a command in a shard's log.
 func (b *book) shardCommand(c *tablepb.Command) {
 	w, t := b.w, b.tables[game.TableID(c.Table)]
 	again := func(what string, a, z uint64) bool {
@@ -72,13 +72,13 @@ func (b *book) shardCommand(c *tablepb.Command) {
 	}
 }
 
-// command tells a command from others that mean something else.
+// command identifies a command, for detecting duplicates in the log.
 type command struct {
 	what        string
 	table, a, z uint64
 }
 
-// coordinatorCommand marks a command of the coordinator's log; before is the last state that was looked at.
+// coordinatorCommand records the landmarks of a command in the coordinator's log. before is the last state checked.
 func (b *book) coordinatorCommand(c *coordpb.Command, before *coordpb.Snapshot) {
 	w := b.w
 	player := func(id uint64) *coordpb.Player {
@@ -122,7 +122,7 @@ func (b *book) coordinatorCommand(c *coordpb.Command, before *coordpb.Snapshot) 
 	}
 }
 
-// told marks what a gateway writes to a client.
+// told records the landmarks of a gateway's message to a client.
 func (w *world) told(e *wirepb.Envelope, method string) {
 	if r := e.GetReply(); r != nil {
 		w.reach("a client hears that the outcome of his move is unknown", method == "table.move" && r.Code == wirepb.Code_OUTCOME_UNKNOWN)

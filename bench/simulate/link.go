@@ -18,19 +18,19 @@ type wireEnd struct {
 	last time.Duration // when the newest message arrives
 }
 
-// deliver makes f happen in this life of the process, after everything sent before.
+// deliver runs f in the process after all earlier messages, unless the process restarts first.
 func (e *wireEnd) deliver(to *process, f func()) {
 	e.last = max(e.last, e.w.now+e.w.delay())
 	to.after(e.last-e.w.now, f)
 }
 
-// glink is the connection of a gateway to a node, over all its lives.
+// glink is the link from a gateway to a node, across reconnects.
 type glink struct {
 	gate *gateway
 	node *node
-	gen  uint64 // counts its breaks
+	gen  uint64 // incremented at each break
 	up   bool
-	// of the current life
+	// State of the current connection.
 	toNode, toGate wireEnd
 	nextID         uint64
 	open           map[uint64]func(*linkpb.Response, error)
@@ -38,7 +38,7 @@ type glink struct {
 
 func newLink(g *gateway, n *node) *glink { return &glink{gate: g, node: n} }
 
-// dial keeps trying.
+// dial retries until the link is up.
 func (l *glink) dial() {
 	w := l.gate.w
 	l.gate.after(w.poll(w.between(time.Millisecond, 80*time.Millisecond)), func() {
@@ -92,7 +92,7 @@ func (l *glink) lose() {
 	})
 }
 
-// linkConn is one life of a link, as upstream.Conn.
+// linkConn is one connection of a link, as upstream.Conn.
 type linkConn struct {
 	l   *glink
 	gen uint64

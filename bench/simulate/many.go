@@ -17,12 +17,12 @@ type Summary struct {
 	Moves           int
 	Hands           int
 	Waits, Departed int // as in Result
-	Joined, Left    int // likewise
+	Joined, Left    int // as in Result
 	Landmarks       Landmarks
 	Failed          []Result // by seed; at most maxFailed
 }
 
-// maxFailed failures end the search for more.
+// maxFailed is the number of failed runs after which RunMany stops.
 const maxFailed = 10
 
 // RunMany runs seeds from first on, workers at a time, until ctx ends or maxFailed have failed.

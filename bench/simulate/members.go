@@ -8,10 +8,10 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// configuration says who belongs to a group.
+// configuration is a Raft group's membership.
 type configuration struct {
 	members []raftgroup.Member
-	index   uint64 // of the entry that says so
+	index   uint64 // index of the entry that set it
 }
 
 func (c *configuration) has(id raftgroup.ServerID) bool {
@@ -34,7 +34,7 @@ func (c *configuration) voters() (n int) {
 // position is where a log ends.
 type position struct{ term, index uint64 }
 
-// conf returns the newest members that the replica knows of: nobody if its log is empty.
+// conf returns the replica's newest configuration, which is empty if its log is.
 func (r *replica) conf() *configuration {
 	if len(r.log) == 0 {
 		return &configuration{}
@@ -48,10 +48,10 @@ func (r *replica) elects() bool {
 	return risen && len(r.log) > 0
 }
 
-// silence is after how long a leader takes a member for dead.
+// silence is the heartbeat timeout after which a leader considers a member dead.
 const silence = 500 * time.Millisecond
 
-// hears reports whether a member has answered this leader lately.
+// hears reports whether a member has answered this leader within the heartbeat timeout.
 func (r *replica) hears(o *replica) bool {
 	at, answered := r.heard[o]
 	return answered && r.g.w.now-at <= silence
@@ -80,7 +80,7 @@ func (w *world) group(id game.GroupID) *group {
 	return w.groups[id]
 }
 
-// begin makes the first entry of a group on a disk that has nothing of it, if this server is to begin it.
+// begin bootstraps the group on an empty disk, if this server is one of the initial members.
 func (r *replica) begin(first []raftgroup.Member) {
 	c := &configuration{first, 1}
 	if r.term == 0 && c.has(r.n.server()) {

@@ -28,22 +28,22 @@ import (
 // node is one game process: its replica of the coordinator and of some shards.
 type node struct {
 	process
-	replicas []*replica // that its disk has or had, the coordinator's first
+	replicas []*replica // current and former replicas, the coordinator's first
 	coord    *coordinator.Coordinator
-	shards   map[game.GroupID]*shard.Shard // that run
+	shards   map[game.GroupID]*shard.Shard // running shards
 	tended
 	member    bool          // has joined
-	lost      bool          // does not come back, and nobody was told
-	gone      bool          // was let go
-	slowSync  time.Duration // is added to each sync of its disk
+	lost      bool          // died permanently, without notice
+	gone      bool          // removed from the cluster
+	slowSync  time.Duration // added to each disk sync
 	announced map[uint32]*linkpb.Announce
-	kept      coordinator.View    // on its disk
+	kept      coordinator.View    // the view saved on its disk
 	links     map[string]linkConn // by gateway, as this side sees them
 	confirmed map[string]bool     // encoded TableEnded messages that the coordinator has applied
 	asked     map[string]bool
 }
 
-// absence is how long a player who waits may be away.
+// absence is how long a queued player may be offline.
 const absence = time.Second
 
 // retention is how long an ended table can be read.
@@ -184,8 +184,8 @@ func (p pool) Go(f func()) error {
 	return nil
 }
 
-// linked is the node's side of a new link: it first sends who leads and who is a member. A link
-// that it replaces ends first.
+// linked is the node's side of a new link: it sends its leaderships and the member list. Any link
+// that it replaces is closed first.
 func (n *node) linked(l *glink) {
 	if old, ok := n.links[l.gate.name]; ok {
 		n.unlinked(old)
@@ -273,7 +273,7 @@ func (n *node) request(from string, req *linkpb.Request, reply func(*linkpb.Resp
 	}
 }
 
-// renew signs, unless this node knows that the login has ended. One that does not is found out by its gateway.
+// renew issues a token unless this node knows that the login is revoked. If the node is stale, the gateway detects the revocation.
 func (n *node) renew(req *linkpb.Request) *linkpb.Response {
 	if n.coord.Ended(req.Player, req.Family.GetNumber()) {
 		return &linkpb.Response{Code: wirepb.Code_LOGGED_OUT}
@@ -281,7 +281,7 @@ func (n *node) renew(req *linkpb.Request) *linkpb.Response {
 	return n.coord.Renew(req, "")
 }
 
-// present takes who is there, or passes it on once.
+// present handles a presence report, or relays it once to the coordinator's leader.
 func (n *node) present(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	n.coord.Handle(from, req, func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_NOT_LEADER || req.Method == link.MethodRelay {
@@ -380,7 +380,7 @@ func (n *node) create(_ context.Context, t *linkpb.CreateTable, done func(*linkp
 
 var errNotYet = errors.New("not confirmed yet")
 
-// ended cannot wait for an answer here: it asks, and knows the answer when it is called again.
+// ended reports a finished table to the coordinator. It cannot block here, so it sends the request and succeeds on a later retry.
 func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
 	payload, err := proto.Marshal(t)
 	if err != nil {
@@ -394,7 +394,7 @@ func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
 		return errNotYet
 	}
 	n.asked[key] = true
-	if late := n.w.creations[t.Table]; n.w.fault(n.w.plan.repeat) && late != nil { // it was delayed for as long as the round took
+	if late := n.w.creations[t.Table]; n.w.fault(n.w.plan.repeat) && late != nil { // a copy of the creation, delayed for the whole round
 		n.after(n.w.delay(), func() { n.request(n.name, late, func(*linkpb.Response) {}) })
 	}
 	req := &linkpb.Request{Method: "cluster.ended", Table: t.Table, Payload: payload}
@@ -405,7 +405,7 @@ func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
 	return errNotYet
 }
 
-// signer and verifier: a token is the player, its family and when it was made. It expires soon.
+// signer and verifier use a plain-text token of player, family and issue time, which expires after tokenLife.
 type signer struct{}
 
 const tokenLife = 3 * time.Second

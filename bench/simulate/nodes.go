@@ -20,28 +20,28 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// first is how many nodes begin the cluster.
+// first is the number of initial nodes.
 const first = 3
 
-// giveUpAfter is for how long a node must be gone to be given up; some come back after that.
+// giveUpAfter is how long a node must be down to be evicted. Some nodes return after that.
 const giveUpAfter = 1500 * time.Millisecond
 
-// tended is what a node does for its cluster's members, as node/host does it: it follows the coordinator's log and, while it leads that,
-// has the planner's steps taken. What decides is the planner, the coordinator's state and view, and raftgroup.NextChange.
+// tended is a node's membership work, modelled on node/host: it follows the coordinator's view and, as the coordinator's leader,
+// executes the planner's steps. The decisions come from production code: the planner, the coordinator and raftgroup.NextChange.
 type tended struct {
-	view    coordinator.View // that was followed last
+	view    coordinator.View // the view last acted on
 	newest  coordinator.View
-	behind  bool   // newest is to be followed
+	behind  bool   // newest has not been acted on yet
 	known   uint64 // last entry of the coordinator's log at the start
 	surplus map[raftgroup.GroupID]int
 
 	health   placement.Health
 	records  []placement.Record // as the coordinator's leader sent them last
 	roll     *roster.Roll
-	asking   map[game.GroupID]bool // its leader, for a step
-	aligning map[game.GroupID]bool // its members are being changed by this node
+	asking   map[game.GroupID]bool // groups with an align request from this node in flight
+	aligning map[game.GroupID]bool // groups whose membership this node is changing
 	rests    bool                  // the planner has nothing to do
-	next     string                // what it does or waits for
+	next     string                // the planner's current action or reason for waiting
 }
 
 func (n *node) server() raftgroup.ServerID { return raftgroup.ServerID(n.name + ".1") }
@@ -56,7 +56,7 @@ func (n *node) replica(id game.GroupID) *replica {
 	return nil
 }
 
-// keep gives the node's disk a place for a replica.
+// keep returns the node's replica of a group, and creates an empty one if necessary.
 func (n *node) keep(id game.GroupID) *replica {
 	r := n.replica(id)
 	if r == nil {
@@ -67,7 +67,7 @@ func (n *node) keep(id game.GroupID) *replica {
 	return r
 }
 
-// tend begins what a process does about members.
+// tend starts the node's membership work.
 func (n *node) tend() {
 	n.tended = tended{roll: new(roster.Roll), known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
 	n.release()
@@ -77,7 +77,7 @@ func (n *node) tend() {
 	}
 }
 
-// join asks to be a member until the coordinator agrees.
+// join retries the join request until the coordinator accepts it.
 func (n *node) join() {
 	m := &linkpb.Join{Name: n.name, Server: string(n.server()), Fresh: true, Versions: &linkpb.Versions{MinLevel: 1, MaxLevel: versions.Levels().Max}}
 	for _, name := range slices.Sorted(maps.Keys(n.w.book.games)) {
@@ -90,7 +90,7 @@ func (n *node) join() {
 	})
 }
 
-// ask has the leader of a group answer.
+// ask sends a request to a group's leader and decodes the answer.
 func (n *node) ask(id game.GroupID, method string, m, answer proto.Message, done func(error)) {
 	payload, err := proto.Marshal(m)
 	if err != nil {
@@ -104,12 +104,12 @@ func (n *node) ask(id game.GroupID, method string, m, answer proto.Message, done
 	})
 }
 
-// follow starts the replicas that the node is to have. It ends for good when it was let go.
+// follow starts the replicas that the view assigns to the node, and stops the reachable nodes that it lists as retired.
 func (n *node) follow(v coordinator.View) {
 	n.view = v
 	for _, o := range n.w.nodes {
 		if slices.Contains(v.Members.GetRetired(), string(o.server())) && !o.gone && !n.w.isCut(n.name, o.name) {
-			n.w.after(n.w.delay(), func() { n.w.dismissed(o) }) // over a link
+			n.w.after(n.w.delay(), func() { n.w.dismissed(o) }) // notified over a link
 		}
 	}
 	if r := n.replicas[0]; !r.runs && v.KeptBy(n.name, false) {
@@ -121,7 +121,7 @@ func (n *node) follow(v coordinator.View) {
 		}
 		var members []raftgroup.Member
 		for _, server := range s.First {
-			if !strings.HasSuffix(server, ".1") { // a name stands for the disk at the cluster's birth
+			if !strings.HasSuffix(server, ".1") { // a bare name means the node's disk at bootstrap
 				server += ".1"
 			}
 			members = append(members, raftgroup.Member{ID: raftgroup.ServerID(server), Voter: true})
@@ -143,7 +143,7 @@ func (n *node) disk() (ids []raftgroup.GroupID) {
 	return ids
 }
 
-// release deletes the replicas that the node is to keep no longer, once it has found that three times.
+// release deletes replicas that are no longer assigned to the node, after three consecutive checks agree.
 func (n *node) release() {
 	defer n.after(n.w.poll(300*time.Millisecond+n.w.tendDelay), n.release)
 	if r := n.replicas[0]; !n.w.lists() && (!r.followed || r.applied < n.known || r.applied < r.commit) {
@@ -169,7 +169,7 @@ func (n *node) release() {
 	}
 }
 
-// arrange has groups changed while the node leads the coordinator.
+// arrange drives the groups' membership changes while the node leads the coordinator.
 func (n *node) arrange() {
 	defer n.after(n.w.poll(n.w.between(80*time.Millisecond, 120*time.Millisecond)+n.w.tendDelay), n.arrange)
 	if !n.replicas[0].leading || n.announced[0] == nil {
@@ -188,7 +188,7 @@ func (n *node) arrange() {
 	n.plan(v, 0)
 }
 
-// step makes a group's leader take a step.
+// step asks a group's leader to make the next membership change.
 func (n *node) step(id game.GroupID, v coordinator.View, done func(*linkpb.AlignReply)) {
 	if n.asking[id] {
 		return
@@ -202,7 +202,7 @@ func (n *node) step(id game.GroupID, v coordinator.View, done func(*linkpb.Align
 	})
 }
 
-// plan has the planner make a step. idle is a retiring shard that has nothing left to do, or 0.
+// plan runs one planner step. idle is a retiring shard that has nothing left to do, or 0.
 func (n *node) plan(v coordinator.View, idle game.GroupID) {
 	w, st, reports := n.w, n.answering(), n.survey()
 	var seen []placement.Sight
@@ -255,7 +255,7 @@ func (n *node) plan(v coordinator.View, idle game.GroupID) {
 
 func onProbation(m placement.Member) bool { return m.Fit && m.Probation != "" }
 
-// aligned takes one step in a group that this node leads.
+// aligned makes one membership change in a group that this node leads.
 func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 	m := &linkpb.Align{}
 	r, v := n.replica(game.GroupID(req.Group)), n.newest
@@ -264,7 +264,7 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	want := v.Wanted(r.g.id)
-	for _, s := range want { // whoever is to be added has to have read the list, and to run a replica that it will not delete
+	for _, s := range want { // a new member must have read the list, and run a replica that it will not delete
 		o := r.g.replica(s.ID)
 		if (r.g.id != game.Coordinator || n.w.lists()) && !r.conf().has(s.ID) &&
 			(o == nil || !o.live() || !r.reaches(o) || !o.n.keeps(r.g.id, v.Members.GetNumber())) {

@@ -22,7 +22,7 @@ type player struct {
 	now      *device // the one with the newest login: the others are superseded and may not know it
 	epoch    uint64  // of that login
 	finished map[game.TableID]bool
-	unseated *wirepb.Unseated     // as the last login said
+	unseated *wirepb.Unseated     // from the last login reply
 	addr     net.Addr             // nil = no limit per network applies
 	noticed  func(*wirepb.Notice) // optional
 }
@@ -43,7 +43,7 @@ func (p *player) take() {
 	d.connect(0)
 }
 
-// anew lets the player come as a new guest, because an operator has ended the login of the one before.
+// anew resets the player to a new guest after an operator has revoked the login.
 func (p *player) anew() {
 	if p.w.book.banned[uint64(p.id)] {
 		p.id, p.token, p.epoch = 0, "", 0
@@ -52,7 +52,7 @@ func (p *player) anew() {
 
 func (p *player) know(d *device, l *wirepb.LoginReply) {
 	if p.w.book.banned[l.Player] {
-		return // it was on its way when the login was ended
+		return // the reply was in flight when the login was revoked
 	}
 	if l.Epoch > p.epoch {
 		p.epoch, p.now = l.Epoch, d
@@ -110,7 +110,7 @@ func (d *device) join() {
 			if code == wirepb.Code_OK || code == wirepb.Code_ALREADY_QUEUED {
 				if w.fault(w.plan.cancel) {
 					d.cancelLater(ticket)
-				} else if w.fault(4*w.plan.aim) && d.conn != nil && d.going == nil { // he closes his lid, for a moment or for too long
+				} else if w.fault(4*w.plan.aim) && d.conn != nil && d.going == nil { // goes offline, briefly or until the ticket expires
 					d.closedUntil = w.now + w.between(0, 2*absence)
 					d.abandon(0)
 					d.lost(d.conn, errBroken)
@@ -122,7 +122,7 @@ func (d *device) join() {
 	})
 }
 
-// cancelLater changes the player's mind later.
+// cancelLater cancels the ticket after a random delay.
 func (d *device) cancelLater(ticket uint64) {
 	d.after(d.w.between(0, 60*time.Millisecond), func() {
 		if d.engine.Ticket() != ticket || d.table != nil {
@@ -172,7 +172,7 @@ func (d *device) read() {
 				if quiet := retention + 2*time.Second; d.w.calm && d.w.now-max(d.since, d.w.peaceful) > quiet {
 					d.w.book.violate("%s at table %v was never told its end", d.name, d.table.ID())
 				}
-				if t := d.seen.t; len(t.players) > 0 && !t.over { // else it was refused, or is over
+				if t := d.seen.t; len(t.players) > 0 && !t.over { // otherwise the table was refused or is over
 					d.w.book.violate("%s is told that table %v is gone, which is played", d.name, d.table.ID())
 				}
 				d.player.finished[d.table.ID()] = true
@@ -211,7 +211,7 @@ func (d *device) read() {
 	}
 }
 
-// see keeps the seat's view, unless nobody can follow the game.
+// see updates the seat's view, except in the test game, which has no Follower.
 func (d *device) see(v *wirepb.TableView, e *wirepb.TableEvent) {
 	if d.w.plan.game == "tiny" {
 		return
@@ -251,7 +251,7 @@ func (d *device) ask(prompt uint64, asked []byte) {
 		return
 	}
 	w, t := d.w, d.table
-	if w.plan.game != "tiny" { // now: the view goes on while the player thinks
+	if w.plan.game != "tiny" { // decide now, because the view may change during the pause
 		var err error
 		if d.best, err = d.view.Think(asked, game.Weak); err != nil {
 			w.book.violate("a prompt cannot be answered: %v", err)

@@ -21,15 +21,15 @@ type queueBook struct {
 	live      []uint64                      // ids of tickets that are waiting or matched
 	joins     map[uint64]map[[2]uint64]bool // by player: (epoch, number) of the join commands
 	issued    map[uint64]int
-	created   map[uint64][]byte // creations by table: a number always means the same one
+	created   map[uint64][]byte // creation requests by table id, which must never differ
 	cancelled map[uint64]string // tickets that a client knows to be cancelled
 	epochs    map[uint64]uint64
-	ended     map[uint64]uint64 // epochs of the players whose logins were ended
+	ended     map[uint64]uint64 // epochs of the players whose logins were revoked
 }
 
 type ticket struct {
 	player uint64
-	table  uint64 // matched to it, 0 = waiting
+	table  uint64 // the matched table; 0 = waiting
 	gone   string // how it ended
 }
 
@@ -212,8 +212,8 @@ func (b *book) follow(s *coordpb.Snapshot, cancels, absent, refused, ended map[u
 	}
 }
 
-// returned checks that a ticket did not end whose player has just logged in: only what was said of that login may count
-// against him, and nothing was for long enough.
+// returned checks that the expired ticket's player has not logged in recently. Only absence reported for the newest login may
+// count, and that cannot have lasted long enough.
 func (b *book) returned(id, player uint64) {
 	for _, p := range b.w.players {
 		d := p.now

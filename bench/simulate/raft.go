@@ -22,7 +22,7 @@ type group struct {
 
 type logged struct {
 	term uint64
-	data []byte         // nil = the empty entry of a new leader, or other members
+	data []byte         // nil = a new leader's empty entry, or a membership change
 	conf *configuration // in force from this entry on
 }
 
@@ -34,15 +34,15 @@ type replica struct {
 	// on disk
 	term     uint64
 	log      []logged // index i at log[i-1]
-	unsynced int      // entries at its end that a crash takes back: only a leader's
+	unsynced int      // trailing entries that a crash loses; only on a leader
 	snapshot []byte   // nil = none
-	snapped  uint64   // index of it
-	buried   position // where the log ended that was deleted here, see raftgroup.Host.Forget
-	births   int      // counts its deletions
+	snapped  uint64   // index of the snapshot
+	buried   position // end of the deleted log, see raftgroup.Host.Forget
+	births   int      // number of times the replica was deleted
 
 	// in memory
 	runs     bool
-	followed bool // has heard a leader, or is one
+	followed bool // has had contact with a leader, or is one
 	machine  raftgroup.Machine
 	stepper  *stepper
 	onState  func(raftgroup.State)
@@ -53,8 +53,8 @@ type replica struct {
 	commit   uint64
 	applied  uint64
 	match    map[*replica]uint64        // leader only
-	heard    map[*replica]time.Duration // likewise
-	elected  time.Duration              // likewise
+	heard    map[*replica]time.Duration // leader only
+	elected  time.Duration              // leader only
 	futures  map[uint64]*future
 }
 
@@ -128,7 +128,7 @@ func (r *replica) propose(data []byte) *future {
 	return f
 }
 
-// sendAhead sends the entry that is not synced yet to the voters that have all others.
+// sendAhead sends the unsynced entry to the voters that have all earlier ones.
 func (r *replica) sendAhead() {
 	for _, o := range r.g.replicas {
 		if o != r && r.conf().votes(o.n.server()) && r.match[o] == r.last()-1 {
@@ -137,7 +137,7 @@ func (r *replica) sendAhead() {
 	}
 }
 
-// sync has a leader's entries on its disk, and only then lets them count.
+// sync makes the leader's entries durable; only then do they count towards a commit.
 func (r *replica) sync() {
 	if r.unsynced = 0; r.leading {
 		r.replicate()
@@ -145,7 +145,7 @@ func (r *replica) sync() {
 	}
 }
 
-// crash is what the end of its process leaves of a replica.
+// crash discards the replica's unsynced entries and stops it.
 func (r *replica) crash() {
 	r.g.w.reach("a crash takes back an entry that was not synced", r.unsynced > 0)
 	r.g.w.reach("a leader dies with an entry whose outcome it does not know", r.leading && len(r.futures) > 0)
@@ -153,10 +153,10 @@ func (r *replica) crash() {
 	r.leading, r.runs = false, false
 }
 
-// synced is clipped, so that appending copies.
+// synced returns the durable log. It is clipped, so that appending copies.
 func (r *replica) synced() []logged { return slices.Clip(r.log[:len(r.log)-r.unsynced]) }
 
-// replicate sends everybody what they may be missing.
+// replicate sends the log to all other members.
 func (r *replica) replicate() {
 	for _, o := range r.g.replicas {
 		if o != r && r.conf().has(o.n.server()) {
@@ -237,7 +237,7 @@ func (r *replica) count() {
 	slices.Sort(have)
 	if n := min(have[(len(have)-1)/2], r.match[r]); n > r.commit && r.log[n-1].term == r.term {
 		r.advance(n)
-		r.replicate() // tells the others
+		r.replicate() // propagate the commit index
 	}
 }
 
@@ -262,7 +262,7 @@ func (r *replica) apply() {
 		var result any
 		if e.data != nil {
 			result = r.machine.Apply(raftgroup.Entry{Index: r.applied, Term: e.term, Level: r.g.w.plan.level, Data: e.data})
-			if h, is := result.(raftgroup.Halt); is { // every replica runs this binary
+			if h, is := result.(raftgroup.Halt); is { // all replicas run the same version, so none may halt
 				r.g.w.book.violate("group %d on %s: entry %d: %v", r.g.id, r.n.name, r.applied, h)
 			}
 			r.g.w.book.applied(r, e)
@@ -297,7 +297,7 @@ func (r *replica) stepDown() {
 	r.stepper.soon()
 }
 
-// tell tells the machine the current leadership.
+// tell notifies the state machine of a leadership change.
 func (r *replica) tell() {
 	if r.telling {
 		return
@@ -374,8 +374,8 @@ func (g *group) leader() *replica {
 	return newest
 }
 
-// watch runs periodically: leaders resend what was lost, and step down when nobody answers;
-// replicas without a leader elect one.
+// watch runs periodically. Leaders resend lost entries, and step down without a responsive quorum.
+// Replicas without a leader elect one.
 func (g *group) watch() {
 	w := g.w
 	for _, r := range g.replicas {
@@ -388,7 +388,7 @@ func (g *group) watch() {
 				continue
 			}
 			if o.live() && o.applied+4 < r.applied && w.fault(w.plan.lag) {
-				_ = r.install(o) // else it gets entries
+				_ = r.install(o) // on failure it gets entries instead
 			}
 			if r.match[o] < r.last() || o.commit < r.commit || o.term != r.term {
 				r.send(o, r.synced())
@@ -448,7 +448,7 @@ func (r *replica) install(o *replica) error {
 		return err
 	}
 	if o.last() < r.applied || o.log[r.applied-1].term != r.log[r.applied-1].term {
-		o.log = r.log[:r.applied:r.applied] // else the entries after it may already count
+		o.log = r.log[:r.applied:r.applied] // a matching log is kept: its later entries may count towards a commit
 	}
 	o.commit, o.applied, o.followed = r.applied, r.applied, true
 	o.snapshot, o.snapped = image, r.applied

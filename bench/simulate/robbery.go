@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// robbery is a deal in which weak players rob a gang at once; shuffled ones do so too rarely to ever meet an election. The dealer
-// discards 1m, the fourth seat takes it and draws the last one, and by then the second seat waits for that.
+// robbery is a deal in which weak bots soon rob a kong; in shuffled deals that is too rare to coincide with an election. The dealer
+// discards 1m, the fourth seat claims it and draws the last 1m, and by then the second seat is waiting on that tile.
 const robbery = `rules {"min_claim_ms":0}
 0 156788m23456799p
 1 23555666m1144p1s
@@ -34,7 +34,7 @@ func asksToRob(prompt []byte) bool {
 	return proto.Unmarshal(prompt, &p) == nil && p.Kind == mahjongpb.Prompt_ROB
 }
 
-// robbing reports whether a gang is declared at a table, and somebody is asked whether he robs it.
+// robbing reports whether a seat at the table is being asked to rob a kong.
 func (w *world) robbing(t *tablepb.Table) bool {
 	if t.Game != tablegame.Name || t.Phase != tablepb.Phase_PLAYING {
 		return false
@@ -43,7 +43,7 @@ func (w *world) robbing(t *tablepb.Table) bool {
 	return err == nil && slices.ContainsFunc([]int{0, 1, 2, 3}, func(seat int) bool { return asksToRob(hand.Prompt(seat).Payload) })
 }
 
-// disturbRobber has leaders change while a player thinks about robbing a gang, and returns for how long he does.
+// disturbRobber triggers leader changes while a player considers robbing a kong, and returns the player's think time.
 func (d *device) disturbRobber() time.Duration {
 	const elections, apart = 4, 150 * time.Millisecond
 	w, shard := d.w, d.w.groups[d.table.ID().Shard()]

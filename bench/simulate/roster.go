@@ -16,12 +16,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What node/roster does, without its goroutine: from state.LevelLists on only voters have a replica of the coordinator, and the others fetch its view.
+// This file models node/roster without its goroutine. From versions.Voters on, only voters replicate the coordinator; the other
+// nodes fetch its view.
 
-// lists reports whether the cluster is of such a level.
+// lists reports whether the cluster version has that feature.
 func (w *world) lists() bool { return versions.Voters.At(w.plan.level) }
 
-// viewed has a view followed soon, unless there is a newer one.
+// viewed schedules follow for a view, unless the node has a newer one.
 func (n *node) viewed(v coordinator.View) {
 	have := n.newest.Members.GetNumber()
 	if v.Cluster == "" || v.Members.GetNumber() < have || v.Members.GetNumber() == have && n.w.lists() {
@@ -44,7 +45,7 @@ func (n *node) viewed(v coordinator.View) {
 	})
 }
 
-// fetch asks the coordinator's leader, again and again.
+// fetch polls the coordinator's leader for its view.
 func (n *node) fetch() {
 	answer := new(coordpb.FetchReply)
 	n.ask(game.Coordinator, link.MethodFetch, &coordpb.Fetch{Server: string(n.server()), Members: n.view.Members.GetNumber()}, answer, func(err error) {
@@ -56,7 +57,7 @@ func (n *node) fetch() {
 	})
 }
 
-// fetched answers that.
+// fetched answers a fetch request.
 func (n *node) fetched(req *linkpb.Request) *linkpb.Response {
 	m, list := new(coordpb.Fetch), n.coord.View().Members
 	if proto.Unmarshal(req.Payload, m) != nil || n.announced[0] == nil {
@@ -69,7 +70,7 @@ func (n *node) fetched(req *linkpb.Request) *linkpb.Response {
 	return n.coord.Fetch(m)
 }
 
-// answering is the status of the coordinator's leader, with all members of the cluster in it.
+// answering returns the Raft status of the coordinator's leader, extended to all cluster members.
 func (n *node) answering() raftgroup.Status {
 	st := n.replicas[0].status()
 	if !n.w.lists() {

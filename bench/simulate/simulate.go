@@ -1,35 +1,42 @@
-// Package simulate runs a whole cluster in memory, on one goroutine, with its own clock and dice,
-// and breaks everything that can break:
+// Package simulate is a deterministic simulation of a whole cluster, with fault injection. It runs in memory on one
+// goroutine, with a simulated clock and seeded randomness:
 //
 //	r := simulate.Run(17, nil)
 //	if r.Violation != "" { … }
 //
-// The code that decides in production decides here too: the replicas' states and their leaders'
+// All decisions are made by production code: the replicated states and their leaders'
 // work (node/coordinator, node/shard, node/table, node/match), the gateway's sessions, streams,
-// routes and parked calls (gateway/session, gateway/upstream, gateway/route), the client's
-// repetitions (pkg/client/engine). What carries messages is modelled: Raft's log, links, sockets,
-// the database.
+// routes and parked calls (gateway/session, gateway/upstream, gateway/route), and the client's
+// retries (pkg/client/engine). Transport and storage are modelled: the Raft log, links, sockets
+// and the database.
 //
-// One seed is one run. Faults and people stop after a few seconds; then the network is whole, and
-// everybody must finish. Broken promises end a run at once:
+// One seed is one run. Faults stop after a few seconds; then the network is healed, and
+// all players must finish. A violation of any of these invariants ends the run at once:
 //
 //   - An acknowledged move is exactly once in the record of its hand, as it was sent; a refused
 //     one is not.
+//
 //   - Each device receives the events of its seat in order, equal to what a replay of the hands
 //     gives; a gateway forwards each once per connection. A snapshot may replace events.
+//
 //   - A ticket is in one place at a time, matches once, never after a cancellation was confirmed,
 //     and is not lost. A player has as many tickets as were asked for, and one table.
+//
 //   - Each finished hand is in the database once, with one result.
+//
 //   - Replicas have equal states after equal entries.
-//   - Nobody whose login was ended gets in again, or stays; nobody else is sent away for it.
-//   - A prompt's time does not run while nobody leads, and a take-over extends a near deadline.
-//   - While nodes come, go and are lost, no step of a group costs it the majority, or a vote that it need not give up.
-//     In the end the planner rests, all nodes keep equally much, and nobody keeps what is others'.
 //
-// TestWeeksOfCorrespondence plays correspondence matches on the same cluster, and TestPeople checks what players get who leave,
-// return, stall and block.
+//   - A player whose login was revoked is disconnected and cannot log in again; no other player is logged out.
 //
-// Deliberate bugs (pkg/planted), each of which it must find, show that it can fail:
+//   - A prompt's clock stops while the shard has no leader, and a takeover extends a near deadline.
+//
+//   - While nodes join, leave and die, no membership change costs a group its majority or drops a voter needlessly.
+//     In the end the planner is idle, the nodes are balanced, and no node has a replica that is not assigned to it.
+//
+// TestWeeksOfCorrespondence plays correspondence matches on the same cluster, and TestPeople checks the outcomes for players that
+// leave, return, stall and block.
+//
+// The simulation must find each deliberate bug (pkg/planted), which shows that it can fail:
 //
 //	go test -tags planted ./bench/simulate
 //
@@ -63,15 +70,15 @@ import (
 // Result is the outcome of a run.
 type Result struct {
 	Seed      uint64
-	Violation string        // empty: all promises were kept
+	Violation string        // empty if all invariants held
 	Steps     uint64        // events simulated
 	Time      time.Duration // simulated
 	Moves     int           // acknowledged
 	Hands     int           // settled
-	Waits     int           // times that a client was told to wait for its table, and that it was over
+	Waits     int           // Waiting notices sent to clients, counting both start and end
 	Departed  int           // clients that changed gateways as planned
-	Joined    int           // nodes
-	Left      int           // nodes that were let go
+	Joined    int           // nodes that joined
+	Left      int           // nodes that were removed
 	Landmarks Landmarks
 }
 
@@ -159,7 +166,7 @@ func newWorld(seed uint64, trace io.Writer) *world {
 	for range w.plan.bans {
 		w.after(w.between(0, w.plan.chaos), w.ban)
 	}
-	if w.plan.changes > 0 && w.chance(2) { // one comes and gets its shard, then one goes
+	if w.plan.changes > 0 && w.chance(2) { // a node joins and gets its shard, then one is drained
 		w.after(w.between(0, 300*time.Millisecond), w.join)
 		w.after(w.plan.chaos-w.between(0, 300*time.Millisecond), func() { w.drain(w.nodes[w.rand.IntN(len(w.nodes))], true) })
 	}
@@ -173,7 +180,7 @@ func newWorld(seed uint64, trace io.Writer) *world {
 	return w
 }
 
-// settled reports whether everybody has finished.
+// settled reports whether all players and processes have finished.
 func (w *world) settled() bool { return w.unfinished() == "" }
 
 // unfinished names something that has not finished.
@@ -199,7 +206,7 @@ func (w *world) unfinished() string {
 	for _, g := range w.groups {
 		l := g.leader()
 		if g.id != game.Coordinator && len(w.groups[0].leader().n.coord.View().Wanted(g.id)) == 0 {
-			continue // it has ended
+			continue // the shard is closed
 		}
 		if l == nil {
 			return fmt.Sprintf("group %d has no leader", g.id)

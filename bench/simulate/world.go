@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// world is one run: its clock, its dice and its scheduled events. All of them happen on one
-// goroutine, one after another, in an order that the seed decides.
+// world is one run: its clock, its random source and its scheduled events. The events run sequentially on one
+// goroutine, in an order that the seed determines.
 type world struct {
 	seed     uint64
 	rand     *rand.Rand
@@ -25,11 +25,11 @@ type world struct {
 	plan     plan
 	cuts     map[[2]string]bool // processes that cannot reach each other
 	calm     bool               // no more faults
-	peaceful time.Duration      // since when
-	bereft   bool               // a node has died for good
+	peaceful time.Duration      // when the faults ended
+	bereft   bool               // a node has died permanently
 
 	giveUpAfter time.Duration // the nodes' --give-up-after
-	tendDelay   time.Duration // is added to the pauses of the nodes' work on membership
+	tendDelay   time.Duration // added to the intervals of the nodes' membership work
 	wakeAt      time.Duration // see poll
 	scenario    scenario      // nil = live rounds
 
@@ -42,7 +42,7 @@ type world struct {
 	db       *database
 	book     *book
 
-	creations map[uint64]*linkpb.Request // that were sent, by table
+	creations map[uint64]*linkpb.Request // table creation requests sent, by table
 	landmarks Landmarks
 }
 
@@ -136,17 +136,17 @@ func (w *world) delay() time.Duration {
 	return w.between(50*time.Microsecond, 3*time.Millisecond)
 }
 
-// process is what dies, is paused and comes back as a unit.
+// process is a simulated process, which can be killed, paused and restarted.
 type process struct {
 	w       *world
 	name    string
-	life    int // counts its starts
+	life    int // incremented at each start
 	up      bool
 	paused  bool
 	backlog []func() // events that came due while it was paused
 }
 
-// after schedules f in this life of the process.
+// after schedules f, which is dropped if the process dies first.
 func (p *process) after(d time.Duration, f func()) {
 	life := p.life
 	p.w.after(d, func() { p.act(life, f) })
@@ -191,7 +191,7 @@ func (p *process) wake() {
 	}
 }
 
-// stepper calls step when step asked for it, or when poked.
+// stepper calls step after the delay that step last returned, or earlier when poked.
 type stepper struct {
 	p    *process
 	step func() time.Duration

@@ -29,7 +29,7 @@ const (
 )
 
 // book holds what the seats sent and received until it is audited: at the end of the run, after auditAfter, or, for the oldest
-// tables, as soon as the book exceeds its bound.
+// tables, as soon as the book exceeds its size limit.
 type book struct {
 	ledger records
 	bound  int                         // bytes
@@ -38,7 +38,7 @@ type book struct {
 	mu          sync.Mutex
 	cond        sync.Cond // on mu: queue, size or finishing has changed
 	open        map[game.TableID]*chapter
-	queue       []*chapter // all of ours have left; oldest first
+	queue       []*chapter // tables that all of the swarm's players have left; oldest first
 	size        int        // bytes in open and queue
 	ending      bool
 	result      audit.Result
@@ -51,12 +51,12 @@ type book struct {
 	samples     map[game.TableID]sample
 }
 
-// records tells what the database has of a table at which player sat.
+// records reads the settlements and archives of a table at which player sat.
 type records interface {
 	take(ctx context.Context, table game.TableID, player game.PlayerID) (map[uint32]audit.Hand, error)
 }
 
-// chapter is a table.
+// chapter holds the recorded seats of one table.
 type chapter struct {
 	id         game.TableID
 	seats      []*audit.Seat
@@ -84,7 +84,7 @@ func newBook(l records, bound int) *book {
 func (b *book) start(ctx context.Context, auditors int) *sync.WaitGroup {
 	var wg sync.WaitGroup
 	stop := context.AfterFunc(ctx, func() {
-		b.mu.Lock() // nobody is between looking at ctx and waiting
+		b.mu.Lock() // so that no auditor is between checking ctx and waiting
 		defer b.mu.Unlock()
 		b.cond.Broadcast()
 	})
@@ -236,14 +236,14 @@ func (b *book) addLocked(c *chapter, s *audit.Seat, companions int) {
 	b.cond.Broadcast()
 }
 
-// stray counts something that was said to a player whom it does not concern.
+// stray counts an invalid or misdirected message as a wrong event.
 func (b *book) stray(format string, args ...any) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.result.Add(audit.Result{Audit: report.Audit{EventsWrong: 1}, Notes: []string{fmt.Sprintf(format, args...)}})
 }
 
-// full says that no new table should be begun: the auditors do not keep up.
+// full reports that the auditors are falling behind, so that no new table should be started.
 func (b *book) full() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

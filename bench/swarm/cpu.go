@@ -11,17 +11,17 @@ import (
 	"teahouse/bench/target"
 )
 
-// cpuMeter adds up the processor time of the cluster's processes and of this one
-// during the play. A process that dies keeps what it had at the last look.
+// cpuMeter sums the CPU time of the cluster's processes and of this one during play.
+// A process that dies counts with its last sample.
 type cpuMeter struct {
 	target target.Target
 
 	mu    sync.Mutex
 	spent map[string]*spent // by target.Look.Key
 	self  time.Duration
-	at    time.Time  // of the last look
-	used  [3]float64 // seconds until then, of gateways, nodes and this process
-	cores report.CPU // in use between the last two looks
+	at    time.Time  // time of the last sample
+	used  [3]float64 // CPU seconds until then: gateways, nodes, this process
+	cores report.CPU // cores in use between the last two samples
 	held  report.CPU // MB of memory
 	seen  func([]target.Look)
 
@@ -29,19 +29,19 @@ type cpuMeter struct {
 	done sync.WaitGroup
 }
 
-// spent is one process's time.
+// spent is one process's CPU time.
 type spent struct {
 	role        string
 	first, last time.Duration
-	before      time.Duration // of those that were there before
+	before      time.Duration // time of earlier processes with the same key
 }
 
-// newCPUMeter makes one; seen is told what each look has found.
+// newCPUMeter returns a meter that calls seen with each sample.
 func newCPUMeter(t target.Target, seen func([]target.Look)) *cpuMeter {
 	return &cpuMeter{target: t, spent: make(map[string]*spent), seen: seen}
 }
 
-// begin starts counting from zero, and end stops it. They may be called in turns.
+// begin starts counting from zero, and end stops it. They may be called alternately.
 func (m *cpuMeter) begin() {
 	m.mu.Lock()
 	clear(m.spent)
@@ -82,11 +82,11 @@ func (m *cpuMeter) look(first bool) {
 		if s == nil {
 			s = &spent{role: l.Role}
 			m.spent[l.Key] = s
-			if first { // one that appears later has started later
+			if first { // a process that appears later counts from its start
 				s.first = l.CPU
 			}
 		}
-		if l.CPU < s.last { // another process behind the same page
+		if l.CPU < s.last { // the process behind this status endpoint has restarted
 			s.before += s.last - s.first
 			s.first = 0
 		}
@@ -94,7 +94,7 @@ func (m *cpuMeter) look(first bool) {
 	}
 }
 
-// rate says what was used since the look before.
+// rate updates the cores and memory in use since the previous sample.
 func (m *cpuMeter) rate(looks []target.Look, now time.Time) {
 	used := [3]float64{2: cpu.Self().Seconds()}
 	for _, s := range m.spent {
@@ -107,7 +107,7 @@ func (m *cpuMeter) rate(looks []target.Look, now time.Time) {
 	}
 	seconds := now.Sub(m.at).Seconds()
 	if seconds < step.Seconds()/2 {
-		return // the last look: too short to say something
+		return // the final sample: the interval is too short for a rate
 	}
 	if !m.at.IsZero() {
 		m.cores = report.CPU{
@@ -115,7 +115,7 @@ func (m *cpuMeter) rate(looks []target.Look, now time.Time) {
 		}
 	}
 	m.at, m.used = now, used
-	self, _ := cpu.Memory(os.Getpid()) // 0 where nobody tells
+	self, _ := cpu.Memory(os.Getpid()) // 0 without /proc
 	m.held = report.CPU{Swarm: float64(self) / 1e6}
 	for _, l := range looks {
 		switch l.Role {
@@ -127,14 +127,14 @@ func (m *cpuMeter) rate(looks []target.Look, now time.Time) {
 	}
 }
 
-// now is how many processors and how many MB are in use.
+// now returns the cores and the MB of memory in use.
 func (m *cpuMeter) now() (cores, memory report.CPU) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.cores, m.held
 }
 
-// perMove divides what was spent by the moves.
+// perMove returns the CPU time per move, in microseconds.
 func (m *cpuMeter) perMove(moves int) (c report.CPU) {
 	if moves == 0 {
 		return c

@@ -50,10 +50,9 @@ func games() (func(name string) game.Game, error) {
 	}, nil
 }
 
-// decideMahjong plays quickly rather than well:
-// it wins when it can, keeps tiles that have neighbours, and takes other melds by
-// chance. The server's own bot (Game.Think) costs about ten times as much, which
-// the cluster on the same machine would have to go without.
+// decideMahjong plays quickly rather than well: it wins when it can, keeps tiles that have
+// neighbours, and takes other melds at random. The server's own bot (Game.Think) costs about ten
+// times as much CPU, which would be taken from a cluster on the same machine.
 func decideMahjong(r *rand.Rand, hand tiles, prompt []byte) ([]byte, error) {
 	var p mahjongpb.Prompt
 	if err := proto.Unmarshal(prompt, &p); err != nil {
@@ -122,8 +121,7 @@ func chance(r *rand.Rand) bool { return r.IntN(2) == 0 }
 
 func suitOf(tile uint32) mahjong.Suit { return mahjong.Kind(tile).Suit() }
 
-// smallSuit gives the tiles of the suit that has the fewest of them, but no fewer
-// than least; nil if none has.
+// smallSuit returns the tiles of the shortest suit that has no fewer than least, or nil if there is none.
 func smallSuit(hand []uint32, least int) []uint32 {
 	var suits [3][]uint32
 	for _, t := range hand {
@@ -139,7 +137,7 @@ func smallSuit(hand []uint32, least int) []uint32 {
 	return best
 }
 
-// loneliest is the tile among offered with the fewest like it and beside it in hand.
+// loneliest returns the offered tile with the fewest copies and neighbours in hand.
 func loneliest(hand, offered []uint32) uint32 {
 	// A place for each kind, with two empty ones between the suits and at the ends.
 	const perSuit = 9

@@ -11,12 +11,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// watch is a player's outages.
+// watch tracks a player's outages.
 type watch struct {
 	mu   sync.Mutex
 	kept outage.Keeper
 	late []report.Period // see missed
-	due  atomic.Uint32   // the samplers that have to look at kept
+	due  atomic.Uint32   // bits of the samplers that have not seen the latest change
 }
 
 // The periodic readers of all watches.
@@ -45,7 +45,7 @@ func (w *watch) do(f func(*outage.Keeper)) {
 	w.due.Store(timelineSampler | progressSampler)
 }
 
-// maxMissed bounds a player's missed moves that are remembered; the oldest go.
+// maxMissed limits the missed moves kept per player; the oldest are dropped.
 const maxMissed = 64
 
 // missed records that the generator sent a move after it was due, and that it was refused. One player can be later than the lag probe.
@@ -62,13 +62,13 @@ func (w *watch) out(from, to time.Time) time.Duration {
 	return heldUp(w.late, from, to, w.kept.Out)
 }
 
-// hearing is who has heard what at the tables that are open.
+// hearing tracks which events each player has received at the running tables.
 type hearing struct {
 	mu   sync.Mutex
 	open map[game.TableID]*heard
 }
 
-// heard is one of them.
+// heard is that record for one table.
 type heard struct {
 	mu    sync.Mutex
 	table *outage.Table
@@ -88,7 +88,7 @@ func (h *hearing) at(id game.TableID) *heard {
 	return t
 }
 
-// left forgets a table that the last of ours has left.
+// left removes a player, and forgets the table once the swarm's last player has left.
 func (h *hearing) left(id game.TableID, player game.PlayerID) {
 	t := h.at(id)
 	t.mu.Lock()
@@ -133,7 +133,7 @@ func (s *Swarm) owed() map[*player]time.Time {
 	return owed
 }
 
-// felt is the length from which on somebody notices.
+// felt is the shortest outage that a player is assumed to notice.
 const felt = time.Second
 
 // reading is a method of outage.Keeper that returns the longest outage of some period.
@@ -154,7 +154,7 @@ func (longestOf reading) read(k *outage.Keeper, owed, now time.Time) (longest, o
 	return longest, open
 }
 
-// standing returns the longest outage of the current lap, and how many players have been out for long.
+// standing returns the longest outage of the current lap, and the number of players in an ongoing outage of at least felt.
 func (s *Swarm) standing(now time.Time) (longest time.Duration, out int) {
 	s.lap.Lock()
 	defer s.lap.Unlock()
@@ -185,7 +185,7 @@ func (s *Swarm) newLap(reset func(*outage.Keeper)) {
 	}
 }
 
-// outages looks at all players. It also returns the longest outage of each.
+// outages summarizes all players' outages. It also returns the distribution of each player's longest.
 func (s *Swarm) outages(now time.Time, longestOf reading) (r report.Outages, each *report.Latency) {
 	each = new(report.Latency)
 	var longest outage.Span
@@ -212,8 +212,8 @@ func (s *Swarm) outages(now time.Time, longestOf reading) (r report.Outages, eac
 	return r, each
 }
 
-// LongestOutage is the longest time so far for which a player could not act or not hear; see
-// package outage. One that lasts counts.
+// LongestOutage returns the longest time for which a player could not act or receive events, including an
+// ongoing outage. See package outage.
 func (s *Swarm) LongestOutage() time.Duration {
 	r, _ := s.outages(time.Now(), (*outage.Keeper).Longest)
 	return fromMillis(r.LongestMS)

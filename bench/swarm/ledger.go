@@ -45,8 +45,8 @@ func openStore(ctx context.Context, dsn string) (*gormstore.Store, error) {
 	})
 }
 
-// clusterID asks the nodes, and where nobody can, the database; one that has just started may not
-// know it yet.
+// clusterID asks the nodes, or the database if no status endpoint is known. It retries, because a node that has just started
+// may not know the id yet.
 func clusterID(ctx context.Context, t target.Target, store *gormstore.Store) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()

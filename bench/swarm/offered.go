@@ -21,7 +21,7 @@ func (s *Swarm) offered(ctx context.Context, c *client.Client) error {
 	for _, q := range list.Queues {
 		for i, m := range q.Modes {
 			if q.Name == s.cfg.Queue && (m.Name == s.cfg.Mode || s.cfg.Mode == "" && i == 0) {
-				if m.OpenEnded && s.cfg.Hands == 1 && len(q.Hands) > 0 { // the default stands for the mode's own
+				if m.OpenEnded && s.cfg.Hands == 1 && len(q.Hands) > 0 { // 1 is the flag's default, so use the mode's own
 					s.cfg.Hands = cmp.Or(m.Hands, q.Hands[0])
 				}
 				if !slices.Contains(q.Hands, s.cfg.Hands) {

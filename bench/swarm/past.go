@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// past is the last tables at which a player sat. A stale leader might still call the player to one of them.
+// past lists a player's recent tables, to detect a stale leader's Matched notice for one of them.
 type past struct {
 	mu     sync.Mutex
 	tables []game.TableID
@@ -30,7 +30,7 @@ func (p *past) holds(table game.TableID) bool {
 	return slices.Contains(p.tables, table)
 }
 
-// notice judges a hint.
+// notice checks that a notice is well-formed and does not name a table that the player has left.
 func (p *player) notice(push *wirepb.Push) {
 	n := &wirepb.Notice{}
 	if err := proto.Unmarshal(push.Payload, n); err != nil {

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// nonceLen is how much chance a player adds to a deal, in bytes.
+// nonceLen is the size of a player's random contribution to a deal, in bytes.
 const nonceLen = 16
 
 // witnessed notes an event for the proofs, and answers a commitment with a nonce
@@ -32,7 +32,7 @@ func (s *sitting) witnessed(ctx context.Context, e client.Event) {
 	}
 }
 
-// testify hands the proofs over.
+// testify passes the round's proof records to Config.Proof.
 func (s *sitting) testify() {
 	for _, r := range s.witness.Records() {
 		s.s.cfg.Proof(r)

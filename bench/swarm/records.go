@@ -13,8 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// records opens what tells how hands ended: the database, or, where nobody can ask that, the
-// gateways, as any player may.
+// records opens the source of hand records: the database or, without access to it, downloads through the gateways.
 func (s *Swarm) records(ctx context.Context) (r records, done func(), err error) {
 	_, dsn, err := s.target.Find()
 	if err != nil {
@@ -78,10 +77,10 @@ func (s *Swarm) notAudited(r audit.Result) []string {
 	return append(not, s.ownNotAudited(r.Scripted)...)
 }
 
-// asked gets archives by archive.hand.
+// asked downloads archives with archive.hand.
 type asked struct{ s *Swarm }
 
-// askTimeout bounds the question for one archive.
+// askTimeout is the timeout for reading one archive.
 const askTimeout = 20 * time.Second
 
 func (a asked) take(ctx context.Context, table game.TableID, player game.PlayerID) (map[uint32]audit.Hand, error) {

@@ -8,7 +8,7 @@ import (
 	"teahouse/bench/target"
 )
 
-// Watch is how the cluster does while others than a swarm ask something of it. It notes in their timeline who leads what, and which processes come and go.
+// Watch monitors the cluster for load tests other than a swarm. It records leader changes and process restarts in their timeline.
 type Watch struct {
 	cpu   *cpuMeter
 	terms atomicCounter
@@ -16,7 +16,7 @@ type Watch struct {
 	done  sync.WaitGroup
 }
 
-// NewWatch begins to look; End ends it.
+// NewWatch starts monitoring; End stops it.
 func NewWatch(ctx context.Context, t target.Target, to *report.Recorder) *Watch {
 	ctx, stop := context.WithCancel(ctx)
 	w := &Watch{cpu: newCPUMeter(t, watchProcesses(to)), stop: stop}
@@ -27,13 +27,13 @@ func NewWatch(ctx context.Context, t target.Target, to *report.Recorder) *Watch 
 	return w
 }
 
-// Fill adds to a step what the cluster used in it, and how many terms began.
+// Fill adds the cluster's resource use and the number of new Raft terms to a step.
 func (w *Watch) Fill(s *report.Step) {
 	s.Terms = w.terms.take()
 	s.Cores, s.Memory = w.cpu.now()
 }
 
-// End waits for what is under way.
+// End stops monitoring and waits for its goroutines.
 func (w *Watch) End() {
 	w.stop()
 	w.done.Wait()

@@ -1,11 +1,11 @@
-// Package target is the cluster that a bench command plays on: one of this machine, by its state
-// file, or any, by the address of its gateways, which is that of client.Config.Addr.
+// Package target locates the cluster that a bench command runs against: a local one by its state
+// file, or any cluster by its gateways' address, as in client.Config.Addr.
 //
 //	t := target.Target{Addr: "10.0.0.7:7700", Status: []string{"http://10.0.0.8:7800"}}
-//	addr, err := t.Open(ctx)
+//	addr, db, err := t.Find()
 //
-// Only the state file tells process ids, and only its supervisor breaks anything. Only bench
-// imports it.
+// Process ids and fault injection require the state file and its supervisor. Only bench
+// imports this package.
 package target
 
 import (
@@ -25,15 +25,15 @@ import (
 
 // Target says where a cluster is. State or Addr must be set.
 type Target struct {
-	State  string   // state file of a cluster on this machine; "" = it has none
-	Addr   string   // of the gateways; overrides that of the state file
-	DB     string   // DSN of its database; overrides that of the state file; "" = nobody can ask it
-	Status []string // addresses of its processes' status pages, where there is no state file
-	// StatusToken is what these pages want to see, if anything.
+	State  string   // state file of a local cluster; "" = none
+	Addr   string   // gateway address; overrides the state file's
+	DB     string   // database DSN; overrides the state file's; "" = no database access without one
+	Status []string // the processes' status endpoints, if there is no state file
+	// StatusToken is their token, if they need one.
 	StatusToken string
 }
 
-// Check says what is missing. The error begins with the name of whoever asks.
+// Check validates the target. The error is prefixed with who.
 func (t Target) Check(who string) error {
 	if t.State == "" && t.Addr == "" {
 		return fmt.Errorf("%s: no cluster given: pass --addr HOST:PORT of a gateway, or --state FILE", who)
@@ -46,7 +46,7 @@ func (t Target) Check(who string) error {
 	return nil
 }
 
-// Find is the address of the gateways and the database. It asks nobody.
+// Find returns the gateways' address and the database DSN, without any network request.
 func (t Target) Find() (addr, db string, err error) {
 	if t.State == "" {
 		return t.Addr, t.DB, nil
@@ -65,26 +65,26 @@ func (t Target) Find() (addr, db string, err error) {
 	return addr, db, nil
 }
 
-// Visible says whether the processes can be looked at.
+// Visible reports whether the processes' status can be read.
 func (t Target) Visible() bool { return t.State != "" || len(t.Status) > 0 }
 
-// Look is a process as it says of itself.
+// Look is a sample of one process.
 type Look struct {
-	Key  string // of this process, not of the next one under its name
+	Key  string // the process id or, without a state file, the status URL
 	Name string
-	Addr string        // of its status page, without a state file
+	Addr string        // status address; only without a state file
 	Role string        // node or gateway
-	CPU  time.Duration // used since it began
-	// Memory are the bytes that it has of the system. Stopped says that it was told to stand still; only a state file tells.
+	CPU  time.Duration // CPU time since it started
+	// Memory is the resident size in bytes. Stopped reports a process paused as by SIGSTOP, and needs a state file.
 	Memory  uint64
 	Stopped bool
-	Node    host.Status // of a node that answers
+	Node    host.Status // set for a node that answers
 }
 
-// lookTimeout bounds asking one process.
+// lookTimeout is the timeout of one status request.
 const lookTimeout = 2 * time.Second
 
-// Look asks all processes; those that do not answer are left out.
+// Look samples all processes, omitting those that cannot be read.
 func (t Target) Look(ctx context.Context) (all []Look) {
 	if t.State == "" {
 		for _, page := range t.Status {
@@ -96,7 +96,7 @@ func (t Target) Look(ctx context.Context) (all []Look) {
 	}
 	state, err := cluster.ReadState(t.State)
 	if err != nil {
-		return nil // the next look may do better
+		return nil // a later call may succeed
 	}
 	statuses := t.Statuses(ctx)
 	for _, p := range state.Processes {
@@ -115,7 +115,7 @@ func Descriptors(pid int) (int, error) {
 	return len(entries), err
 }
 
-// CPU is Look without what nodes say, which costs them nothing where there is a state file.
+// CPU is like Look, but with a state file it reads only /proc, which puts no load on the nodes and leaves Node empty.
 func (t Target) CPU(ctx context.Context) (all []Look) {
 	if t.State == "" {
 		return t.Look(ctx)
@@ -126,14 +126,14 @@ func (t Target) CPU(ctx context.Context) (all []Look) {
 	}
 	for _, p := range state.Processes {
 		if took, err := cpu.Process(p.PID); p.PID != 0 && err == nil {
-			memory, _ := cpu.Memory(p.PID) // it has just ended
+			memory, _ := cpu.Memory(p.PID) // fails if the process has just exited
 			all = append(all, Look{Key: fmt.Sprint(p.PID), Name: p.Name, Role: p.Role, CPU: took, Memory: memory, Stopped: cpu.Stopped(p.PID)})
 		}
 	}
 	return all
 }
 
-// Statuses is what the nodes say of themselves, by name.
+// Statuses returns the nodes' status, by name.
 func (t Target) Statuses(ctx context.Context) map[string]host.Status {
 	if t.State != "" {
 		state, err := cluster.ReadState(t.State)
@@ -151,7 +151,7 @@ func (t Target) Statuses(ctx context.Context) map[string]host.Status {
 	return all
 }
 
-// Unanswered are the status pages that do not answer.
+// Unanswered returns an error for each configured status endpoint that does not answer.
 func (t Target) Unanswered(ctx context.Context) error {
 	var all error
 	for _, page := range t.Status {

@@ -4,8 +4,7 @@ import (
 	"context"
 )
 
-// Terms are the newest Raft terms of the cluster's groups, by group; empty where
-// nobody can be asked.
+// Terms returns the newest Raft term of each group. It is empty if no node answers.
 func (t Target) Terms(ctx context.Context) map[uint32]uint64 {
 	ctx, cancel := context.WithTimeout(ctx, lookTimeout)
 	defer cancel()
@@ -18,8 +17,8 @@ func (t Target) Terms(ctx context.Context) map[uint32]uint64 {
 	return newest
 }
 
-// Elections is how many terms began between two looks, nil if nobody could be
-// asked. A leadership that was given away counts too.
+// Elections returns how many terms began between two results of Terms, or nil if either is empty.
+// Leadership transfers count too.
 func Elections(before, after map[uint32]uint64) *int {
 	if len(before) == 0 || len(after) == 0 {
 		return nil

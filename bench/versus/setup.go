@@ -18,34 +18,34 @@ import (
 	"teahouse/pkg/daemon"
 )
 
-// setup is what can stand between clients and those who answer them.
+// setup is one configuration of proxy and backend.
 type setup struct {
 	name  string
 	ways  []way
 	start func(ctx context.Context, dir string) (*standing, error)
 }
 
-// way is one way through a setup.
+// way is one client transport of a setup.
 type way struct {
-	name      string // what it adds to the setup's
-	transport string // of a gateway's clients; "" = see echo.Config.Plain
+	name      string // suffix for the setup's name
+	transport string // gateway transport; "" = echo.Config.Plain
 }
 
-// standing is a setup that runs.
+// standing is a running setup.
 type standing struct {
 	addr func(transport string) string // for clients
 	used func() (proxy, backend time.Duration, err error)
 	stop func() error
 }
 
-// missingError says that somebody cannot take part on this machine.
+// missingError means that a proxy is not available on this machine.
 type missingError struct{ who, why string }
 
 func (e missingError) Error() string { return e.who + ": " + e.why }
 
 var plainly = []way{{}}
 
-// setups are all that there are, in the order of the first round.
+// setups lists all setups, in the order of the first round.
 func setups(cfg Config) []setup {
 	all := []setup{
 		{"direct", plainly, func(ctx context.Context, dir string) (*standing, error) { return startPlain(ctx, cfg, dir, nil) }},
@@ -76,7 +76,7 @@ func setups(cfg Config) []setup {
 	return all
 }
 
-// startGateway starts a gateway before a node.
+// startGateway starts a gateway in front of one node.
 func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure bool) (*standing, error) {
 	c, err := fresh.Start(ctx, dir, cluster.Config{Executable: cfg.Executable, Nodes: 1, GatewayFlags: strings.Fields(flags), InsecurePeers: insecure})
 	if err != nil {
@@ -98,12 +98,12 @@ func startGateway(ctx context.Context, cfg Config, dir, flags string, insecure b
 	}}, nil
 }
 
-// proxied is a proxy for TCP before the echo server.
+// proxied is the setup of a TCP proxy in front of the echo server.
 func proxied(cfg Config, name string, program func(dir, listen, to string) (child.Program, error)) setup {
 	return setup{name, plainly, func(ctx context.Context, dir string) (*standing, error) { return startPlain(ctx, cfg, dir, program) }}
 }
 
-// startPlain starts the echo server and, if there is one, the proxy before it.
+// startPlain starts the echo server and, if program is set, a proxy in front of it.
 func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, listen, to string) (child.Program, error)) (_ *standing, err error) {
 	var running []*child.Process
 	stop := func() error {
@@ -119,7 +119,7 @@ func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, l
 		}
 	}()
 	var ports daemon.Ports
-	defer ports.Close() // by then they are bound
+	defer ports.Close() // the processes have bound them by then
 	launch := func(make func(listen string) (child.Program, error), name string) (addr string, err error) {
 		if addr, err = ports.Free("127.0.0.1"); err != nil {
 			return "", err
@@ -157,10 +157,10 @@ func startPlain(ctx context.Context, cfg Config, dir string, program func(dir, l
 	return &standing{addr: func(string) string { return addr }, used: used, stop: stop}, nil
 }
 
-// upWithin is how long a program may take until it listens.
+// upWithin is the timeout for a program to start listening.
 const upWithin = 10 * time.Second
 
-// awaitListener waits until somebody listens at the address.
+// awaitListener waits until addr accepts connections.
 func awaitListener(ctx context.Context, p *child.Process, addr string) error {
 	ctx, cancel := context.WithTimeout(ctx, upWithin)
 	defer cancel()
@@ -181,7 +181,7 @@ func awaitListener(ctx context.Context, p *child.Process, addr string) error {
 	}
 }
 
-// installed finds a program, also where daemons are and the PATH of users does not lead.
+// installed finds a program in PATH or in the sbin directories, which a user's PATH often lacks.
 func installed(name string) (string, error) {
 	for _, candidate := range []string{name, filepath.Join("/usr/sbin", name), filepath.Join("/usr/local/sbin", name)} {
 		if path, err := exec.LookPath(candidate); err == nil {
@@ -220,7 +220,7 @@ func nginx(dir, listen, to string, workers int) (child.Program, error) {
 		return child.Program{}, fmt.Errorf("nginx -V: %w", err)
 	}
 	load := ""
-	if !strings.Contains(string(built), "--with-stream ") { // it is a module of its own, or was left out
+	if !strings.Contains(string(built), "--with-stream ") { // the stream module is dynamic or missing
 		_, modules, _ := strings.Cut(string(built), "--modules-path=")
 		modules, _, _ = strings.Cut(modules, " ")
 		module := filepath.Join(modules, "ngx_stream_module.so")

@@ -10,13 +10,13 @@ import (
 	"teahouse/bench/report"
 )
 
-// Table compares all that carried one load.
+// Table compares all setups under one load.
 type Table struct {
 	Load Load  `json:"load"`
 	Rows []Row `json:"rows"`
 }
 
-// Row is what the rounds of one of them have in common.
+// Row summarizes one setup over all rounds.
 type Row struct {
 	Who         string         `json:"who"`
 	WholeUS     *report.Spread `json:"whole_us"`
@@ -27,13 +27,13 @@ type Row struct {
 	P50MS       *report.Spread `json:"p50_ms"`
 	P90MS       *report.Spread `json:"p90_ms"`
 	P99MS       *report.Spread `json:"p99_ms"`
-	// The ratios of the whole system's processor time, and of the proxies' alone, of the same round; null where the other one did not run.
+	// CPU time ratios within a round, of the whole system and of the proxy alone; null if the other setup did not run.
 	ToDirect       *report.Spread `json:"to_direct"`
-	ToHAProxy      *report.Spread `json:"to_haproxy"` // to the better one by the median
+	ToHAProxy      *report.Spread `json:"to_haproxy"` // to the HAProxy setup with the lower median
 	ProxyToHAProxy *report.Spread `json:"proxy_to_haproxy"`
 }
 
-// compare makes a table for each load, in the order in which they come.
+// compare returns a table for each load, in order of first appearance.
 func compare(runs []Run) (tables []Table) {
 	for _, r := range runs {
 		if !slices.ContainsFunc(tables, func(t Table) bool { return t.Load == r.Load }) {
@@ -56,7 +56,7 @@ func whole(r Run) float64 { return r.WholeUS }
 
 func proxy(r Run) float64 { return r.ProxyUS }
 
-// bestHAProxy is the one that costs least; "" = there is none.
+// bestHAProxy returns the HAProxy setup with the lowest median CPU time, or "".
 func bestHAProxy(runs []Run) (name string) {
 	least := 0.0
 	for _, r := range runs {
@@ -108,7 +108,7 @@ func ratio(runs []Run, who, to string, figure func(Run) float64) *report.Spread 
 	return report.SpreadOf(values)
 }
 
-// Print writes the tables as people read them.
+// Print writes the tables as text.
 func (r Result) Print(out io.Writer) error {
 	for _, t := range r.Tables {
 		fmt.Fprintf(out, "\n%v, %d bytes: medians of %d; CPU time in µs per round trip\n", t.Load, r.Payload, t.Rows[0].WholeUS.N)

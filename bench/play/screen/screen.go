@@ -313,7 +313,7 @@ func (m *Model) pressSheet(k Key) []any {
 	return nil
 }
 
-// scrolls moves a long text.
+// scrolls handles a scrolling key, and reports whether k was one.
 func (m *Model) scrolls(k Key) bool {
 	page := max(1, m.height-4)
 	switch k.Name {
@@ -332,7 +332,7 @@ func (m *Model) scrolls(k Key) bool {
 	return true
 }
 
-// Title is that of the terminal's window: it says when the player is asked something.
+// Title returns the terminal window's title. It has an asterisk while the player has an open prompt.
 func (m *Model) Title() string {
 	title := m.say("Teahouse", "茶馆")
 	if m.place == table && m.question() != nil {
@@ -343,7 +343,7 @@ func (m *Model) Title() string {
 
 const minWidth, minHeight = 80, 24
 
-// View is the screen: lines of at most its width, and no more than its height.
+// View renders the screen, within the terminal's width and height.
 func (m *Model) View() string {
 	if m.width < minWidth || m.height < minHeight {
 		return page(wrap(m.say("Enlarge the terminal to %d x %d. It is now %d x %d.", "需要 %d x %d 的终端，现在是 %d x %d。",
@@ -372,7 +372,7 @@ func (m *Model) View() string {
 	return m.centred([]string{bold(m.say("Teahouse", "茶馆")), "", m.say("Loading..", "加载中..")})
 }
 
-// long shows lines that may be more than there is room for.
+// long renders a scrollable page.
 func (m *Model) long(title string, lines []string) string {
 	room := m.height - 4
 	m.scroll = min(m.scroll, max(0, len(lines)-room))
@@ -399,7 +399,7 @@ func (m *Model) centred(lines []string) string {
 	return page(nil, body, []string{" " + m.state()}, m.width, m.height)
 }
 
-// state is the last line but one: what the player should know of the line and of his last wish.
+// state returns the status line: connection problems, or the latest notice.
 func (m *Model) state() string {
 	switch {
 	case !m.down.IsZero():
