@@ -15,21 +15,14 @@
 //
 //   - An acknowledged move is exactly once in the record of its hand, as it was sent; a refused
 //     one is not.
-//
 //   - Each device receives the events of its seat in order, equal to what a replay of the hands
 //     gives; a gateway forwards each once per connection. A snapshot may replace events.
-//
 //   - A ticket is in one place at a time, matches once, never after a cancellation was confirmed,
 //     and is not lost. A player has as many tickets as were asked for, and one table.
-//
 //   - Each finished hand is in the database once, with one result.
-//
 //   - Replicas have equal states after equal entries.
-//
 //   - A player whose login was revoked is disconnected and cannot log in again; no other player is logged out.
-//
 //   - A prompt's clock stops while the shard has no leader, and a takeover extends a near deadline.
-//
 //   - While nodes join, leave and die, no membership change costs a group its majority or drops a voter needlessly.
 //     In the end the planner is idle, the nodes are balanced, and no node has a replica that is not assigned to it.
 //

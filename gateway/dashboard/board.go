@@ -23,19 +23,19 @@ const (
 	every = time.Second
 	// history is how many samples are kept: 15 minutes.
 	history = 900
-	// idle is how often nodes are asked while nobody looks.
+	// idle is the polling interval while no operator is watching.
 	idle = 10 * time.Second
-	// remembered is for how long a gateway without any link is shown.
+	// remembered is how long a gateway is still shown after its last link to a node.
 	remembered = 10 * time.Minute
-	// watched is for how long after a request somebody still looks.
+	// watched is how long after a request the dashboard counts as being watched.
 	watched = 15 * time.Second
-	// load bounds how many nodes are asked in a second: of more than these, each has its turn later.
+	// load limits the nodes polled per second. In a larger cluster, they are polled in rotation.
 	load = 20
-	// mostTables is how many tables a node tells of each shard.
+	// mostTables is the most tables that a node reports per shard.
 	mostTables = 25
 )
 
-// Nodes is what a gateway knows of the nodes; an upstream.Upstream.
+// Nodes is the gateway's access to the nodes. upstream.Upstream implements it.
 type Nodes interface {
 	Contacts() []link.Contact
 	Leads() []upstream.Lead
@@ -44,18 +44,18 @@ type Nodes interface {
 	Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response))
 }
 
-// Own is what a gateway counts of itself.
+// Own holds the gateway's own counters.
 type Own struct {
-	Clients, Most int              // now, and at most
-	Calls         uint64           // of clients, since it began, as the others
-	Resent        uint64           // calls that were sent again, because their node had gone
-	Unknown       uint64           // calls that nobody has answered in time
-	Took          latency.Snapshot // by calls that were answered
+	Clients, Most int              // current client connections, and the limit
+	Calls         uint64           // client calls since the gateway started; the next fields are cumulative too
+	Resent        uint64           // calls retried because their node was lost
+	Unknown       uint64           // calls that timed out
+	Took          latency.Snapshot // latency of the answered calls
 }
 
-// Demo does with the processes of a cluster what an operator does not do to one that people need.
+// Demo lets the dashboard kill, start, add and drain the processes of a demo cluster. It is not for production.
 type Demo interface {
-	Kill(ctx context.Context, name string) (at time.Time, err error) // kill -9, and when it was sent
+	Kill(ctx context.Context, name string) (at time.Time, err error) // sends SIGKILL, and returns when it did so
 	Start(ctx context.Context, name string) error
 	Add(ctx context.Context) (name string, err error)
 	Drain(ctx context.Context, name string) error
@@ -63,36 +63,36 @@ type Demo interface {
 
 // Config is what a Board needs.
 type Config struct {
-	Gateway string     // its name
+	Gateway string     // this gateway's name
 	Own     func() Own // may be called at any time
 	Nodes   Nodes
 	Audit   func(ctx context.Context, before uint64, limit int) ([]operator.Deed, error)
-	// Note adds to what Audit lists. Only a Demo needs it.
+	// Note adds an entry to the audit log. Only a Demo needs it.
 	Note func(ctx context.Context, done string)
-	// Settings are those in force, as JSON without secrets.
+	// Settings returns the effective settings as JSON, without secrets.
 	Settings func() []byte
-	// Play is the URL where people play; "" = the dashboard need not know.
+	// Play is the URL of the web client; optional.
 	Play string
-	Demo Demo // nil = the cluster is none to play with
+	Demo Demo // nil = not a demo cluster
 }
 
-// Board collects what its pages show. Make it with New; Run it once.
+// Board collects the dashboard's data. Create it with New and call Run once.
 type Board struct {
 	cfg Config
-	run string // tells the numbers of this process from those of others
+	run string // random id that distinguishes this process's sample numbers from another's
 
 	mu      sync.Mutex
-	number  uint64 // of the newest sample
+	number  uint64 // number of the newest sample
 	samples []Sample
-	last    Own // at the newest sample
+	last    Own // the counters at the newest sample
 	at      time.Time
-	seen    time.Time // when somebody has looked last
+	seen    time.Time // time of the last dashboard request
 	nodes   map[string]*heard
 	others  map[string]time.Time // gateways, and when a node last had a link to each
-	placed  *linkpb.NodesReply   // as the coordinator's leader has said last
+	placed  *linkpb.NodesReply   // the latest placement from the coordinator's leader
 	waiting int
 	queues  []Queue
-	listing bool // the queues are asked for
+	listing bool // a queue list request is in flight
 	story   story
 	streams map[chan struct{}]struct{}
 	ended   bool
@@ -100,33 +100,33 @@ type Board struct {
 	placedAt time.Time // when placed arrived
 }
 
-// heard is what a node has said.
+// heard holds a node's latest replies.
 type heard struct {
 	name        string // never changed
 	asking      bool
-	asked, at   time.Time // of the last question, and answer
+	asked, at   time.Time // times of the last request and the last reply
 	said, older *linkpb.LiveReply
-	between     time.Duration // these two
-	fails       string        // why it says nothing; "" = it does
+	between     time.Duration // time between older and said
+	fails       string        // why the last request failed; "" = it succeeded
 }
 
-// Sample is the cluster at one moment. Rates are of the second before.
+// Sample is the cluster at one moment. Rates cover the preceding second.
 type Sample struct {
 	Number    uint64 `json:"number"`
 	AtMS      int64  `json:"at_ms"` // Unix time
 	Clients   int    `json:"clients"`
-	Calls     uint64 `json:"calls"`  // of this gateway's clients, as the next four
-	P50US     int64  `json:"p50_us"` // by the calls that were answered; 0 = there were none
+	Calls     uint64 `json:"calls"`  // this and the next four fields cover only this gateway's clients
+	P50US     int64  `json:"p50_us"` // over the answered calls; 0 = there were none
 	P99US     int64  `json:"p99_us"`
-	Resent    uint64 `json:"resent"`  // calls that were sent again, because their node had gone
-	Unknown   uint64 `json:"unknown"` // calls that nobody answered in time
+	Resent    uint64 `json:"resent"`  // calls retried because their node was lost
+	Unknown   uint64 `json:"unknown"` // calls that timed out
 	Tables    int    `json:"tables"`
 	Waiting   int    `json:"waiting"`   // tickets
 	Unsettled int    `json:"unsettled"` // hands that are not in the database yet
 	Matches   int    `json:"matches"`   // correspondence matches, which Tables does not count
 }
 
-// New makes a board that has seen nothing.
+// New returns an empty Board.
 func New(cfg Config) *Board {
 	return &Board{cfg: cfg, run: rand.Text()[:8], nodes: make(map[string]*heard), others: make(map[string]time.Time), streams: make(map[chan struct{}]struct{})}
 }
@@ -157,7 +157,7 @@ func (b *Board) end() {
 	b.wakeLocked()
 }
 
-// sample adds the newest one and tells the streams.
+// sample appends a new sample and wakes the streams.
 func (b *Board) sample() {
 	own, contacts, leads, now := b.cfg.Own(), b.cfg.Nodes.Contacts(), b.cfg.Nodes.Leads(), time.Now()
 	b.mu.Lock()
@@ -168,7 +168,7 @@ func (b *Board) sample() {
 	b.last, b.at = own, now
 	b.number++
 	took := own.Took.Since(was.Took)
-	if own.Calls == was.Calls { // else what the board itself asks for would be all
+	if own.Calls == was.Calls { // without client calls, the latency would show only the board's own requests
 		took = latency.Snapshot{}
 	}
 	s := Sample{
@@ -194,15 +194,15 @@ func (b *Board) wakeLocked() {
 	for wake := range b.streams {
 		select {
 		case wake <- struct{}{}:
-		default: // it has not read the last one yet, and will find this too
+		default: // a wake-up is already pending
 		}
 	}
 }
 
-// ask asks the nodes whose turn it is, and for the queues if somebody looks.
+// ask polls the nodes that are due, and the queue list if an operator is watching.
 func (b *Board) ask() {
 	due, clients, list := b.due(b.cfg.Nodes.Contacts())
-	payload, _ := proto.Marshal(&linkpb.Live{Tables: mostTables, Clients: clients}) // numbers cannot fail
+	payload, _ := proto.Marshal(&linkpb.Live{Tables: mostTables, Clients: clients}) // a message of numbers always encodes
 	for _, h := range due {
 		err := b.cfg.Nodes.Ask(h.name, &linkpb.Request{Method: link.MethodLive, Payload: payload}, func(r *linkpb.Response, err error) { b.answered(h, r, err) })
 		if err != nil {
@@ -214,7 +214,7 @@ func (b *Board) ask() {
 	}
 }
 
-// due returns whom to ask now, who has waited longest first, and whether to ask for the queues.
+// due returns the nodes to poll now, least recently polled first, and whether to request the queue list.
 func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -247,7 +247,7 @@ func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list
 	return due, uint32(b.last.Clients), list
 }
 
-// answered takes in what a node has said, whatever that is.
+// answered records a node's reply or the failure of the request.
 func (b *Board) answered(h *heard, r *linkpb.Response, err error) {
 	said := new(linkpb.LiveReply)
 	fails := ""

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// writeCSV writes a slice of structs, a line each, under the names that the fields have in JSON.
+// writeCSV writes a slice of structs, one per row, with the fields' JSON names as the header.
 func writeCSV(w io.Writer, rows any) error {
 	out := csv.NewWriter(w)
 	all := reflect.ValueOf(rows)
@@ -34,7 +34,7 @@ func writeCSV(w io.Writer, rows any) error {
 	return out.Error()
 }
 
-// cell is a value as text. Players choose names, and a spreadsheet would run what begins like a formula.
+// cell formats a value. It escapes text that a spreadsheet would run as a formula, because players choose their own names.
 func cell(v any) string {
 	var parts []string
 	between := " "
@@ -66,13 +66,13 @@ func cell(v any) string {
 	return text
 }
 
-// Setting is one of those in force.
+// Setting is one effective setting.
 type Setting struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
 }
 
-// settings makes a list of a JSON object, whose inner objects are part of the names. What is zero has its default, whatever that is, and is left out.
+// settings flattens a JSON object into a list with dotted names. It omits zero values, which stand for the default.
 func settings(text []byte) ([]Setting, error) {
 	var all any
 	if err := json.Unmarshal(text, &all); err != nil {

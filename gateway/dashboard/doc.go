@@ -1,14 +1,16 @@
-// Package dashboard tells operators how a cluster does, live, as one gateway sees it:
+// Package dashboard serves operators a live view of the cluster, as one gateway sees it:
 //
 //	board := dashboard.New(dashboard.Config{Gateway: "gateway-1", Own: own, Nodes: upstream})
 //	board.Routes(mux) // GET /admin/api/v1/dashboard/…
 //	board.Run(ctx)
 //
-// Once a second it takes a sample of the gateway and keeps the last 15 minutes. It asks each node how it does, once a second while somebody looks and else every ten,
-// and never again before the node has answered. What does not answer is shown as it was, and as down; without any node there is still what the gateway knows itself.
+// It samples the gateway once a second and keeps 15 minutes of history. It polls each node once a second while an operator is
+// watching, and otherwise every ten seconds, with at most one request in flight per node. A node that does not answer is shown as
+// down, with its last known state. Without any node, the gateway's own figures remain available.
 //
-// Each panel is a GET endpoint, as JSON or, with .csv behind its name, as CSV. GET …/stream sends all of it with a number whenever there is something new; who comes back with
-// the last number gets what he has missed. Streams are bounded: one more is refused with 429.
+// Each panel is a GET endpoint that returns JSON, or CSV with the suffix .csv. GET …/stream sends a numbered update of all panels
+// whenever there is new data. A client that reconnects with its last number receives what it missed. The number of streams is
+// limited; further ones get 429.
 //
-// It says nothing of a table that people who only watch may not know. Package edge serves it behind the doors of package admin, which decide who comes in.
+// It reveals nothing about a table that spectators may not see. Package edge serves it behind the access checks of package admin.
 package dashboard

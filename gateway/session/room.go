@@ -9,20 +9,20 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// membership is what the client knows of its player's room. The coordinator's pushes may be lost; it is told of the
-// revision, and answers when there is a newer one.
+// membership is the client's knowledge of its player's room. The coordinator's pushes may be lost, so the gateway reports the
+// revision to the coordinator, which answers if there is a newer one.
 type membership struct {
 	code     uint32 // 0 = in none
-	revision uint64 // 0 = it has heard nothing yet
+	revision uint64 // 0 = nothing received yet
 }
 
-// roomLocked takes in a room that the client is about to be told. It reports false if that is older than what the client knows.
+// roomLocked records a room that is about to be sent to the client. It reports false if the client already has a newer revision.
 func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 	if m.GetRevision() < s.room.revision {
 		return false
 	}
 	s.room = membership{m.GetCode(), m.GetRevision()}
-	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started: the live ticket is this player's, too
+	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started the room, so its live ticket is also this player's
 		s.binding.holds(m.GetTicket(), 0, now)
 	}
 	return true

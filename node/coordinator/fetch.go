@@ -7,10 +7,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// MaxWho bounds the players of one cluster.who.
+// MaxWho limits the players in one cluster.who request.
 const MaxWho = 1000
 
-// Fetch answers cluster.fetch without the log: a leader that is none any more tells what is old, and who asks goes by the numbers.
+// Fetch answers cluster.fetch without a log entry. A deposed leader may return stale data, which the caller detects by the member
+// list and revocation numbers.
 func (c *Coordinator) Fetch(m *coordpb.Fetch) *linkpb.Response {
 	if !c.leads() {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
@@ -25,7 +26,7 @@ func (c *Coordinator) Fetch(m *coordpb.Fetch) *linkpb.Response {
 	return encoded(out)
 }
 
-// PublicQueues lists the queues in which people play with each other, as this replica knows them.
+// PublicQueues lists the timed queues that match players with each other, as this replica knows them.
 func (c *Coordinator) PublicQueues() (names []string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

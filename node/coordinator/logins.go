@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// lasts is for how long tokens of a family that is ended now would still be good. The state has no wall clock.
+// lasts returns how long, in ms, the tokens of a family revoked now could still be valid. The state has no wall clock of its own.
 func lasts(f *linkpb.Family, now time.Time) uint64 {
 	left := token.GuestAbsence
 	if f.GetEndsUnix() != 0 {
@@ -107,20 +107,20 @@ func (c *Coordinator) Revocations(after uint64) *linkpb.RevokedReply {
 	return c.state.Revocations(after)
 }
 
-// noFamilies refuses what the cluster's log cannot say yet.
+// noFamilies is the error for a revocation at a cluster level that does not support it.
 const noFamilies = "revoking a login needs cluster level 3; run `admin level raise`"
 
-// revocations lists revoked logins for a gateway. A replaced leader lists too few, and its successor lists the rest.
+// revocations lists revoked logins for a gateway. A deposed leader may list too few; its successor lists the rest.
 func (c call) revocations(m *linkpb.Revoked) *linkpb.Response {
 	out := c.Revocations(m.GetAfter())
 	if c.cfg.Renewed && c.allows(versions.Growth) {
-		// Those from before a restore have lower numbers. The nodes look up in the database which of them still hold.
+		// Revocations from before a restore have lower numbers. The nodes look up in the database which of them still hold.
 		out.Forgotten = max(out.Forgotten, c.cfg.Birth().Log)
 	}
 	return encoded(out)
 }
 
-// Ended reports whether this replica knows that a login has ended. It may be called from any goroutine.
+// Ended reports whether this replica knows that a login is revoked. It may be called from any goroutine.
 func (c *Coordinator) Ended(player, family uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -134,7 +134,8 @@ func (c *Coordinator) RevocationReason(player, family uint64) string {
 	return c.state.RevocationReason(player, family)
 }
 
-// Renew answers cluster.renew on any node, with new tokens for a login that the caller knows to go on. name is the player's, "" = not known.
+// Renew answers cluster.renew on any node with new tokens. The caller must have checked that the login is still valid.
+// name is the player's name, or "" if unknown.
 func (c *Coordinator) Renew(req *linkpb.Request, name string) *linkpb.Response {
 	if req.GetPlayer() == 0 || req.GetFamily().GetNumber() == 0 {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "no player, or no family"}
@@ -150,13 +151,13 @@ func (c *Coordinator) Renew(req *linkpb.Request, name string) *linkpb.Response {
 	if out.Token, err = c.sign(game.PlayerID(req.GetPlayer()), family, now); err == nil {
 		out.Access, err = c.cfg.Signer.SignAccess(claims(game.PlayerID(req.GetPlayer()), family), now)
 	}
-	if err != nil { // an account's family has ended
+	if err != nil { // an account's token family has expired
 		return &linkpb.Response{Code: wirepb.Code_TOKEN_EXPIRED, Detail: err.Error()}
 	}
 	return encoded(out)
 }
 
-// Who is what this replica remembers of a player. It may be called from any goroutine.
+// Who returns this replica's record of a player. It may be called from any goroutine.
 func (c *Coordinator) Who(player game.PlayerID) state.Who {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -10,40 +10,40 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Arrange puts a step of the planner into the log, made for the member list with this number. Leader only; done is called exactly
-// once, from any goroutine, with OK, or UNAVAILABLE if there is another list by now.
+// Arrange logs a planner step that was computed for the member list with this number. Leader only; done is called exactly
+// once, from any goroutine, with OK, or UNAVAILABLE if the list has changed since.
 func (c *Coordinator) Arrange(step placement.Step, members uint64, done func(*linkpb.Response)) {
 	c.command(state.Arrangement(step, members), done)
 }
 
-// Arranged puts into the log that a group has the nodes that the member list with this number wanted. Leader only; done is
+// Arranged logs that a group has reached the membership required by the member list with this number. Leader only; done is
 // called exactly once, from any goroutine.
 func (c *Coordinator) Arranged(group game.GroupID, members uint64, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Arranged{Arranged: &coordpb.Arranged{Group: uint32(group), Members: members}}}, done)
 }
 
-// Tend puts into the log what an operator wants of a node or of the planner. Leader only; done is called exactly once, from any goroutine, with OK,
-// NOT_FOUND (no such member or shard), BAD_REQUEST (a weight above 100) or UNAVAILABLE (shards would have fewer replicas, nobody would be
-// left, or the cluster's level is below LevelNodes).
+// Tend logs an operator's command for a node or the planner. Leader only; done is called exactly once, from any goroutine, with OK,
+// NOT_FOUND (no such member or shard), BAD_REQUEST (a weight above 100) or UNAVAILABLE (shards would have fewer replicas, no node
+// would be left, or the cluster's level is below LevelNodes).
 func (c *Coordinator) Tend(t *coordpb.Tend, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Tend{Tend: t}}, done)
 }
 
-// Planned returns the cluster for the planner, and the number of the member list that it is true for. The caller adds which members
-// are fit.
+// Planned returns the planner's input, and the number of the member list that it reflects. The caller fills in the members'
+// health.
 func (c *Coordinator) Planned() (placement.Cluster, uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.state.Planned(), c.state.View().GetMembers().GetNumber()
 }
 
-// Replaced puts into the log that the node's new disk is a member of a group.
+// Replaced logs that a node's new disk has become a member of a group.
 // Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Replaced(server string, group game.GroupID, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Replaced{Replaced: &coordpb.Replaced{Server: server, Group: uint32(group)}}}, done)
 }
 
-// Raise puts a higher level of the cluster into the log. Leader only; done is called exactly once, from
+// Raise logs an increase of the cluster version (level). Leader only; done is called exactly once, from
 // any goroutine, with OK, BAD_REQUEST (a name in without is not a member's) or UNAVAILABLE (see Unable).
 func (c *Coordinator) Raise(level uint32, without []string, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Level{Level: &coordpb.Level{Level: level, Without: without}}}, done)
@@ -67,13 +67,13 @@ func checkVersions(v *linkpb.Versions) error {
 	return nil
 }
 
-// maxGames bounds the games that a node may report.
+// maxGames limits the games that a node may report.
 const maxGames = 64
 
-// maxSerial bounds the hexadecimal digits of a certificate's serial number.
+// maxSerial limits the hexadecimal digits of a certificate's serial number.
 const maxSerial = 40
 
-// Distrust puts the end of a certificate into the log. Leader only; done is called exactly once, from any goroutine.
+// Distrust logs the revocation of a certificate. Leader only; done is called exactly once, from any goroutine.
 func (c *Coordinator) Distrust(cert *linkpb.Certificate, done func(*linkpb.Response)) {
 	if !c.allows(versions.Presence) {
 		done(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "revoking a certificate needs cluster level 3; run `admin level raise`"})

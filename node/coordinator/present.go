@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// present takes a gateway's report of the waiting players that it serves. The reply names the tickets with news, which the gateway then
-// reads by queue.binding.
+// present handles a gateway's report of the waiting players that it serves. The reply names the tickets that have changed, which
+// the gateway then reads with queue.binding.
 func (c call) present(m *linkpb.Present) *linkpb.Response {
 	c.mu.Lock()
 	c.attend(func(a *state.Attendance) { a.Heard(m) })
@@ -19,7 +19,7 @@ func (c call) present(m *linkpb.Present) *linkpb.Response {
 	return encoded(reply)
 }
 
-// engaged keeps those of some players who have a table, a ticket or a room.
+// engaged filters a list of players down to those with a table, a ticket or a room.
 func (c call) engaged(m *linkpb.Engaged) *linkpb.Response {
 	if len(m.Players) > MaxWho {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST}

@@ -11,13 +11,13 @@ import (
 // request is a command and the function that answers it.
 type request struct {
 	command   *coordpb.Command
-	family    *linkpb.Family // of the session's tokens, as the gateway knows it
+	family    *linkpb.Family // the session's token family, as the gateway knows it
 	checkedTo uint64         // token.Claims.Checked for the token that answers a login
 	encode    encoder        // nil = the reply has only a code
 	checked   bool           // the points that its stake needs were looked up, with or without success
 	reply     func(*linkpb.Response)
 	trace     string        // empty = it is not traced
-	span      *tracing.Span // of the step that it is waiting for
+	span      *tracing.Span // span of the step that it is waiting for
 }
 
 func (r request) refuse(code wirepb.Code) { r.answer(&linkpb.Response{Code: code}) }
@@ -42,7 +42,7 @@ func (c *Coordinator) command(command *coordpb.Command, done func(*linkpb.Respon
 // leads reports whether this replica is the leader.
 func (c *Coordinator) leads() bool { return c.runtime.Term() != 0 }
 
-// serves reports whether this replica leads and has caught up, so that what its state lacks does not exist.
+// serves reports whether this replica leads and has caught up, so that its state is authoritative.
 func (c *Coordinator) serves() bool {
 	term := c.runtime.Term()
 	return term != 0 && term == c.served.Load()
@@ -51,8 +51,8 @@ func (c *Coordinator) serves() bool {
 // outcome holds the answers to the requests of one entry.
 type outcome struct {
 	requests []request
-	results  []state.Result // of the requests in order, and maybe more; or
-	code     wirepb.Code    // one for all
+	results  []state.Result // in request order; may have extra elements
+	code     wirepb.Code    // the code for all requests if results is nil
 }
 
 // answer answers the requests of an entry.

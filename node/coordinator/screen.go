@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	// screenBurst is how often a room may be steered at once, then once every screenEvery.
+	// screenBurst and screenEvery are the rate limit for changes to a room's screen.
 	screenBurst = 10
 	screenEvery = 500 * time.Millisecond
-	// maxScreenLink is longer than any link or clip's id, and maxScreenSpeed faster than any page.
+	// maxScreenLink exceeds the length of any link or clip id, and maxScreenSpeed any speed that the web client offers.
 	maxScreenLink, maxScreenSpeed = 64, 10_000
 )
 
-// screen is what a room watches together. Like its chat, it is in no log entry, and lasts as long as the coordinator has this leader.
+// screen is the replay or clip that a room watches together. Like room chat, it is not logged and is lost at a leader change.
 type screen struct {
-	room  any // of its Circle
+	room  any // Circle.Room, to detect a reused room code
 	shown *wirepb.Screen
 	at    time.Time
 	often *rate.Limiter

@@ -9,9 +9,9 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// SetQueues puts other queues into force, through the log. Who waits for a table that is no longer offered loses his
-// ticket and is told (QUEUE_CLOSED); who sits at one plays on. An error says why the queues cannot be; then nothing has
-// changed and done is not called. Else done is called exactly once, from any goroutine, with OK, or BAD_REQUEST below
+// SetQueues replaces the queues through the log. Players waiting for a table that is no longer offered lose their
+// ticket with QUEUE_CLOSED; seated players continue. If the queues are invalid, it returns an error, changes nothing
+// and does not call done. Otherwise done is called exactly once, from any goroutine, with OK, or BAD_REQUEST below
 // level 3. Leader only.
 func (c *Coordinator) SetQueues(queues []state.Queue, done func(*linkpb.Response)) error {
 	if err := c.CheckQueues(queues); err != nil {
@@ -24,7 +24,7 @@ func (c *Coordinator) SetQueues(queues []state.Queue, done func(*linkpb.Response
 	return nil
 }
 
-// CheckQueues says why queues cannot be put into force.
+// CheckQueues returns an error if the queues are invalid, or unsupported at the cluster's level.
 func (c *Coordinator) CheckQueues(queues []state.Queue) error {
 	s := c.cfg.settings()
 	s.Queues = queues
@@ -34,7 +34,7 @@ func (c *Coordinator) CheckQueues(queues []state.Queue) error {
 	return state.CheckLevel(queues, state.Level(c.View().Members))
 }
 
-// QueuesFile returns the queues in force as a queues.json, as this replica knows them.
+// QueuesFile returns the current queues in the format of queues.json, as this replica knows them.
 func (c *Coordinator) QueuesFile() ([]byte, error) {
 	c.mu.Lock()
 	queues := c.state.Queues(c.cfg.Queues)

@@ -16,20 +16,20 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// overviews makes overviews, one at a time.
+// overviews caches the latest overview, and lets one goroutine at a time compute the next.
 type overviews struct {
 	mu     sync.Mutex
 	latest atomic.Pointer[shown]
 	made   atomic.Uint64
 }
 
-// shown is an overview with its list, which is encoded once for all who ask.
+// shown is an overview with its queue list, which is encoded once for all callers.
 type shown struct {
 	*state.Overview
 	list func() ([]byte, error)
 }
 
-// shown returns what the queues looked like at most a second ago.
+// shown returns an overview of the queues that is at most a second old.
 func (c *Coordinator) shown(now time.Time) *shown {
 	fresh := func() *shown {
 		if o := c.seen.latest.Load(); o != nil && o.Fresh(now) {
@@ -84,7 +84,7 @@ func (c Config) alwaysSeatsUnratedBots(q *wirepb.QueueInfo) bool {
 	return true
 }
 
-// progress returns how far a ticket has come; nil if it has not been seen waiting.
+// progress returns a ticket's progress, or nil if the overview does not show it waiting.
 func (c *Coordinator) progress(ticket uint64, now time.Time) *wirepb.Progress {
 	if ticket == 0 {
 		return nil
@@ -102,5 +102,5 @@ func (c call) list(*wirepb.ListRequest) *linkpb.Response {
 	return &linkpb.Response{Code: wirepb.Code_OK, Payload: payload}
 }
 
-// Waited is how long tickets had waited for their tables, in the entries that this process has applied.
+// Waited returns the distribution of tickets' waiting times, over the entries that this process has applied.
 func (c *Coordinator) Waited() latency.Snapshot { return c.waited.Snapshot() }

@@ -15,10 +15,10 @@ const (
 	entryStep = "raft entry"
 )
 
-// maxTraces bounds the traced joins that are remembered. When there are more, all are forgotten: their traces lack the match.
+// maxTraces limits the stored traces of joins. At the limit all are dropped, and those traces lack their match span.
 const maxTraces = 1024
 
-// traces are those of joins whose players wait for a table, by player. Only the leader's loop uses them.
+// traces holds the traced joins that await a table, by player. Only the leader's loop uses it.
 type traces map[uint64]joined
 
 type joined struct {
@@ -33,7 +33,8 @@ func (t traces) joined(player uint64, trace string, now time.Time) {
 	t[player] = joined{trace, now}
 }
 
-// matched goes on with the traces of those who get a table: a step that began with the join. The table is made within the first of them.
+// matched adds a "match" span, starting at the join, to the trace of each player seated at the table. It returns a context in the
+// first such span, for the table's creation, and a function that ends the spans.
 func (t traces) matched(ctx context.Context, tracer *tracing.Tracer, table *linkpb.CreateTable, now time.Time) (context.Context, func(error)) {
 	var spans []*tracing.Span
 	for _, seat := range table.GetSeats() {

@@ -1,5 +1,6 @@
-// Package state is the coordinator's replicated state machine, and what follows from it alone: what players are shown of the queues
-// (Overview, Teller), and which waiting players have gone (Attendance). The documentation of node/coordinator has its guarantees.
+// Package state is the coordinator's replicated state machine. It also holds the views derived from that state: the queues as players
+// see them (Overview, Teller), and the presence of waiting players (Attendance). The documentation of node/coordinator has its
+// guarantees.
 //
 //	s := state.New()
 //	batch, unknown := state.Read(entry)

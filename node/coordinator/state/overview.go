@@ -14,29 +14,29 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// overviewEvery is how old the figures may be that players are shown. However many ask, the queues are counted
-// once in this time.
+// overviewEvery is the maximum age of the figures shown to players. The queues are counted at most
+// once per interval, regardless of the number of requests.
 const overviewEvery = time.Second
 
-// repeatedHelp is the bytes of help in a list beyond which only the first mode of each game has it.
+// repeatedHelp limits the help text in a list, in bytes. Beyond it, only the first mode of each game includes its help.
 const repeatedHelp = 32 << 10
 
-// Overview is what the queues look like at one moment. Once it is counted, it is never modified.
+// Overview is a snapshot of the queues. It is immutable after Count.
 type Overview struct {
 	at    time.Time // by this process's clock
 	nowMs uint64    // log time
 
 	declared map[string]*coordpb.Declaration // by name of the game
-	queues   []*coordpb.Queue                // that are offered
+	queues   []*coordpb.Queue                // the offered queues
 	playable map[string]bool                 // by name of the game
-	playing  map[queueconfig.ModeKey]int     // people at tables
-	kinds    []kind                          // that tickets wait for
-	waiters  []waiter                        // with a waiting ticket, by ticket
+	playing  map[queueconfig.ModeKey]int     // seated players
+	kinds    []kind                          // table kinds with waiting tickets
+	waiters  []waiter                        // waiting tickets, sorted by id
 	typical  map[waitKind]uint32
-	tickets  [][]match.Ticket // of each kind, until count
+	tickets  [][]match.Ticket // by kind; nil after Count
 }
 
-// kind is a kind of table that people wait for.
+// kind is a table type that players are waiting for.
 type kind struct {
 	key      queueconfig.Key
 	settings match.Settings
@@ -54,7 +54,8 @@ type waiter struct {
 
 func (s waiter) compare(ticket uint64) int { return cmp.Compare(s.ticket, ticket) }
 
-// Overview copies what an overview needs, which Count completes. own are the leader's queues, and since is how long ago the last entry was applied.
+// Overview copies the data for an overview; the caller completes it with Count. own is the leader's configured queues, and since is
+// the time since the last entry was applied.
 func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overview {
 	o := &Overview{
 		at: at, nowMs: s.now, queues: s.Queues(own), playable: make(map[string]bool), playing: s.tables.Seated(), declared: make(map[string]*coordpb.Declaration),
@@ -111,8 +112,8 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	return o
 }
 
-// Queues returns the queues as players are shown them. At level 1 the log does not say what they may choose; then the
-// leader's configuration does.
+// Queues returns the queues as shown to players. At level 1 the log does not contain the players' choices, so they
+// come from own, the leader's configuration.
 func (s *State) Queues(own []Queue) []*coordpb.Queue {
 	if queues := s.config.Settings().GetQueues(); queueconfig.HaveChoices(queues) {
 		return queues
@@ -132,7 +133,7 @@ func (o *Overview) Count() {
 	o.tickets = nil
 }
 
-// Fresh reports whether it may still be shown.
+// Fresh reports whether the overview is recent enough to show.
 func (o *Overview) Fresh(now time.Time) bool { return now.Sub(o.at) < overviewEvery }
 
 // waiter finds a ticket; nil if it does not wait.
@@ -144,11 +145,11 @@ func (o *Overview) waiter(ticket uint64) *waiter {
 	return &o.waiters[i]
 }
 
-// expected returns how long a ticket waits for a table of this kind from its join on, in ms; 0 = not known.
+// expected returns the expected total wait for a table of this kind, in ms; 0 = unknown.
 func (o *Overview) expected(key queueconfig.Key, people int, botsAfterMs uint32) uint32 {
 	ms := o.typical[waitKind{key, people}]
 	if ms == 0 {
-		ms = o.typical[waitKind{key, 1}] // the best that is known
+		ms = o.typical[waitKind{key, 1}] // fall back to a single player's wait
 	}
 	if botsAfterMs > 0 && (ms == 0 || ms > botsAfterMs) {
 		return botsAfterMs

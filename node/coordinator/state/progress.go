@@ -12,8 +12,8 @@ const (
 	repeatProgress = 5 * time.Second
 	// maxProgress limits the tickets that get a push after one overview. Those that are left out come first after the next.
 	maxProgress = 1000
-	// A new ticket gets its first push after the next overview. An earlier one could overtake the answer
-	// to the join, and the gateway would not know what it is about.
+	// firstProgress is the minimum age of a ticket for its first push. An earlier push could overtake the reply
+	// to the join, and the gateway would not know the ticket.
 	firstProgress = 100 // ms
 )
 
@@ -21,10 +21,10 @@ const (
 type Teller struct {
 	next     time.Time
 	reported map[uint64]reported // by waiting ticket
-	after    uint64              // the ticket behind which to go on; 0 = from the first
+	after    uint64              // the next round starts after this ticket; 0 = at the first
 }
 
-// reported is what the player of a ticket knows.
+// reported is the progress last pushed for a ticket.
 type reported struct {
 	at       time.Time
 	people   int
@@ -64,7 +64,7 @@ func (t *Teller) Tell(o *Overview, now time.Time) (all []Push) {
 	return all
 }
 
-// Progress returns how far a ticket has come; nil if it has not been seen waiting.
+// Progress returns a ticket's progress, or nil if the overview does not show it waiting.
 func (o *Overview) Progress(ticket uint64, now time.Time) *wirepb.Progress {
 	if s := o.waiter(ticket); s != nil {
 		return o.progress(s, now)

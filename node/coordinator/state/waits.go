@@ -7,14 +7,13 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 )
 
-// How long tickets have waited is known to each replica that has applied the entries by which they got their
-// tables. It is in no snapshot: nothing is decided by it, and a replica that starts with one
-// begins without.
+// Each replica learns tickets' waiting times from the entries that it applies. They are not part of
+// snapshots, because no decision depends on them. A replica that starts from a snapshot has none.
 const (
-	maxWaits     = 16               // remembered waits of one kind of table
-	maxWaitKinds = 1024             // kinds of tables; the one without news for longest makes room
-	keepWaits    = 10 * 60_000      // log time in ms after which a wait tells nothing about the next one
-	longestWait  = 24 * 60 * 60_000 // in ms; what is longer counts as this
+	maxWaits     = 16               // waits kept per table kind
+	maxWaitKinds = 1024             // table kinds kept; the least recently updated is evicted
+	keepWaits    = 10 * 60_000      // log time in ms after which a wait is too old for estimates
+	longestWait  = 24 * 60 * 60_000 // in ms; longer waits are clamped to this
 )
 
 // waitKind is a kind of table with the number of people who wait for it together: parties wait longer.
@@ -37,7 +36,7 @@ type waits struct {
 // recent are the latest waits of one kind, in a ring.
 type recent struct {
 	list [maxWaits]struct{ at, ms uint64 }
-	n    int // of all that were noted
+	n    int // total number of waits recorded
 }
 
 func (r *recent) newest() uint64 { return r.list[(r.n-1)%maxWaits].at }
@@ -65,7 +64,7 @@ func (w *waits) note(ended []wait, now uint64) {
 	}
 }
 
-// drop forgets the kind without news for longest.
+// drop evicts the least recently updated kind.
 func (w *waits) drop() {
 	var oldest waitKind
 	var at uint64
@@ -78,8 +77,8 @@ func (w *waits) drop() {
 	delete(w.kinds, oldest)
 }
 
-// typical returns the median of the waits of each kind that are not too old, in ms and at least 1, and forgets the
-// others.
+// typical returns the median recent wait of each kind, in ms and at least 1. It drops the kinds that have
+// no recent wait.
 func (w *waits) typical(now uint64) map[waitKind]uint32 {
 	all := make(map[waitKind]uint32, len(w.kinds))
 	for key, r := range w.kinds {

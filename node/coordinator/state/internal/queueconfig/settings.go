@@ -22,23 +22,23 @@ type Settings struct {
 	LedShards, Replicas int
 }
 
-// Limits limit the size of the state. Zero fields take the default.
+// Limits caps the size of the state. Zero fields take the default.
 type Limits struct {
 	Tickets int // waiting in all queues together; default 20,000
 	// Queues limits the kinds of tables (queue, mode, stake, hands) that tickets wait for; default
 	// 1024. What the queues offer must fit in it, so that players cannot use it up.
 	Queues       int
-	Idle         int           // players remembered without ticket or table: for those that have played and for newcomers each; default 100,000
+	Idle         int           // players kept without a ticket or table, separately for newcomers and those that have played; default 100,000
 	Pending      int           // unconfirmed tables of one shard; default 256
 	Tables       int           // in all; default 100,000
 	Rooms        int           // in all; default 10,000
-	OriginIdle   int           // as Idle, of one address; default 10,000
+	OriginIdle   int           // like Idle, per IP address; default 10,000
 	OriginBusy   int           // players of one address with a ticket, a table or a room; default 2000
-	Remember     time.Duration // players without ticket or table are forgotten after so long without a visit; default 30 days
-	Absence      time.Duration // a ticket whose player is away for so long ends; default 10 s
+	Remember     time.Duration // players without a ticket or table are dropped after this long without a visit; default 30 days
+	Absence      time.Duration // a ticket expires when its player is offline for this long; default 10 s
 	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
 	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s
-	SlackPercent int           // how far above the average a shard may be loaded; default 10, which keeps a node within a quarter and a table
+	SlackPercent int           // allowed load of a shard above the mean; default 10, which keeps a node within 25 % plus one table
 
 	// Correspondence matches count against none of the above. Tickets limits their waiting tickets separately.
 	Matches       int // in all; default 200,000
