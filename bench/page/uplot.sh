@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Takes uPlot, which draws the charts of the report, from its npm package into uplot, which is committed,
-# so that the bench tool is built without a network: bash bench/page/uplot.sh
+# Copies uPlot, the report's chart library, from its npm package into the directory uplot. The copy is committed,
+# so that the bench tool builds offline. Usage: bash bench/page/uplot.sh
 set -euo pipefail
 cd "$(dirname "$0")"
 version=1.6.32

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// unixMs is the time by which correspondence tickets wait.
+// unixMs returns the wall-clock time, by which the waits of correspondence tickets are measured.
 func (c *Coordinator) unixMs() uint64 { return uint64(max(0, c.cfg.Now().UnixMilli())) }
 
 // ofMatches makes the reader of a call about correspondence tickets.

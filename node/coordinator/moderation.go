@@ -32,7 +32,7 @@ func (c *Coordinator) RemoveMessages(player game.PlayerID) {
 	c.said.Remove(player)
 }
 
-// reportLine takes a room.talk request that reports a message, and reports whether the request was one.
+// reportLine handles a room.talk request that reports a message for moderation. It returns false if it has not handled the request.
 func (c call) reportLine(m *wirepb.TalkRequest) bool {
 	if m.Report == 0 || c.cfg.ReportLine == nil {
 		return false

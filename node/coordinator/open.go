@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	// openPoll is how often OpenTable looks whether the shard has confirmed the table.
+	// openPoll is how often OpenTable checks whether the shard has confirmed the table.
 	openPoll = 10 * time.Millisecond
-	// A call that has waited long looks only after a quarter of that time, up to slowestPoll, so that hundreds of them do not slow a
+	// A call that has waited long polls at a quarter of its waiting time, up to slowestPoll, so that hundreds of them do not slow a
 	// busy leader further.
 	slowestPoll = 100 * time.Millisecond
 	// releaseWithin is how long OpenTable waits for a player's previous table. A backend that reacts to a result can be
@@ -39,7 +39,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if !c.leads() || !c.allows(versions.OpenGames) {
 		return nil, c.levelLow("creating a table", versions.OpenGames)
 	}
-	if m.Correspondence && c.Searching() { // the key may have its match
+	if m.Correspondence && c.Searching() { // the key may belong to a match that has not been found yet
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 	}
 	read := c.readOrder
@@ -54,7 +54,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if err != nil {
 		return nil, err
 	}
-	if m.Table != 0 { // only the game's validation has needed the rest
+	if m.Table != 0 { // only the game's validation needed the other fields
 		play = &coordpb.RoomPlay{Game: play.Game, Open: true, Order: play.Order}
 	}
 	c.mu.Lock()
@@ -118,7 +118,7 @@ func (c *Coordinator) refuseOrders(table game.TableID, why string) {
 	}
 }
 
-// readOrder checks what does not depend on the state.
+// readOrder validates the parts of an order that do not depend on the state.
 func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb.RoomPlay, error) {
 	from := fromBackend
 	from.autoPlay, from.spectators = m.AutoPlay, m.Spectators

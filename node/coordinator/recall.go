@@ -19,7 +19,7 @@ func (c *Coordinator) tellRecalled(done *state.Effects) {
 }
 
 // namesToRecall returns the names with which a live table can seat players (0 = a bot) even if they are forgotten, or nil if the
-// cluster cannot do that. It asks Config.Identify only for those who are forgotten now, and may then block.
+// cluster cannot do that. It calls Config.Identify only for the players that are forgotten now, and may then block.
 func (c *Coordinator) namesToRecall(ctx context.Context, players []uint64) ([]string, error) {
 	if c.cfg.Identify == nil || !c.allows(versions.Growth) {
 		return nil, nil

@@ -70,7 +70,7 @@ func (c *Coordinator) RestoreMatch(ctx context.Context, m *coordpb.RestoreMatch)
 	}
 }
 
-// Strand takes matches off a shard that is given up. They then wait for a restore. Leader only.
+// Strand takes matches off an abandoned shard. They then wait for a restore. Leader only.
 func (c *Coordinator) Strand(ctx context.Context, shard game.GroupID, matches []game.TableID) error {
 	var running errgroup.Group
 	running.SetLimit(max(c.cfg.MaxBatch/4, 1))

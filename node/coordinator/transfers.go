@@ -20,7 +20,7 @@ const (
 	transferBytes = 4 << 20
 	// transferStepWithin bounds the wait for a shard, and so a player's wait when the target stalls.
 	transferStepWithin = 2 * time.Second
-	// A shard rests after a failed transfer. The target rests longer, so that the source tries another one.
+	// Backoff of the shards after a failed transfer. The target's is longer, so that the source tries another target.
 	sourceRest, targetRest = time.Second, 3 * time.Second
 	// exhaustedAfter is how long a shard may give no match before its matches no longer count as waiting to move. It is longer
 	// than a match takes to fall asleep after a visit.
@@ -224,7 +224,7 @@ func (ts *transfers) sendForBatch(b *batch, call func(context.Context, func(erro
 	})
 }
 
-// failBatch gives a batch up. If it is in the log, the next reading of the state cancels it.
+// failBatch abandons a batch. If it is in the log, the next reading of the state cancels it.
 func (ts *transfers) failBatch(b *batch, why error) {
 	if ts.batch != b {
 		return
@@ -234,7 +234,7 @@ func (ts *transfers) failBatch(b *batch, why error) {
 	ts.batch, ts.readAgain = nil, ts.Now()
 }
 
-// endBatch ends the batch after so many matches have moved.
+// endBatch ends the batch, and schedules the next one within the rate limits.
 func (ts *transfers) endBatch(moved int) {
 	b := ts.batch
 	byCount := time.Duration(moved) * time.Second / time.Duration(ts.c.cfg.TransferRate)
@@ -253,7 +253,7 @@ func (ts *transfers) endBatch(moved int) {
 	}
 }
 
-// rest leaves the shards of a batch that has moved nothing alone for a while.
+// rest starts the backoff for the shards of a batch that has moved nothing.
 func (ts *transfers) rest(b *batch) {
 	ts.resting[b.source] = ts.Now().Add(sourceRest)
 	if b.number != 0 {

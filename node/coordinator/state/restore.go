@@ -41,8 +41,8 @@ func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 	return wirepb.Code_OK
 }
 
-// reopenMatch binds the players of a match that has no table, beyond every limit, and orders one. With QUEUE_FULL no shard takes it
-// now, and the match is stranded. So is one without a spec.
+// reopenMatch binds the players of a match that has no table, ignoring all limits, and orders a table. If no shard takes it
+// now (QUEUE_FULL), or if it has no spec, the match is stranded.
 func (s *State) reopenMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 	spec, m := r.GetSpec(), s.matches.Get(game.TableID(r.Match))
 	if spec != nil && spec.GetRestores() != r.Match {

@@ -62,12 +62,12 @@ func (s *State) Start(c *coordpb.Command) Start {
 	return Start{Players: r.Players(), Game: play.GetGame(), Rules: play.GetRules(), Seats: r.TableSize(), Data: play.GetData(), Open: play.GetOpen()}
 }
 
-// Least is the points that the lowest stake of what a join asks for takes; 0 = none, or it is not offered.
+// Least returns the points needed for the lowest stake of a join's mode; 0 = none, or the mode is not offered.
 func (s *State) Least(j *coordpb.Join) uint64 {
 	return s.Start(&coordpb.Command{Body: &coordpb.Command_Join{Join: j}}).Least
 }
 
-// Party returns the members of a player's room if that is to wait in a queue, and Least of it.
+// Party returns the members of a player's room and the points that each needs, if the room is to wait in a queue.
 func (s *State) Party(id game.PlayerID) (members []game.PlayerID, least uint64) {
 	if st := s.Start(&coordpb.Command{Body: &coordpb.Command_Room{Room: &coordpb.RoomAct{Player: uint64(id)}}}); st.Matched {
 		return st.Players, st.Least

@@ -16,12 +16,12 @@ func (s *State) Transfers() []*coordpb.Transfer { return s.transfers.Open() }
 // LastTransfer returns the number of the newest transfer.
 func (s *State) LastTransfer() uint64 { return s.transfers.Last() }
 
-// NextTransfer returns the most useful transfer that can begin at a log time, or nil. It leaves out the shards that rest.
+// NextTransfer returns the most useful transfer that can begin at a log time, or nil. It skips the shards for which rests is true.
 func (s *State) NextTransfer(now uint64, rests func(game.GroupID) bool) *coordpb.TransferStep_Begin {
 	return s.capacity.NextTransfer(now, rests)
 }
 
-// TransfersLeft estimates how many matches are still to move. It does not count on the shards that have none to give.
+// TransfersLeft estimates how many matches are still to move. It ignores the shards for which exhausted is true.
 func (s *State) TransfersLeft(exhausted func(game.GroupID) bool) int {
 	return s.capacity.TransfersLeft(exhausted)
 }

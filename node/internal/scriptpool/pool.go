@@ -24,10 +24,10 @@ import (
 	"teahouse/pkg/latency"
 )
 
-// maxQueued bounds the requests that wait for a worker.
+// maxQueued limits the requests that wait for a worker.
 const maxQueued = 4096
 
-// maxWarnings bounds the different warnings that are reported for one version of a script.
+// maxWarnings limits the distinct warnings that are reported for one version of a script.
 const maxWarnings = 32
 
 // Config describes a pool. Only Watch and Notice are optional.
@@ -106,7 +106,7 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 	var fatal *death // of an earlier attempt
 	for patience := 3; ; {
 		g, w, err := p.take(ctx, r)
-		if err != nil && fatal != nil { // clients resend after ErrUnavailable, which would end workers without limit
+		if err != nil && fatal != nil { // not ErrUnavailable: clients would retry, and crash workers without limit
 			return nil, p.failed(r, fatal)
 		} else if err != nil {
 			p.unavailable.Add(1)
@@ -122,8 +122,8 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 			reply.Release = w.release
 			return reply, nil
 		}
-		// A worker's end may not be this request's fault, and workers are stateless, so another one gets a try. A hang is not
-		// repeated, because it blocks a worker for so long.
+		// A worker's death may not be this request's fault, and workers are stateless, so retry on another one. A hang is not
+		// retried, because it blocks a worker for the whole timeout.
 		if d, died := errors.AsType[*death](err); died && d.reason != timedOut {
 			if patience--; d.reason != killed {
 				patience, fatal = patience-1, d

@@ -36,7 +36,7 @@ func Start(ctx context.Context, cfg Config) (*Pool, error) {
 	}
 	var build string
 	if cfg.Watch {
-		// Python takes its cache for fresh after a second save within the same second.
+		// Python would use its stale bytecode cache after a second save within the same second.
 		p.env = append(p.env, "PYTHONDONTWRITEBYTECODE=1")
 		build = fingerprint(sources(cfg.Command))
 	}

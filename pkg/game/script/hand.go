@@ -24,7 +24,7 @@ type Hand struct {
 	dealer  int
 	version uint32
 	lineup  turns.Lineup
-	players []byte // as requests have them, like totals
+	players []byte // encoded as in a Request, like totals
 	totals  []byte
 
 	revision uint32    // positions installed
@@ -138,7 +138,7 @@ func (h *Hand) Install(a Action, delta, state []byte) (game.Step, error) {
 	return step, nil
 }
 
-// find returns an action with what is known of it if it is pending.
+// find returns the pending entry for an action, or a new one if the action is not pending.
 func (h *Hand) find(a Action) pending {
 	if i := slices.IndexFunc(h.pending, func(p pending) bool { return p.Action == a }); i >= 0 {
 		return h.pending[i]

@@ -23,7 +23,7 @@ func viewsOf(f *turns.Frame) views {
 	return all
 }
 
-// compare names a field that has another value now or that another one has replaced, or else one that is only missing.
+// compare names a field whose value has changed or that another field has replaced. Failing that, it names one that is only missing.
 func (v views) compare(now views) (changed, missing string) {
 	for i := range v {
 		switch d := turns.Compare(v[i], now[i]); {

@@ -75,7 +75,7 @@ func (p *Planner) vacancies(sh *topology.Shard, share int) int {
 	return max(0, min(share, limit(p.Env.Settings().GetMaxShardMatches()))-p.Matches.OnShard(sh.ID()))
 }
 
-// NextTransfer returns the most useful transfer that can begin at a log time, or nil. It leaves out the shards that rest.
+// NextTransfer returns the most useful transfer that can begin at a log time, or nil. It skips the shards for which rests is true.
 func (p *Planner) NextTransfer(now uint64, rests func(game.GroupID) bool) *coordpb.TransferStep_Begin {
 	if !p.mayTransfer() {
 		return nil
@@ -110,7 +110,7 @@ func (p *Planner) NextTransfer(now uint64, rests func(game.GroupID) bool) *coord
 	return &coordpb.TransferStep_Begin{Source: uint32(source.ID()), Target: uint32(target.ID()), Count: uint32(count)}
 }
 
-// TransfersLeft estimates how many matches are still to move. It does not count on the shards that have none to give.
+// TransfersLeft estimates how many matches are still to move. It ignores the shards for which exhausted is true.
 func (p *Planner) TransfersLeft(exhausted func(game.GroupID) bool) int {
 	if !p.mayTransfer() {
 		return 0

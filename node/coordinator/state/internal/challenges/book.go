@@ -33,19 +33,19 @@ const (
 // Book holds the challenges. A record is replaced and never modified, because snapshots share it.
 type Book struct {
 	open, closed []*coordpb.Challenge      // Both are sorted by dueOrder. A challenge is open while it waits or starts.
-	rated        []*coordpb.RatedChallenge // These were accepted within ratedPeriodMs, oldest first.
-	events       []*coordpb.ChallengeEvent // Their numbers are consecutive, and end with lastEvent.
+	rated        []*coordpb.RatedChallenge // accepted within ratedPeriodMs, oldest first
+	events       []*coordpb.ChallengeEvent // consecutively numbered, ending with lastEvent
 	lastEvent    uint64
 
 	// The rest is derived. No entry of a map is 0 or empty.
 	byID         map[uint64]*coordpb.Challenge
 	byLink       map[string]uint64
 	byRematch    map[uint64]uint64          // Each match has at most one rematch that waits or has started.
-	invited      map[game.PlayerID][]uint64 // These sorted challenges name the player, which may be forgotten.
-	unseen       map[game.PlayerID][]uint64 // The player has yet to dismiss these sorted outcomes.
-	originSeats  map[uint64]int             // These count the accepted seats of waiting challenges.
-	originWeight map[uint64]int             // These add up the waiting challenges by the challenger's origin.
-	weight       int                        // This adds up all waiting challenges.
+	invited      map[game.PlayerID][]uint64 // sorted ids of the challenges that name a player, even a forgotten one
+	unseen       map[game.PlayerID][]uint64 // sorted ids of the outcomes that a player has yet to dismiss
+	originSeats  map[uint64]int             // accepted seats of waiting challenges, by origin
+	originWeight map[uint64]int             // total weight of waiting challenges, by the challenger's origin
+	weight       int                        // total weight of all waiting challenges
 	closedWeight int
 	ratedPairs   map[ratedPair]int
 }
@@ -168,7 +168,8 @@ type Outcome struct {
 	Listed bool   // the players that it concerns find it in their lists
 }
 
-// concerns reports whether the outcome is news to the player of a seat. An invitation that another player has ended is none.
+// concerns reports whether a seat's player should see the outcome: the player missed the invitation, or had accepted and did not
+// cause the end.
 func (end Outcome) concerns(seat *coordpb.ChallengeSeat) bool {
 	missed := seat.Named && !seat.Hidden && end.Stage == coordpb.Challenge_EXPIRED
 	return missed || seat.Accepted && seat.Player != uint64(end.By)

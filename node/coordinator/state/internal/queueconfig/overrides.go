@@ -16,7 +16,7 @@ import (
 // DefaultStartAfterMs is the default of Queue.StartAfter.
 const DefaultStartAfterMs = 5000
 
-// The bar for abandoned rounds in the default queues that have one.
+// The queue ban for abandoned rounds, in the default queues that have one.
 const defaultAbandonAfter, defaultAbandonWait = 3, 5 * time.Minute
 
 // Timers are a queue's overrides for its tables. The zero value overrides nothing.

@@ -17,8 +17,8 @@ import (
 type Queue struct {
 	Name   string
 	Modes  []Mode   // the first is the default
-	Stakes []uint32 // points of one base unit that players may ask for; the first is the default; default 1
-	Hands  []uint32 // hands of a round that they may ask for; the first is the default; default: those of the modes, or 1
+	Stakes []uint32 // selectable stakes, in points per base unit; the first is the default; default 1
+	Hands  []uint32 // selectable round lengths; the first is the default; default: those of the modes, or 1
 
 	BotsAfter time.Duration // wait after which bots fill a table; 0 = never
 	// Rating points between the best and the worst player of a table: what a new ticket accepts, how much that grows with each

@@ -13,7 +13,7 @@ import (
 // Regroup is a linkpb.Regroup that the leader is to send. It is comparable, and its zero value stands for none.
 type Regroup struct {
 	Revision uint64
-	Moves    [game.MaxSeats]uint64 // These stays are followed by zeros.
+	Moves    [game.MaxSeats]uint64 // the stays to move, padded with zeros
 	Offers   bool
 }
 
@@ -48,14 +48,14 @@ func (d *Directory) AnyStranded() bool { return len(d.stranded) > 0 }
 // Queue describes a queue to PlanRegroups.
 type Queue struct {
 	Vacancies Vacancies
-	Waiting   int // So many connected players have a ticket.
+	Waiting   int // connected players with a ticket
 }
 
 // Party is a player and the other members of the player's room.
 type Party struct {
 	Members []game.PlayerID
-	Moved   int  // So many have left the table to move, and wait for the others.
-	Queues  bool // They can return to the table's queue.
+	Moved   int  // members that have left the table to move, and wait for the others
+	Queues  bool // the party can return to the table's queue
 }
 
 // PlanRegroups returns what the stranded tables have to change, by table. queue describes the queue of a key, or returns false if that

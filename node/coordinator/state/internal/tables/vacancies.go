@@ -23,9 +23,9 @@ type vacancy struct {
 	refusedUntil uint64
 	version      uint32 // of the table's game
 
-	needs   int  // It deals with so many players.
-	playing int  // So many can play, or are on their way.
-	tied    int  // So many of those would lose something by a move.
+	needs   int  // players needed for a deal
+	playing int  // players that can play, or are on their way
+	tied    int  // of those, the ones that would lose something by a move
 	idle    bool // A player holds a chair and cannot play.
 	byChair bool // Below cluster level 13, only the free chairs count.
 }
@@ -54,7 +54,7 @@ func (v *vacancy) take(players int) {
 
 // The preferences for a table, best first.
 const (
-	completes = iota // The players are what it lacks for a hand.
+	completes = iota // the players bring the table up to the number needed for a hand
 	runs
 	waits
 	unfit

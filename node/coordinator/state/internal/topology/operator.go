@@ -71,7 +71,7 @@ func (t *Topology) configureNode(c *coordpb.Tend, replicas int) game.Code {
 		return wirepb.Code_OK
 	case old == nil:
 		return wirepb.Code_NOT_FOUND
-	case c.GetEvict() && old.GetDraining(): // a repetition, or an operator was first
+	case c.GetEvict() && old.GetDraining(): // a retry, or an operator has already drained it
 		return wirepb.Code_OK
 	case c.GetWeight() > MaxWeight:
 		return wirepb.Code_BAD_REQUEST

@@ -85,7 +85,7 @@ func (t *Topology) Stalled(id game.GroupID) bool {
 	return slices.Contains(t.members.GetStalled(), uint32(id))
 }
 
-// SetStalled records which shards have no leader, and reports whether that is news.
+// SetStalled records which shards have no leader, and reports whether the list has changed.
 func (t *Topology) SetStalled(shards []uint32) (changed bool, code game.Code) {
 	switch {
 	case !t.allows(versions.Growth):
@@ -99,7 +99,7 @@ func (t *Topology) SetStalled(shards []uint32) (changed bool, code game.Code) {
 	return true, wirepb.Code_OK
 }
 
-// SetMatchClocks replaces the orders for the clocks of correspondence matches, unless others have come in between.
+// SetMatchClocks replaces the orders for the clocks of correspondence matches. It returns BUSY unless m has the next revision.
 func (t *Topology) SetMatchClocks(m *linkpb.MatchClocks) game.Code {
 	if m.GetRevision() != t.matchClocks.GetRevision()+1 {
 		return wirepb.Code_BUSY
