@@ -22,7 +22,7 @@ func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 		return false
 	}
 	s.room = membership{m.GetCode(), m.GetRevision()}
-	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started the room, so its live ticket is also this player's
+	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started; all members share the ticket
 		s.binding.holds(m.GetTicket(), 0, now)
 	}
 	return true
