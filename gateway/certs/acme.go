@@ -68,12 +68,12 @@ type orders struct {
 	issuer  *certmagic.ACMEIssuer
 	// answers responds to challenge requests. It does not log, because any client can send one.
 	answers *certmagic.Config
-	quiet   *certmagic.ACMEIssuer // the issuer of answers
+	quiet   *certmagic.ACMEIssuer // the issuer that belongs to the answers config
 
-	now chan struct{} // see lookNow
+	now chan struct{} // signals run to check for due renewals; see lookNow
 
 	mu     sync.Mutex
-	faults map[string]string // by domain
+	faults map[string]string // the last error of each domain
 }
 
 func newOrders(cfg ACME) (*orders, error) {

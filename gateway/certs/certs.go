@@ -84,9 +84,9 @@ type Keeper struct {
 type source struct {
 	files []string
 	read  func() error // loads the files, and changes nothing on an error
-	seen  string       // their stampOf at the last check
-	used  string       // their stampOf when they were last read
-	fault string       // why they cannot be used
+	seen  string       // stampOf(files) at the last check
+	used  string       // stampOf(files) when they were last read
+	fault string       // why the files cannot be used; "" = no error
 }
 
 // Load reads all files. With Config.ACME, the caller must run Follow once, which stops the renewal goroutine on return.
@@ -201,7 +201,7 @@ func (k *Keeper) build() *tls.Config {
 	if k.cfg.Required {
 		cfg.ClientAuth = tls.RequireAndVerifyClientCert
 	}
-	if len(k.tickets) > 0 { // otherwise those of k.tls, which rotates them itself
+	if len(k.tickets) > 0 { // without keys, crypto/tls uses those of k.tls and rotates them itself
 		cfg.SetSessionTicketKeys(k.tickets)
 	}
 	return cfg
@@ -222,7 +222,7 @@ func (k *Keeper) Follow(ctx context.Context, log *slog.Logger, now <-chan struct
 			if k.acme != nil {
 				k.acme.lookNow()
 			}
-			k.look(log, time.Now()) // the files are complete by now, so the second look follows at once
+			k.look(log, time.Now()) // a reload needs two checks that see the same files; the loop makes the second at once
 		case <-ctx.Done():
 			return
 		}
@@ -235,7 +235,7 @@ func (k *Keeper) look(log *slog.Logger, now time.Time) {
 	changed := false
 	for _, s := range k.from {
 		stamp := stampOf(s.files)
-		settled := stamp == s.seen // wait until unchanged for two looks: they may be replaced one by one
+		settled := stamp == s.seen // files may be replaced one by one, so wait until two checks see the same stamp
 		s.seen = stamp
 		if !settled || stamp == s.used && s.fault == "" {
 			continue
@@ -298,7 +298,7 @@ type Certificate struct {
 	Until time.Time `json:"until"`
 }
 
-// Status may be called at any time.
+// Status returns the certificates in use and the current errors. It may be called at any time.
 func (k *Keeper) Status() Status {
 	k.mu.Lock()
 	defer k.mu.Unlock()

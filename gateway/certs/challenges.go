@@ -32,7 +32,7 @@ func (k *Keeper) Share(cluster *acmeshare.Client) {
 type storage struct {
 	*certmagic.FileStorage
 	cluster     *acmeshare.Client // nil = challenges are not shared
-	withdrawals sync.Map          // func() by storage key
+	withdrawals sync.Map          // maps a storage key to the func() that withdraws its challenge
 }
 
 // Store implements certmagic.Storage. certmagic asks the CA to validate a challenge only after storing it.
@@ -77,7 +77,8 @@ func (o *orders) challenge(hello *tls.ClientHelloInfo) *tls.Config {
 	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{acmeALPN}, GetCertificate: o.challengeCertificate}
 }
 
-// challengeCertificate prefers the cluster's challenge, because this gateway's own may still be waiting for its turn.
+// challengeCertificate returns the certificate for a TLS-ALPN-01 validation. It prefers the challenge that the cluster shares,
+// because this gateway's own may still be waiting for another gateway's validation to finish.
 func (o *orders) challengeCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	domain := strings.ToLower(hello.ServerName)
 	if !slices.Contains(o.cfg.Domains, domain) {
@@ -93,7 +94,7 @@ func (o *orders) challengeCertificate(hello *tls.ClientHelloInfo) (*tls.Certific
 	return o.answers.GetCertificate(hello)
 }
 
-// yield calls wait. A connection of gateway/front meanwhile leaves its CPU slot to other handshakes.
+// yield calls wait. If conn comes from gateway/front, other handshakes may use its CPU slot during the call.
 func yield(conn net.Conn, wait func()) error {
 	if c, ok := conn.(interface{ Yield(func()) error }); ok {
 		return c.Yield(wait)

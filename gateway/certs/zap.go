@@ -33,7 +33,7 @@ func (c errorsOnly) Write(e zapcore.Entry, f []zapcore.Field) error {
 	all := zapcore.NewMapObjectEncoder()
 	for _, f := range append(slices.Clip(c.with), f...) {
 		if err, ok := f.Interface.(error); ok && strings.Contains(err.Error(), context.Canceled.Error()) {
-			return nil // shutdown; the next process retries. Not all of these errors are wrapped
+			return nil // canceled by shutdown, and the next process retries; certmagic does not always wrap this error
 		}
 		f.AddTo(all)
 	}

@@ -55,7 +55,7 @@ type Own struct {
 
 // Demo lets the dashboard kill, start, add and drain the processes of a demo cluster. It is not for production.
 type Demo interface {
-	Kill(ctx context.Context, name string) (at time.Time, err error) // sends SIGKILL, and returns when it did so
+	Kill(ctx context.Context, name string) (at time.Time, err error) // sends SIGKILL, and returns the time of the signal
 	Start(ctx context.Context, name string) error
 	Add(ctx context.Context) (name string, err error)
 	Drain(ctx context.Context, name string) error
@@ -106,7 +106,7 @@ type heard struct {
 	asking      bool
 	asked, at   time.Time // times of the last request and the last reply
 	said, older *linkpb.LiveReply
-	between     time.Duration // time between older and said
+	between     time.Duration // time between the previous reply (older) and the latest one (said)
 	fails       string        // why the last request failed; "" = it succeeded
 }
 
@@ -121,8 +121,8 @@ type Sample struct {
 	Resent    uint64 `json:"resent"`  // calls retried because their node was lost
 	Unknown   uint64 `json:"unknown"` // calls that timed out
 	Tables    int    `json:"tables"`
-	Waiting   int    `json:"waiting"`   // tickets
-	Unsettled int    `json:"unsettled"` // hands that are not in the database yet
+	Waiting   int    `json:"waiting"`   // matchmaking tickets that wait in queues
+	Unsettled int    `json:"unsettled"` // finished hands whose results are not in the database yet
 	Matches   int    `json:"matches"`   // correspondence matches, which Tables does not count
 }
 
@@ -220,7 +220,7 @@ func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list
 	defer b.mu.Unlock()
 	now := time.Now()
 	looked := len(b.streams) > 0 || !b.seen.IsZero() && now.Sub(b.seen) < watched
-	pause := every / 2 // so that a tick that comes a little early counts
+	pause := every / 2 // less than a full interval, so that a slightly early tick still polls
 	if !looked {
 		pause = idle - every/2
 	}

@@ -46,13 +46,13 @@ func (e *Edge) listConnections(req *linkpb.Request) *linkpb.Response {
 	if proto.Unmarshal(req.Payload, m) != nil {
 		return &linkpb.Response{Code: wirepb.Code_BAD_REQUEST}
 	}
-	answer := e.access.Recent(m.Player) // first, so that a connection that closes now is not listed twice
+	answer := e.access.Recent(m.Player) // read before the open connection, so that one that closes now is not listed twice
 	if open := e.hub.Connection(game.PlayerID(m.Player)); open != nil {
 		answer.Connections = append(answer.Connections, open)
 	}
 	door := e.door.Stats()
 	answer.Clients, answer.MaxClients = uint32(door.Conns), uint32(door.MaxConns)
-	payload, _ := proto.Marshal(answer) // package access keeps only valid UTF-8
+	payload, _ := proto.Marshal(answer) // cannot fail, because package access keeps only valid UTF-8
 	return &linkpb.Response{Payload: payload}
 }
 
@@ -70,7 +70,8 @@ func (e *Edge) adopt(fd int, visit *front.Visit, image *imagepb.Session) bool {
 	return false
 }
 
-// resumeRecord continues the record of an inherited connection. Release 0.6.0 sends none, so its socket and image must do.
+// resumeRecord continues the access record of a connection inherited in a hot restart. Release 0.6.0 sends no record, so one
+// is then rebuilt from the socket and the session state.
 func resumeRecord(record *access.Conn, c handover.Client) {
 	if c.Connection != nil {
 		record.Resume(c.Connection)
@@ -86,7 +87,8 @@ func resumeRecord(record *access.Conn, c handover.Client) {
 	record.SetTransport(transport, c.Secure)
 }
 
-// inheritedClient returns the socket's peer unless that is a proxy. home is the IPv4 address or IPv6 /64 that the limits apply to.
+// inheritedClient returns the client's address: the socket's peer, or home if the peer is a proxy. home is the IPv4 address or
+// IPv6 /64 that the limits apply to.
 func inheritedClient(peer netip.AddrPort, home netip.Addr) netip.AddrPort {
 	if !home.IsValid() || netip.PrefixFrom(home, min(home.BitLen(), 64)).Contains(peer.Addr()) {
 		return peer
@@ -108,7 +110,7 @@ func peerOf(fd int) netip.AddrPort {
 // successor is the process that has taken this one's place. It treats the closing of their channel as the exit of this process.
 type successor struct {
 	*handover.Next
-	reported access.Stats // at the end of the handover, when this process stops serving metrics
+	reported access.Stats // the counters at the end of the handover, when this process stops serving metrics
 }
 
 // closeRecorder runs when all connections have ended. It passes the recent disconnects to the successor, if any.

@@ -15,11 +15,11 @@ import (
 
 // Keys of a gateway's registry entry. Release 0.6.0 writes neither.
 const (
-	metaAccepting   = "accepting"   // see accepting; package reach reads it too
+	metaAccepting   = "accepting"   // whether it accepts new clients; see the function accepting. Package reach reads it too
 	metaCertificate = "certificate" // when the first public certificate expires, in Unix seconds
 )
 
-// conditions returns what impairs this gateway, except for what front.Door.Availability adds.
+// conditions returns the conditions that impair this gateway, except those that front.Door.Availability adds.
 func (e *Edge) conditions() availability.State {
 	state := e.flags.Load() | e.readiness.check(e.up.Routes(), time.Now())
 	if e.drained() {
@@ -28,7 +28,7 @@ func (e *Edge) conditions() availability.State {
 	return state
 }
 
-// missing says why /readyz fails, or returns nothing.
+// missing returns the reasons why /readyz fails, or nil if the gateway is ready.
 func (e *Edge) missing() []string {
 	failures := availability.Ready.Failures(e.conditions())
 	switch {
@@ -63,7 +63,8 @@ func (e *Edge) divert(groups []game.GroupID, newcomers bool) {
 	e.hub.Divert(groups, newcomers)
 }
 
-// advertise implements reach.Config.Meta. Its regular calls also let a gateway finish starting while nothing probes it.
+// advertise implements reach.Config.Meta. Each call also runs the readiness check, so a gateway leaves the Starting state even
+// if no load balancer probes it.
 func (e *Edge) advertise() map[string]string {
 	// An election must not cause a write to the registry. Package reach reports the groups that stay unreachable.
 	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)

@@ -36,7 +36,7 @@ func (e *Edge) note(links *operator.Links) func(context.Context, string) {
 // auditedRestart is restartNow with an entry in the audit log.
 func (e *Edge) auditedRestart(links *operator.Links) func(context.Context) (int, error) {
 	return func(ctx context.Context) (int, error) {
-		e.note(links)(ctx, "gateway restart "+e.name) // first, because this process may be gone afterwards
+		e.note(links)(ctx, "gateway restart "+e.name) // write the entry first, because this process may exit after the restart
 		return e.restartNow(ctx)
 	}
 }

@@ -12,8 +12,8 @@ import (
 // of a container once its PID 1 has exited.
 func (e *Edge) checkSurvivable() error {
 	var initArgs []string
-	if os.Getppid() == 1 && e.cfg.Before == nil { // a successor has already outlived the first process
-		text, _ := os.ReadFile("/proc/1/cmdline") // empty where there is none
+	if os.Getppid() == 1 && e.cfg.Before == nil { // skip the check after an earlier hot restart, which the container has survived
+		text, _ := os.ReadFile("/proc/1/cmdline") // text is empty if the file does not exist
 		initArgs = strings.Split(strings.TrimRight(string(text), "\x00"), "\x00")
 	}
 	return survivable(os.Getpid(), initArgs)

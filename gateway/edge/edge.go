@@ -52,7 +52,7 @@ import (
 // Edge is one gateway. Make it with New; Run it once.
 type Edge struct {
 	cfg    Config
-	name   string // as in the certificate
+	name   string // the gateway's name in its cluster certificate
 	hub    *session.Hub
 	loop   *engine.Loops // nil = each client has a goroutine
 	api    *httpapi.Server
@@ -64,19 +64,19 @@ type Edge struct {
 	ln     net.Listener
 	// asksFor is the configured address for which ln was opened; empty = the listener was supplied from outside.
 	asksFor string
-	page    *status.Page     // nil = none
-	ops     *admin.Server    // nil = none
+	page    *status.Page     // the status endpoint; nil = off
+	ops     *admin.Server    // the admin API; nil = off
 	board   *dashboard.Board // the dashboard, which ops serves
-	links   *operator.Links  // through which ops calls the nodes
+	links   *operator.Links  // the admin API's links to the nodes
 
 	most  int                 // hard limit on connections, including those inherited in a hot restart
 	asked chan chan<- outcome // restart requests from the admin API
 
 	access    *access.Recorder
-	successor *successor // nil = none; owned by Run
+	successor *successor // the new process after a hot restart; nil = none; owned by Run
 
 	readiness     readiness
-	flags         availability.Flags // the conditions that neither readiness nor door tracks
+	flags         availability.Flags // the availability conditions that the fields readiness and door do not track
 	checksOnly    atomic.Bool        // the gateway is shutting down, and listens only for health checks
 	roomElsewhere atomic.Bool        // another gateway accepts new clients
 }
@@ -104,7 +104,7 @@ type Status struct {
 	Registry signed.Stats   `json:"registry"`
 	Traces   *tracing.Stats `json:"traces,omitempty"`
 	Peers    []link.Contact `json:"peers"`          // the nodes that links are kept to
-	TLS      *certs.Status  `json:"tls,omitempty"`  // for clients
+	TLS      *certs.Status  `json:"tls,omitempty"`  // the certificates that clients see
 	Insecure bool           `json:"insecure_peers"` // peers are not authenticated (--insecure-peers)
 
 	Upstream []upstream.NodeStats `json:"upstream"`
@@ -287,7 +287,7 @@ func loops(kind string) (*engine.Loops, error) {
 
 type lateUpstream struct{ *upstream.Upstream }
 
-// Addr is the bound address.
+// Addr returns the address on which the gateway listens for clients.
 func (e *Edge) Addr() string { return e.ln.Addr().String() }
 
 func (e *Edge) Stats() Stats {

@@ -37,7 +37,7 @@ type Flags struct {
 	adjusted          chan Bounds // from Adjust; holds only the newest value
 }
 
-// Add adds the flags to f.
+// Add defines the gateway's flags in fs.
 func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.adjusted = make(chan Bounds, 1)
 	f.cfg.Adjusted = f.adjusted
@@ -203,7 +203,7 @@ func (t *networks) add(text string) error {
 	if err != nil {
 		return fmt.Errorf("%q is not an address or a network such as 10.0.0.0/8", text)
 	}
-	if network.Addr().Is4In6() && network.Bits() >= 96 { // peers are compared as IPv4
+	if network.Addr().Is4In6() && network.Bits() >= 96 { // client addresses are unmapped to IPv4 before they are compared
 		network = netip.PrefixFrom(network.Addr().Unmap(), network.Bits()-96)
 	}
 	*t = append(*t, network.Masked())

@@ -11,7 +11,7 @@ import (
 // listen binds the address, shared with other processes if asked.
 func listen(ctx context.Context, addr string, reusePort bool) (net.Listener, error) {
 	var lc net.ListenConfig
-	lc.SetMultipathTCP(false) // see boundUnread
+	lc.SetMultipathTCP(false) // multipath TCP lacks the socket option that boundUnread sets
 	if reusePort {
 		lc.Control = func(_, _ string, c syscall.RawConn) error { return control(c, sharePort) }
 	}

@@ -34,7 +34,7 @@ func (e *Edge) refusesClients() bool { return e.checksOnly.Load() || e.drained()
 
 func (e *Edge) advise(advice *linkpb.LoadReply) { e.drain.Advise(advice, e.door.Stats().Conns) }
 
-// currentLoad is what the gateway reports to the nodes.
+// currentLoad returns the load report that the gateway sends to the nodes.
 func (e *Edge) currentLoad() *linkpb.Load {
 	door, failures := e.door.Stats(), availability.Accepting.Failures(e.door.Availability())
 	return &linkpb.Load{

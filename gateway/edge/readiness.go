@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// startPatience is how long a starting gateway that could seat players waits for shards that the coordinator has not declared
-// stalled. By then package reach has found out whether another gateway reaches them.
+// startPatience is how long a starting gateway that reaches the coordinator and one shard waits for the other shards, unless
+// they are declared leaderless. By then package reach has found out whether another gateway reaches them.
 const startPatience = 6 * time.Second
 
 // readiness decides whether load balancers should send clients to this gateway. A fault that all gateways share must not make
@@ -19,11 +19,12 @@ const startPatience = 6 * time.Second
 type readiness struct {
 	mu            sync.Mutex
 	started       bool
-	playableSince time.Time // zero while a new player would get no table
+	playableSince time.Time // since when the coordinator and at least one shard are reachable; zero = they are not
 	surpassed     bool      // another gateway reaches more groups
 }
 
-// coverage returns the groups whose leader the gateway reaches, and those that it lacks although they are not known to be stalled.
+// coverage returns the groups whose leader the gateway reaches, and the other groups that need a leader, except those that
+// the coordinator has declared leaderless.
 func coverage(routes *route.Snapshot) (reached, lacking []uint32) {
 	if routes.Members() == 0 {
 		return nil, nil
@@ -73,8 +74,8 @@ func (r *readiness) setSurpassed(surpassed bool) {
 	r.surpassed = surpassed
 }
 
-// succeeds reports whether this process can take over from one that reached the given groups, and then ends its start. If that
-// process named none, as up to release 0.4.0, this one must be ready by itself.
+// succeeds reports whether this process can take over from one that reached the groups in before, and if so leaves the Starting
+// state. If before is empty, as from releases up to 0.4.0, this process must pass the usual readiness check.
 func (r *readiness) succeeds(before []uint32, routes *route.Snapshot, now time.Time) bool {
 	if len(before) == 0 {
 		return r.check(routes, now) == 0

@@ -109,7 +109,7 @@ func (e *Edge) restarts(ctx context.Context, done chan<- *handover.Next, failed 
 		}()
 	}
 	for {
-		answer := make(chan<- outcome, 1) // a request from Config.Restart has no reader
+		answer := make(chan<- outcome, 1) // buffered, because nothing reads the outcome of a request from Config.Restart
 		select {
 		case <-ctx.Done():
 			return
@@ -212,7 +212,7 @@ func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 		return nil, err
 	}
 	e.cfg.Step("old open")
-	passes := ready.Image >= session.ImageVersion // otherwise all clients must reconnect
+	passes := ready.Image >= session.ImageVersion // if the new process cannot read this session format, all clients must reconnect
 	if passes {
 		if err := e.passAll(ctx, next); err != nil {
 			return nil, err
@@ -220,7 +220,7 @@ func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {
 	}
 	e.ln.Close()
 	e.cfg.Step("old closed")
-	if passes { // clients that connected during the first pass
+	if passes { // a second pass hands over the clients that connected during the first
 		if err := e.passAll(ctx, next); err != nil {
 			return nil, errors.Join(errClosed, err)
 		}
@@ -287,7 +287,7 @@ func (e *Edge) takeBack(d session.Departure) { e.adopt(d.FD, d.From.(*front.Visi
 
 // succeeded completes the handover. Call it after this process has left the registry, because the new one then registers.
 func (e *Edge) succeeded(next *handover.Next) error {
-	e.tell(next.PID()) // first: if this process died after Done, neither would notify the supervisor
+	e.tell(next.PID()) // before Done: if this process died right after Done, neither process would notify the supervisor
 	e.cfg.Step("old told")
 	err := next.Done()
 	e.cfg.Step("old done")

@@ -27,7 +27,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	defer e.tracer.Close()
 	ctx, finish := context.WithCancel(ctx)
 	defer finish()
-	// TLS handshakes and HTTP requests continue until shut.
+	// TLS handshakes and HTTP requests continue until shut is called.
 	taking, shut := context.WithCancel(context.WithoutCancel(ctx))
 	defer shut()
 	// Clients are served until the drain is over, which is after ctx ends.
@@ -60,14 +60,14 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 	}
 	pages := e.newPages(inner, failed)
 	defer pages.close()
-	if e.cfg.Before == nil { // otherwise the previous process still serves them
+	if e.cfg.Before == nil { // in a hot restart, the previous process serves the status and admin ports until takeOver returns
 		pages.open()
 	}
 	// Clients can do nothing before the cluster has started, so they wait in the listener's backlog.
 	select {
 	case <-e.up.Begun():
 	case err := <-failed:
-		failed <- err // see below
+		failed <- err // put the error back for the select that waits for shutdown
 	case <-ctx.Done():
 	}
 	if e.cfg.Before != nil {
@@ -175,7 +175,7 @@ func (e *Edge) Run(ctx context.Context) (err error) {
 }
 
 // closeWhenVacant closes the listener once the last client has left or ctx ends. Until then the gateway answers health checks:
-// HAProxy would otherwise mark it as down and disconnect the clients that are still waiting for their turn to move.
+// HAProxy would otherwise mark it as down and disconnect the clients that have not moved to another gateway yet.
 func (e *Edge) closeWhenVacant(ctx context.Context) {
 	defer e.ln.Close()
 	for e.door.Stats().Conns > 0 {

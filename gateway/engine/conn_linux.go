@@ -25,7 +25,7 @@ type conn struct {
 	loop   *loop
 	client Client
 
-	place, tag uint32 // set by Watch; guarded by loop.mu
+	place, tag uint32 // index in loop.table, and the tag that marks its events; set by Watch; guarded by loop.mu
 	state      atomic.Uint32
 
 	mu   sync.Mutex // held only across non-blocking system calls
@@ -85,7 +85,7 @@ func (c *conn) turn(events uint32) {
 		c.roomy()
 		c.client.Output(c)
 	}
-	if events&^uint32(unix.EPOLLOUT) == 0 || c.fd < 0 { // an earlier turn in the same iteration may have closed it
+	if events&^uint32(unix.EPOLLOUT) == 0 || c.fd < 0 { // the loop may have closed c earlier in this iteration
 		return
 	}
 	c.state.Or(inTurn)

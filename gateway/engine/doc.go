@@ -67,7 +67,7 @@ type Conn interface {
 
 // Stats holds the totals of all loops.
 type Stats struct {
-	Conns  int    // now
+	Conns  int    // connections open now
 	Waits  uint64 // polls that returned events
 	Events uint64 // epoll events: a connection was readable, or writable again
 }

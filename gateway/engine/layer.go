@@ -50,7 +50,7 @@ type layer struct {
 
 	mu     sync.Mutex
 	unsent []byte // written by top, and not yet accepted by the socket
-	broken error  // of the first flush that failed; the kernel reports a socket's error only once
+	broken error  // the error of the first failed flush; the kernel reports a socket's error only once
 }
 
 func (l *layer) Watch() error {
@@ -104,7 +104,7 @@ func (l *layer) Write(p []byte) (int, error) {
 
 // CloseWrite must be called again by the next Output if unsent data remains, like a short Write.
 func (l *layer) CloseWrite() {
-	_ = l.top.CloseWrite() // if close_notify cannot be sent, the socket's EOF has to do
+	_ = l.top.CloseWrite() // if close_notify cannot be sent, the client still sees the socket's EOF
 	if l.flush() {
 		l.Conn.CloseWrite()
 	}
@@ -128,7 +128,7 @@ func (l *layer) flush() bool {
 	return l.unsent == nil
 }
 
-// socket is what top reads and writes.
+// socket is the non-blocking connection that the Layered connection (top) reads and writes.
 type socket layer
 
 func (s *socket) Read(p []byte) (int, error) {

@@ -28,7 +28,7 @@ const flushInline = 16
 type Loops struct {
 	all     []*loop
 	next    atomic.Uint32
-	holders atomic.Int32 // see Hold
+	holders atomic.Int32 // number of Hold calls without a Flush yet
 }
 
 // New makes n loops; 0 = GOMAXPROCS. The caller must then call Run, exactly once.
@@ -139,7 +139,7 @@ func descriptor(of net.Conn) (fd int, err error) {
 	return fd, errors.Join(err, failed)
 }
 
-// Stats may be called at any time.
+// Stats returns the totals of all loops. It may be called at any time.
 func (l *Loops) Stats() Stats {
 	var s Stats
 	for _, one := range l.all {
@@ -167,7 +167,7 @@ type loop struct {
 	mu    sync.Mutex // only a conn's lock may be taken under it
 	table []*conn    // by conn.place; nil = free
 	free  []uint32   // free indexes of table
-	tag   uint32     // of the newest connection
+	tag   uint32     // the tag of the newest connection
 	open  int
 	woken []*conn // connections with output, for the flusher
 	turns []*conn // connections that have called Turn
@@ -209,11 +209,11 @@ func (l *loop) run(ctx context.Context) {
 		}
 		n, err := l.wait(events[:])
 		if err != nil {
-			continue // end or Turn has woken it
+			continue // end or Turn has interrupted the wait
 		}
 		l.waits.Add(1)
 		if l.events.Add(uint64(n))%batch < uint64(n) {
-			runtime.Gosched() // a busy loop never blocks, and the links need CPU time too
+			runtime.Gosched() // a busy loop never blocks, so yield the CPU to the goroutines of the node links
 		}
 		l.find(events[:n], ready[:n])
 		l.serve(events[:n], ready[:n])

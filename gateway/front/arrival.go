@@ -12,11 +12,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refusal is why a client is not served.
+// refusal is an error that says why a client is not served.
 type refusal struct {
 	bye     *wirepb.Bye          // nil = nothing to send, as after a failed TLS handshake
-	counter func(*Stats) *uint64 // nil = already counted
-	secured bool                 // the client may retry over TLS
+	counter func(*Stats) *uint64 // selects the Stats counter to increment; nil = none, or already counted
+	secured bool                 // refused only for using clear text, so the client may retry over TLS
 
 	handshake access.Cause // why the TLS handshake failed, if bye is nil
 }
@@ -35,7 +35,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		d.cfg.HTTP(conn, visit)
 		return
 	}
-	if proxy, ok := visit.Proxy(); err == nil && ok { // frames carry no client address, so the proxy's counts
+	if proxy, ok := visit.Proxy(); err == nil && ok { // frames carry no client address, so apply the limits to the proxy's own
 		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
 			d.refuse(ctx, raw, visit, access.OfBye(bye), func(context.Context) { tell(conn, speaks, bye) })

@@ -44,7 +44,8 @@ type Config struct {
 	// Authority returns the response to a CA's ACME HTTP-01 challenge, or nil for any other request. It lets challenges
 	// succeed in clear text despite TLSOnly. Default: there are no challenges.
 	Authority func(*http.Request) []byte
-	// Availability is the basis of health checks, which need no slot, and no TLS even with TLSOnly. Default: derived from Ready.
+	// Availability returns the state that health checks report. They are answered even when all connection slots are taken, and
+	// in clear text despite TLSOnly. Default: derived from Ready.
 	Availability func() availability.State
 	// Ready is a simpler form of Availability. Without either, the Door treats health checks like other requests.
 	Ready func() bool
@@ -54,7 +55,7 @@ type Config struct {
 	// and Trust apply to the address in the header. A header from any other peer is refused.
 	Proxies []netip.Prefix
 	// HTTPProxies are the networks of proxies that name the client of each HTTP request in a header. Limits, Trust and TLSOnly do not
-	// apply to their HTTP connections: HTTP must apply them to each request, see Visit.Assign.
+	// apply to their HTTP connections: the HTTP handler must apply them to each request, see Visit.Assign.
 	HTTPProxies []netip.Prefix
 	// Handshake is the time limit for detecting a client's protocol, including any TLS handshake. Default 5 s.
 	Handshake time.Duration
@@ -66,7 +67,7 @@ type Config struct {
 	Trust []netip.Prefix
 	// Memory limits the bytes held for incomplete frames, handshakes and requests of all clients together. Default 64 MiB.
 	Memory int
-	// Access gets every connection once, when it is closed. May be nil.
+	// Access records each connection once, when it is closed. May be nil.
 	Access *access.Recorder
 	// Now is the clock. Default: time.Now.
 	Now func() time.Time
@@ -80,7 +81,7 @@ type Door struct {
 	cfg Config
 	// places limits concurrent TLS handshake work to half of the cores, so that games keep running.
 	places places
-	window chan struct{}  // a token for each handshake that started a moment ago and is unfinished, see begin
+	window chan struct{}  // semaphore for TLS handshakes that started recently and are unfinished; see begin
 	inside sync.WaitGroup // counts open visits and the Door's goroutines
 
 	refusals refusals
@@ -99,10 +100,10 @@ type Door struct {
 
 // Stats counts accepted connections, and refusals by reason. An address is an IPv4 address or an IPv6 /64; see package limit.
 type Stats struct {
-	Conns     int // now
+	Conns     int // connections open now
 	MaxConns  int
 	Unread    int // bytes now held for incomplete messages
-	Addresses int // tracked now: connected, or with rate limits still refilling
+	Addresses int // client addresses tracked now: connected, or with rate limits still refilling
 
 	Accepted        uint64
 	Taken           uint64 // inherited in a hot restart
@@ -119,8 +120,8 @@ type Stats struct {
 	HandshakesShed   uint64 `help:"TLS handshakes rejected before any work because the gateway could not finish them in time."`
 
 	LoginsRefused   uint64 // logins over the rate limit of an address
-	ResumesRefused  uint64 // resumes (logins by token) over that of an address
-	RequestsRefused uint64 // HTTP requests over that of an address
+	ResumesRefused  uint64 // resumes (logins by token) over the rate limit of an address
+	RequestsRefused uint64 // HTTP requests over the rate limit of an address
 	UnreadRefused   uint64 // times that memory for an incomplete message was refused
 	Forgotten       uint64 // addresses evicted before their rate limits had refilled, because too many were tracked
 }
@@ -193,7 +194,7 @@ func (d *Door) Run(ctx context.Context) {
 			if !retry.Sleep(ctx, acceptPause) {
 				return
 			}
-			for d.dropOldestRefusal() { // these have had the pause to finish, and a health check may be waiting
+			for d.dropOldestRefusal() { // pending refusals had the pause to finish; free their descriptors for health checks
 			}
 			continue
 		case err != nil:
@@ -208,7 +209,7 @@ func (d *Door) Run(ctx context.Context) {
 			d.dismiss(ctx, conn, conn, visit, why)
 			continue
 		}
-		d.inside.Add(1) // until Leave
+		d.inside.Add(1) // Visit.Leave calls Done
 		d.inside.Go(func() { d.receive(ctx, conn, visit) })
 	}
 }
@@ -252,7 +253,7 @@ func (d *Door) count(what func(*Stats) *uint64) {
 	*what(&d.stats)++
 }
 
-// Stats may be called at any time.
+// Stats returns the current counters. It may be called at any time.
 func (d *Door) Stats() Stats {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -269,12 +270,12 @@ type Visit struct {
 	// These are set before other goroutines see the Visit.
 	// On the connection of an HTTP proxy, Assign changes trusted and secure for each request.
 	relay   netip.Addr // the peer, if it is one of Config.HTTPProxies
-	client  netip.Addr // as a proxy has reported it; guarded by Door.mu
+	client  netip.Addr // the client's address as a proxy has reported it; guarded by Door.mu
 	trusted bool
 	proxy   bool // the peer is one of Config.Proxies, and its header has not been read yet
 	secure  bool
 
-	refusing bool // Door.refuse records the connection, which outlives Leave
+	refusing bool // Door.refuse, not Leave, records the connection, because it stays open after Leave
 	record   access.Conn
 }
 

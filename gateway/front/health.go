@@ -8,13 +8,13 @@ import (
 	"teahouse/gateway/internal/availability"
 )
 
-// watchedFor is how long after its last check a proxy is assumed to be still checking.
+// watchedFor is how long after its last health check a proxy is assumed to be still polling.
 const watchedFor = 10 * time.Second
 
 // Availability returns Config.Availability together with the conditions that only the Door knows.
 func (d *Door) Availability() availability.State { return d.availability(0) }
 
-// availability counts ownSlots as free, because the health check that asks holds them.
+// availability is Availability with ownSlots connection slots counted as free, because the health check itself holds them.
 func (d *Door) availability(ownSlots int) availability.State {
 	var state availability.State
 	if d.cfg.Availability != nil {

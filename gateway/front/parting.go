@@ -73,8 +73,8 @@ func tell(conn net.Conn, p protocol, bye *wirepb.Bye) {
 	finish(conn, words)
 }
 
-// finish writes words and waits for the client to close. Closing with unread input would reset the connection and destroy
-// the response in transit.
+// finish writes a last response and waits for the client to close. Closing with unread input would reset the connection and
+// destroy the response in transit.
 func finish(conn net.Conn, words []byte) {
 	defer conn.Close()
 	if _, err := conn.Write(words); err != nil {
@@ -102,7 +102,7 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	}
 	defer visit.record.End(access.Cause{Reason: access.HTTPDone})
 	challenge := d.cfg.Authority(r)
-	conn.SetDeadline(time.Now().Add(telling)) // Authority may have waited for the nodes
+	conn.SetDeadline(time.Now().Add(telling)) // renew the deadline, because Authority may have waited for the nodes
 	if challenge != nil {
 		return plainText(r.Method, http.StatusOK, string(challenge))
 	}
@@ -110,7 +110,7 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	return fmt.Appendf(nil, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", &to)
 }
 
-// plainText returns the last response of a connection.
+// plainText encodes a plain-text HTTP response with "Connection: close".
 func plainText(method string, status int, body string) []byte {
 	head := fmt.Appendf(nil, "HTTP/1.1 %d %s\r\nContent-Type: text/plain\r\nCache-Control: no-store\r\nConnection: close\r\nContent-Length: %d\r\n\r\n",
 		status, http.StatusText(status), len(body))

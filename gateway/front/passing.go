@@ -18,7 +18,7 @@ func (v *Visit) Pass() Pass {
 // Readmit admits a connection that is inherited in a hot restart. It does not count against the address's rate limits, and
 // gets a slot even if none is free, so that a restart disconnects no client. Call Leave as for any other Visit.
 func (d *Door) Readmit(p Pass) *Visit {
-	d.inside.Add(1) // until Leave
+	d.inside.Add(1) // Visit.Leave calls Done
 	v := &Visit{door: d, trusted: p.Trusted, secure: p.Secure}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -14,15 +14,16 @@ const (
 	fresh                 // nothing has been read
 )
 
-// places limits how many TLS handshakes use the CPU at once. A free place goes to the most advanced handshake: otherwise a
-// storm signs every handshake and completes none in time. The number of waiters is limited by the number of connections.
+// places is a semaphore that limits how many TLS handshakes use the CPU at once. A free slot (place) goes to the most advanced
+// handshake. Otherwise an overloaded gateway would start every handshake and complete none in time. The number of waiters is
+// limited by the number of connections.
 type places struct {
 	mu      sync.Mutex
 	free    int
 	waiting [fresh + 1]list.List // of chan struct{}, closed to hand over a place; oldest first
 }
 
-// take waits for a place. It returns false, without one, once late is closed.
+// take waits for a CPU slot. If late is closed first, it returns false and holds no slot.
 func (p *places) take(at stage, late <-chan struct{}) bool {
 	p.mu.Lock()
 	if p.free > 0 {

@@ -47,7 +47,7 @@ func parseProxy(b []byte) (e ends, need int, err error) {
 	case len(b) < need || command == 0x20: // LOCAL: the addresses are ignored
 		return e, need, nil
 	}
-	size := 0 // of an address
+	size := 0 // bytes per address
 	switch family {
 	case 0x11: // TCP over IPv4
 		size = 4

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refusals are the connections that have no slot and stay open only for a response: at most maxTold.
+// refusals holds the refused connections that stay open only to receive a response. There are at most maxTold.
 type refusals struct {
 	mu   sync.Mutex
 	open list.List // of *pendingRefusal, oldest first
@@ -55,7 +55,7 @@ func (r *refusals) takeOldest() *pendingRefusal {
 func (d *Door) refuse(ctx context.Context, raw net.Conn, visit *Visit, cause access.Cause, respond func(context.Context)) {
 	visit.refusing = true
 	record := func() {
-		visit.record.End(cause) // unless it was a health check
+		visit.record.End(cause) // has no effect if a health check has already set the cause
 		d.cfg.Access.Record(&visit.record)
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -79,8 +79,8 @@ func (d *Door) refuse(ctx context.Context, raw net.Conn, visit *Visit, cause acc
 	})
 }
 
-// dropOldestRefusal reports whether there was one. It waits briefly for that goroutine to end, so that the accept loop cannot
-// outrun the responses.
+// dropOldestRefusal resets the oldest refused connection, and reports whether there was one. It waits briefly for that
+// connection's goroutine to end, so that the accept loop cannot outrun the responses.
 func (d *Door) dropOldestRefusal() bool {
 	oldest := d.refusals.takeOldest()
 	if oldest == nil {
@@ -104,8 +104,8 @@ func (d *Door) drop(p *pendingRefusal) {
 	p.cancel()
 }
 
-// dismiss responds to a connection that got no slot: to a health check as usual, and to a client with an error in its protocol.
-// conn is raw, or what follows its PROXY header.
+// dismiss responds to a connection that got no slot. A health check gets its usual answer, and a client gets an error in its
+// protocol. conn is raw itself, or its wrapper after a PROXY header has been read.
 func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, why limit.Refusal) {
 	d.refuse(ctx, raw, visit, d.limitCause(why), func(ctx context.Context) {
 		speaks, conn, _ := d.meet(ctx, conn, visit, telling)

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// reserved is the size of the reserve. It is part of the descriptors that Room keeps from clients.
+	// reserved is the number of descriptors in the reserve. They count among those that Room withholds from clients.
 	reserved = 32
 	// reserveEvery is the interval at which the reserve tests whether descriptors are available.
 	reserveEvery = time.Second
@@ -22,7 +22,7 @@ const (
 // Releasing them lets the gateway answer health checks and refuse clients, which would otherwise wait in the listener's backlog.
 type reserve struct {
 	log   *slog.Logger
-	spent atomic.Bool // no client is admitted until the reserve is refilled
+	spent atomic.Bool // the reserve has been released; no client is admitted until it is refilled
 
 	mu    sync.Mutex
 	files []*os.File
@@ -49,7 +49,7 @@ func (r *reserve) run(ctx context.Context) {
 	}
 }
 
-// refill fills the reserve, or spends it if no other descriptor is free.
+// refill fills the reserve, or releases all of it if no other descriptor is free.
 func (r *reserve) refill() {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -70,7 +70,7 @@ type below struct {
 	// no other. places is nil once the handshake is over.
 	places *places
 	stage  stage
-	late   [fresh]<-chan struct{} // by stage: closed when waiting for a place is pointless
+	late   [fresh]<-chan struct{} // by stage: closed when the handshake can no longer finish in time
 	placed bool
 }
 
@@ -81,7 +81,7 @@ func (b *below) give() {
 	}
 }
 
-// waiting runs I/O that may block on the client. It gives up the place meanwhile, and then takes one again.
+// waiting runs I/O that may block on the client. It gives up the CPU slot meanwhile, and then takes one again.
 func (b *below) waiting(do func([]byte) (int, error), p []byte) (int, error) {
 	b.give()
 	n, err := do(p)
@@ -140,13 +140,13 @@ func (b *below) SetWriteDeadline(t time.Time) error {
 	return b.Conn.SetWriteDeadline(t)
 }
 
-// shake performs the server side of a TLS handshake. Until the handshake gets a place, the client's first bytes stay in the
+// shake performs the server side of a TLS handshake. Until the handshake gets a CPU slot, the client's first bytes stay in the
 // kernel and no buffer is allocated.
 func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured, error) {
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
 	}
-	// A handshake that is not signed within four fifths of the remaining time would be signed and then time out.
+	// Give up on a handshake that is not signed within four fifths of the remaining time. It would cost CPU and still time out.
 	deadline, _ := ctx.Deadline()
 	signBy, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
 	defer cancel()
@@ -178,11 +178,11 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	return s, nil
 }
 
-// begin waits until a new handshake may start, and takes a place for it. It gives up when ctx is done. end must be called when the
-// handshake is over.
+// begin waits until a new handshake may start, and takes a CPU slot for it. It gives up when ctx is done. end must be called when
+// the handshake is over.
 //
-// The window makes a storm queue here, where it costs nothing, instead of exhausting Config.Memory. A client that stalls its
-// handshake leaves the window after a fifth of Config.Handshake.
+// Door.window limits the unfinished handshakes, so that a burst of clients waits here instead of exhausting Config.Memory.
+// A client that stalls its handshake stops counting against that limit after a fifth of Config.Handshake.
 func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 	select {
 	case d.window <- struct{}{}:

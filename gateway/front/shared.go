@@ -16,11 +16,11 @@ const (
 // sharedAddress detects a proxy that reports one address for all clients. It counts logins and resumes, which health checks never send.
 type sharedAddress struct {
 	addr       netip.Addr
-	logins     int // in a row
+	logins     int // consecutive logins from addr
 	quietUntil time.Time
 }
 
-// note reports whether a warning is due.
+// note counts a login from addr, and reports whether a warning is due.
 func (s *sharedAddress) note(addr netip.Addr, now time.Time) bool {
 	if addr != s.addr {
 		s.addr, s.logins = addr, 0

@@ -16,15 +16,15 @@ import (
 type kind byte
 
 const (
-	kindBegin   kind = iota + 1 // Begin
-	kindReady                   // Ready
+	kindBegin   kind = iota + 1 // the body is a handoverpb.Begin
+	kindReady                   // the body is a handoverpb.Ready
 	kindOpen                    // the new process may accept clients too
-	kindGroup                   // Group
+	kindGroup                   // the body is a handoverpb.Group: a batch of clients
 	kindHave                    // the batch has arrived, and belongs to the new process
 	kindDone                    // the handover is complete
 	kindEnd                     // the gateway is shutting down: the new process must drain its clients
 	kindFull                    // no room for the batch, which stays with the old process
-	kindHistory                 // History
+	kindHistory                 // the body is a handoverpb.History
 )
 
 // MaxGroup limits the clients in one batch. The kernel allows at most 253 descriptors per message.

@@ -34,7 +34,7 @@ type Listener struct {
 
 // Config says how to start the next process.
 type Config struct {
-	Begin *handoverpb.Begin // without Listeners
+	Begin *handoverpb.Begin // the first message; Start fills in its Listeners and Asked
 	// Listeners are the listening sockets, by name.
 	Listeners map[string]Listener
 	// Program is the path of the executable. Default: the file that os.Args[0] names now.
@@ -164,7 +164,7 @@ func (n *Next) Pass(clients []Client) error {
 	}
 	if err != nil && !errors.Is(err, ErrFull) { // kill it before the clients are taken back
 		n.kill()
-		if n.to.SetDeadline(time.Now().Add(replies)); !errors.Is(err, os.ErrDeadlineExceeded) || n.has() != nil { // otherwise it acknowledged just in time
+		if n.to.SetDeadline(time.Now().Add(replies)); !errors.Is(err, os.ErrDeadlineExceeded) || n.has() != nil { // an acknowledgement that arrived just after the timeout still counts
 			return fmt.Errorf("handover: the new process has failed: %w", err)
 		}
 		err = nil

@@ -59,7 +59,7 @@ func noteState(conn net.Conn, state http.ConnState) {
 		return
 	}
 	c := conn.(*client)
-	c.header.Store(0) // forget any body that net/http has discarded
+	c.header.Store(0) // reset the count, which includes any body that net/http has discarded
 	o := &c.outcome
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -30,7 +30,7 @@ type ask struct {
 	from *client
 	id   string
 
-	// The client, according to the connection or a trusted proxy.
+	// The client's address and scheme, from the connection or as a trusted proxy reports them.
 	addr  net.Addr
 	https bool
 	host  string // the Host that the client sent to the proxy; empty = not reported
@@ -80,7 +80,7 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) {
 	a.from.noteRequest()
 	a.secure()
 	if r.ContentLength != 0 {
-		// Otherwise a client that announces a body and never sends it would hold the connection forever.
+		// Without a deadline, a client that announces a body and never sends it would hold the connection forever.
 		http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
 	}
 	if len(r.TransferEncoding) > 0 {

@@ -15,7 +15,7 @@ type explainer interface {
 
 var _ explainer = (*session.Hub)(nil)
 
-// revocationReason is "" unless this gateway knows that the login is revoked.
+// revocationReason returns why a login was revoked, or "" if this gateway knows of no revocation.
 func (s *Server) revocationReason(c token.Claims) string {
 	if logins, ok := s.cfg.Logins.(explainer); ok {
 		return logins.RevocationReason(c.Player, c.Family)

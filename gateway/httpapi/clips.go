@@ -38,7 +38,7 @@ func (s *Server) clip(a *ask) {
 		return
 	}
 	defer a.from.from.Hold(-forwardRoom)
-	if refusal := s.confirm(a, claims); refusal != nil { // the forwarded request carries no token
+	if refusal := s.confirm(a, claims); refusal != nil { // check for revocation here, because the forwarded request carries no token
 		refuse(refusal.Code, refusal.Detail)
 		return
 	}

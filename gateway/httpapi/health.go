@@ -25,7 +25,8 @@ func (a *ask) answerCheck() bool {
 	return true
 }
 
-// balancerCheck reports whether the request is for a check that no rate limit applies to. A proxy may send one per client request.
+// balancerCheck reports whether the request is for /acceptz or /servez. They are exempt from the rate limit on requests, because
+// a proxy may send one per client request.
 func (a *ask) balancerCheck() bool {
 	return a.r.URL.Path == availability.Accepting.Path || a.r.URL.Path == availability.Serving.Path
 }

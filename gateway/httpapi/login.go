@@ -22,7 +22,8 @@ const (
 	plainCookie  = "teahouse"
 )
 
-// headerLive marks a login whose player has a live seat or ticket, so that a page can ask before it takes them from another device.
+// headerLive is set on a login response if the player is at a table or in a queue. A page can then ask the user before it takes
+// over the session from another device.
 const headerLive = "Teahouse-Live"
 
 // tokenPrefix begins every token of package token.
@@ -92,7 +93,7 @@ func (s *Server) keep(a *ask, text string) (guest bool) {
 func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
 	text := a.shown()
 	if text == "" && !a.fromPage() { // pages use the cookie, so any other bearer token is a proxy's
-		text = a.bearer("") // reported as invalid
+		text = a.bearer("") // verify it anyway, so that the error is TOKEN_INVALID rather than NOT_LOGGED_IN
 	}
 	if text == "" {
 		return token.Claims{}, &linkpb.Response{Code: wirepb.Code_NOT_LOGGED_IN, Detail: "log in first"}
@@ -110,8 +111,8 @@ func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, err
 	return claims, nil
 }
 
-// check verifies a token on at most half of the CPUs, so that a login storm leaves the rest to players. Each connection waits here
-// at most once at a time.
+// check verifies a token. Verifications use at most half of the CPUs, so that a login storm leaves the rest to players. The
+// number of waiters is limited by the number of connections.
 func (s *Server) check(verify func(string, time.Time) (token.Claims, error), text string) (token.Claims, error) {
 	s.checks <- struct{}{}
 	defer func() { <-s.checks }()
@@ -172,7 +173,7 @@ func (s *Server) resume(a *ask) {
 		return
 	}
 	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
-	if good := refusal == nil; !good || !a.from.resumed { // refund the connection only once
+	if good := refusal == nil; !good || !a.from.resumed { // a valid resume refunds a connection to the rate limit only once
 		visit.Resumed(good)
 		a.from.resumed = a.from.resumed || good
 	}
@@ -194,7 +195,7 @@ func (s *Server) resume(a *ask) {
 		s.end(a, refusal)
 		return
 	}
-	guest := s.keep(a, renewed.Token) // a restore may have lost the account
+	guest := s.keep(a, renewed.Token) // the player may be a guest again if a restore from backup lost the account
 	out := &wirepb.HttpLogin{Player: claims.Player, Name: renewed.Name, Guest: claims.Guest || guest}
 	if !a.fromPage() && renewed.Access != "" {
 		out.Access, out.AccessSeconds = &renewed.Access, proto.Uint32(uint32(token.AccessLifetime/time.Second))
@@ -218,8 +219,9 @@ func (s *Server) logout(a *ask) {
 	s.reply(a, &wirepb.LogoutReply{})
 }
 
-// end refuses a request and deletes the cookie of an expired or revoked login. An invalid token stays, because it may have a newer
-// key or belong to another cluster on this host. So does a banned player's, which enforces the ban and restores a guest after it.
+// end refuses a request and deletes the cookie of an expired or revoked login. The cookie of an invalid token stays, because the
+// token may have a newer key or belong to another cluster on this host. A banned player's cookie stays too: it identifies the
+// browser during the ban, and lets a guest log in again afterwards.
 func (s *Server) end(a *ask, refusal *linkpb.Response) {
 	if refusal.Code == wirepb.Code_TOKEN_EXPIRED || refusal.Code == wirepb.Code_LOGGED_OUT && !token.IsBanDetail(refusal.Detail) {
 		s.keep(a, "")

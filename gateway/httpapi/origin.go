@@ -14,7 +14,7 @@ func (s *Server) crossOrigin(a *ask, h http.Header) bool {
 	return rejects(a.r.Host) && (a.host == "" || rejects(a.host))
 }
 
-// rejectOrigin tells the page and the operator what to change.
+// rejectOrigin refuses a cross-origin request. The response and a log warning say which setting would allow it.
 func (s *Server) rejectOrigin(a *ask, origin string) {
 	s.stats.foreign.Add(1)
 	origin, host := fmt.Sprintf("%.100s", origin), fmt.Sprintf("%.100s", a.r.Host)

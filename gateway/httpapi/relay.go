@@ -48,11 +48,11 @@ func (s *Server) relayed(a *ask, via relay, proxy netip.Addr) {
 		return
 	}
 	defer func() {
-		if a.from.then == nil { // a WebSocket stays with its client
+		if a.from.then == nil { // after a WebSocket upgrade, the connection keeps counting for this client
 			via.Release()
 		}
 	}()
-	a.from.resumed = true // the request took nothing from the rate of new connections, so a resume has nothing to refund
+	a.from.resumed = true // the request did not count as a new connection, so a resume has nothing to refund
 	s.serve(a)
 }
 
@@ -61,7 +61,7 @@ func healthCheck(r *http.Request) bool {
 	return (r.URL.Path == "/livez" || r.URL.Path == "/readyz") && (r.Method == http.MethodGet || r.Method == http.MethodHead) && !signed(r)
 }
 
-// hops reads one family of forwarding headers. A proxy passes the other family through as the client wrote it.
+// hops reads either Forwarded or the X-Forwarded-* headers, never both: a proxy writes one kind, and a client can forge the other.
 func (s *Server) hops(h http.Header) []hop {
 	switch {
 	case s.cfg.ForwardedHeader == HeaderForwarded:

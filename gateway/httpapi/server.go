@@ -61,7 +61,7 @@ type Config struct {
 	Origins []string
 	// Proxies are the networks of trusted HTTP proxies, the same as front.Config.HTTPProxies. Default: forwarding headers are ignored.
 	Proxies []netip.Prefix
-	// ForwardedHeader is the header that they write: HeaderXForwardedFor or HeaderForwarded. Default: the former if a request has it.
+	// ForwardedHeader is the header that Proxies write: HeaderXForwardedFor or HeaderForwarded. Default: the former if a request has it.
 	ForwardedHeader string
 	// TLSOnly rejects requests that reached one of Proxies in clear text, except health checks.
 	TLSOnly bool
@@ -116,7 +116,7 @@ type Server struct {
 	http    *http.Server
 	conns   chan net.Conn
 	closed  chan struct{}
-	close   func() // closes closed, once
+	close   func() // closes the channel closed; safe to call repeatedly
 	foreign *http.CrossOriginProtection
 	routes  map[string]route
 	files   chan struct{} // semaphore for large requests in progress
@@ -212,11 +212,11 @@ type client struct {
 	secure bool          // over TLS
 	id     uint64        // the session id that nodes see
 	over   chan struct{} // closed when net/http is done with the connection
-	end    func()        // closes over, once
+	end    func()        // closes the channel over; safe to call repeatedly
 
 	answering atomic.Bool  // a request's header has been read, and its response is not complete
 	header    atomic.Int64 // bytes read while not answering, since the last request
-	grown     atomic.Bool  // longHeaderRoom is held
+	grown     atomic.Bool  // the connection has reserved longHeaderRoom
 	outcome   outcome
 
 	// Owned by the current request. Requests on a connection run one at a time.
@@ -289,7 +289,7 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 		from.Hold(-longHeaderRoom)
 	}
 	if c.then != nil {
-		c.then() // on this goroutine, whose stack has not grown like that of net/http's
+		c.then() // run it on this goroutine, whose stack is smaller than that of net/http's
 		return
 	}
 	c.record.End(s.cause(c))
@@ -316,16 +316,16 @@ type counters struct {
 
 // Stats counts HTTP connections, requests and responses.
 type Stats struct {
-	Conns    int    // now, without WebSockets
-	Accepted uint64 // connections
-	Full     uint64 // of Accepted, refused for lack of memory
+	Conns    int    // connections open now, without WebSockets
+	Accepted uint64 // connections received in total
+	Full     uint64 // connections refused for lack of memory; Accepted includes them
 	Requests uint64
 	Foreign  uint64         // cross-origin requests refused
 	Sockets  uint64         // upgrades to WebSocket
-	Answers  map[int]uint64 `metric:"label=status"` // by status
+	Answers  map[int]uint64 `metric:"label=status"` // responses by HTTP status
 }
 
-// Stats may be called at any time.
+// Stats returns the current counters. It may be called at any time.
 func (s *Server) Stats() Stats {
 	c := &s.stats
 	out := Stats{

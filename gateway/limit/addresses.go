@@ -73,7 +73,7 @@ type address struct {
 	conns, held          int
 	new, logins, resumes Bucket
 	requests             Bucket
-	rest                 *list.Element // nil = connected
+	rest                 *list.Element // its element in Addresses.resting; nil = it has connections
 }
 
 // NewAddresses returns an empty Addresses with this many connection slots and bytes of memory. l must come from WithDefaults.
@@ -325,10 +325,10 @@ func (v *Visit) Hold(bytes int) bool {
 
 // Usage describes the resources in use.
 type Usage struct {
-	Conns     int    // now
-	Held      int    // bytes, now
-	Known     int    // addresses and networks, now
-	Forgotten uint64 // total evicted before their rate limits had refilled
+	Conns     int    // connections open now
+	Held      int    // bytes of memory reserved now
+	Known     int    // addresses and networks tracked now
+	Forgotten uint64 // addresses evicted before their rate limits had refilled, in total
 }
 
 func (a *Addresses) Usage() Usage {

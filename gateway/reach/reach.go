@@ -67,7 +67,7 @@ func Register(ctx context.Context, cfg Config) (registry.Registration, error) {
 	e := &entry{cfg: cfg, stop: stop, done: make(chan struct{}), lacks: streaks{}}
 	snapshots, err := cfg.Registry.Watch(life, registry.RoleGateway)
 	if err == nil {
-		for _, g := range cfg.Unreached() { // never reached yet, so do not wait for an election
+		for _, g := range cfg.Unreached() { // publish these at once: they were never reached, so no election explains it
 			e.lacks[g] = tellAfter
 		}
 		err = e.tell(ctx, e.lacks.atLeast(tellAfter))
@@ -143,7 +143,7 @@ func (e *entry) look(ctx context.Context) {
 	}
 	e.cfg.Divert(diverted, slices.ContainsFunc(e.others, func(word string) bool { return e.surpassedBy(word, diverted) }))
 
-	first, cancel := context.WithTimeout(ctx, lookEvery) // the registry retries by itself after that
+	first, cancel := context.WithTimeout(ctx, lookEvery) // limit only the first attempt; the registry client then retries by itself
 	defer cancel()
 	_ = e.tell(first, e.lacks.atLeast(tellAfter)) // on an error, either the registry is closed or the next look retries
 }

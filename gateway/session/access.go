@@ -44,7 +44,7 @@ func (s *session) pingLocked(nonce uint64, now time.Time) {
 
 // recordEndLocked records why the connection ends. The first cause counts.
 func (s *session) recordEndLocked(cause access.Cause, now time.Time) {
-	if s.left { // the connection lives on in another session
+	if s.left { // a hot restart has taken the connection, which stays open
 		return
 	}
 	moved := cause.ByPeer || cause.Reason == access.Superseded
@@ -57,7 +57,7 @@ func (s *session) recordEndLocked(cause access.Cause, now time.Time) {
 // recordErrorLocked is recordEndLocked for a read or write that has failed.
 func (s *session) recordErrorLocked(err error) {
 	now, cause := s.hub.cfg.Now(), access.OfError(err)
-	// The kernel also times out on a client that has vanished, perhaps just before the sweep does.
+	// A client that has vanished also causes a write timeout, which may come just before the sweep finds its heartbeat missing.
 	if cause.Reason == access.NotReading && s.heard.since(s.hub.moment(now)) > s.hub.cfg.Limits.Idle/3*2 {
 		cause.Reason = access.Silent
 	}

@@ -13,7 +13,8 @@ import (
 // challengeRate limits a session's calls about challenges, most of which cost database queries and an entry in the coordinator's log.
 var challengeRate = limit.Rate{PerSecond: 1, Burst: game.MaxMatches}
 
-// admit checks a call against the session's state and rate limits. It counts an admitted call as open, and completes its request.
+// admit checks a call against the session's state and rate limits. It counts an admitted call as in flight, and adds the
+// session's fields to its request.
 func (s *session) admit(m *wire.Method, req *linkpb.Request, now time.Time) (refusal *linkpb.Response) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

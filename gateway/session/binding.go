@@ -6,14 +6,15 @@ import (
 	"teahouse/pkg/game"
 )
 
-// readBindingEvery is how often the coordinator is polled about a client's ticket. Pushes are only hints and may be lost;
-// the coordinator's binding is authoritative. The poll also reports that the client is still connected.
+// readBindingEvery is how often the coordinator is polled about a client's ticket. Pushes are only hints and may be lost; the
+// coordinator's record of the player's ticket and table (its binding) is authoritative. The poll also reports that the client is
+// still connected.
 const readBindingEvery = 2 * time.Second
 
 // binding tracks what the client knows about its ticket and table, so that it is notified of a match exactly once, whether
 // the match arrives by push or by poll. It does no I/O. The zero value has no ticket and no table.
 type binding struct {
-	ticket uint64       // held by the client, or 0
+	ticket uint64       // the client's queue ticket, or 0
 	newest uint64       // the highest ticket seen; ticket numbers only rise
 	told   game.TableID // the last table announced to the client
 	asking bool         // a read is in flight
@@ -31,14 +32,16 @@ func (b *binding) holds(ticket uint64, table game.TableID, now time.Time) {
 	}
 }
 
-// sees records a ticket. A new one means that the player has left the last table, and may return to it if it is open.
+// sees records a ticket. A new ticket means that the player has left the last table. That table is forgotten, because the
+// player can be matched to the same open table again.
 func (b *binding) sees(ticket uint64) {
 	if ticket > b.newest {
 		b.newest, b.told = ticket, 0
 	}
 }
 
-// moved records the ticket with which an open table has released the player (0 = none), unless its Matched arrived first.
+// moved records the new ticket (0 = none) that the player got when an open table released it for a move to another table. It
+// does nothing if that ticket's Matched notice arrived first.
 func (b *binding) moved(ticket uint64, now time.Time) {
 	if ticket > b.newest {
 		b.holds(ticket, 0, now)
@@ -46,7 +49,7 @@ func (b *binding) moved(ticket uint64, now time.Time) {
 }
 
 // due reports whether it is time to report the client's presence or read its binding, and if so marks that as in flight.
-// With other, presence is reported even if the client has no ticket.
+// If other is set, a report is due even if the client has no ticket, as for a client in a room.
 func (b *binding) due(now time.Time, other bool) bool {
 	if b.ticket == 0 && !other || b.asking || now.Before(b.next) {
 		return false

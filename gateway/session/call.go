@@ -44,7 +44,7 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		from, refusal = attachFrom(c.Payload)
 	}
 	if refusal == nil {
-		if method.Scope == wirepb.Scope_TABLE && !method.Handling.Local { // spectators have no alias
+		if method.Scope == wirepb.Scope_TABLE && !method.Handling.Local { // a spectator's call is handled in this gateway, and uses no alias (see locate.go)
 			c.Table = uint64(s.tableOf(name))
 			req.Table = c.Table
 		}
@@ -56,7 +56,7 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		return
 	}
 	if byToken(c.Method) || c.Method == wirepb.MethodAuthRegister || c.Method == wirepb.MethodAuthOidc {
-		// Only after admit: verifying a signature is costly, and a login in flight gets no second one.
+		// Verify only after admit, because a signature check is costly and admit allows one login in flight.
 		s.hub.verifySoon(verification{s, c, method.Scope, req}, now)
 		return
 	}
@@ -74,7 +74,8 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 	}
 }
 
-// forward sends an admitted call to the nodes. name is the table as the client has named it, and from is the last event of an attach.
+// forward sends an admitted call to the nodes. name is the table id that the client used. For an attach, from is the last event
+// that the client has.
 func (s *session) forward(c *wirepb.Call, method *wire.Method, req *linkpb.Request, name game.TableID, from uint64) {
 	handling := method.Handling
 	s.hub.up.Call(req, method.Scope, func(r *linkpb.Response) {
@@ -133,7 +134,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 	s.mu.Lock()
 	s.calls--
 	gone, before := s.out.closing, s.stream.table
-	if s.stream.waiting { // no need to detach: the table's next leader drops the attachment unless this session confirms it
+	if s.stream.waiting { // the old table has no leader; its next one drops unconfirmed attachments, so skip the detach
 		before = 0
 	}
 	s.learnLocked(c, method.Response, from, r, now)
@@ -208,8 +209,8 @@ func (s *session) learnLocked(c *wirepb.Call, reply protoreflect.MessageDescript
 		if attaches(r.Code) && s.stream.table == game.TableID(c.Table) {
 			m := &wirepb.AttachReply{}
 			s.stream.correspondence = proto.Unmarshal(r.Payload, m) == nil && m.Match != 0
-			// A client that reconnects on the result screen resumes a table that its login did not name, and no
-			// further push will say that it is released.
+			// A client that reconnects while it shows the result resumes a table that its login reply did not name. That table has
+			// already released the player, and no further push will say so.
 			s.stream.released = from > 0 && s.binding.told != s.stream.table || s.stream.released && again
 		}
 	case wirepb.MethodChatEnter:
@@ -343,7 +344,8 @@ func (s *session) readBinding(ticket uint64) {
 	}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) { s.bindingRead(ticket, r) })
 }
 
-// endIfDisownedLocked ends the session if the coordinator's answer to the gateway's own call says that it is over.
+// endIfDisownedLocked closes the session if the coordinator's answer to one of the gateway's own calls says that the session is
+// superseded, forgotten or logged out.
 func (s *session) endIfDisownedLocked(answer wirepb.Code, now time.Time) {
 	switch answer {
 	case wirepb.Code_SUPERSEDED:
@@ -373,7 +375,7 @@ func (s *session) bindingRead(asked uint64, r *linkpb.Response) {
 		return
 	}
 	if m.Table == 0 {
-		s.sendDeferredLocked(now) // it names the ticket
+		s.sendDeferredLocked(now) // the deferred Released gives the client the ticket, so it must precede Unqueued
 		why := &wirepb.Unqueued{Ticket: asked}
 		if m.Unqueued.GetTicket() == asked {
 			why = m.Unqueued

@@ -25,7 +25,8 @@ func (h *Hub) Divert(groups []game.GroupID, newcomers bool) {
 	}
 }
 
-// forgetDiverted keeps a finished diversion from lengthening the retry delay of later refusals. The count of Drain stays.
+// forgetDiverted resets Hub.sent, so that a finished diversion does not lengthen the reconnect delay in later Byes. It keeps
+// the count that Drain has set.
 func (h *Hub) forgetDiverted() {
 	h.mu.RLock()
 	defer h.mu.RUnlock()

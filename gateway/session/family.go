@@ -95,7 +95,7 @@ func (s *session) renewed(r *linkpb.Response) {
 	m := &linkpb.RenewReply{}
 	s.mu.Lock()
 	defer s.unlock()
-	if r.Code == wirepb.Code_LOGGED_OUT { // by a revocation that this gateway has missed
+	if r.Code == wirepb.Code_LOGGED_OUT { // the login was revoked, and this gateway has missed the revocation
 		s.byeLocked(r.Code, cmp.Or(r.Detail, loggedOut), now)
 		return
 	}
@@ -123,21 +123,21 @@ type revoked struct {
 	next   time.Time
 }
 
-// reason is "" for a login that is not revoked.
+// reason returns why a login was revoked, or "" if it is not in the list.
 func (v *revoked) reason(player, family uint64) string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	return v.list.Reason(player, family)
 }
 
-// askRevoked polls the coordinator for revocations, if a poll is due and could change anything.
+// askRevoked polls the coordinator for revocations and the maintenance time, if a poll is due and could change anything.
 func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RLock()
 	nobody := len(h.players) == 0
 	h.mu.RUnlock()
 	v := &h.revoked
 	v.mu.Lock()
-	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // an operator or a restore may undo either before the next login
+	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // with no players, poll only while a cached revocation or maintenance could be undone
 	if idle || v.asking || now.Before(v.next) {
 		v.mu.Unlock()
 		return
@@ -165,7 +165,7 @@ func (h *Hub) hearRevoked(r *linkpb.Response) {
 	}
 	ms := uint64(now.UnixMilli())
 	v.list.Expire(ms)
-	v.list.Forget(m.Forgotten) // the nodes look those up in the database
+	v.list.Forget(m.Forgotten) // drop the revocations that the coordinator has forgotten; nodes find those in the database
 	for _, r := range m.Revocations {
 		ban := token.Ban{EndsUnixMs: r.GetBanEndsUnixMs(), Restorable: r.GetRestorable(), Lift: r.GetLift()}
 		v.list.Follow(token.Revocation{Number: r.Number, Player: r.Player, Family: r.Family, All: r.All, Until: ms + r.LastsMs, Ban: ban})

@@ -204,8 +204,8 @@ type Hub struct {
 	methods  *wire.Methods
 	made     time.Time
 	instance uint64    // random upper half of this process's session ids
-	inbounds sync.Pool // of *inbound without a buffer
-	input    sync.Pool // of their buffers
+	inbounds sync.Pool // pool of *inbound without a buffer
+	input    sync.Pool // pool of input buffers, as *[]byte
 	output   sync.Pool
 
 	unverified chan verification // nil = there are no workers
@@ -214,11 +214,11 @@ type Hub struct {
 	rates atomic.Pointer[rates]
 
 	revoked     revoked
-	maintenance atomic.Int64 // see maintain
+	maintenance atomic.Int64 // start of maintenance in Unix ms; 0 = none is planned
 	schedule    schedule
 	topics      topics
-	sent        atomic.Int64            // clients that Drain or Divert may have disconnected
-	diverting   atomic.Bool             // see Divert
+	sent        atomic.Int64            // how many clients Drain or Divert may have disconnected; sets the spread of their reconnect delays
+	diverting   atomic.Bool             // new clients are refused; see Divert
 	leavers     atomic.Pointer[Leavers] // nil = no handover is in progress
 	stands      stands
 	started     witness.Journal
@@ -235,7 +235,7 @@ type Hub struct {
 	stepped  bool                       // in a simulation: sessions are visited in the order of their ids
 	leaving  time.Time                  // the disconnect time that Warn has announced, or zero
 	draining bool
-	moving   map[*session]time.Time // the deadlines of Shed, which owns the entries; nil = no drain
+	moving   map[*session]time.Time // sessions that Shed has asked to move, with their deadlines; Shed owns the entries; nil = no drain
 	gone     []*linkpb.Holder       // clients with a ticket, or in a room, that have left since the last sweep
 	empty    chan struct{}          // closed when draining and no session is left
 }
@@ -342,7 +342,7 @@ func (h *Hub) admit(s *session) {
 		s.bye(refusal, "try again later")
 	}
 	s.mu.Lock()
-	s.unlock() // schedules the deadline for Hello
+	s.unlock() // unlike mu.Unlock, this schedules the deadline for Hello
 }
 
 // enter gives the session its id.
@@ -412,7 +412,7 @@ func (h *Hub) claim(s *session, player game.PlayerID, epoch uint64) (superseded 
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.sessions[s.id] != s {
-		return nil // it ended while its login was in flight
+		return nil // the session closed while its login was in flight
 	}
 	old := h.players[player]
 	if old != nil && old.epoch.Load() > epoch {

@@ -74,7 +74,7 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 		Reading: &imagepb.Reading{Unread: uint32(c.reading.unread), Before: uint32(c.reading.before), Nonce: c.reading.nonce},
 		Lag:     &imagepb.Lag{Asked: c.lag.asked, Out: c.lag.out, Taken: c.lag.measured},
 	}
-	if c.deferred.of(c.stream.table) { // the next process fetches it again
+	if c.deferred.of(c.stream.table) { // step back one event, so that the next process fetches the deferred Released again
 		m.Stream.Last--
 	}
 	if c.lag.asked > 0 {
@@ -86,7 +86,7 @@ func (s *session) callerLocked(now time.Time) *imagepb.Caller {
 	if c.family.known != nil {
 		m.Family = proto.CloneOf(c.family.known)
 	}
-	if !c.family.asking { // otherwise the next process must renew at once
+	if !c.family.asking { // if a renewal is in flight, Renew stays 0 and the next process repeats it at once
 		m.Renew = int64(max(0, c.family.next.Sub(now)))
 	}
 	return m
@@ -118,7 +118,7 @@ func (h *Hub) adopted(from Visitor, m *imagepb.Session, now time.Time) (*session
 		if s.begun = before(m.Begun); s.begun == 0 {
 			s.begun = 1
 		}
-		s.input().kept = true // so the next complete frame clears s.begun; the input may hold frames that waited behind a call
+		s.input().kept = true // makes the next complete frame clear s.begun; that frame may already be in the input
 	}
 	if len(m.Output) > 0 {
 		s.out.buf = &m.Output
@@ -140,7 +140,7 @@ func (s *session) adoptCaller(m *imagepb.Caller, now time.Time) {
 		stream: stream{
 			table: game.TableID(m.Stream.GetTable()), last: m.Stream.GetLast(), rewind: m.Stream.GetRewind(), waiting: m.Stream.GetWaiting(),
 			released: m.Stream.GetReleased(), correspondence: m.Stream.GetCorrespondence(),
-			wanted: m.Stream.GetTable() != 0, // pushes during the handover were dropped
+			wanted: m.Stream.GetTable() != 0, // attach again, because pushes during the handover were dropped
 		},
 		binding: binding{ticket: m.Binding.GetTicket(), newest: m.Binding.GetNewest(), told: game.TableID(m.Binding.GetTold()), news: m.Binding.GetNews()},
 		room:    membership{m.Room, m.RoomRevision},

@@ -19,7 +19,7 @@ const (
 // Only the first Pong to the outstanding Ping counts. A client that fakes lag must delay every Pong, and gains at most maxLag.
 type lag struct {
 	asked    uint64 // nonce of the newest Ping; 0 = none yet
-	out      bool   // it is unanswered, so no other is sent
+	out      bool   // the newest Ping is unanswered, so no other is sent
 	sent     time.Time
 	trips    [lagSamples]time.Duration
 	measured uint64 // round trips so far

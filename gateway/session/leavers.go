@@ -31,7 +31,7 @@ type Departure struct {
 type Leavers struct {
 	hub   *Hub
 	queue []*session // not yet asked to leave; owned by the caller of Next
-	tried []*session // were busy and will be retried; same owner
+	tried []*session // sessions that were busy and will be retried; owned by the caller of Next
 	again time.Time  // when to retry them; they are served until then
 
 	mu    sync.Mutex             // nothing else is locked under it
@@ -133,7 +133,7 @@ func (l *Leavers) ask(most int) {
 		if !s.setLeaves(true) {
 			l.forget(s)
 		}
-		l.hub.withdraw(s) // the client repeats that call to the next process
+		l.hub.withdraw(s) // reject any call that waits for admission; the client repeats it to the next process
 	}
 }
 
@@ -148,7 +148,7 @@ func (l *Leavers) impatient(now time.Time) {
 	}
 	l.mu.Unlock()
 	for _, s := range late {
-		if s.setLeaves(false) { // otherwise it is leaving or closing right now
+		if s.setLeaves(false) { // false means that the session is leaving or closing right now
 			l.forget(s)
 			l.tried, l.again = append(l.tried, s), now.Add(staysFor)
 		}
@@ -162,7 +162,7 @@ func (l *Leavers) Stop() []Departure {
 	l.mu.Unlock()
 	for _, s := range asked {
 		if !s.setLeaves(false) && s.hasLeft() {
-			for l.awaits(s) { // it is about to be added to l.left
+			for l.awaits(s) { // wait until departs has added the session to l.left
 				<-l.more
 			}
 		}

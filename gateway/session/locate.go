@@ -24,20 +24,23 @@ type locator interface {
 type whereabouts struct {
 	answer    *linkpb.Response // nil = the match has moved
 	table     game.TableID
-	resumable bool // see linkpb.LocateReply
+	resumable bool // the client may continue from its last event; see linkpb.LocateReply
 }
 
-// positionLost refuses to continue a stream at a restored table. The client's move numbers may be ahead of that table's.
+// positionLost returns the error for continuing a stream at a table that was restored from a backup. The client's move numbers
+// may be ahead of that table's.
 func positionLost() *linkpb.Response {
 	return refuse(wirepb.Code_TABLE_GONE, "the match continues at another table: open it again, without last_event")
 }
 
-// notLocated makes a client repeat its call. TABLE_UNAVAILABLE would make it give up a table that match.list no longer names.
+// notLocated returns an error that makes the client repeat its call. After TABLE_UNAVAILABLE, the client would give up a table
+// that match.list no longer names.
 func notLocated() *linkpb.Response {
 	return refuse(wirepb.Code_OUTCOME_UNKNOWN, "the table cannot be found at the moment: try again")
 }
 
-// locate interprets the answer of the table tried, which the client knows as name. It calls done once, perhaps before it returns.
+// locate interprets the answer r of the table tried, which the client knows as name. If that table is missing, it asks the
+// coordinator where the match is. It calls done once, perhaps before it returns.
 func (h *Hub) locate(name, tried game.TableID, r *linkpb.Response, done func(whereabouts)) {
 	up, locates := h.up.(locator)
 	missing := r.Code == wirepb.Code_TABLE_GONE || r.Code == wirepb.Code_TABLE_UNAVAILABLE
@@ -54,7 +57,7 @@ func (h *Hub) locate(name, tried game.TableID, r *linkpb.Response, done func(whe
 			done(whereabouts{answer: notLocated()})
 		case located.Code != wirepb.Code_OK || proto.Unmarshal(located.Payload, at) != nil:
 			done(whereabouts{answer: r})
-		case r.Code == wirepb.Code_TABLE_GONE && at.Resumable && game.TableID(at.Table) == tried: // a replaced leader has answered
+		case r.Code == wirepb.Code_TABLE_GONE && at.Resumable && game.TableID(at.Table) == tried: // the match is still at that table, so the answer came from an outdated leader
 			done(whereabouts{answer: notLocated()})
 		case at.Table == 0 || game.TableID(at.Table) == tried:
 			done(whereabouts{answer: refuse(wirepb.Code_TABLE_UNAVAILABLE, "the match has no table at the moment: try again")})
@@ -169,8 +172,8 @@ func (a alias) rename(p wire.Push) wire.Push {
 	return p
 }
 
-// reattachAnswered continues a stream at the table to which a transfer has taken its match. It ends one whose table a restore has
-// taken away, because its shard would call that table unavailable for ever.
+// reattachAnswered handles the answer to the gateway's own attach. If the match was transferred, the stream continues at its new
+// table. If a restore has removed the table, the stream ends, because the shard would answer TABLE_UNAVAILABLE forever.
 func (s *session) reattachAnswered(table game.TableID, last uint64, r *linkpb.Response) {
 	s.mu.Lock()
 	name := game.TableID(s.alias.nameOf(uint64(table)))
@@ -185,7 +188,7 @@ func (s *session) reattachAnswered(table game.TableID, last uint64, r *linkpb.Re
 			s.moveStream(name, table, at.table)
 		}
 		if at.answer == nil {
-			at.answer = positionLost() // which a stream that has moved ignores
+			at.answer = positionLost() // reattached ignores this error if moveStream has moved the stream
 		}
 		s.reattached(table, last, at.answer)
 	})
@@ -204,7 +207,8 @@ func (s *session) moveStream(name, from, to game.TableID) {
 	s.stream.table, s.stream.wanted, s.alias = to, true, alias{name, to}
 }
 
-// follow moves spectators to the new table of their match. A restored one may show less than they have seen, so they discard the hand.
+// follow moves spectators to the new table of their match. A restored table may be behind what they have seen, so they are then
+// told to discard the hand.
 func (h *Hub) follow(st *stand, at whereabouts) {
 	w := &h.stands
 	w.mu.Lock()

@@ -82,7 +82,7 @@ func (s *session) judge(text string, late bool, now time.Time) (claims token.Cla
 	return claims, nil
 }
 
-// register finds out which player auth.register or auth.oidc is to convert or link, if any.
+// register verifies the optional token of auth.register or auth.oidc, and adds to the request the player to convert or link.
 func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.Response) {
 	register, oidc := &wirepb.RegisterRequest{}, &wirepb.OidcRequest{}
 	m, text := proto.Message(register), &register.Token

@@ -15,7 +15,7 @@ func (s *session) loop(loops *engine.Loops, conn net.Conn) bool {
 	}
 	s.line = c
 	s.hub.admit(s)
-	s.handle() // Via.Input
+	s.handle() // handle any bytes from Via.Input
 	s.pause()
 	if c.Watch() != nil {
 		s.gone(c)
@@ -60,7 +60,7 @@ func (s *session) Output(c engine.Conn) {
 			return
 		}
 		if n == 0 {
-			return // it will be called again
+			return // the socket is full; the loop calls Output again when there is room
 		}
 		s.record.Sent(n)
 		s.wroteLocked(n)

@@ -37,7 +37,7 @@ type outbound struct {
 	sent    int32   // bytes of begun that are written
 	extra   int32   // bytes that large messages may take beyond MaxOutbound, until all is written
 	skipped uint8   // large views skipped since the last write
-	lazy    bool    // the message being added causes no write
+	lazy    bool    // the message being added waits for the next write instead of causing one
 	closing bool    // nothing more will be added
 }
 
@@ -65,7 +65,7 @@ func (o *outbound) admit(bytes int) {
 func (s *session) sayLocked(now time.Time, more func([]byte) ([]byte, error)) {
 	most := s.hub.cfg.MaxOutbound
 	if s.out.extra > 0 {
-		most += int(s.out.extra) + 2*budget.Frame // the backlog, and one more message in base64
+		most += int(s.out.extra) + 2*budget.Frame // room for the backlog, and for one more frame that base64 has enlarged
 	}
 	if !s.out.closing && !s.queueLocked(now, most, more) {
 		s.byeLocked(wirepb.Code_TOO_SLOW, "the client reads too slowly", now)

@@ -14,7 +14,7 @@ const (
 type reading struct {
 	unread int    // replies that may not have been read
 	before int    // how many of them preceded the outstanding Ping
-	nonce  uint64 // of that Ping; 0 = none is outstanding
+	nonce  uint64 // nonce of the outstanding Ping; 0 = there is none
 }
 
 // answered counts a reply, and reports whether to send a Ping after it.

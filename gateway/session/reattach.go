@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxReattached bounds the sessions in one call, and so the time for which a leader's next entry waits.
+// maxReattached limits the sessions in one call, and so how long handling it delays the leader's next log entry.
 const maxReattached = 512
 
 // listed pairs a session with its entry in a bulk reattach.
@@ -55,7 +55,8 @@ func (h *Hub) reattachedAll(part []listed, r *linkpb.Response) {
 	}
 }
 
-// led returns the session's entry for a bulk reattach of the group, or nil. A stream that is not steady attaches by itself.
+// led handles a group's new leader, and returns the session's entry for the bulk reattach, or nil. A stream that has an attach
+// in flight or due attaches by itself instead.
 func (s *session) led(group game.GroupID) *linkpb.Reattach_Session {
 	s.mu.Lock()
 	if s.caller == nil || s.out.closing {

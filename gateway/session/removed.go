@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// applyRemoval drops cached spectator chat if the encoded notice takes a player's messages down.
+// applyRemoval drops a player's messages from the cached spectator chat, if the encoded notice says that they were removed.
 func (w *stands) applyRemoval(notice []byte) {
 	var n wirepb.Notice
 	if proto.Unmarshal(notice, &n) != nil || n.GetRemoved().GetPlayer() == 0 {

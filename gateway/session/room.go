@@ -12,7 +12,7 @@ import (
 // membership is the client's knowledge of its player's room. The coordinator's pushes may be lost, so the gateway reports the
 // revision to the coordinator, which answers if there is a newer one.
 type membership struct {
-	code     uint32 // 0 = in none
+	code     uint32 // the room's code; 0 = the player is in no room
 	revision uint64 // 0 = nothing received yet
 }
 
@@ -22,7 +22,7 @@ func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 		return false
 	}
 	s.room = membership{m.GetCode(), m.GetRevision()}
-	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started; all members share the ticket
+	if m.GetTicket() > s.binding.newest && !m.GetPlay().GetCorrespondence() { // the host has started the game, and all members share its ticket
 		s.binding.holds(m.GetTicket(), 0, now)
 	}
 	return true
@@ -41,7 +41,7 @@ func (s *session) readRoom() {
 		defer s.unlock()
 		m := &wirepb.RoomReply{}
 		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, m) != nil || m.Room == nil {
-			s.endIfDisownedLocked(r.Code, now) // otherwise the next sweep asks again
+			s.endIfDisownedLocked(r.Code, now) // after any other error, the next presence report triggers another read
 			return
 		}
 		if s.roomLocked(m.Room, now) {

@@ -20,7 +20,7 @@ const (
 // may bring a deadline forward must end with session.unlock.
 type schedule struct {
 	mu      sync.Mutex            // nothing else is locked under it
-	buckets map[moment][]*session // by start; an entry is stale unless session.bucket has that start
+	buckets map[moment][]*session // keyed by start time; an entry is stale unless session.bucket equals its key
 }
 
 // bucketOf returns the start of a deadline's bucket, which is never 0.

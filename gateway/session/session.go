@@ -74,10 +74,10 @@ type caller struct {
 	stream     stream
 	deferred   *deferral // nil = none
 	alias      alias
-	base       []byte // of view deltas; nil = none
+	base       []byte // the last large view sent, which is the base of the next delta; nil = none
 	binding    binding
 	room       membership
-	often      limit.Bucket // calls
+	often      limit.Bucket // rate limit on all calls
 	attach     limit.Bucket
 	hints      limit.Bucket
 	challenges limit.Bucket
@@ -350,8 +350,8 @@ func (s *session) isOver() (closing, waits bool) {
 // closed runs once the connection is gone, and notifies the table.
 func (s *session) closed() (player game.PlayerID, held holder) {
 	s.mu.Lock()
-	if !s.out.closing { // the caller closes the connection
-		s.recordEndLocked(access.Cause{Reason: access.Internal, Detail: "cannot poll the connection"}, s.hub.cfg.Now()) // unless a read has failed
+	if !s.out.closing { // no Bye is sent, because the caller is about to close the connection
+		s.recordEndLocked(access.Cause{Reason: access.Internal, Detail: "cannot poll the connection"}, s.hub.cfg.Now()) // ignored if a failed read has set the cause
 		s.dropLocked()
 		s.out.closing = true
 	}
@@ -426,7 +426,7 @@ func (s *session) sweep(now time.Time, paused time.Duration) (held holder) {
 // jitter of up to a quarter. Otherwise clients that connected together, as after a gateway failure, would stay synchronized.
 func (s *session) quiet() time.Duration {
 	heartbeat := s.hub.cfg.Limits.Heartbeat
-	share := s.id * 0x9e3779b97f4a7c15 >> 56 // of 256
+	share := s.id * 0x9e3779b97f4a7c15 >> 56 // a hash of the id, from 0 to 255
 	return heartbeat - heartbeat/4*time.Duration(share)/256
 }
 
@@ -491,7 +491,7 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 	if err := proto.Unmarshal(p.Payload, n); err != nil {
 		return false
 	}
-	if m := n.GetDetached(); m != nil && p.Table != 0 { // see tellDetached
+	if m := n.GetDetached(); m != nil && p.Table != 0 { // the leader is ending an attachment; attach again if it is still needed (see tellDetached)
 		s.stream.wanted = s.stream.wanted || game.TableID(p.Table) == s.stream.table
 		return false
 	}
@@ -508,7 +508,7 @@ func (s *session) noticeLocked(p *linkpb.Push, now time.Time) bool {
 		s.measureLocked(now)
 	}
 	if n.GetUnqueued() != nil {
-		s.sendDeferredLocked(now) // it names the ticket
+		s.sendDeferredLocked(now) // the deferred Released gives the client the ticket, so it must precede Unqueued
 	}
 	if m := n.GetRoom(); m != nil {
 		return s.roomLocked(m, now)

@@ -28,7 +28,7 @@ const byeCodes = int(wirepb.Code_LOGGED_OUT) + 1
 
 // Stats counts what happened to the clients of a gateway.
 type Stats struct {
-	Sessions      int    // now
+	Sessions      int    // sessions open now
 	Accepted      uint64 // connections admitted
 	Cut           uint64 // connections that ended inside a frame
 	FramesIn      uint64
@@ -38,13 +38,13 @@ type Stats struct {
 	Writes        uint64 // system calls that carried FramesOut
 	Pings         uint64 `help:"Pings received from clients. Each is answered with a Pong."`
 	Heartbeats    uint64 `help:"Pings sent to clients because nothing else was sent to them."`
-	Calls         uint64 // handed to nodes
+	Calls         uint64 // calls accepted, as opposed to Refused
 	Refused       uint64 // calls answered by the gateway itself
-	TooOften      uint64 // of Refused, attaches beyond Config.Attaches
+	TooOften      uint64 // of Refused, attach and watch calls beyond Config.Attaches
 	CallsTooOften uint64 // of Refused, calls beyond Config.Calls or the rate limit of challenges
 	HintsTooOften uint64 // of Refused, hint requests beyond Config.Hints
 	Unread        uint64 // of Refused, calls of clients that do not read their replies
-	Pushes        uint64 // forwarded
+	Pushes        uint64 // pushes from nodes that were forwarded to clients
 	PushesDropped uint64 // not forwarded, as for an unknown session, or another stream or epoch
 	Repeats       uint64 // pushes that had been forwarded before
 	Gaps          uint64 // pushes that came after a missing one
@@ -65,7 +65,7 @@ type Stats struct {
 	Lag           latency.Snapshot       // durations of the RoundTrips
 }
 
-// Stats may be called at any time.
+// Stats returns the current counters. It may be called at any time.
 func (h *Hub) Stats() Stats {
 	c := &h.stats
 	s := Stats{

@@ -12,8 +12,8 @@ type stream struct {
 	table   game.TableID // 0 = none
 	last    uint64       // number of the last event or snapshot forwarded
 	rewind  bool         // accept the next snapshot whatever its number
-	open    int          // attaches in flight, the client's and ours
-	opening game.TableID // the client's last attach, answered or not, unless it has detached since
+	open    int          // attaches in flight, from the client and from the gateway
+	opening game.TableID // table of the client's last attach, answered or not, unless it has detached since
 	wanted  bool         // attach again once none is in flight
 	waiting bool         // the client has been notified that the table has no leader
 	// released means that the table has released the player, who may still be looking at the result.
@@ -26,10 +26,10 @@ type stream struct {
 type verdict int
 
 const (
-	drop    verdict = iota // not of this stream
-	repeat                 // forwarded before
-	gap                    // something before it is missing: attach again
-	forward                // the next one
+	drop    verdict = iota // the push does not belong to this stream
+	repeat                 // the push has been forwarded before
+	gap                    // an earlier event is missing, so attach again
+	forward                // the push is the next in order
 )
 
 // push returns the verdict on an event or a snapshot, and updates the stream's position.
@@ -127,7 +127,7 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 	case !own:
 		// The client gets the error, and its previous stream, if any, continues.
 	case unsettled(code):
-		s.wanted = true // the sweep tries again
+		s.wanted = true // the next periodic sweep attaches again
 	default:
 		s.end(table)
 		return true, false
@@ -135,8 +135,8 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 	return false, heard
 }
 
-// abandoned returns the table that is attached but not followed after a successful attach of the client, or 0. before is the table that
-// the stream followed until the answer.
+// abandoned returns the table to detach from after a client's successful attach to asked, or 0. That is before, the table that
+// the stream followed until the answer, or asked itself if a later call has overtaken the attach.
 func (s *stream) abandoned(before, asked game.TableID) game.TableID {
 	switch {
 	case asked != s.table:
@@ -164,6 +164,6 @@ func attaches(code wirepb.Code) bool {
 // end forgets the table, if it is the current one.
 func (s *stream) end(table game.TableID) {
 	if table == s.table {
-		*s = stream{open: s.open, opening: s.opening, wanted: s.wanted && s.open > 0} // see led
+		*s = stream{open: s.open, opening: s.opening, wanted: s.wanted && s.open > 0} // keep the state of attaches in flight; see led
 	}
 }

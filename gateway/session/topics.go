@@ -40,7 +40,7 @@ type topics struct {
 	book   *topic.Book
 	number uint64   // the last number from Nodes.Homes
 	nodes  []string // the last list from Nodes.Homes
-	heard  []heard  // answers that hear has not processed, at most two per node
+	heard  []heard  // answers that Hub.hear has not processed yet, at most two per node
 	more   chan struct{}
 	missed map[game.PlayerID]bool // players that still need the notice Missed
 }
@@ -73,7 +73,8 @@ func (s *session) doingLocked() linkpb.Doing {
 	return linkpb.Doing_IDLE
 }
 
-// changed returns the client's activity, and whether it has changed since the last report.
+// changed returns the client's activity. news is true if that differs from the last report and is not AWAY, and the activity
+// then counts as reported.
 func (s *session) changed() (player game.PlayerID, doing linkpb.Doing, news bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -113,7 +114,8 @@ func (h *Hub) followers(topic string) []*session {
 	return nil
 }
 
-// tellNodes reports changes of the players' activity and of the followed topics. A session whose activity has changed is among due.
+// tellNodes reports changes of the players' activity and of the followed topics to the nodes. due holds the sessions of this
+// sweep, which include every session whose activity has changed.
 func (h *Hub) tellNodes(due []*session) {
 	if h.cfg.Nodes == nil {
 		return
@@ -181,7 +183,7 @@ func (t *topics) ask(nodes Nodes, node string) {
 			t.answered(heard{node, m.Run, r})
 		})
 	}
-	if err != nil { // the next sweep tries again
+	if err != nil { // the next periodic sweep sends the call again
 		t.mu.Lock()
 		t.book.Answered(node, m.Run, true)
 		t.mu.Unlock()
@@ -229,7 +231,7 @@ func (h *Hub) hear(ctx context.Context) {
 			t.mu.Lock()
 			t.book.Answered(a.node, a.run, m.Anew)
 			t.mu.Unlock()
-			if !m.Anew && !old { // otherwise the next sweep polls: the node may be gone
+			if !m.Anew && !old { // poll again at once, unless the node may be gone; then Hub.sweep polls it later
 				h.askNode(a.node)
 			}
 		}
@@ -280,7 +282,7 @@ func (h *Hub) tellMissed() {
 	}
 	var err error
 	if told.Notice, err = proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Missed{Missed: &wirepb.Missed{}}}); err != nil {
-		panic(err) // it is empty
+		panic(err) // cannot happen: the notice has no data
 	}
 	h.tell([]*linkpb.Told{told})
 }

@@ -33,7 +33,7 @@ func (h *Hub) verifySoon(v verification, now time.Time) {
 	}
 }
 
-// verify is one of Config.VerifyWorkers.
+// verify runs one of the Config.VerifyWorkers goroutines, until ctx ends.
 func (h *Hub) verify(ctx context.Context) {
 	for {
 		select {
@@ -56,7 +56,7 @@ func (v verification) run(now time.Time) {
 	if byToken(v.call.Method) {
 		refusal = s.resume(v.req, now)
 		s.mu.Lock()
-		if !s.out.closing { // otherwise the Visitor may have left
+		if !s.out.closing { // a closing session may already have called Visitor.Leave
 			s.from.Resumed(refusal == nil)
 		}
 		s.mu.Unlock()

@@ -22,17 +22,17 @@ import (
 type stands struct {
 	mu     sync.Mutex // sessions' locks are taken under it
 	tables map[game.TableID]*stand
-	heard  []watched // answers that show has not processed, one per table
+	heard  []watched // answers that Hub.show has not processed yet, one per table
 	more   chan struct{}
 }
 
 type stand struct {
-	id      game.TableID       // as the clients name it
-	table   game.TableID       // differs from id if that is a match that has moved
+	id      game.TableID       // the table id that the clients use
+	table   game.TableID       // the table to poll; differs from id if a correspondence match has moved
 	seen    *wirepb.WatchReply // the whole latest hand; nil = no answer yet
 	clients map[*session]bool
 	first   []waiter // watch calls that wait for the first answer
-	back    []viewer // spectators adopted in a hot restart that wait for it
+	back    []viewer // spectators adopted in a hot restart that wait for the first answer
 	asking  bool
 }
 
@@ -292,7 +292,7 @@ func (h *Hub) showOne(st *stand, r *linkpb.Response) {
 	if len(news.Items) > 0 || len(news.Said) > 0 || news.Over {
 		h.tellWatchers(clients, news)
 	}
-	if r.Code == wirepb.Code_OK { // otherwise the next sweep polls
+	if r.Code == wirepb.Code_OK { // poll again at once; after an error, the periodic Hub.sweep retries instead
 		h.askTable(st)
 	}
 }
@@ -306,7 +306,7 @@ func (st *stand) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 		seen.Said = seen.Said[max(0, len(seen.Said)-chat.CircleLines):]
 	}
 	switch news := m.Watched; {
-	case code == wirepb.Code_TABLE_GONE: // its last events were lost with a node
+	case code == wirepb.Code_TABLE_GONE: // the table's last events were lost in a node failure
 		seen.Over = true
 		return &wirepb.Watched{Table: seen.Table, Hand: seen.Hand, From: uint32(len(seen.Items)), Over: true}
 	case code != wirepb.Code_OK:
@@ -330,8 +330,8 @@ func lastSaid(m *wirepb.Watched) uint64 {
 	return 0
 }
 
-// tellWatchers sends an update to spectators. A client that reads too slowly misses it, sees a gap and asks again, so
-// that its own table does not suffer.
+// tellWatchers sends an update to spectators. It skips a client that reads too slowly, so that the updates do not crowd out the
+// events of that client's own table. The client sees the gap and asks again.
 func (h *Hub) tellWatchers(clients []*session, news *wirepb.Watched) {
 	all, now := notices(pages(news)), h.cfg.Now()
 	for _, s := range clients {

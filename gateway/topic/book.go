@@ -33,8 +33,8 @@ type player struct {
 	doing linkpb.Doing
 	home  string // the player's home node; "" = none is reachable
 	known bool   // the player has been reported to some node
-	// behind means that the player may have missed notices. It is notified only once a node knows of it again, so that
-	// nothing is lost between its reload and the next notice.
+	// behind means that the player may have missed notices. Its client is told so only once the player has been reported to a
+	// node again, so that no notice is lost after the client has reloaded its state.
 	behind bool
 }
 

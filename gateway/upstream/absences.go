@@ -20,13 +20,13 @@ const (
 
 // absences tracks which groups have no known leader, and what has been reported about them. It does no I/O.
 type absences struct {
-	groups map[game.GroupID]absence // without a leader at the last sweep
+	groups map[game.GroupID]absence // the groups that had no leader at the last sweep
 	moved  map[game.GroupID]uint64  // the last term in which the leader announced a leadership transfer
 	swept  time.Time                // the last sweep
 }
 
 type absence struct {
-	lasts time.Duration // since the first sweep that found it
+	lasts time.Duration // time since the first sweep that found the group leaderless
 	told  bool          // players have been notified
 	next  time.Duration // the value of lasts at which to report to the nodes again
 }

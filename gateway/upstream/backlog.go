@@ -7,7 +7,7 @@ import (
 
 // Calls that find their link full wait in a per-node backlog, in order, and count as parked. This provides backpressure: a
 // client may have only a limited number of calls in flight, and when parking space runs low, clients with many parked calls
-// are refused first. Their connections are still read, so they do not take the gateway for dead.
+// are refused first. The gateway still reads from those clients, so they do not conclude that it has failed.
 
 // hold puts a call at the end of a node's backlog.
 func (d *Dispatcher) hold(node string, c *call) {

@@ -25,18 +25,18 @@ type call struct {
 	// owned by openCalls
 	parked  bool
 	unknown bool          // counted as parked for a group that no node has announced
-	place   *list.Element // nil = no longer open
+	place   *list.Element // its element in openCalls.calls; nil = no longer open
 
 	// owned by the Dispatcher
-	sent     bool          // at least once
+	sent     bool          // it has been sent at least once
 	inFlight bool          // the newest attempt is unanswered
 	inDoubt  bool          // an earlier attempt may have had its effect, or may still have it
 	held     bool          // it waits in the backlog of node
 	attempt  uint32        // number of the newest attempt; answers to older ones are ignored
-	node     string        // of the newest attempt
-	left     time.Duration // until the deadline, when the newest attempt was sent
-	via      Conn          // of the newest attempt
-	id       uint64        // of the newest attempt, on via
+	node     string        // the node of the newest attempt, or of the backlog that holds the call
+	left     time.Duration // time left until the deadline when the newest attempt was sent
+	via      Conn          // the link of the newest attempt
+	id       uint64        // the newest attempt's request id on that link
 	route    link.Route    // the route it took
 	members  uint64        // number of the member list it was routed by (scope SESSION)
 }
@@ -45,8 +45,8 @@ type call struct {
 // order of their deadlines. It is pure: no clock, no lock, no network.
 type openCalls struct {
 	maxParked   int
-	maxUnknown  int // of these, for groups that no node has announced
-	maxBytes    int // of the parked calls' payloads
+	maxUnknown  int // limit on the parked calls for groups that no node has announced
+	maxBytes    int // limit on the total payload of the parked calls
 	calls       list.List
 	parked      int
 	unknown     int

@@ -17,7 +17,7 @@ const (
 	answerBytes = 512
 )
 
-// replays caches parts of finished hands, so that identical requests cost the nodes one call a minute.
+// replays caches parts of finished hands, so that identical requests share one successful answer for up to replayFor.
 type replays struct {
 	known  map[string]*replayed
 	order  []*replayed // oldest request first

@@ -44,7 +44,7 @@ func (c locked) trace(req *linkpb.Request, done func(*linkpb.Response, error)) (
 		span.End(r.GetCode().String())
 		done(r, err)
 	})
-	req.Trace = from // for the next attempt
+	req.Trace = from // restore the parent span for the next attempt
 	if err != nil {
 		span.End("NOT_SENT")
 		return id, err

@@ -33,7 +33,7 @@ const maxControl = 125
 
 // header is the start of a frame from a client.
 type header struct {
-	len    int // of the header
+	len    int // length of the header in bytes
 	op     opcode
 	final  bool
 	masked bool

@@ -19,7 +19,7 @@ import (
 
 var methods = sync.OnceValue(wire.NewMethods)
 
-// maxOpenCalls is far above a session's own limit, beyond which it answers BUSY at once.
+// maxOpenCalls limits the unanswered calls. It is far above the session's own limit, beyond which calls get BUSY at once.
 const maxOpenCalls = 1024
 
 // malformed is not a protobuf message, so the method that receives it answers BAD_REQUEST.
@@ -37,7 +37,7 @@ type jsonCalls struct {
 type openCall struct {
 	Method  string `json:"method"`
 	Problem string `json:"problem,omitempty"` // why the payload is not the method's request
-	Views   bool   `json:"views,omitempty"`   // only in a saved state, under optionsID
+	Views   bool   `json:"views,omitempty"`   // Hello.json_views; set only in the optionsID entry of a saved state
 }
 
 // optionsID is the entry of a saved state that holds the connection's options. Earlier releases take it for an open call, so a

@@ -84,7 +84,7 @@ func payloadToJSON(d protoreflect.MessageDescriptor, payload []byte, views bool)
 		switch final := isFinalView(f); {
 		case final && string(o[f.JSONName()]) == `""`:
 			delete(o, f.JSONName())
-		case final && !views, f.FullName() == dataField: // released clients expect a string
+		case final && !views, f.FullName() == dataField: // leave it a string, which clients of earlier releases expect
 		default:
 			return unquote(f, o)
 		}
@@ -97,7 +97,7 @@ func quote(f protoreflect.FieldDescriptor, o object) (err error) {
 	key := f.JSONName()
 	value, given := o[key]
 	structured := bytes.HasPrefix(value, []byte("{")) || bytes.HasPrefix(value, []byte("["))
-	if f.FullName() == dataField && !structured { // released clients send base64
+	if f.FullName() == dataField && !structured { // clients of earlier releases send this field in base64
 		return nil
 	}
 	value = utf8json.Unescape(value)

@@ -16,7 +16,7 @@ import (
 // The fuzz test compares the results with protobuf's.
 const envelopePing, envelopePong, envelopeCall, envelopeReply, envelopePush = 3, 4, 5, 6, 7
 
-// appendEnvelope is wire.AppendEnvelope.
+// appendEnvelope is wire.AppendEnvelope with a fast path for Ping and Call.
 func appendEnvelope(dst []byte, e *wirepb.Envelope) ([]byte, error) {
 	if p := e.GetPing(); p != nil {
 		return flat.AppendUint(appendHead(dst, envelopePing, flat.SizeUint(p.Nonce)), 1, p.Nonce), nil
@@ -37,7 +37,7 @@ func appendHead(dst []byte, field protowire.Number, size int) []byte {
 	return flat.AppendHead(binary.BigEndian.AppendUint32(dst, uint32(flat.SizeMessage(size))), field, size)
 }
 
-// parseEnvelope is wire.ParseEnvelope.
+// parseEnvelope is wire.ParseEnvelope with a fast path for the common messages.
 func parseEnvelope(body []byte) (*wirepb.Envelope, error) {
 	if e := parseCommon(body); e != nil {
 		return e, nil

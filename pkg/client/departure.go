@@ -90,7 +90,7 @@ func (d *departure) run(c *Client, at time.Time) {
 		}
 		c.cfg.Logger.Debug("migration to another gateway failed", "err", err)
 		if !time.Now().Before(at) {
-			return // the Bye is due
+			return // the announced deadline has passed, so the gateway will close the connection
 		}
 		wait = jitter(d.rand, c.cfg, failures)
 	}

@@ -84,7 +84,7 @@ func (c *Client) FinishedMatches(ctx context.Context, before uint64) ([]*wirepb.
 	if err := c.Repeat(ctx, "match.list", 0, &wirepb.MatchListRequest{Finished: true, Before: before}, list); err != nil {
 		return nil, err
 	}
-	// Release 0.5.0 answers with the whole usual list.
+	// Release 0.5.0 ignores Finished and Before, so filter and page the list here.
 	finished := slices.DeleteFunc(list.Matches, func(m *wirepb.Match) bool { return m.GetState() != wirepb.Match_FINISHED })
 	return finished[1+slices.IndexFunc(finished, func(m *wirepb.Match) bool { return m.GetId() == before }):], nil
 }
@@ -103,7 +103,7 @@ func (c *Client) SeeMatch(ctx context.Context, id uint64) error {
 
 // SayInMatch posts a chat message, once, to a match that is open or finished. It returns the message as the others see it.
 func (c *Client) SayInMatch(ctx context.Context, id uint64, text string) (*wirepb.ChatLine, error) {
-	if text == "" { // the cluster would take the call for a fetch
+	if text == "" { // the cluster treats a call without text as a request to read the chat
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a chat message needs text")
 	}
 	reply, err := c.talkInMatch(ctx, id, &wirepb.TalkRequest{Text: text, Key: newKey()})

@@ -22,8 +22,8 @@ const (
 // Publish lists a gateway's client address as the service "<cluster>-clients", for Consul's DNS and templates, until ctx ends. Its
 // check passes while unready returns "". The entry then stays, for the next process of a hot restart, until withdraw is called.
 //
-// The cluster does not need this service, so a failure is only logged and is no Problem. With a Config.Transport, which leads to the
-// embedded registry, nothing is published.
+// The cluster does not need this service, so a failure does not show in Problem, and only a denial is logged. With a
+// Config.Transport, which leads to the embedded registry, nothing is published.
 func (r *Registry) Publish(ctx context.Context, gateway string, listen netip.AddrPort, unready func() string) (withdraw func(context.Context)) {
 	e := &endpoint{registry: r, id: r.service(endpointRole) + "." + gateway, gateway: gateway, listen: listen}
 	if r.cfg.Transport != nil {
@@ -53,9 +53,9 @@ type endpoint struct {
 	id, gateway string
 	listen      netip.AddrPort
 
-	published  bool // at any time
+	published  bool // the service has been registered at least once
 	registered bool
-	token      string // of the last registration; see registration.keep
+	token      string // the ACL token of the last registration; see registration.keep
 }
 
 // update sets the check, and registers the service first if the agent lacks it.

@@ -60,7 +60,7 @@ func watchEnvToken(file string, log *slog.Logger) (*keyfile.Watched[string], err
 	}, file)
 }
 
-// tlsTransport opens new connections when a file of the CONSUL_ variables for TLS changes.
+// tlsTransport opens new connections when a TLS file named in the CONSUL_ environment variables changes.
 type tlsTransport struct {
 	*keyfile.Watched[*http.Transport]
 }

@@ -50,8 +50,8 @@ func (w *watch) checkVisible(entries []*api.ServiceEntry, filtered bool) {
 type standing struct {
 	problem   problem
 	instance  string
-	check     string // with failingCheck
-	serviceID string // with maintenance: the argument of `consul maint -service`
+	check     string // id of the failing check, if problem is failingCheck
+	serviceID string // the argument for `consul maint -service`, if problem is maintenance
 }
 
 // ownStanding returns the standing of this process's instance of the service. The catalog lags behind the agent, so anything but

@@ -28,8 +28,8 @@ var (
 	errOutdated = errors.New("older than a previously seen entry")
 )
 
-// seal returns a signed proof of the instance. Its number is the time in µs, and keeps rising if the clock is set back.
-// The caller holds turn.
+// seal returns the instance's proof: its data with this process's signature. The entry's number is the time in µs, and keeps
+// rising if the clock is set back. The caller holds the lock Registry.turn.
 func (r *Registry) seal(i registry.Instance, now time.Time) ([]byte, error) {
 	r.number = max(r.number+1, uint64(now.UnixMicro()))
 	text, err := proto.MarshalOptions{Deterministic: true}.Marshal(&signedpb.Entry{

@@ -51,7 +51,7 @@ type Registry struct {
 	turn     chan struct{}            // a lock, held while an entry is written so that an older one cannot overwrite it
 	kept     map[string]*registration // guarded by turn; by instance ID
 	renewing bool                     // guarded by turn; the renew goroutine is running
-	number   uint64                   // guarded by turn; of the newest entry
+	number   uint64                   // guarded by turn; sequence number of the newest entry
 
 	mu     sync.Mutex
 	closed bool               // guarded by mu
@@ -86,7 +86,7 @@ func (r *Registry) Close() error {
 	}
 	r.hurryLocked()
 	r.mu.Unlock()
-	err := r.Registry.Close() // which ends the watches
+	err := r.Registry.Close() // this also ends the watches
 	r.tasks.Wait()
 	return err
 }
@@ -157,7 +157,7 @@ type registration struct {
 
 	// guarded by registry.turn
 	written time.Time             // wall-clock time, because entries expire by the wall clock
-	serial  string                // of the signing certificate; once that is replaced, peers may reject the entry
+	serial  string                // serial number of the signing certificate; once that is replaced, peers may reject the entry
 	entry   registry.Registration // in the underlying registry
 }
 

@@ -69,10 +69,10 @@ type watch struct {
 	listed   <-chan registry.Snapshot // from the underlying registry
 	out      chan registry.Snapshot   // holds the newest snapshot until it is read
 
-	opened  map[string]entry    // the decoded entries of the newest list, by proof
-	refused map[[2]string]error // its ignored entries, by ID and proof
+	opened  map[string]entry    // the decoded entries of the newest list, keyed by their signed bytes (Instance.Proof)
+	refused map[[2]string]error // why entries of that list were ignored, keyed by instance ID and signed bytes
 	sent    bool                // a snapshot has been sent
-	last    []registry.Instance // of the newest snapshot
+	last    []registry.Instance // the instances of the last snapshot sent
 }
 
 // run forwards the verified entries and maintains the node cache, until the underlying registry ends the watch.
@@ -193,7 +193,7 @@ func (w *watch) proven(listed []registry.Instance, now time.Time) (instances []r
 		instances, until = append(instances, e.instance), append(until, end)
 	}
 	if w.judgeClock(entries) && (next.IsZero() || next.Sub(now) > lookEvery) {
-		next = now.Add(lookEvery) // this clock may be corrected
+		next = now.Add(lookEvery) // check again soon, because this process's clock may be corrected
 	}
 	w.tell(refused, now)
 	return instances, next

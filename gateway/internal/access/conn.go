@@ -41,7 +41,7 @@ type Session struct {
 	Name       string
 	Silent     time.Duration // since the client's last message
 	Idle       time.Duration // since the last message in either direction
-	Unanswered time.Duration // since the first Ping after the client's last Pong; 0 = there is none
+	Unanswered time.Duration // since the first Ping after the client's last Pong; 0 = no Ping is unanswered
 }
 
 // processStart is the origin of monotonic times, which are a third of the size of a time.Time.
@@ -56,8 +56,8 @@ type Conn struct {
 	opened     time.Duration // since processStart
 	end        *ending       // nil = open
 	transport  Transport
-	partial    bool // the counters omit the time in a process that kept none
-	handedOver bool // another process records it
+	partial    bool // the counters are incomplete, because an earlier process served the connection and kept none
+	handedOver bool // another process has taken over the connection and will record it
 }
 
 type ending struct {
@@ -138,8 +138,8 @@ func (c *Conn) Called() {
 // End is EndSession for a connection without a session.
 func (c *Conn) End(cause Cause) { c.EndSession(cause, Session{}) }
 
-// EndSession says why the connection ends. The first cause counts, with one exception: the kernel reports a timeout to either the
-// reader or the writer, and the other one, which may be first here, sees a closed connection.
+// EndSession records why the connection ends. The first cause counts, except that a timeout replaces "closed by the peer".
+// The kernel reports a timeout to only one of the reader and the writer. The other sees a closed connection, and may call first.
 func (c *Conn) EndSession(cause Cause, s Session) {
 	if c == nil {
 		return
@@ -171,7 +171,7 @@ func (c *Conn) Describe(s Session) *linkpb.ClientConnection {
 	return e.message()
 }
 
-// entry returns a copy of the record. The argument applies unless the connection has ended.
+// entry returns a copy of the record. Its Session is open, or the one given to EndSession if the connection has ended.
 func (c *Conn) entry(open Session) (e entry, handedOver bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

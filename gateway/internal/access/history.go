@@ -11,10 +11,10 @@ const (
 
 // history is a hash table of players' last disconnects. A full bucket forgets its oldest entry. A player that reconnects in a loop
 // replaces only its own entries.
-type history [1 << bucketBits][]entry // each oldest first
+type history [1 << bucketBits][]entry // each bucket is sorted oldest first
 
 func (h *history) bucket(player uint64) *[]entry {
-	return &h[player*0x9e3779b97f4a7c15>>(64-bucketBits)] // Fibonacci hashing, because ids follow the clock
+	return &h[player*0x9e3779b97f4a7c15>>(64-bucketBits)] // Fibonacci hashing, because player ids are based on timestamps
 }
 
 // add accepts entries in any order, since those of the previous process arrive late.
@@ -40,7 +40,7 @@ func (h *history) add(e entry) {
 		*bucket = slices.Insert(append(grown, *bucket...), at, e)
 		return
 	}
-	if evict < at { // otherwise e itself is the oldest
+	if evict < at { // if e is older than the entry to evict, drop e instead
 		*bucket = slices.Insert(slices.Delete(*bucket, evict, evict+1), at-1, e)
 	}
 }

@@ -17,7 +17,7 @@ const logBurst = 1 << 16
 // lossCheckEvery is the least time between two warnings about lost lines.
 const lossCheckEvery = 10 * time.Second
 
-// Recorder takes the closed connections of a gateway process. It is safe for concurrent use.
+// Recorder counts and logs the closed connections of a gateway process. It is safe for concurrent use.
 type Recorder struct {
 	gateway string
 	log     *logging.Log       // nil = off
@@ -78,7 +78,7 @@ func (r *Recorder) Close() {
 	}
 }
 
-// Record takes a connection that this process has closed. A nil Recorder ignores it.
+// Record counts and logs a connection that this process has closed. A nil Recorder ignores it.
 func (r *Recorder) Record(c *Conn) {
 	if r == nil {
 		return
@@ -111,7 +111,7 @@ func (r *Recorder) write(e *entry) {
 	if e.Player != 0 {
 		player = strconv.FormatUint(e.Player, 10)
 	}
-	var partial slog.Attr // omitted while zero
+	var partial slog.Attr // slog omits a zero Attr
 	if e.partial {
 		partial = slog.Bool("partial", true)
 	}

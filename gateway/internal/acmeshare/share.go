@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	offerEvery   = time.Second // a tenth of the nodes' lease
+	offerEvery   = time.Second // a tenth of the time for which a node keeps an offered challenge
 	replyTimeout = 2 * time.Second
 	turnTimeout  = 10 * time.Minute
 )
@@ -39,7 +39,7 @@ type Nodes interface {
 type Client struct {
 	nodes   Nodes
 	log     *slog.Logger
-	lookups singleflight.Group // by domain, because any visitor can cause one
+	lookups singleflight.Group // merges concurrent lookups of a domain, because any client can cause one
 }
 
 // New returns a client that uses the given links.

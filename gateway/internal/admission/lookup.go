@@ -10,23 +10,23 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxAsked is the limit of linkpb.Engaged.
+// maxAsked is the most players in one linkpb.Engaged request.
 const maxAsked = 1000
 
-// lookup holds the waiting resumes about which the coordinator has yet to be asked. A token does not say whether its player has a table,
-// and a client could lie.
+// lookup holds the waiting resumes for which the coordinator must still say whether the player is engaged (has a table, a ticket
+// or a room). A token does not say so, and a client could lie.
 type lookup struct {
 	unasked []*place
 	asking  bool
 }
 
-// resume is a place and the player who waits there.
+// resume is a waiting resume call: its place in the queue, and its player.
 type resume struct {
 	place  *place
 	player uint64
 }
 
-// next returns the resumes to ask about now, if no question is open.
+// next returns the resumes to ask the coordinator about now, or nil while a request is in flight.
 func (l *lookup) next() (resumes []resume) {
 	l.unasked = slices.DeleteFunc(l.unasked, func(p *place) bool { return p.call == nil })
 	if l.asking {
@@ -40,7 +40,8 @@ func (l *lookup) next() (resumes []resume) {
 	return resumes
 }
 
-// ask moves the resumes of engaged players to their lane. If the coordinator cannot say, as one of release 0.4.0, all count as engaged.
+// ask asks the coordinator which players are engaged, and moves their resumes to the priority queue. If the call fails, as it
+// does with release 0.4.0, all count as engaged.
 func (g *Gate) ask(resumes []resume) {
 	if len(resumes) == 0 {
 		return
@@ -49,7 +50,7 @@ func (g *Gate) ask(resumes []resume) {
 	for _, r := range resumes {
 		m.Players = append(m.Players, r.player)
 	}
-	payload, _ := proto.Marshal(m) // it holds only numbers
+	payload, _ := proto.Marshal(m) // cannot fail: the message holds only numbers
 	g.up.Call(&linkpb.Request{Method: link.MethodEngaged, Payload: payload}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
 		reply := &linkpb.Engaged{}
 		if r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil {

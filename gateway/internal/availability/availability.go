@@ -82,7 +82,7 @@ type Check struct {
 var (
 	Live  = Check{Path: "/livez", word: "live"}
 	Ready = Check{"/readyz", "ready", Leaving | Drained | Surpassed | Starting | Isolated, http.StatusServiceUnavailable}
-	// Serving ignores Isolated, which all gateways may share. If another gateway reaches the nodes, Surpassed follows.
+	// Serving ignores Isolated, because all gateways may be isolated at once. If another one reaches the nodes, Surpassed is set.
 	Serving = Check{"/servez", "serving", Ready.failsOn&^Isolated | CertificateExpired | OutOfDescriptors, http.StatusServiceUnavailable}
 	// Accepting fails with 404, the status on which HAProxy and nginx can skip a server without marking it as failed.
 	Accepting = Check{"/acceptz", "accepting", Serving.failsOn | Isolated | Full, http.StatusNotFound}

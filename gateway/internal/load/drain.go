@@ -23,16 +23,16 @@ type Clients interface {
 type Drain struct {
 	Order   func() *linkpb.DrainedGateway // this gateway's entry in the member list, or nil
 	Clients Clients
-	Delay   time.Duration // before the first client moves, so that balancers notice
-	Grace   time.Duration // for each client to move by itself
+	Delay   time.Duration // wait before the first client moves, so that load balancers notice the drain
+	Grace   time.Duration // time for each client to reconnect elsewhere by itself
 	Logger  *slog.Logger
 
 	suspended atomic.Bool
 
 	// owned by the caller of Advise
-	hadRoom bool      // at the previous advice
-	since   time.Time // zero while the drain is not in effect
-	moved   time.Time // of the last step
+	hadRoom bool      // the other gateways had room at the previous call of Advise
+	since   time.Time // when the drain took effect; zero = it is not in effect
+	moved   time.Time // when Clients.Shed was last called
 }
 
 // InEffect reports whether the gateway must refuse new clients. It may be called from any goroutine.
@@ -55,10 +55,10 @@ func (d *Drain) Advise(advice *linkpb.LoadReply, clients int) {
 	}
 	needed := 1
 	if d.suspended.Load() {
-		needed = max(1, clients) // with less, the drain would fill the others and be suspended again
+		needed = max(1, clients) // with less room, the drain would fill the other gateways and be suspended again
 	}
 	hasRoom := room >= needed || !advice.Drained
-	suspend := !hasRoom && !d.hadRoom // one late report of another gateway must not flap the balancers
+	suspend := !hasRoom && !d.hadRoom // wait for two answers without room, so that one late load report does not cause flapping
 	d.hadRoom = hasRoom
 	wasSuspended := d.suspended.Swap(suspend)
 	if suspend && !wasSuspended {

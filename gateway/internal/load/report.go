@@ -60,7 +60,7 @@ type reporter struct {
 	unanswered sync.Map // the names of the nodes that have a report in flight
 
 	// owned by Report
-	older, newer map[string]upstream.NodeStats // at the start of the previous window and of this one
+	older, newer map[string]upstream.NodeStats // each node's counters at the start of the previous window and of this one
 	rotated      time.Time
 }
 

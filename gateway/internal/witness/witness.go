@@ -37,9 +37,9 @@ type Journal struct {
 	entries [][]byte   // encoded linkpb.StartedMatch, oldest first
 	bytes   int
 
-	generation uint64    // the newest that the coordinator has named
+	generation uint64    // identifies the last restore that the coordinator has reported; 0 = none
 	unreported int       // this many of the oldest entries have yet to be reported to that generation
-	suspected  bool      // there may be a newer generation
+	suspected  bool      // the cluster may have been restored since the last report
 	calling    bool      // a report is in flight
 	retry      time.Time // when to retry a failed report
 }
@@ -82,7 +82,7 @@ func (j *Journal) Report(now time.Time, call Call) {
 		}
 	}
 	j.mu.Unlock()
-	payload, _ := proto.Marshal(report) // it was decoded from such messages
+	payload, _ := proto.Marshal(report) // cannot fail: the entries have just been decoded
 	call(&linkpb.Request{Method: link.MethodReportMatches, Payload: payload}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
 		j.answered(r, sent, now)
 		j.Report(now, call)

@@ -170,7 +170,7 @@ func handshake(ctx context.Context, conn net.Conn, cfg *tls.Config) (*tls.Conn, 
 	ticket, _ := cfg.ClientSessionCache.Get(cfg.ServerName)
 	secure := tls.Client(conn, cfg)
 	err := secure.HandshakeContext(ctx)
-	var op *net.OpError // an alert is one too, with another Op
+	var op *net.OpError // a TLS alert is an OpError too, but its Op is neither "read" nor "write"
 	broke := errors.Is(err, io.EOF) || errors.As(err, &op) && (op.Op == "read" || op.Op == "write")
 	if ticket != nil && (broke || err != nil && ctx.Err() != nil) {
 		cfg.ClientSessionCache.Put(cfg.ServerName, ticket)

@@ -31,10 +31,10 @@ func (d *Dialer) reach(ctx context.Context, a address) (net.Conn, error) {
 	}
 	all, err := d.lookup(ctx, host)
 	if err != nil || len(all) < 2 {
-		return d.tcp(ctx, a.Host) // it reports a failed lookup better
+		return d.tcp(ctx, a.Host) // dial by name, which also gives a better error for a failed lookup
 	}
 	a.ips.order(all)
-	a.ips.use(all[0]) // even if it does not answer
+	a.ips.use(all[0]) // count it as used even if it does not answer
 	won, err := d.race(ctx, all[:min(len(all), maxAddresses)], port)
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (d *Dialer) race(ctx context.Context, all []string, port string) (_ dialed,
 				return r, nil
 			}
 			err = r.err
-			timer.Reset(0) // the next one need not wait
+			timer.Reset(0) // start the next address at once
 		}
 	}
 	return dialed{}, err

@@ -12,7 +12,7 @@ const maxRemembered = 64
 // and a gateway that is frozen, full or cut off still accepts TCP connections.
 type rotation struct {
 	mu   sync.Mutex
-	used []string // the most recent last
+	used []string // IP addresses in order of use, the most recent last
 }
 
 // order sorts a resolver's answer. Unused addresses keep the resolver's order.

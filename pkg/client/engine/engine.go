@@ -30,11 +30,11 @@ import (
 
 // Config configures an Engine.
 type Config struct {
-	Name      string // of a new guest, or of an account; empty = the cluster generates one
-	Password  string // of the account; empty = a guest
+	Name      string // name of a new guest or of an account; empty = the cluster generates one
+	Password  string // password of the account; empty = a guest
 	Register  bool   // create the account if it does not exist
 	Guest     string // token of the guest who becomes that account; empty = a new player
-	IDToken   string // of the cluster's OIDC provider; replaces Password
+	IDToken   string // ID token from the cluster's OIDC provider; replaces Password
 	Token     string // resumes the session of a player; empty = a new guest
 	Device    uint64 // a random id of this running client; 0 = the cluster cannot order its login attempts
 	MaxEvents int    // maximum events that a table buffers for Receive; further ones are dropped and fetched again
@@ -43,7 +43,7 @@ type Config struct {
 // Stats counts what happened to a client.
 type Stats struct {
 	Disconnects uint64 // logged-in connections lost
-	Resumes     uint64 // sessions continued over a new connection after that
+	Resumes     uint64 // sessions resumed over a new connection after a disconnect
 	Departures  uint64 // sessions migrated to another gateway after GoingAway
 	Resends     uint64 // calls sent again because the outcome was unknown
 	Duplicates  uint64 // events dropped because they had already been received

@@ -21,8 +21,8 @@ const (
 // gateway would resend a bad event after every reconnect.
 type faults struct {
 	count int
-	table *Table // nil = none was followed
-	last  uint64 // its last event
+	table *Table // the table at the last fault; nil = none was followed
+	last  uint64 // that table's last event number
 }
 
 func undecodable(err error) bool {

@@ -25,7 +25,7 @@ type queue struct {
 
 	matched uint64 // the ticket of the last Matched
 
-	unseated *wirepb.Unseated // of the last login
+	unseated *wirepb.Unseated // LoginReply.unseated of the last login
 }
 
 // loggedIn restarts the command numbering for the new epoch, and adopts the cluster's state.
@@ -68,8 +68,8 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 		}
 		switch code {
 		case wirepb.Code_OK, wirepb.Code_ALREADY_QUEUED:
-			// A queued player is bound to no table, unless this ticket's has been announced already.
-			// That may be the open table that the player has just left.
+			// A queued player is bound to no table, unless Matched for this ticket has already arrived. That table may be the
+			// open table that the player has just left.
 			announced := e.queue.table != before || e.queue.matched == reply.Ticket
 			if !announced || e.queue.table == 0 {
 				e.queue.table = 0
@@ -89,7 +89,7 @@ func (e *Engine) Join(req *wirepb.JoinRequest, done func(ticket uint64, err erro
 func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 	reply := &wirepb.CancelReply{}
 	if ticket == 0 && planted.Is(planted.CancelMissesJoin) {
-		ticket = 1 // which no player has
+		ticket = 1 // planted bug for tests: a ticket that no player has
 	}
 	var joins []*Request
 	if ticket == 0 {

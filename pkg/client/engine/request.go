@@ -22,22 +22,22 @@ type Request struct {
 	resp    proto.Message          // receives the reply; nil = discard it
 	once    bool                   // no retries: the first answer counts, even if it is not definite
 	lane    *lane                  // nil = it waits for no other request
-	moves   *moves                 // of the seat that moves or leaves; else nil
+	moves   *moves                 // the seat's move state, for a move or a leave; otherwise nil
 	open    func(error)            // gets each answer that is not definite; may be nil
 	doubt   func()                 // called if the request is canceled after an attempt; may be nil
 	done    func(error)            // called within the Engine, once, with the answer
 
-	id      uint64 // of the unanswered attempt
+	id      uint64 // call id of the unanswered attempt
 	flying  bool
 	pausing bool
 	ended   bool
 	replied bool // it has got a reply that could be decoded
 	unknown bool // an attempt may have taken effect
-	sent    bool // at least once
+	sent    bool // it has been sent at least once
 	try     int
 
 	withdrawing bool
-	withdrawn   bool // it has ended without effect after withdraw
+	withdrawn   bool // withdrawJoins has ended it, and it had no effect
 }
 
 // oftenPause is the minimum pause after the code TOO_OFTEN.
@@ -138,7 +138,7 @@ func (r *Request) end(err error) {
 // withdrawJoins ends the lane's joins with NO_TICKET as soon as each is known to have had no effect, and returns them. It asks the
 // gateway to answer one that waits for admission.
 func (l *lane) withdrawJoins() (joins []*Request) {
-	for _, r := range slices.Backward(slices.Clone(l.queue)) { // the last first, or the end of one would send the next
+	for _, r := range slices.Backward(slices.Clone(l.queue)) { // go backwards, because ending one join would send the next
 		if r.method != wirepb.MethodQueueJoin && r.method != wirepb.MethodRoomStart {
 			continue
 		}

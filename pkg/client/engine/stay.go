@@ -48,7 +48,8 @@ func seatIn(p *wirepb.Push) (seat int, assigned bool) {
 	return seatOf(seating), err == nil
 }
 
-// followMove exchanges an open table for the ticket with which it releases the player, unless a login or Matched came first.
+// followMove replaces the binding to an open table with the ticket in that table's Released, which moves the player to another
+// table. It does nothing if a login or Matched has already changed the binding.
 func (t *Table) followMove(p *wirepb.Push) {
 	q := &t.e.queue
 	body, found := fieldOf(p, eventReleased, viewRelease)
@@ -81,7 +82,7 @@ func (t *Table) attachedAs(reply *wirepb.AttachReply) {
 	t.newestSeat = t.seat
 }
 
-// accept advances the stream to a push, and keeps that for Receive unless the owner consumes it.
+// accept advances the stream to a push, and buffers the push for Receive unless the owner consumes it.
 func (t *Table) accept(p *wirepb.Push) (kept bool) {
 	t.last = p.Number
 	seat, assigned := seatIn(p)
@@ -103,7 +104,7 @@ func (t *Table) accept(p *wirepb.Push) (kept bool) {
 	return true
 }
 
-// received lets Seat follow the event that the user has taken.
+// received updates Seat from the event that Receive is about to return.
 func (t *Table) received(p *wirepb.Push) {
 	if !t.reseats {
 		return

@@ -19,7 +19,7 @@ func (e *Engine) current() (last *Table) {
 	return last
 }
 
-// detachOthers runs once the current table is attached. The gateway has told the other tables.
+// detachOthers closes the other tables once the current one is attached. The gateway has already notified their leaders.
 func (t *Table) detachOthers() {
 	for _, other := range t.e.sorted() {
 		if other != t {
@@ -52,8 +52,8 @@ func (t *Table) Detach() {
 type moves struct {
 	lane
 	next uint64 // number of the next move
-	open bool   // the table is an open one
-	over bool   // a later stay has begun there
+	open bool   // the table is an open table, where players come and go
+	over bool   // the player has left and returned to the table, so this state is obsolete
 }
 
 // movesAt returns the state for a new Table.

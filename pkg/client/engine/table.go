@@ -24,7 +24,7 @@ type Table struct {
 	owner Owner
 	moves *moves
 
-	order    uint64         // of the latest Use; see Engine.current
+	order    uint64         // sequence number of the latest Use; see Engine.current
 	users    int            // number of Use calls that GiveUp has not undone
 	last     uint64         // number of the newest event that is in events or was received
 	events   []*wirepb.Push // buffered for Receive
@@ -77,7 +77,7 @@ func (t *Table) GiveUp() {
 
 func (t *Table) ID() game.TableID { return t.id }
 
-// Owner is the first user of the table.
+// Owner returns the owner that was passed to the table's first Use.
 func (t *Table) Owner() Owner { return t.owner }
 
 // Seat is the player's seat, from 0. At an open table it follows the events that were received, and is game.Public while the player watches.
@@ -91,7 +91,7 @@ func (t *Table) Ready() (bool, error) { return t.e.up && t.attached == t.e.gen, 
 func (t *Table) attach() {
 	e := t.e
 	if !e.up || e.held || t.pending == e.gen || t.attached == e.gen && !t.behind || e.current() != t {
-		return // without a connection, the next one attaches
+		return // not needed or not possible now; Up attaches on the next connection
 	}
 	gen := e.gen
 	payload, err := proto.Marshal(&wirepb.AttachRequest{LastEvent: t.last})
@@ -114,14 +114,14 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 	}
 	switch {
 	case gen != e.gen || !e.up:
-		// The next connection attaches.
+		// The connection is gone; Up attaches on the next one.
 	case e.tables[t.id] != t:
-		// It has been forgotten.
+		// The table has been forgotten.
 	case err == nil || game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_RESUME_INVALID:
 		// RESUME_INVALID attaches too; a snapshot will correct the last number.
 		t.attachedAs(reply)
 		t.match = game.TableID(reply.Match)
-		if t.waiting { // a new gateway would never report the end of that wait
+		if t.waiting { // end the wait for a leader here, because a new gateway does not know of it
 			t.waiting = false
 			e.out.Notices = append(e.out.Notices, &wirepb.Notice{Body: &wirepb.Notice_Waiting{
 				Waiting: &wirepb.Waiting{Table: uint64(t.id), Over: true},
@@ -229,7 +229,7 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 		return payload, err
 	}
 	r.doubt = func() {
-		if now := e.tables[t.id]; now != nil && !t.moves.over { // t, or its successor
+		if now := e.tables[t.id]; now != nil && !t.moves.over { // now is t, or a newer Table with the same id
 			now.doubt()
 		}
 	}
@@ -266,7 +266,7 @@ func (t *Table) Leave(done func(error)) *Request {
 	r.moves = t.moves
 	r.ready = func() (bool, error) {
 		if t.moves.over {
-			return false, ErrLeft // the call would end the next stay
+			return false, ErrLeft // the player has returned to the table, and the call would end that new stay
 		}
 		return t.e.up, nil
 	}
@@ -283,7 +283,7 @@ func (t *Table) Leave(done func(error)) *Request {
 // End forgets the table; its remaining users get err.
 func (t *Table) End(err error) { t.end(err) }
 
-// end closes the stream and forgets the table and the binding to it, unless that is a later stay's.
+// end closes the stream and forgets the table. It also clears the player's binding to it, unless the player has since returned.
 func (t *Table) end(err error) {
 	if t.e.queue.table == t.id && !t.moves.over {
 		t.e.queue.table = 0
