@@ -52,7 +52,7 @@ type Config struct {
 	Derive func(purpose string) [32]byte
 	// Remembered supplies the names of players who have no settled hand yet. Default: they have no name.
 	Remembered home.Remembered
-	Timeout    time.Duration // of one look-up, default 3 s
+	Timeout    time.Duration // limit for one lookup; default 3 s
 	Logger     *slog.Logger  // default none
 }
 
@@ -61,7 +61,7 @@ type Service struct {
 	cfg      Config
 	calls    *home.Calls
 	lookups  home.Batcher[lookup]
-	timeouts atomic.Int32 // of lookups, in a row
+	timeouts atomic.Int32 // number of consecutive lookup queries that have timed out
 }
 
 // New checks cfg.
@@ -132,7 +132,7 @@ type historian interface {
 	History(ctx context.Context, player game.PlayerID, before uint64, limit int) ([]*wirepb.HandLine, error)
 }
 
-// history lists a player's hands under the store's ids.
+// history lists a player's hands with the database's ids, which the caller must encrypt for the client.
 func (s *Service) history(ctx context.Context, player game.PlayerID, before uint64, limit int) (lines []*wirepb.HandLine, err error) {
 	if store, ok := s.cfg.Results.(historian); ok {
 		return store.History(ctx, player, before, limit)

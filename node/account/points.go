@@ -14,7 +14,7 @@ import (
 const (
 	// pointsTimeout bounds one query for points and ratings. Players wait for a place in a queue meanwhile.
 	pointsTimeout = time.Second
-	// maxBatch bounds the players of one query, maxQueued those that wait for the next ones.
+	// maxBatch limits the players in one query, and maxQueued the lookups that wait for a later query.
 	maxBatch  = 256
 	maxQueued = 16_384
 	// downAfter is how many queries in a row must time out until the database counts as down rather than busy.
@@ -27,7 +27,7 @@ var errBusy = game.Errorf(wirepb.Code_BUSY, "too many players are joining; retry
 // lookup is one player's request for points and rating.
 type lookup struct {
 	player game.PlayerID
-	mode   string // "" = all
+	mode   string // the game mode whose rating is wanted; "" = the rating over all modes
 	least  int64
 	done   func(points, rating int64, err error)
 }
@@ -66,7 +66,7 @@ func (s *Service) lookUpBatch(batch []lookup) {
 		}
 		return err
 	})
-	if err != nil { // the backlog would wait for one timeout after another
+	if err != nil { // fail the queued lookups too, or each batch of them would wait for its own timeout
 		for _, l := range append(batch, s.lookups.Take(maxQueued)...) {
 			l.done(0, 0, err)
 		}
@@ -100,7 +100,7 @@ func (s *Service) lookUpOne(l lookup) {
 			if errors.Is(err, game.ErrNotFound) {
 				p, err = game.Profile{Rating: rating.Newcomer().Shown()}, nil
 			}
-			if err == nil { // a cached profile may be a minute old, and stakes are decided by this
+			if err == nil { // read the points again: a cached profile may be a minute old, and they decide which stakes are allowed
 				p.Points, err = s.cfg.Results.Points(ctx, l.player, l.least, time.Now())
 			}
 			return err
@@ -117,7 +117,7 @@ var errDown = game.Errorf(wirepb.Code_UNAVAILABLE, "the database is unavailable"
 
 // query runs f and returns nil, errBusy or errDown.
 func (s *Service) query(asked time.Time, f func(context.Context) error) error {
-	if time.Since(asked) > pointsTimeout { // spent in the pool's queue, which says nothing about the database
+	if time.Since(asked) > pointsTimeout { // the time was spent in the pool's queue, so it says nothing about the database
 		return errBusy
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), pointsTimeout)

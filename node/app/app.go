@@ -21,8 +21,8 @@ import (
 type Caller struct {
 	Player  game.PlayerID
 	Guest   bool   // the player has no account
-	Subject string // at the OIDC provider; "" = the player has none
-	Issuer  string // of Subject
+	Subject string // the player's id at the OIDC provider; "" = the player has none
+	Issuer  string // the OIDC provider that issued Subject
 	// ObjectID is Microsoft Entra's oid, which unlike Subject is the same in all app registrations; "" = the player has none.
 	ObjectID string
 

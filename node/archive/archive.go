@@ -59,7 +59,7 @@ type Config struct {
 	Games    map[string]game.Game // by name; required
 	Pool     home.Pool            // required
 	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
-	Timeout  time.Duration        // of one look-up, default 3 s
+	Timeout  time.Duration        // limit for one call; default 3 s
 	Logger   *slog.Logger         // default none
 }
 
@@ -70,7 +70,7 @@ type Service struct {
 	links   game.Links
 	daily   Daily
 	games   func(string) (game.Game, bool)
-	names   []string // of games, sorted
+	names   []string // the games' names, sorted
 	calls   *home.Calls
 	retold  *memo.Cache[variant, replayed]
 	long    *memo.Cache[variant, replayed]

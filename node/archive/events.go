@@ -23,7 +23,7 @@ const (
 	pageEvents = 200
 	// retoldBytes limits the cache of complete replays, which never change.
 	retoldBytes = 32 << 20
-	// longBytes bounds the replays that are under way, or too large to keep whole.
+	// longBytes limits the cache of replays that are unfinished, or too large to keep whole.
 	longBytes = 12 * budget.Record
 	// eventBytes is an event's overhead in memory, besides its payloads.
 	eventBytes = 300
@@ -42,10 +42,10 @@ type variant struct {
 	partial bool // only the reader's seat
 }
 
-// replayed is a cached retelling.
+// replayed is a cache entry for the replay of a hand.
 type replayed struct {
 	*retelling
-	bytes int // its weight
+	bytes int // its weight in the cache that holds it
 	long  int // its weight in Service.long; 0 if the first call has completed the replay
 }
 
@@ -131,7 +131,7 @@ func (s *Service) unplayable(of variant, err error) error {
 	return game.Errorf(wirepb.Code_INTERNAL, "")
 }
 
-// page makes a reply of the first events in t, which start at the index from. seat is 1 + the reader's.
+// page makes a reply of the first events in t, which start at the index from. seat is the reader's seat plus 1, or 0 for none.
 func page(t *table.Told, total int, from uint32, seat int) *wirepb.EventsReply {
 	reply := &wirepb.EventsReply{Total: uint32(total), Events: t.Events[:min(pageEvents, len(t.Events))]}
 	if from == 0 {

@@ -17,7 +17,7 @@ import (
 const (
 	// maxLinks is how many links a player may have.
 	maxLinks = 100
-	// maxToken is longer than any link.
+	// maxToken limits the bytes of a link token in a request. Real tokens are shorter.
 	maxToken = 64
 )
 

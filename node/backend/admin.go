@@ -22,7 +22,7 @@ const (
 	adminWithin = 3500 * time.Millisecond
 
 	maxKey                 = 255 // bytes of an idempotency key
-	maxListed              = 64  // players of a request, above the seats of any game
+	maxListed              = 64  // limit on the players in a request; no game has more seats
 	usualEvents, maxEvents = 100, 1000
 )
 
@@ -76,7 +76,7 @@ func (s *Service) removePlayer(ctx context.Context, m *linkpb.RemovePlayer) (*li
 	return &linkpb.RemovePlayerReply{Removed: removed}, err
 }
 
-// playerOf returns 0 for a bot.
+// playerOf resolves a player id, "sub:SUBJECT" or "bot" to a player id. It returns 0 for a bot.
 func (s *Service) playerOf(ctx context.Context, text string) (uint64, error) {
 	if subject, ok := strings.CutPrefix(text, "sub:"); ok {
 		user := s.userOf(subject)

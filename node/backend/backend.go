@@ -66,7 +66,7 @@ type Service struct {
 	sender    *webhook.Sender  // nil = no webhooks
 }
 
-// New must run before the node settles a hand, because it turns the outbox on. It contacts no server.
+// New creates the service, and contacts no server. It must run before the node settles a hand, because it enables the webhook outbox.
 func New(cfg Config, node Node) (s *Service, err error) {
 	if err := cmp.Or(cfg.Validate(), cfg.CheckSecrets()); err != nil {
 		return nil, err

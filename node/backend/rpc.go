@@ -45,10 +45,10 @@ type unavailable struct{ error }
 type rpcs struct {
 	s               *Service
 	routes          map[string]route
-	backend         slots // calls to Config.AppURL; nil = there is none
+	backend         slots // limits the calls in flight to Config.AppURL; nil = no URL is set
 	callers         *memo.Cache[game.PlayerID, *caller]
 	calls, failures atomic.Uint64
-	warnings        *rate.Limiter // players choose the names, so the log cannot merge repeated failures
+	warnings        *rate.Limiter // limits failure logs: players choose the method names, so the log cannot merge repeats
 }
 
 type route struct {
@@ -66,7 +66,7 @@ type caller struct {
 // identity is a player's user at an OIDC provider, or the lack of one. Only a new login changes it.
 type identity struct {
 	webhook.User
-	family uint64 // of the login for which it was looked up
+	family uint64 // the token family (login) for which the user was looked up
 }
 
 func newRPCs(s *Service) (*rpcs, error) {
@@ -177,7 +177,7 @@ func (r *rpcs) identify(ctx context.Context, c *caller, req *linkpb.Request) (ap
 		case err == nil:
 			user = &identity{users[who.Player], req.Family.GetNumber()}
 			c.user.Store(user)
-		case user != nil && user.Subject != "": // the last one still identifies the player
+		case user != nil && user.Subject != "": // the lookup failed, but the cached subject still identifies the player
 		case who.Guest:
 			return who, nil
 		default:

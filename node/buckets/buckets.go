@@ -19,7 +19,7 @@
 // upload that waits for memory longer than 10 s gets SlowDown. An object has at most 50 GiB, its name 1024 bytes, and its metadata
 // 4 KiB. A request without a valid key is rejected before its body is read, and costs no query.
 //
-// The package depends on no link and no concrete database. node/host wires it.
+// The package reaches the database and the object store only through interfaces. node/host wires it.
 package buckets
 
 import (
@@ -71,7 +71,7 @@ type extendedNames interface {
 // Server is safe for concurrent use.
 type Server struct {
 	cfg      Config
-	extended extendedNames                      // cfg.Names, or nil
+	extended extendedNames                      // cfg.Names if it has these methods, otherwise nil
 	places   *memo.Cache[version, []game.Piece] // piece lists of objects, which never change
 	book     book
 	memory   memory
@@ -84,7 +84,7 @@ type Server struct {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Puts    int64 `json:"puts" metric:"counter"` // objects, and parts of them
+	Puts    int64 `json:"puts" metric:"counter"` // uploaded objects and multipart parts
 	Gets    int64 `json:"gets" metric:"counter"`
 	In      int64 `json:"bytes_in" metric:"counter"`
 	Out     int64 `json:"bytes_out" metric:"counter"`
@@ -127,7 +127,7 @@ func (s *Server) Stats() Stats {
 type memory struct {
 	mu    sync.Mutex
 	left  int64
-	of    map[string]int64 // by owner
+	of    map[string]int64 // bytes in use, by bucket owner
 	freed chan struct{}    // closed and replaced whenever memory is returned
 }
 

@@ -35,7 +35,7 @@ func (s *Server) verifyParts(a *ask, wanted []wantedPart, there map[int]game.Par
 		return unsupported("a checksum in CompleteMultipartUpload on this store")
 	}
 	encode := func(h hash.Hash) string { return base64.StdEncoding.EncodeToString(h.Sum(nil)) }
-	full, composite := make(map[string]hash.Hash), make(map[string]hash.Hash) // over the bytes, and over the parts' checksums
+	full, composite := make(map[string]hash.Hash), make(map[string]hash.Hash) // by algorithm: full hashes the bytes, composite the parts' checksums
 	for algorithm := range whole {
 		full[algorithm], composite[algorithm] = sigv4.NewChecksum(algorithm), sigv4.NewChecksum(algorithm)
 	}

@@ -78,7 +78,7 @@ func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
 	if _, _, a.in, _, err = s.look(a.r.Context(), "", game.ClipsBucket); err != nil {
 		return err
 	}
-	if a.in.ID == 0 { // another node may just have made it
+	if a.in.ID == 0 { // the bucket is not cached: it is missing, or another node has just created it
 		if a.in, err = s.clipsBucket(a.r.Context()); err != nil {
 			return err
 		}
@@ -136,7 +136,7 @@ func (s *Server) putClip(a *ask, player game.PlayerID) error {
 	switch {
 	case title == "" || !utf8.ValidString(title) || utf8.RuneCountInString(title) > mostTitle || strings.ContainsFunc(title, unicode.IsControl):
 		return errTitle
-	case size < 0: // the allowance is checked before the upload
+	case size < 0: // the size is needed to check the player's limits before the upload
 		return errNoLength
 	case size > mostClip:
 		return errLongClip
@@ -188,7 +188,7 @@ func (s *Server) getClip(a *ask) error {
 	if kind != mp4 && kind != webm || !o.Ends.IsZero() && o.Ends.Before(s.cfg.Now()) {
 		return errNoClip
 	}
-	if strings.Contains(a.r.Header.Get("Range"), ",") { // video players never do this, and each of a thousand ranges would cost a read
+	if strings.Contains(a.r.Header.Get("Range"), ",") { // refuse multiple ranges: video players never send them, and each would cost a read
 		return fault{http.StatusRequestedRangeNotSatisfiable, "BAD_REQUEST", "ask for one range at a time"}
 	}
 	a.w.Header().Set("Content-Type", kind)
@@ -207,7 +207,7 @@ func (s *Server) deleteClip(a *ask) error {
 	return err
 }
 
-// refuseClip is refuse for players.
+// refuseClip answers a player's failed clip request, with the game protocol's error codes instead of those of S3.
 func (s *Server) refuseClip(a *ask, err error) {
 	s.refused.Add(1)
 	f := faultOf(err)

@@ -20,7 +20,7 @@ func matchesWeakly(tags []string, o game.Object) bool {
 	return slices.ContainsFunc(tags, func(tag string) bool { return matches([]string{strings.TrimPrefix(tag, "W/")}, o) })
 }
 
-// checkRead evaluates the four If-* headers with a prefix, in the order of RFC 9110. It returns 200, 304 or 412.
+// checkRead evaluates the four If-* headers, each with prefix before its name, in the order of RFC 9110. It returns 200, 304 or 412.
 func checkRead(h http.Header, prefix string, o game.Object) int {
 	modified := o.At.Truncate(time.Second)
 	if tags := list(h, prefix+"If-Match"); tags != nil {
@@ -104,7 +104,7 @@ func (s *Server) commit(a *ask, o game.Object, parts []uint64) error {
 	return conflict(err)
 }
 
-// conflict translates the loss of a race between a condition and its write.
+// conflict returns the S3 error for an object that changed between the check of a condition and the write. Other errors pass through.
 func conflict(err error) error {
 	if errors.Is(err, game.ErrReplaced) {
 		return fault{http.StatusConflict, "ConditionalRequestConflict", "another request changed the object at the same time; retry"}

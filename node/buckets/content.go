@@ -69,7 +69,7 @@ func (s *Server) receiveFrom(a *ask, body io.Reader, size int64, o game.Object, 
 		}
 		if err != nil {
 			back()
-			if _, copies := body.(*content); copies { // the cluster's fault, so the client should retry
+			if _, copies := body.(*content); copies { // the source is a stored object, so the fault is the cluster's and the client should retry
 				return o, p, err
 			}
 			return o, p, cut(err)

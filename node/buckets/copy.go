@@ -48,7 +48,7 @@ func (s *Server) source(a *ask) (o game.Object, _ *content, err error) {
 	if checkRead(a.r.Header, "X-Amz-Copy-Source-", o) != http.StatusOK {
 		return o, nil, errPrecondition
 	}
-	a.r.Header.Del("Content-Md5") // of the empty request body
+	a.r.Header.Del("Content-Md5") // it describes the empty request body, not the copied content
 	c, err := s.open(a.r.Context(), o)
 	return o, c, err
 }

@@ -204,7 +204,7 @@ func (s *Server) list(a *ask) error {
 		Delimiter             string   `xml:",omitempty"`
 		EncodingType          string   `xml:",omitempty"`
 		StartAfter            string   `xml:",omitempty"`
-		ContinuationToken     []string // the request's, even if empty
+		ContinuationToken     []string // echoes the request's token, even an empty one
 		NextContinuationToken string   `xml:",omitempty"`
 		KeyCount, MaxKeys     int
 		IsTruncated           bool

@@ -2,10 +2,10 @@ package buckets
 
 import "net/http"
 
-// Off says which of the two uses of the store are switched off.
+// Off says which uses of the object store are disabled: players' clips, S3 buckets, or both.
 type Off struct{ Clips, Buckets bool }
 
-// Guard rejects the requests for what is off. An operator can still list, download and delete what was stored before.
+// Guard rejects requests for a disabled use. An operator can still list, download and delete the objects that were stored before.
 func (o Off) Guard(next http.Handler, operator bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, clip := forPlayer(r)

@@ -46,7 +46,7 @@ const (
 	listQuery = "prefix delimiter encoding-type "
 )
 
-// operations is searched in order.
+// operations lists the supported operations. The first one that matches a request serves it.
 var operations = []operation{
 	{name: "ListBuckets", scope: onService, method: "GET", query: "prefix max-buckets continuation-token", serve: (*Server).listBuckets},
 
@@ -125,7 +125,7 @@ func (a *ask) hoist() error {
 	return nil
 }
 
-// headerName reports whether name is a valid one.
+// headerName reports whether name is a valid HTTP header name.
 func headerName(name string) bool {
 	return name != "" && !strings.ContainsFunc(name, func(r rune) bool { return r <= ' ' || r >= 0x7f || strings.ContainsRune(`"(),/:;<=>?@[\]{}`, r) })
 }

@@ -34,7 +34,7 @@ type Config struct {
 	Source Source // required
 	// Tell invalidates players on the other nodes. It must not block. Required.
 	Tell     func([]game.PlayerID)
-	Size     int           // of players, default 50,000
+	Size     int           // limit on cached players; default 50,000
 	Lifetime time.Duration // default 1 min
 }
 

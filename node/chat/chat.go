@@ -46,7 +46,7 @@ const (
 	maxBlocked   = 500
 	maxReason    = 500
 
-	tellWithin = time.Second // the sender waits for the delivery; the recipient can fetch a lost message
+	tellWithin = time.Second // limit for pushing a private message, during which the sender waits; the recipient can fetch a lost one
 
 	newest = 1<<64 - 1 // a number above that of every message
 )
@@ -92,7 +92,7 @@ type Service struct {
 	calls    *home.Calls
 	lobby    *lobby
 	speakers limiters
-	sitters  limiters     // at tables and in rooms
+	sitters  limiters     // rate limits for messages at tables and in rooms
 	limit    atomic.Int64 // the last known game.ChatLimit
 
 	said, unkept, whispers, refused atomic.Uint64

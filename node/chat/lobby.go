@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	maxWaiting = 256 // lines that wait for the database; beyond it BUSY
+	maxWaiting = 256 // limit on messages that wait for the database; further ones get BUSY
 	// Every message goes to all players in the lobby, so a node also limits the rate of all its players together.
 	loudLines, loudEvery = 60, 50 * time.Millisecond
 	// keepWithin is how long the lobby waits for the database before it continues without it. tryAgain is the pause before a retry.
@@ -42,8 +42,8 @@ type lobby struct {
 
 	mu     sync.Mutex
 	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
-	looked time.Time              // when that was read
-	recent []game.Line            // published by this node; the history while the database is unreachable
+	looked time.Time              // when newest was read from the database
+	recent []game.Line            // the last messages that this node published; the history while the database is unreachable
 	muted  map[game.PlayerID]bool // as last read from the database
 }
 

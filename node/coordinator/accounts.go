@@ -23,7 +23,7 @@ func ofAccount[M any, P message[M]](read func(call, P) (*coordpb.Command, error)
 	})
 }
 
-// readEnter reads a login. Without a player, it creates one.
+// readEnter turns an account or guest login into a command. If the request names no player, the command creates one.
 func (c call) readEnter(m *linkpb.Enter) (*coordpb.Command, error) {
 	player, family := c.req.GetPlayer(), c.req.GetFamily()
 	valid := family.GetName() != "" && family.GetEndsUnix() != 0
@@ -52,12 +52,12 @@ func (c call) readRename(m *linkpb.Rename) (*coordpb.Command, error) {
 	}}}, nil
 }
 
-// readLeave reads the revocation of one login, or of all.
+// readLeave turns a logout into a command that revokes one of the player's logins, or all of them.
 func (c call) readLeave(m *linkpb.Leave) (*coordpb.Command, error) {
 	revoke := &coordpb.Revoke{Player: c.req.GetPlayer(), Family: c.req.GetFamily().GetNumber()}
 	if m.GetAll() && c.allows(versions.Growth) {
 		revoke.Family = 0
-	} else if revoke.Family == 0 { // that would revoke all of the player's logins
+	} else if revoke.Family == 0 { // a family of 0 would revoke all of the player's logins
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "no login")
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: revoke}}, nil

@@ -26,19 +26,19 @@ type answer struct {
 	why       string
 }
 
-// creations is the duty of sending each shard its outbox, and of logging the answers. Answers that come after the term are ignored: the
-// next leader sends the items again, and the shards recognize their numbers.
+// creations is the leader's task of sending each shard its outbox, and of logging the answers. Answers that come after the
+// leadership term are ignored: the next leader sends the items again, and the shards recognize their numbers.
 type creations struct {
 	*leadership
 	sender  duty.Sender[game.GroupID]
 	streams map[game.GroupID]*stream // has every shard with an item in its outbox or an open call
-	answers []*coordpb.Command       // not proposed yet
+	answers []*coordpb.Command       // commands for the shards' answers that are not proposed yet
 }
 
 // stream is how far one shard's outbox has been sent. Items go in order and several at a time. After an error the stream waits until no
 // call is open, and starts over with the lowest number without an answer, because the shard accepts a number only after the one below it.
 type stream struct {
-	next      uint64                    // the lowest number that was not sent since the last start
+	next      uint64                    // the lowest item number that was not sent since the stream last started over
 	answered  map[game.TableID]struct{} // answered, but the answer is not applied yet
 	startOver bool
 }

@@ -76,7 +76,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 		switch {
 		case !c.leads():
 			return nil, game.Errorf(wirepb.Code_NOT_LEADER, "")
-		case receipt.GetDigest() != 0 && receipt.Digest != play.Order.Digest: // a match that was restored from the database has none
+		case receipt.GetDigest() != 0 && receipt.Digest != play.Order.Digest: // the receipt of a match that was restored from the database has no digest
 			return nil, game.Errorf(wirepb.Code_NUMBER_REUSED, "the idempotency key was already used for a different request")
 		case confirmed:
 			c.push(reminders)
@@ -84,7 +84,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 		case receipt != nil:
 		case impossible != nil:
 			return nil, impossible
-		case refusal == nil: // also after a shard had no room for the table
+		case refusal == nil: // log the order; this repeats if a shard had no room for the table
 			code := c.order(ctx, play, purses)
 			created = created || code == wirepb.Code_OK
 			if code == wirepb.Code_QUEUE_FULL {
@@ -208,7 +208,8 @@ func readBackendSettings(play *coordpb.RoomPlay, m *linkpb.OpenTable) error {
 	return nil
 }
 
-// prepareOrder has the game validate an order, and looks up its players and their ratings. An order that has its table needs none of that.
+// prepareOrder has the game validate a backend's order for a table, and looks up the players' names and ratings. It skips all that
+// if the order already has its table.
 func (c *Coordinator) prepareOrder(ctx context.Context, play *coordpb.RoomPlay) ([]*coordpb.Purse, error) {
 	order := play.Order
 	setup := game.Setup{Rules: play.Rules, Seats: len(order.Seats), Data: play.Data}

@@ -72,7 +72,7 @@ func (c *Coordinator) putWithPoints(r request) {
 				join.Rating = &known[0].Rating
 			}
 		}
-		if busy { // also at the lowest stake, which skips the check only while the database is down
+		if busy { // refuse even at the lowest stake: it skips the points check only while the database is down
 			r.refuse(wirepb.Code_BUSY)
 			return
 		}
@@ -80,7 +80,7 @@ func (c *Coordinator) putWithPoints(r request) {
 	})
 }
 
-// start returns what a join, a placement or a room's start would play.
+// start returns the game, the players and the required points of a join, a placement or a room's start.
 func (c *Coordinator) start(command *coordpb.Command) state.Start {
 	c.mu.Lock()
 	defer c.mu.Unlock()

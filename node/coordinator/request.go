@@ -14,10 +14,10 @@ type request struct {
 	family    *linkpb.Family // the session's token family, as the gateway knows it
 	checkedTo uint64         // token.Claims.Checked for the token that answers a login
 	encode    encoder        // nil = the reply has only a code
-	checked   bool           // the points that its stake needs were looked up, with or without success
+	checked   bool           // the points that the command's stake needs were looked up, with or without success
 	reply     func(*linkpb.Response)
 	trace     string        // empty = it is not traced
-	span      *tracing.Span // span of the step that it is waiting for
+	span      *tracing.Span // tracing span of the step that the request is waiting for
 }
 
 func (r request) refuse(code wirepb.Code) { r.answer(&linkpb.Response{Code: code}) }

@@ -47,9 +47,9 @@ type Config struct {
 	Pool     home.Pool            // required
 	Now      func() time.Time     // required
 	TimeZone *time.Location       // in which days begin; nil = UTC
-	Names    home.Names           // of players
+	Names    home.Names           // looks up players' names
 	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
-	Timeout  time.Duration        // of one call, default 3 s
+	Timeout  time.Duration        // limit for one call; default 3 s
 	Logger   *slog.Logger         // default none
 }
 
@@ -222,7 +222,7 @@ func result(a game.Attempt) *wirepb.DailyResult {
 func field(scores []game.Scored, mine *wirepb.DailyResult) *wirepb.DailyField {
 	f := new(wirepb.DailyField)
 	sum := int64(0)
-	for _, s := range scores { // the lowest first
+	for _, s := range scores { // scores are sorted, lowest first
 		f.Players += uint32(s.Players)
 		f.Best = s.Points
 		sum += s.Points * s.Players

@@ -5,8 +5,8 @@
 //	calls.Answer(req, &want, reply, func(ctx context.Context) (proto.Message, error) { … })
 //
 // It decodes the request, limits the time and sends the reply, and knows no particular method. An error from game.Errorf goes to the
-// player. Any other counts as the store's failure, and its text is only logged. Home services (node/account, node/archive,
-// node/login, node/rank) import it.
+// player. Any other counts as the store's failure, and its text is only logged. Services such as node/account, node/archive,
+// node/login and node/rank import it.
 package home
 
 import (
@@ -34,7 +34,7 @@ const MaxWait = time.Second
 
 type Config struct {
 	Pool    Pool          // required
-	Timeout time.Duration // of one call, default 3 s
+	Timeout time.Duration // limit for one call; default 3 s
 	Logger  *slog.Logger  // default none
 }
 

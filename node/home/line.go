@@ -14,7 +14,7 @@ const maxSteps = 2000
 type Line struct {
 	Game   game.Game
 	Rules  []byte
-	Seat   int // the player's
+	Seat   int // the player's seat
 	Hand   game.Hand
 	Events [][]byte // the events that the player's seat has received
 }

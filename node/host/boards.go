@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/redisstore"
 )
 
-// The services find these abilities by type assertion.
+// The services detect these optional interfaces by type assertion, so check them at compile time.
 var (
 	_ rank.Inspector = (*redisstore.Store)(nil)
 	_ login.Buckets  = (*redisstore.Store)(nil)

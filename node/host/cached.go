@@ -47,8 +47,8 @@ func (n *node) broadcastStale(m *linkpb.Stale) {
 		if member.Name == n.name || !n.peers.Linked(member.Name) {
 			continue
 		}
-		deadline := time.Now().Add(time.Second) // the wait for a worker counts
-		n.lookup.Submit(func() {                // a full pool is like a lost message
+		deadline := time.Now().Add(time.Second) // includes the wait for a worker
+		n.lookup.Submit(func() {                // if the pool is full, the message is dropped as if it were lost
 			ctx, cancel := context.WithDeadline(context.Background(), deadline)
 			defer cancel()
 			n.peers.Ask(ctx, member.Name, &linkpb.Request{Method: link.MethodStale, Payload: payload})
@@ -62,7 +62,7 @@ func (n *node) stale(c service.Call[linkpb.Stale]) {
 		n.cached.known.Forget(game.PlayerID(p))
 	}
 	if c.Body.Removed != nil {
-		n.lookup.Submit(func() { n.forgetContent(c.Body) }) // a full pool is like a lost message
+		n.lookup.Submit(func() { n.forgetContent(c.Body) }) // if the pool is full, the message is dropped as if it were lost
 	}
 	c.Reply(&linkpb.Response{})
 }

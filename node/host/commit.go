@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// maxShardsPerNode is the coordinator's limit.
+// maxShardsPerNode is the most shards per node that the coordinator accepts.
 const maxShardsPerNode = 8
 
 // Commit configures group commit. The zero value selects the defaults.
@@ -62,7 +62,7 @@ func (c Commit) shards(birth game.Birth) int {
 	return 1
 }
 
-// shardTables returns the limit on a shard's tables; 0 = the shard's default. A node's only shard holds as many as two.
+// shardTables returns the limit on a shard's tables; 0 = the shard's default. With one shard per node, the default is doubled.
 func (n *node) shardTables() int {
 	if n.cfg.MaxShardTables == 0 && n.cfg.Commit.shards(n.birth) == 1 {
 		return 8192

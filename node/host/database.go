@@ -54,14 +54,15 @@ func (n *node) migrate(ctx context.Context) error {
 	return err
 }
 
-// openWatermark refuses a database that is known to be superseded. The data of a renewed cluster starts without a stamp.
+// openWatermark refuses a database that is known to be superseded. After a restore, the cluster's data starts without a watermark.
 func (n *node) openWatermark(ctx context.Context) (err error) {
 	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
 	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Log: n.birth.Log, Logger: n.log})
 	return err
 }
 
-// endInterrupted has the coordinator's leader end the stays and challenges that a restore has interrupted. It returns when ctx ends.
+// endInterrupted has the coordinator's leader end the stays (players' visits to open tables) and challenges that a restore has
+// interrupted. It returns when ctx ends.
 func (n *node) endInterrupted(ctx context.Context) error {
 	ended := false
 	return duty.Poll{

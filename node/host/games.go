@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/mahjong/tablegame"
 )
 
-// gamesWith returns the games that tables can run, by name: the built-in ones and own. Programs that replay hands need the same games with
-// the same settings. limit is that of guard.WrapWithin.
+// gamesWith returns the games that tables can run, by name: the built-in ones, and the program's own. Programs that replay hands
+// need the same games with the same settings. limit is passed to guard.WrapWithin.
 func gamesWith(own []game.Game, limit time.Duration) (map[string]game.Game, error) {
 	cfg, err := mahjongConfig()
 	if err != nil {
@@ -107,7 +107,7 @@ func (n *node) adviseOnStart(ctx context.Context) error {
 			n.cfg.Scripts.Notice(d.Name + ": warning: " + scriptpool.OutdatedLibrary)
 		}
 	}
-	queues, _ := n.coord.QueuesFile() // the games have checked the rules, which are JSON
+	queues, _ := n.coord.QueuesFile() // cannot fail: the games have checked that their rules are JSON
 	start := catalog.Start{Level: n.cfg.levels().Max, File: n.cfg.Queues, Queues: n.queues, Own: n.ownGames()}
 	for _, text := range start.Differences(n.clusterLevel(), queues) {
 		n.cfg.Scripts.Notice(text)

@@ -65,7 +65,7 @@ const (
 
 // node is the assembled process.
 type node struct {
-	matchesChecked atomic.Bool // see missing
+	matchesChecked atomic.Bool // the scripts' first check of the open matches is done; see missing
 
 	// immutable once Run has built them
 	cfg      Config
@@ -80,7 +80,7 @@ type node struct {
 	pools    workers.Pools
 	pool     *workers.Pool
 	lookup   *workers.Pool
-	clients  clients // client counts of the gateways
+	clients  clients // the number of clients that each gateway has reported
 	traffic  *traffic.Service
 	boards   *rank.Service
 	old      *retention.Keeper
@@ -107,7 +107,7 @@ type node struct {
 	port     *peer.Port // for links and Raft
 
 	catalog        catalog.Games
-	queues         []state.Queue // of a new cluster
+	queues         []state.Queue // the queues with which a new cluster starts
 	noMahjongQueue bool          // turns off the features that need mahjong
 
 	transport *peer.Transport
@@ -231,7 +231,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	defer n.page.serve(ctx, n.source(), n.member.WithClock)() // stops before the parts that it reports on are closed
 	n.log.Info("listening", "link", links.address, "status", n.page.Addr(), "data", cfg.Data)
 
-	// Whatever a wrong setting can break is opened before the database, so that such a start migrates nothing.
+	// Open everything that a wrong setting can break before the database, so that a misconfigured start migrates nothing.
 	if err := cmp.Or(cfg.Backend.CheckSecrets(), prepareFolder(cfg.Archive, address.Loopback(links.address))); err != nil {
 		return err
 	}
@@ -322,7 +322,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		return err
 	}
 
-	// Links in both directions, then the groups that use them.
+	// Open the links to other processes in both directions, then the Raft groups that use them.
 	n.page.waits("opening its log")
 	if err := n.member.OpenBoots(&n.contacts); err != nil {
 		return err
@@ -350,7 +350,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}
 	owned = true
 	closers = append(closers, n.raft.Close)
-	n.raft.SetLevel(membership.BirthLevel(n.birth)) // the first entries carry it too
+	n.raft.SetLevel(membership.BirthLevel(n.birth)) // the first log entries must be marked with the cluster level too
 	return n.serve(ctx, reg, self)
 }
 

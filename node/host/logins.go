@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// named calls then with a player's name, or "" if it is unknown. It does so at once, or from a worker after a lookup.
+// named passes a player's name, or "" if it is unknown, to the callback then. It does so at once, or from a worker after a lookup.
 func (n *node) named(player game.PlayerID, then func(name string)) {
 	name, known := n.roster.Name(player)
 	ask := func() {

@@ -16,7 +16,7 @@ import (
 // other nodes, and an unanswered liveness probe would get it killed.
 type page struct {
 	*status.Page
-	waitsFor atomic.Value // string; "" = the node has started
+	waitsFor atomic.Value // a string that says what the startup waits for; "" = the node has started
 	failed   chan error   // capacity 1
 	end      context.CancelFunc
 }

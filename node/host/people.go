@@ -21,7 +21,7 @@ func (n *node) names() home.Names {
 }
 
 func (n *node) remembered(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]string {
-	return n.roster.Names(ctx, players...) // made later, before any link
+	return n.roster.Names(ctx, players...) // n.roster is created after this lookup, but before any link opens
 }
 
 // makePeople creates the services for chat, friends and announcements.
@@ -59,7 +59,7 @@ func (n *node) enforceBlock(ctx context.Context, player, other game.PlayerID) er
 	if !versions.Returns.At(n.clusterLevel()) {
 		return nil
 	}
-	payload, _ := proto.Marshal(&linkpb.Block{Other: uint64(other)}) // it holds only a number
+	payload, _ := proto.Marshal(&linkpb.Block{Other: uint64(other)}) // cannot fail: the message holds only a number
 	r, err := n.peers.Call(ctx, game.Coordinator, &linkpb.Request{Method: link.MethodBlock, Player: uint64(player), Payload: payload})
 	if err != nil || r.Code != wirepb.Code_OK {
 		return game.Errorf(wirepb.Code_UNAVAILABLE, "the block is stored, but not yet applied to waiting challenges; retry")

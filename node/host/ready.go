@@ -56,8 +56,8 @@ func (n *node) missing() []string {
 	return n.member.WithClock(append(reasons, n.member.Unready()...)...)
 }
 
-// lagging says why a follower has not caught up with its leader, or returns "". Its own log cannot tell: after a restart it
-// has applied all of that while the leader may be far ahead.
+// lagging says why a follower has not caught up with its leader, or returns "". The follower's own log is no measure: after a
+// restart it may have applied all of it while the leader is far ahead.
 func lagging(st raftgroup.Status) string {
 	switch {
 	case st.Leading, st.Leader == "", st.Halted != "": // unready covers these

@@ -28,8 +28,8 @@ type Scripts struct {
 	// Commands start one game's worker each, in the node's working directory. They are split into words as by a shell.
 	Commands  []string
 	Workers   int           // processes per game; default: the number of cores, but from 2 to 4
-	Timeout   time.Duration // of one request; default 2 s. A longer one also applies to the hands of Go games
-	MemoryMiB int           // resident, of one worker; default 512
+	Timeout   time.Duration // limit for one request; default 2 s. A longer limit also applies to the hands of Go games
+	MemoryMiB int           // limit on one worker's resident memory; default 512
 
 	// Watch applies a saved script to new tables. It is for development.
 	Watch bool

@@ -59,7 +59,7 @@ func (in *Ingress) traced(req *linkpb.Request, answer *answer, handle func(reply
 	})
 }
 
-// route finds the handler of a request; if nil, it returns the refusal.
+// route returns the handler of a request, or else nil and the refusal to send.
 func (in *Ingress) route(from peer.Peer, req *linkpb.Request) (Handler, *linkpb.Response) {
 	if m, ok := link.LookupMethod(req.Method); ok {
 		return in.routeCluster(from, m, req)
@@ -124,7 +124,7 @@ func (in *Ingress) service(method string) (Handler, *linkpb.Response) {
 	return refuse(wirepb.Code_UNKNOWN_METHOD, "no such service on this node")
 }
 
-// shard is group for calls that must not reach the coordinator.
+// shard returns the handler of a shard's group. Unlike group, it refuses the coordinator's id.
 func (in *Ingress) shard(id game.GroupID) (Handler, *linkpb.Response) {
 	if id == game.Coordinator {
 		return refuse(wirepb.Code_BAD_REQUEST, "no table")

@@ -15,5 +15,5 @@
 // If a peer does not read and its link's queue is full, the link is closed: a gap in the pushes or a lost response would be
 // worse than a new link, on which the peer requests everything again.
 //
-// It executes nothing itself and retries nothing. Only node/host may import it.
+// It executes nothing itself and retries nothing. Only node/host and node/internal/membership import it.
 package ingress

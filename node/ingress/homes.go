@@ -30,7 +30,7 @@ func (h *homes) of(player uint64) string {
 // early is a call that has arrived before its member list.
 type early struct {
 	members uint64
-	timer   *time.Timer // refuses it
+	timer   *time.Timer // refuses the call after listWithin
 	again   func()
 }
 
@@ -63,7 +63,7 @@ func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Respon
 	}
 	in.mu.Lock()
 	switch {
-	case in.homes.Load().members >= members: // it has just arrived
+	case in.homes.Load().members >= members: // the member list has just arrived
 		defer again()
 	case len(in.early) >= maxEarly:
 		defer refuse()

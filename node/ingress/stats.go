@@ -12,7 +12,7 @@ type Stats struct {
 	Refused        uint64 // requests refused without reaching a handler
 	Moved          uint64 // requests for players whose home is another node in a newer member list
 	TooEarly       uint64 // requests routed by a member list that did not arrive in time
-	AnsweredTwice  uint64 // responses dropped: a handler's fault
+	AnsweredTwice  uint64 // second responses to one request, which are dropped; each is a bug in a handler
 	Pushes         uint64 // sent
 	PushesUnlinked uint64 // dropped: that gateway has no link here
 	Unsent         uint64 // pushes, responses, announcements and member lists dropped on a full or closed link

@@ -53,13 +53,13 @@ func (s *Service) advance(ctx context.Context, r *game.Rung, line *home.Line, mo
 	}
 }
 
-// deal deals the hand of a rung's seed. The dealer rotates with each deal.
+// deal deals the hand for the seed in a bot's ladder record. The dealer rotates with each deal.
 func (s *Service) deal(r game.Rung) (game.Hand, error) {
 	g := s.cfg.Game
 	return g.Deal(game.Setup{Rules: s.rules, Seed: r.Seed, Dealer: int(r.Deals % uint64(g.Seats())), Version: g.Version()})
 }
 
-// par returns the strong bot's score on a rung's deal, in the same seat.
+// par returns the score that the strong bot gets on the record's current deal, in the same seat.
 func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
 	hand, err := s.deal(r)
 	if err != nil {

@@ -53,8 +53,8 @@ type Runtime[R any] struct {
 	wake chan struct{} // capacity 1
 
 	mu        sync.Mutex
-	term      uint64 // in which this replica leads; 0 = it does not
-	announced uint64 // term; 0 = none
+	term      uint64 // the Raft term in which this replica leads; 0 = it does not
+	announced uint64 // the term for which this replica has announced its leadership; 0 = none
 	closed    bool   // Run has ended
 	waiting   []R
 	wakeAt    int // see WakeAt
@@ -121,7 +121,7 @@ func (rt *Runtime[R]) withdrawLocked(term uint64) {
 // Put queues a request. The code is OK, NOT_LEADER or BUSY.
 func (rt *Runtime[R]) Put(r R) game.Code { return rt.put(r, true, true) }
 
-// PutLazy is Put for a request that need not cause a turn of its own, see WakeAt.
+// PutLazy is Put for a request that need not wake the loop for a turn of its own; see WakeAt.
 func (rt *Runtime[R]) PutLazy(r R) game.Code { return rt.put(r, true, false) }
 
 // WakeAt makes PutLazy cause a turn only once n requests are waiting, until the next call or the end of the Work. A Work that sets
@@ -161,7 +161,7 @@ func (rt *Runtime[R]) Take(take func(waiting []R) (left []R)) {
 
 // Status describes a Runtime.
 type Status struct {
-	Announced uint64 // term; 0 = none
+	Announced uint64 // the term for which this replica has announced its leadership; 0 = none
 	Waiting   int    // requests in the mailbox
 	Busy      uint64 // requests that were refused because it was full
 }

@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// maxTick is the most log time that one turn adds: if the process was paused, the rest of the pause does not count, so
-	// players lose no time to answer.
+	// maxTick is the most log time (the group's replicated clock) that one turn of the loop adds. If the process was paused, the
+	// rest of the pause does not count, so players lose no time to answer.
 	maxTick = 200 * time.Millisecond
 	// TickEvery is the longest that a Work may wait while anything depends on log time. It is well below maxTick, so that a late turn
 	// loses no time.
@@ -63,7 +63,7 @@ type Reign struct {
 // Now is when this turn began.
 func (r *Reign) Now() time.Time { return r.now }
 
-// Passed is the log time that is in no entry yet.
+// Passed returns the log time that has passed but is not recorded in an entry yet.
 func (r *Reign) Passed() time.Duration { return r.passed }
 
 // Advance takes the whole milliseconds of Passed, for the next entry.

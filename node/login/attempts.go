@@ -12,8 +12,8 @@ import (
 	"teahouse/node/internal/memo"
 )
 
-// Rate limits, each as a burst and a refill interval. Wrong passwords are limited per account. Every call that needs a password hash
-// is limited per address, so that one client can neither use all CPUs nor try one password with many names.
+// Rate limits, each as a burst and a refill interval. Wrong passwords are limited per account. Registrations, password logins and
+// recoveries are limited per address, so that one client can neither use all CPUs nor try one password with many names.
 const (
 	freeAttempts  = 10
 	attemptsEvery = time.Minute
@@ -32,7 +32,7 @@ type Tries interface {
 	Forget(ctx context.Context, key string) error
 }
 
-// Buckets is what Tries should implement as well: a token bucket for all nodes, which refills exactly like each node's own.
+// Buckets is an optional interface of Tries: a token bucket that all nodes share, and that refills exactly like each node's own.
 type Buckets interface {
 	// Take takes a token from the bucket key, which holds burst tokens and gains one each interval. Tries.Forget refills it.
 	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
@@ -89,7 +89,7 @@ func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
 		ok, err := shared.Take(ctx, w.name(), free, every)
 		return err != nil || ok
 	}
-	n, err := a.all.Try(ctx, w.name(), every) // a longer window would outlast the wait that the refusal names
+	n, err := a.all.Try(ctx, w.name(), every) // the window is one refill interval: a longer one would outlast the wait that the refusal names
 	return err != nil || n <= int64(free)
 }
 

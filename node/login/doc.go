@@ -12,5 +12,5 @@
 // by each node. Unknown addresses share one count per account. Each address from which the owner has logged in has its own, so that an
 // attacker cannot lock the owner out.
 //
-// Only node/host imports it.
+// node/host wires the package.
 package login

@@ -42,7 +42,7 @@ type Ways struct {
 	Traits func(idToken string) idp.Traits
 }
 
-// disabled has the code BAD_REQUEST because all released clients treat that as final.
+// disabled returns the error for a disabled login method. Its code is BAD_REQUEST, which all released clients treat as final.
 func disabled(way string) error {
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "%s login is disabled on this server", way)
 }
@@ -177,7 +177,7 @@ func (s *Service) newExternal(ctx context.Context, v visit, user externalUser) (
 // registerExternal stores a under a free name. If a has a name, that is tried first.
 func (s *Service) registerExternal(ctx context.Context, a game.Account, user externalUser) (game.Account, error) {
 	logins := user.logins()
-	slices.Reverse(logins) // the alias decides between first logins in two clients; accountOf repairs a missing subject
+	slices.Reverse(logins) // store the alias first, so that it decides a race between two clients' first logins; accountOf repairs a missing subject
 	for try := range nameTries {
 		if try > 0 || a.Name == "" {
 			a.Name = s.externalName(user.name, try)

@@ -18,7 +18,7 @@ func (s *Service) Find(ctx context.Context, name string) (game.PlayerID, error) 
 
 // lookup normalizes a name for a search. The name policy does not apply, so an account keeps a name that a later rule forbids.
 func lookup(name string) string {
-	const nobody = "\x01" // not "": that key counts the attempts of an address
+	const nobody = "\x01" // matches no account; "" cannot be used, because it is the rate-limit key of addresses
 	if name = normalize(name); keyOf(name) == "" || utf8.RuneCountInString(name) > maxKey || strings.ContainsFunc(name, unicode.IsControl) {
 		return nobody
 	}

@@ -32,7 +32,7 @@ func (s *Service) Guest(pool home.Pool, admit Handler) Handler {
 			return
 		}
 		want := new(wirepb.GuestRequest)
-		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || game.IsLoadTest(want.Name) { // no account can hold that
+		if proto.Unmarshal(req.Payload, want) != nil || want.Name == "" || game.IsLoadTest(want.Name) { // no account can hold a load test's name
 			admit(gateway, req, reply)
 			return
 		}
@@ -74,7 +74,7 @@ func (s *Service) registered(ctx context.Context, name string) error {
 	keys := []string{keyOf(name), lookOf(name)}
 	if all, ok := s.cfg.Accounts.(interface {
 		NameHeld(ctx context.Context, keys []string, now time.Time) (bool, error)
-	}); ok { // it also knows the accounts' second keys and former names
+	}); ok { // NameHeld also knows the accounts' second keys and former names
 		held, err := all.NameHeld(ctx, keys, s.cfg.Now())
 		if err == nil && !held {
 			return game.ErrNotFound

@@ -44,9 +44,9 @@ type Config struct {
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
 	Level   func() uint32    // the cluster level; default 0
 	Ways    Ways             // the enabled login methods
-	Cost    Cost             // of hashing a password
+	Cost    Cost             // the cost of hashing a password
 	Tries   Tries            // counts failures across all nodes; nil = each node counts its own
-	Timeout time.Duration    // of one call, default 5 s
+	Timeout time.Duration    // limit for one call; default 5 s
 	Now     func() time.Time // default time.Now
 	Logger  *slog.Logger     // default none
 }
@@ -386,7 +386,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 		return nil, err
 	}
 	now, err := s.change(ctx, a.Player, func(now *game.Account) error {
-		if now.Password != a.Password { // changed since the client proved it
+		if now.Password != a.Password { // the password has changed since it was checked
 			return wrong()
 		}
 		now.Logins = without(now.Logins, revoked)
@@ -396,7 +396,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 	if errors.Is(err, game.ErrNotFound) { // deleted meanwhile, and enter has given the coordinator its name again
 		err = errors.Join(wrong(), s.setName(ctx, a.Player, deleted))
 	}
-	if err != nil { // or a login would exist that the owner can neither see nor revoke
+	if err != nil { // revoke the new login, or the owner could neither see nor revoke it
 		return nil, errors.Join(err, s.leave(ctx, a.Player, in.Epoch))
 	}
 	return in, s.end(ctx, a.Player, now.Logins[:max(0, len(now.Logins)-maxLogins)]...)
@@ -438,7 +438,7 @@ func (s *Service) end(ctx context.Context, player game.PlayerID, logins ...game.
 	if len(logins) == 0 {
 		return nil
 	}
-	var leaving errgroup.Group // together, because each waits for a write to the database
+	var leaving errgroup.Group // concurrently, because each revocation waits for a write to the database
 	leaving.SetLimit(2 * maxLogins)
 	for _, l := range logins {
 		leaving.Go(func() error { return panics.Try(func() error { return s.leave(ctx, player, l.Family) }) })

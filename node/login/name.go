@@ -26,8 +26,8 @@ const (
 
 // Names that only the cluster and its operators use. All are compared by appearance.
 var (
-	reservedStarts     = []string{"guest-", game.LoadTestPrefix, game.BotName, "teahouse"} // of the name
-	reservedWordStarts = []string{"admin", "管理员", "管理員"}                                   // of any word
+	reservedStarts     = []string{"guest-", game.LoadTestPrefix, game.BotName, "teahouse"} // reserved at the start of the name
+	reservedWordStarts = []string{"admin", "管理员", "管理員"}                                   // reserved at the start of any word
 	reservedFirstWords = []string{"staff", "system", "moderator", deleted, "系统", "系統", "客服"}
 )
 
@@ -111,7 +111,7 @@ func readName(name string) (shown, key string, err error) {
 		if _, err := precis.UsernameCasePreserved.String(word); err != nil && strings.ContainsFunc(word, invisible) { // some scripts need joiners
 			return invalid("a name must not contain control or invisible characters")
 		}
-		marks := maxMarks // none at the start
+		marks := maxMarks // starting at the limit rejects a mark at the start of a word
 		for _, r := range word {
 			if !unicode.Is(unicode.M, r) {
 				marks = 0

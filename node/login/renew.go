@@ -71,11 +71,11 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 	a, err := s.change(ctx, game.PlayerID(req.Player), func(a *game.Account) error {
 		i := slices.IndexFunc(a.Logins, func(l game.Login) bool { return l.Family == req.Family.Number })
 		a.Logins = slices.Clone(a.Logins)
-		if i < 0 && s.cfg.Ended(req.Player, req.Family.Number) { // the signer refuses it
+		if i < 0 && s.cfg.Ended(req.Player, req.Family.Number) { // the login is already revoked, and sign will refuse it
 			return nil
 		}
 		began := time.Unix(req.Family.EndsUnix, 0).Add(-token.AccountLifetime)
-		if i < 0 && !began.After(a.Revoked) { // a sign-out or a new password has missed it
+		if i < 0 && !began.After(a.Revoked) { // the login began before a sign-out or password change that should have revoked it
 			stolen = true
 			return nil
 		}
@@ -123,7 +123,7 @@ func turn(l *game.Login, shown uint32, id, fresh uint64, now time.Time) (good bo
 	case lately && shown > l.Turn && id != l.Next: // another client has just presented the old token, long after its renewal: it gets no second grace period
 		l.Turn, l.Token, l.Before, l.Next, l.Given = shown, id, 0, fresh, time.Time{}
 		return true
-	case lately: // within the grace period, all callers get the same token, even one that presents it
+	case lately: // within the grace period, all callers get the same new token, even a caller that already presents it
 		return shown > l.Turn || shown == l.Turn && id == l.Token || shown+1 == l.Turn && id == l.Before
 	case shown > l.Turn:
 		l.Turn, l.Token, l.Before = shown, id, l.Token

@@ -203,7 +203,7 @@ func cleanCode(code string) string {
 		if r == '-' || unicode.IsSpace(r) {
 			return -1
 		}
-		if i := strings.IndexRune("018", r); i >= 0 { // codes are base32, which has only the letters that look like these
+		if i := strings.IndexRune("018", r); i >= 0 { // base32 has no 0, 1 or 8, so read them as the letters that they resemble
 			return rune("OIB"[i])
 		}
 		return r
@@ -266,5 +266,5 @@ func (s *Service) remove(ctx context.Context, a game.Account) error {
 		return err
 	}
 	s.cfg.Logger.Info("account deleted", "player", uint64(a.Player)) // the only record that outlasts a restore
-	return s.resign(ctx, a.Player, deleted)                          // a backend may have ordered a match meanwhile
+	return s.resign(ctx, a.Player, deleted)                          // resign again: a backend may have created a match meanwhile
 }

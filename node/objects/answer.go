@@ -174,7 +174,7 @@ func (s *Store) part(id blobstore.ID, m *linkpb.Object) (*upload, error) {
 		to.CloseWithError(errors.New("timed out waiting for the next chunk"))
 	})
 	s.uploads[m.Upload] = u
-	go func() { // ends with the last part, or with idle
+	go func() { // ends with the last chunk, or at the idle timeout
 		err := s.mended(context.Background(), id, int64(m.Size), from)
 		from.CloseWithError(errors.Join(err, io.ErrClosedPipe))
 		u.done <- err
@@ -199,7 +199,7 @@ func (s *Store) list(ctx context.Context, after blobstore.ID, limit int) (*linkp
 	if s.layout != nil {
 		out.Members = s.layout.number
 	}
-	for len(out.Objects) == 0 { // a page of damaged ones is not the end
+	for len(out.Objects) == 0 { // if all objects of a page are damaged, continue with the next page
 		page, err := s.cfg.Disk.List(ctx, after, limit)
 		if err != nil || len(page) == 0 {
 			return out, err

@@ -78,7 +78,7 @@ func (s *Store) Get(ctx context.Context, id blobstore.ID, offset, length int64) 
 type own struct {
 	s          *Store
 	ctx        context.Context
-	from       []string // the others
+	from       []string // the other nodes to ask
 	id         blobstore.ID
 	at, length int64
 	r          io.ReadCloser
@@ -141,7 +141,7 @@ func (r *parts) next() error {
 	if err != nil {
 		return err
 	}
-	if i := slices.Index(r.from, node); i > 0 { // it is asked first from now on
+	if i := slices.Index(r.from, node); i > 0 { // ask the node that answered first from now on
 		r.from = slices.Insert(slices.Delete(slices.Clone(r.from), i, i+1), 0, node)
 	}
 	r.size = int64(reply.Size)

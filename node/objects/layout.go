@@ -14,7 +14,7 @@ const most = 3
 
 // layout assigns objects to nodes, for one member list. It is immutable.
 type layout struct {
-	number   uint64 // of the member list
+	number   uint64 // the member list's number
 	members  []string
 	draining []string
 	ring     *ring.Ring // without the draining members
@@ -69,8 +69,8 @@ type action int
 
 const (
 	nothing action = iota
-	fetch          // it should have the object, and does not
-	drop           // it has the object, and need not
+	fetch          // the node should have the object, and does not
+	drop           // the node need not keep a copy, and deletes any that it has
 )
 
 // decide returns the action for the node self. has reports which nodes have listed an intact copy while using the same member list as

@@ -83,7 +83,7 @@ type Keeper struct {
 // Stats counts since the start of the process. Waiting and Oldest are as the node that leads the coordinator saw them last.
 type Stats struct {
 	Place   string    `json:"place"`           // "" = archives stay in the database
-	Waiting int       `json:"waiting"`         // archives in the database; 1000 = or more
+	Waiting int       `json:"waiting"`         // archives in the database; 1000 means 1000 or more
 	Oldest  time.Time `json:"oldest,omitzero"` // when the oldest waiting hand ended
 	Moved   int64     `json:"moved" metric:"counter"`
 	Packs   int64     `json:"packs" metric:"counter"`    // packs that were written
@@ -159,9 +159,9 @@ func (k *Keeper) Read(ctx context.Context, p game.Pack, at game.InPack) ([]byte,
 
 // Run moves archives while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
-	var term, ledIn, sampledIn uint64 // terms
-	var compareAt time.Time           // by the monotonic clock
-	var pause time.Duration           // before the next pack of a backlog; 0 = there is none
+	var term, ledIn, sampledIn uint64 // Raft terms: the current one, that of the last step, and that of the last successful sample
+	var compareAt time.Time           // when the next reconciliation is due, by the monotonic clock
+	var pause time.Duration           // the pause before the next pack of a backlog; 0 = there is no backlog
 	leads := func() (leading bool) {
 		term, leading = k.cfg.Leads()
 		return leading

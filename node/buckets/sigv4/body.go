@@ -267,7 +267,7 @@ func (s *stream) trailers() error {
 		}
 		name, value, _ := strings.Cut(line, ":")
 		switch {
-		case line == "" && s.signed: // clients write one before the signature
+		case line == "" && s.signed: // clients write an empty line before the trailers' signature
 		case line == "":
 			return nil
 		case name == "x-amz-trailer-signature":

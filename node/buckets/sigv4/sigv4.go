@@ -54,9 +54,9 @@ const (
 // Claim is the signer that a request claims. It must not be trusted until Verify has succeeded.
 type Claim struct {
 	Access string // the id of the key
-	URL    bool   // signed in the URL
+	URL    bool   // the signature is in the URL, not in a header
 
-	at        string // as in stamp
+	at        string // the time of signing, in the format stamp
 	scope     string // date/region/s3/aws4_request
 	content   string // x-amz-content-sha256: how the body is signed
 	canonical string

@@ -51,7 +51,7 @@ func (s *State) answered(c *coordpb.Created, e *Effects) game.Code {
 		for _, t := range item.Tickets {
 			s.requeue(t, c.GetPermanent(), e)
 		}
-		if !c.GetPermanent() { // otherwise the shard is not at fault
+		if !c.GetPermanent() { // a permanent refusal is caused by the table's settings, not by the shard
 			box.PauseLive()
 		}
 	}
@@ -64,7 +64,7 @@ func (s *State) requeue(t *tickets.Ticket, permanent bool, e *Effects) {
 	s.live.Add(t)
 	closed := s.env.Allows(versions.Presence) && !s.config.Offers(t.Key, false)
 	switch {
-	case t.Order() != nil: // its players never queued, and the leader orders again while the backend waits
+	case t.Order() != nil: // a backend's order: its players never queued, and the leader retries it while the backend waits
 		s.endTicket(t, 0, wirepb.Code_OK, e)
 	case permanent, closed:
 		s.endTicket(t, 0, wirepb.Code_QUEUE_CLOSED, e)

@@ -23,8 +23,8 @@ const repeatedHelp = 32 << 10
 
 // Overview is a snapshot of the queues. It is immutable after Count.
 type Overview struct {
-	at    time.Time // by this process's clock
-	nowMs uint64    // log time
+	at    time.Time // when the overview was made, by this process's clock
+	nowMs uint64    // log time (the replicated clock), in ms
 
 	declared map[string]*coordpb.Declaration // by name of the game
 	queues   []*coordpb.Queue                // the offered queues
@@ -48,7 +48,7 @@ type kind struct {
 type waiter struct {
 	ticket, joinedMs uint64
 	places           []notice // where to reach the players
-	kind             int      // index in overview.kinds
+	kind             int      // index in Overview.kinds
 	people           int      // the most players that could share a table now, including this ticket's
 }
 
@@ -83,7 +83,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	}
 	for _, key := range s.live.Keys() {
 		if key.Queue == queueconfig.Private {
-			continue // these tickets wait for no other
+			continue // a private table's ticket does not wait for other tickets
 		}
 		k := kind{key: key, settings: s.config.Matcher(key.ModeKey)}
 		for _, t := range s.live.Queue(key) {
@@ -105,7 +105,7 @@ func (s *State) Overview(own []Queue, at time.Time, since time.Duration) *Overvi
 	if o.kinds != nil { // while tickets wait, the leader advances log time and writes it into the next entry
 		o.nowMs += uint64(max(0, since).Milliseconds())
 	}
-	for _, key := range s.matchTickets.Keys() { // their players get no progress
+	for _, key := range s.matchTickets.Keys() { // correspondence tickets are counted, but their players get no progress pushes
 		o.kinds, o.tickets = append(o.kinds, kind{key: key, waiting: len(s.matchTickets.Queue(key)), people: 1}), append(o.tickets, nil)
 	}
 	o.typical = s.waits.typical(o.nowMs)
@@ -183,7 +183,7 @@ func (o *Overview) Reply() *wirepb.ListReply {
 				continue
 			}
 			key := queueconfig.ModeKey{Queue: q.GetName(), Mode: mode.GetName()}
-			// At level 1 players can ask for what is not offered.
+			// Drop the stakes and round lengths that the queue does not offer; at cluster level 1 players can ask for them.
 			lines := slices.DeleteFunc(forming[key], func(f *wirepb.Forming) bool {
 				return !slices.Contains(q.GetStakes(), f.Stake) || !queueconfig.OffersHands(q, mode, f.Hands)
 			})

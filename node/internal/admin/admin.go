@@ -30,12 +30,12 @@ const queryTimeout = 2 * time.Second
 type Config struct {
 	Cluster, Node   string
 	Leads           func() bool   // whether this node serves as the coordinator's leader
-	Lookups, Writes *workers.Pool // for queries, and for audit entries
+	Lookups, Writes *workers.Pool // Lookups runs queries, and Writes stores audit entries
 	Log             AuditLog
 	Accounts        Accounts
 	Moderation      Moderation
 	Enforcement     Enforcement
-	Replay          service.Handler // archive.events
+	Replay          service.Handler // the handler of archive.events
 	Mute            func(ctx context.Context, player game.PlayerID, until time.Time) error
 	EndLogins       func(*linkpb.Request, service.Reply)       // passes cluster.ban to the coordinator
 	RevokeIDTokens  func(context.Context, game.PlayerID) error // optional

@@ -23,9 +23,9 @@ type Moderation struct {
 	Store   ModerationStore
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
 	NameKey func(prefix string) string         // see login.SearchKey
-	Seated  func(game.TableID) []game.PlayerID // at a running table
+	Seated  func(game.TableID) []game.PlayerID // lists the players at a running table
 	MatchOf func(game.TableID) game.TableID    // see coordinator.Coordinator.MatchOf; optional
-	Named   func(name string) []game.PlayerID  // recently active, including guests who are not in the database
+	Named   func(name string) []game.PlayerID  // finds recently active players by name, including guests who are not in the database
 }
 
 // ModerationStore is the database.
@@ -47,7 +47,7 @@ type ModerationStore interface {
 }
 
 const (
-	pageSize = 20 // of every list
+	pageSize = 20 // items in one page of a list
 	maxQuery = 64 // characters
 )
 
@@ -138,7 +138,7 @@ func (s *Service) identify(ctx context.Context, id game.PlayerID) (match *linkpb
 func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		id, store, now := game.PlayerID(c.Body.Player), s.cfg.Moderation.Store, time.Now()
-		if id == 0 { // the scores of all bots have this ID
+		if id == 0 { // 0 is not a player: the scores of all bots are stored under it
 			return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "want a player ID")
 		}
 		match, registered, err := s.identify(ctx, id)

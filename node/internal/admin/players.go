@@ -56,7 +56,7 @@ func (s *Service) ban(c service.Call[linkpb.Ban]) {
 	})
 }
 
-// sanctionEnd is when a mute or a timed ban ends; zero = now.
+// sanctionEnd returns when a mute or a timed ban ends. For an unmute it returns the zero time, which ends the mute at once.
 func sanctionEnd(m *linkpb.Ban) time.Time {
 	if m.What == linkpb.Ban_UNMUTE {
 		return time.Time{}

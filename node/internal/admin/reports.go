@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxResolution is the length of a moderator's note in characters.
+// maxResolution limits the length of a moderator's note, in characters.
 const maxResolution = 500
 
 func (s *Service) listReports(c service.Call[linkpb.ListReports]) {
@@ -34,7 +34,7 @@ func (s *Service) listReports(c service.Call[linkpb.ListReports]) {
 		for _, one := range cases {
 			players = append(players, one.By, one.About)
 			for _, l := range one.Lines {
-				if l.Name == "" { // the report has other accounts by ID only
+				if l.Name == "" { // the report stores only this speaker's ID, so look the name up
 					players = append(players, l.Player)
 				}
 			}
@@ -71,8 +71,8 @@ func lineOf(l game.Line) *linkpb.ReportedLine {
 	return line
 }
 
-// evidence reads a replay with the rights of one of its players. So the store withholds it until the round is over, as it
-// does from them.
+// evidence reads a replay with the rights of one of the hand's players. So the store withholds it from the moderator too until the
+// round is over.
 func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 	s.work(c.Reply, func(ctx context.Context, reply service.Reply) {
 		m, table := s.cfg.Moderation, game.TableID(c.Body.Table)
@@ -87,7 +87,7 @@ func (s *Service) evidence(c service.Call[linkpb.Evidence]) {
 			reply(service.Refuse(wirepb.Code_NOT_FOUND, "this hand has no record: it is unfinished, void or expired"))
 		default:
 			want := &wirepb.EventsRequest{Table: c.Body.Table, Hand: c.Body.Hand, From: c.Body.From, Deltas: proto.Uint32(1)}
-			payload, _ := proto.Marshal(want) // numbers cannot fail
+			payload, _ := proto.Marshal(want) // cannot fail: the message holds only numbers
 			s.cfg.Replay(s.cfg.Node, &linkpb.Request{Method: c.Request.Method, Player: uint64(seats[i].Player), Payload: payload}, func(r *linkpb.Response) {
 				if r.Code == wirepb.Code_OK {
 					r = service.OK(&linkpb.EvidenceReply{Events: r.Payload})

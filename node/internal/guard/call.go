@@ -1,9 +1,9 @@
-// Package guard puts a time limit on every call into a third-party game.
+// Package guard puts a time limit on a node's calls into the code of a third-party game.
 //
 //	g, err := guard.Wrap(quiz)
 //	hand, err := g.Deal(setup) // panics with a *panics.Hang if Deal does not return
 //
-// Each call runs on its own goroutine. A panic there is raised again in the caller, which decides what it costs. Go
+// Each call runs on its own goroutine. A panic there is raised again in the caller, which decides how to handle it. Go
 // cannot stop a goroutine, so a call that hangs is abandoned and runs until the process exits.
 package guard
 
@@ -33,7 +33,7 @@ const (
 	maxAbandoned = 4
 )
 
-// lastCall numbers the calls. It is global because the goroutine profile in which they are looked up is.
+// lastCall numbers the calls. It is global because the numbers are looked up in the process-wide goroutine profile.
 var lastCall atomic.Uint64
 
 // errExited is the panic value for a call that ended its goroutine with runtime.Goexit.
@@ -44,7 +44,7 @@ var errExited = errors.New("the game ended its goroutine")
 func run(method string, limit time.Duration, abandoned *atomic.Int32, f func()) (failure any) {
 	id := strconv.FormatUint(lastCall.Add(1), 10)
 	done := make(chan error, 1)
-	var decided atomic.Bool // set by the first of the call's end and its timeout
+	var decided atomic.Bool // set when the call ends or times out, whichever comes first
 	go func() {
 		err := errExited
 		defer func() {
@@ -75,7 +75,7 @@ func run(method string, limit time.Duration, abandoned *atomic.Int32, f func()) 
 	return &panics.Hang{What: fmt.Sprintf("%s did not return within %v%s", method, limit, stackOf(id))}
 }
 
-// must is run for callers that pass a failure on.
+// must is like run, but panics with the failure.
 func must(method string, limit time.Duration, abandoned *atomic.Int32, f func()) {
 	if failure := run(method, limit, abandoned, f); failure != nil {
 		panic(failure)

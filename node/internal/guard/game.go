@@ -13,7 +13,7 @@ import (
 // guarded wraps a game. The game's constant properties are read once, so asking for them cannot fail.
 type guarded struct {
 	inner game.Game
-	limit time.Duration // of a hand's calls
+	limit time.Duration // time limit of a hand's calls
 
 	name    string
 	version uint32
@@ -21,7 +21,7 @@ type guarded struct {
 	limits  []game.Limit
 	traits  game.Traits
 
-	// Abandoned calls that are still running.
+	// The numbers of abandoned calls that are still running, by kind of call.
 	reading, validating, thinking, helping atomic.Int32
 }
 
@@ -117,7 +117,8 @@ func errAbandoned(method string) error {
 	return fmt.Errorf("the game's %s is disabled on this node: %d earlier calls have not returned", method, maxAbandoned)
 }
 
-// work runs a method that a worker calls and whose caller can do without the result.
+// work runs a method within WorkerLimit, and refuses while maxAbandoned earlier calls still hang. It is for methods whose caller
+// can do without the result.
 func work[T any](method string, abandoned *atomic.Int32, f func() (T, error)) (v T, err error) {
 	if abandoned.Load() >= maxAbandoned {
 		return v, errAbandoned(method)

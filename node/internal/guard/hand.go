@@ -111,13 +111,13 @@ func (h *hand) Finished(seat int) bool {
 	return is && ask(h, "Finished", func() bool { return f.Finished(seat) })
 }
 
-// Lists implements game.Lister; a hand that does not accepts no move to an earlier prompt.
+// Lists implements game.Lister. A hand without that interface accepts no move for an earlier prompt.
 func (h *hand) Lists(prompt, move []byte) bool {
 	l, is := h.inner.(game.Lister)
 	return is && ask(h, "Lists", func() bool { return l.Lists(prompt, move) })
 }
 
-// Phase implements game.Phased; a hand that does not is never in a phase.
+// Phase implements game.Phased. A hand without that interface is never in a phase.
 func (h *hand) Phase() game.Phase {
 	if p, is := h.inner.(game.Phased); is {
 		return ask(h, "Phase", p.Phase)
@@ -172,7 +172,7 @@ type rereader interface {
 	Reencode()
 }
 
-// CompareState finds no difference in a hand that is no rereader.
+// CompareState compares the hand's state with a snapshot. It reports no difference if the hand does not implement rereader.
 func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
 	r, is := h.inner.(rereader)
 	if !is {
@@ -185,15 +185,15 @@ func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
 	return fields[0], fields[1], fields[2]
 }
 
-// Active reports whether a seat has a prompt, or in a rereader whether it should.
+// Active reports whether a seat has a prompt or, if the hand implements rereader, whether it should have one.
 func (h *hand) Active(seat int) bool {
-	if r, is := h.inner.(rereader); is && h.hung == nil { // it runs no rules
+	if r, is := h.inner.(rereader); is && h.hung == nil { // needs no time limit: it runs none of the game's rules
 		return r.Active(seat)
 	}
 	return h.Prompt(seat).Serial != 0
 }
 
-// Reencode has no effect on a hand that is no rereader.
+// Reencode calls the hand's Reencode, if the hand implements rereader.
 func (h *hand) Reencode() {
 	if r, is := h.inner.(rereader); is {
 		ask(h, "Reencode", func() struct{} { r.Reencode(); return struct{}{} })

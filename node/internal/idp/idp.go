@@ -5,7 +5,7 @@
 //	user, err := provider.Verify(ctx, jwt)
 //
 // It keeps the provider's last keys during an outage, and contacts only the configured provider, never an address
-// from a token. node/backend imports it.
+// from a token. node/backend and node/login import it.
 package idp
 
 import (
@@ -68,7 +68,7 @@ type Provider struct {
 	failed   atomic.Pointer[time.Time] // when the last fetch failed; nil = it succeeded
 	metadata atomic.Pointer[metadata]  // nil = not discovered
 	fetches  singleflight.Group
-	demand   *rate.Limiter // of fetches that tokens cause
+	demand   *rate.Limiter // limits the key fetches that unverifiable tokens cause
 
 	dated, undated atomic.Bool // see noteDating
 

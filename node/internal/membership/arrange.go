@@ -107,7 +107,8 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	r := n.shards[id] // nil for the coordinator, which only arrange changes
 	n.mu.Unlock()
 	if r != nil {
-		// Exclusive from reading the list to the step: a late step would undo the changes made for a newer list, and no check would follow.
+		// Only one call at a time may read the member list and take a step. A late step would undo the changes made for a newer list,
+		// and no later check would notice.
 		if !r.aligning.CompareAndSwap(false, true) {
 			return nil, raftgroup.ErrBusy
 		}

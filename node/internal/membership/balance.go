@@ -85,8 +85,8 @@ func (n *Node) reclaim(ctx context.Context, id game.GroupID) {
 	}
 }
 
-// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can. If none can, the
-// preferred leader gets it, because that replica does not ask.
+// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can play them. If none
+// can, the preferred leader gets it, because a replica that lacks a game never asks for the leadership itself.
 func (n *Node) stepAside(ctx context.Context, group *raftgroup.Group) {
 	if n.leaving.Load() || !n.Serves(group) {
 		return

@@ -124,7 +124,7 @@ func (n *Node) IsOutdated(by peer.Peer) {
 	n.log.Error("ALARM: the data directory is an older copy of this node's data; the node will set it aside and rejoin empty", "says", by.String(), "folder", n.cfg.Data)
 	select {
 	case n.replaced <- ErrOutdated:
-	default: // one is enough
+	default: // a reason to stop is already pending
 	}
 }
 

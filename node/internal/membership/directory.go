@@ -22,10 +22,10 @@ const (
 type directory struct {
 	mu    sync.Mutex
 	links map[string]string             // node name → link address
-	rafts map[raftgroup.ServerID]string // server → the same address
+	rafts map[raftgroup.ServerID]string // Raft server id → link address
 	shown map[string]bool               // nodes in the newest snapshot
 
-	unlisted []registry.Instance           // of the newest snapshot
+	unlisted []registry.Instance           // Snapshot.Unlisted of the newest registry snapshot
 	members  map[string]raftgroup.ServerID // empty until there is a member list
 }
 

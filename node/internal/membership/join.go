@@ -132,7 +132,7 @@ func (n *Node) OnMembers(m *linkpb.Members) {
 	if err := n.retired(m); err != nil {
 		select {
 		case n.replaced <- err:
-		default: // one is enough
+		default: // a reason to stop is already pending
 		}
 	}
 }
@@ -201,9 +201,9 @@ func unsupported(m *linkpb.Join, members *linkpb.Members) string {
 		m.Name, strings.Join(slices.Sorted(maps.Keys(have)), ", "))
 }
 
-// lost reports whether the server asks may replace the server present: present has not answered the coordinator's leader for
-// lostAfter, or both are the same. A quorum must be reachable, because the replaced server stops, and the rest must be able to
-// elect a leader and to accept the new one.
+// lost reports whether the joining server (asks) may replace the member's current server (present). That is so if both are the
+// same, or if present is outside the coordinator's group or has not answered its leader for lostAfter. A replacement also needs a
+// reachable quorum, because the replaced server stops, and the rest must be able to elect a leader and to accept the new one.
 func lost(st raftgroup.Status, present, asks raftgroup.ServerID) bool {
 	if present == asks {
 		return true

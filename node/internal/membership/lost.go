@@ -117,7 +117,7 @@ func (n *Node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator
 	switch {
 	case v.Replacing != nil && slices.Contains(v.Replacing.Groups, s.ID): // a disk replacement waits for this shard, and blocks others
 		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Replaced(v.Replacing.Server, s.ID, done) })
-	case s.Arranging != 0: // its members can no longer be changed
+	case s.Arranging != 0: // a reconfiguration is pending that the lost shard can never finish; log it as done
 		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arranged(s.ID, s.Arranging, done) })
 	case open: // retire it, so that it gets no new tables
 		return logged(ctx, func(done func(*linkpb.Response)) {

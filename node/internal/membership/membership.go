@@ -34,8 +34,8 @@ type Config struct {
 	Server      raftgroup.ServerID
 	Zone, Data  string
 	Disk        *store.Disk
-	Expect      int           // nodes that bootstrap the cluster
-	GiveUpAfter time.Duration // until an unreachable node is evicted
+	Expect      int           // number of nodes that bootstrap the cluster
+	GiveUpAfter time.Duration // how long a node may be unreachable before it is evicted
 	Levels      versions.Range
 	Versions    func() *linkpb.Versions
 
@@ -68,7 +68,7 @@ type Parts struct {
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
 type Tasks struct {
 	Services []func(context.Context) error // start before the node joins
-	Started  func()                        // called after that
+	Started  func()                        // called once Services have been started
 	AsMember func(context.Context) error   // starts once the node is a member
 	Ready    func()                        // called once the node is registered
 }
@@ -107,7 +107,7 @@ type Node struct {
 	applicants applicants
 	roll       roster.Roll
 	newLevel   chan uint32 // capacity 1: highest level in member lists from links
-	replaced   chan error  // capacity 1: the error of retired for a member list from a link, or ErrOutdated
+	replaced   chan error  // capacity 1: why the node must stop; either ErrOutdated, or retired's error for a member list from a link
 	displaced  atomic.Bool // the registry shows another server under this name
 	leaving    atomic.Bool // the node transfers its leaderships and accepts no more
 	hasHalted  atomic.Bool // a halted replica was deleted; a new one would halt too

@@ -32,7 +32,7 @@ func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 		n.answerNodes(group, reply)
 		return
 	}
-	silent, _ := unanswered(n.answering(group), v.Members) // ignore the unheard ones: they may have just joined
+	silent, _ := unanswered(n.answering(group), v.Members) // members that are only briefly unresponsive are ignored: they may have just joined
 	code, why := n.refuseNodes(m, v.Members, silent)
 	if code == wirepb.Code_OK {
 		code, why = n.refuseWish(m, v.Members)

@@ -117,7 +117,7 @@ func (n *Node) keeps(id game.GroupID, members uint64) string {
 func (n *Node) awaited(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member, members *linkpb.Members) string {
 	st := group.Status()
 	if !st.Leading {
-		return "" // Align reports that
+		return "" // Group.Align will report that this node does not lead
 	}
 	for name, server := range servers(members) {
 		wanted := slices.ContainsFunc(want, func(m raftgroup.Member) bool { return m.ID == server })

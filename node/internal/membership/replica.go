@@ -45,7 +45,8 @@ func (n *Node) startCoordinator() error {
 	if _, runs := n.raft.Group(raftgroup.Coordinator); runs {
 		return nil
 	}
-	// After gives a renewed cluster higher terms than the former one, which had fewer elections than its log had milliseconds.
+	// After gives a restored cluster higher Raft terms than the former one had: birth.Log counts milliseconds, which grow faster
+	// than terms.
 	_, err := n.raft.Start(raftgroup.GroupConfig{
 		ID: raftgroup.Coordinator, Machine: n.coord, Bootstrap: founders(n.birth), After: n.birth.Log, OnState: n.coord.OnState,
 	})

@@ -64,7 +64,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	}
 	newDisk := newcomer(n.birth, string(n.server), n.used)
 	n.gate.start(newDisk, !newDisk && !n.used)
-	restarted := self.Boot > 1 // or a copy, see admission.go
+	restarted := self.Boot > 1 // or this is a copy of another node's data directory; see admission.go
 	if restarted {
 		run(n.port.Run) // answers probes: two nodes may have swapped addresses
 		s, err := n.awaitSole(starting, nodes, self.LinkAddr)
@@ -172,8 +172,8 @@ func (n *Node) dial(change func()) {
 	n.peers.SetTargets(n.directory.addresses())
 }
 
-// OnView passes a view to follow. It is called while an entry is being applied, so it must not block. The level is set at once,
-// because this node's next proposal may use the new level, and must be marked with it.
+// OnView passes a new view to the follow loop. It is called while an entry is being applied, so it must not block. The level is
+// set at once, because this node's next proposal may use the new level, and must be marked with it.
 func (n *Node) OnView(v coordinator.View) {
 	if v.Cluster != "" {
 		n.raft.SetLevel(state.Level(v.Members))
@@ -213,7 +213,7 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 				cache.SetMembers(slices.Collect(maps.Keys(servers(v.Members))))
 			}
 			n.transport.Revoke(link.Revoked(v.Members))
-			if v.KeptBy(n.name, false) { // a replica that runs since startup is left to release
+			if v.KeptBy(n.name, false) { // a replica that runs but is no longer assigned here is deleted by release
 				if err := n.startCoordinator(); err != nil {
 					return err
 				}

@@ -71,7 +71,7 @@ func lacking(st raftgroup.Status, others []target, without raftgroup.ServerID) s
 	for _, t := range others {
 		if t.server != without && !t.unhealthy && t.matched+maxLag >= st.LastIndex {
 			left++
-			leads = leads || t.ready || t.lacksGame || t.incompatible // or the last node of a rollback could never stop
+			leads = leads || t.ready || t.lacksGame || t.incompatible // a voter that lacks a game or has an incompatible build counts, or the last node of a rollback could never stop
 		}
 	}
 	switch {

@@ -61,7 +61,7 @@ func newUntyped(o Options[any, any]) untyped {
 	return otter.Must(options)
 }
 
-// GetIfPresent loads nothing.
+// GetIfPresent returns a key's cached value, if there is one. It never loads.
 func (c *Cache[K, V]) GetIfPresent(key K) (V, bool) {
 	found, ok := c.untyped.GetIfPresent(key)
 	value, _ := found.(V)

@@ -34,7 +34,7 @@ const maxWarnings = 32
 type Config struct {
 	Command Command
 	Workers int
-	Timeout time.Duration // of one request
+	Timeout time.Duration // limit for one request
 	Memory  int64         // resident bytes of a worker with its children
 	// Watch reloads the script when it is saved.
 	Watch bool
@@ -57,12 +57,12 @@ type Pool struct {
 	requests, failures, unavailable, failedStarts, dropped atomic.Uint64
 	took                                                   latency.Histogram
 
-	trial chan struct{} // holds a value during a script.Request.Trial
+	trial chan struct{} // a semaphore that lets one trial request (script.Request.Trial) run at a time
 	twins twins
 
 	mu        sync.Mutex
 	earlier   []*generation    // replaced by a reload, and kept for their tables
-	processes map[*worker]bool // also those that are starting
+	processes map[*worker]bool // all workers, including those that are starting
 	restarts  map[string]uint64
 
 	trialReported time.Time
@@ -103,7 +103,7 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 		}
 	}
 	p.requests.Add(1)
-	var fatal *death // of an earlier attempt
+	var fatal *death // the worker death that an earlier attempt of this request may have caused
 	for patience := 3; ; {
 		g, w, err := p.take(ctx, r)
 		if err != nil && fatal != nil { // not ErrUnavailable: clients would retry, and crash workers without limit
@@ -136,7 +136,7 @@ func (p *Pool) Call(ctx context.Context, r *script.Request) (*script.Reply, erro
 	}
 }
 
-// OutdatedLibrary is the warning for a worker that does not declare the check request, as no library up to release 0.5.0 does.
+// OutdatedLibrary is the warning for a worker that does not declare the check request. Libraries up to release 0.5.0 lack it.
 const OutdatedLibrary = "the worker library is outdated: it ignores api and afterHand, and cannot check matches; " +
 	`to update it, create a project with "local new" and follow its README.md`
 
@@ -186,7 +186,7 @@ func (p *Pool) failed(r *script.Request, cause error) error {
 	return script.ErrFailed
 }
 
-// reportsTrial is true once a minute, because a wrong release fails in the same way on every match.
+// reportsTrial reports whether to log a failed trial: at most once a minute, because a wrong release fails alike on every match.
 func (p *Pool) reportsTrial() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -68,7 +68,7 @@ func fixedChange(a, b *script.Description) string {
 	switch {
 	case a.Name != b.Name:
 		return "name"
-	case max(a.Version, 1) != max(b.Version, 1): // before the settings that a new version may change
+	case max(a.Version, 1) != max(b.Version, 1): // checked before the other settings, because a new version may change them
 		return "version"
 	case cmp.Or(a.MinSeats, a.MaxSeats) != cmp.Or(b.MinSeats, b.MaxSeats), cmp.Or(a.MaxSeats, a.MinSeats) != cmp.Or(b.MaxSeats, b.MinSeats):
 		return "seats"

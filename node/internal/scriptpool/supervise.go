@@ -107,7 +107,7 @@ func (p *Pool) adopt(life context.Context, first *worker, build string) {
 // supervise keeps one worker of a generation running, beginning with w unless that is nil.
 func (p *Pool) supervise(ctx context.Context, g *generation, w *worker) {
 	for failures := 0; ; w = nil {
-		if w == nil && p.current.Load() == g { // an earlier generation's script is no longer on disk
+		if w == nil && p.current.Load() == g { // only the current generation restarts workers: an earlier one's script is no longer on disk
 			w = p.restart(ctx, g)
 		}
 		if w != nil && p.serve(ctx, g, w) {

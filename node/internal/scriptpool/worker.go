@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	startTimeout = 20 * time.Second       // until the description
-	exitGrace    = 500 * time.Millisecond // from closing a pipe until the kill
+	startTimeout = 20 * time.Second       // limit for a new worker to describe its game
+	exitGrace    = 500 * time.Millisecond // how long a worker may take to exit after a pipe has closed, before it is killed
 )
 
 // reason is why a worker ended, as the label of a metric.
@@ -62,7 +62,7 @@ type worker struct {
 
 // spawn starts a process. The caller must call stop.
 func spawn(c Command, env []string, log *slog.Logger, dropped *atomic.Uint64) (_ *worker, err error) {
-	var read, write [3]*os.File // of the requests, the replies and the output
+	var read, write [3]*os.File // the ends of three pipes: requests, replies and output
 	defer func() {
 		unused := []*os.File{read[0], write[1], write[2]} // the process has its own copies
 		if err != nil {

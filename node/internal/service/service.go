@@ -30,8 +30,8 @@ type Methods = map[string]Handler
 type Service[S any] struct {
 	Name    string
 	Methods Methods
-	// Group are the methods in the dispatch table of a kind of Raft group: the coordinator (scope CLUSTER) or the shards (TABLE). Another
-	// service may take one of them over.
+	// Group holds the methods that a kind of Raft group dispatches itself: the coordinator (scope CLUSTER) or the shards (TABLE).
+	// Another service may take one of them over.
 	Group      Methods
 	GroupScope wirepb.Scope
 	Run        func(context.Context) error // until the context ends; an error stops the node

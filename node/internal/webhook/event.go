@@ -43,7 +43,7 @@ type lineage struct {
 
 func lineageOf(e game.Webhook) lineage { return lineage{e.Stored, e.Generation, e.Supersedes} }
 
-// played is what an event of a voided round lacks.
+// played holds the fields of a Result that the event of a voided round omits.
 type played struct {
 	Game  string `json:"game"`
 	Mode  string `json:"mode"`
@@ -127,8 +127,8 @@ type turn struct {
 	Issuer   string        `json:"issuer,omitempty"`
 	Subject  string        `json:"subject,omitempty"`
 	ObjectID string        `json:"oid,omitempty"`
-	Deadline time.Time     `json:"deadline,omitzero"`   // of a turn
-	By       game.PlayerID `json:"by,string,omitempty"` // of a draw offer
+	Deadline time.Time     `json:"deadline,omitzero"`   // turn.started only: when the turn times out
+	By       game.PlayerID `json:"by,string,omitempty"` // draw.offered only: the player who offers the draw
 
 	Generation uint64 `json:"generation,omitempty"`
 }

@@ -41,16 +41,16 @@ const (
 	stalledAfter = 2 * time.Second
 )
 
-// Pool queues the jobs beyond its size and runs them in order. It refuses a job only if the queue is full or has stalled, and the
-// player then gets BUSY; an accepted job always runs. If a caller waits for a job's result, the submitter must turn a panic into a
-// failure, as Answer does. Any other panic ends only the job, and is logged.
+// Pool queues the jobs beyond its size and runs them in order. It refuses a job only if it is closed, or its queue is full or has
+// stalled; the player then gets BUSY. An accepted job always runs. If a caller waits for a job's result, the submitter must turn a
+// panic into a failure, as Answer does. Any other panic ends only the job, and is logged.
 type Pool struct {
 	pool              *ants.Pool
 	log               *slog.Logger
 	accepted, refused atomic.Uint64
 
 	mu    sync.Mutex
-	busy  int // workers that look at the queue before they end
+	busy  int // number of running workers; each checks the queue before it ends
 	queue []queuedJob
 }
 

@@ -27,7 +27,7 @@ type queueEntry struct {
 	Stakes []uint32    `json:"stakes,omitempty"`
 	Hands  []uint32    `json:"hands,omitempty"`
 
-	BotsAfter      string  `json:"bots_after,omitempty"` // as value.Duration reads it
+	BotsAfter      string  `json:"bots_after,omitempty"` // a duration, in the format that value.Duration reads
 	Window         *uint32 `json:"window,omitempty"`
 	WidenPerSecond uint32  `json:"widen_per_second,omitempty"`
 	MaxWindow      uint32  `json:"max_window,omitempty"`
@@ -36,11 +36,11 @@ type queueEntry struct {
 	Rated          *bool   `json:"rated,omitempty"`
 	OpenToBots     bool    `json:"open_to_bots,omitempty"`
 	AbandonAfter   int     `json:"abandon_after,omitempty"`
-	AbandonWait    string  `json:"abandon_wait,omitempty"` // as BotsAfter
+	AbandonWait    string  `json:"abandon_wait,omitempty"` // a duration, like BotsAfter
 	Conceal        *bool   `json:"conceal,omitempty"`
-	DesertedAfter  string  `json:"deserted_after,omitempty"` // as BotsAfter
+	DesertedAfter  string  `json:"deserted_after,omitempty"` // a duration, like BotsAfter
 
-	StartAfter    string `json:"start_after,omitempty"` // as BotsAfter, like the next four
+	StartAfter    string `json:"start_after,omitempty"` // a duration, like BotsAfter; so are the next four fields
 	TurnLimit     string `json:"turn_limit,omitempty"`
 	Reserve       string `json:"reserve,omitempty"`
 	Increment     string `json:"increment,omitempty"`
@@ -50,7 +50,7 @@ type queueEntry struct {
 	Spectators    *bool  `json:"spectators,omitempty"`
 
 	OpenSeats  *bool  `json:"open_seats,omitempty"`
-	CloseAfter string `json:"close_after,omitempty"` // as BotsAfter
+	CloseAfter string `json:"close_after,omitempty"` // a duration, like BotsAfter
 
 	Correspondence  bool `json:"correspondence,omitempty"`
 	RatedChallenges int  `json:"rated_challenges,omitempty"`
@@ -69,7 +69,7 @@ type modeEntry struct {
 // MaxQueueFile limits a queues.json, which has to fit into a link's frame and a log entry.
 const MaxQueueFile = 256 << 10
 
-// ReadQueues reads a queues.json. complete fills in what a mode's game says: the whole rules and the seats. An error names
+// ReadQueues parses a queues.json. complete fills in each mode's full rules and seats from its game. An error names
 // the line and the field.
 func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 	if len(file) > MaxQueueFile {
@@ -212,7 +212,7 @@ func (e *queueEntry) readTimers(q *Queue) (field string, err error) {
 		*d.to = &v
 	}
 	if start != nil {
-		q.StartAfter = cmp.Or(*start, time.Millisecond) // 0 in a Queue is the default
+		q.StartAfter = cmp.Or(*start, time.Millisecond) // a Queue takes 0 to mean the default, so "0s" becomes 1 ms
 	}
 	if closeAfter != nil {
 		q.Timers.CloseAfter = cmp.Or(*closeAfter, time.Millisecond)
@@ -284,7 +284,7 @@ type fieldReader struct {
 	offsets map[string]int64 // by path, as queues[0].modes[1].game
 }
 
-// wrong says what is wrong with a field, or with the object where it is missing.
+// wrong returns an error with a field's path and line. For a missing field, the line is that of the enclosing object.
 func (r *fieldReader) wrong(path, format string, args ...any) error {
 	for at := path; ; at = at[:max(0, strings.LastIndexAny(at, ".["))] {
 		if offset, ok := r.offsets[at]; ok || at == "" {

@@ -21,7 +21,7 @@ type Queue struct {
 	Hands  []uint32 // selectable round lengths; the first is the default; default: those of the modes, or 1
 
 	BotsAfter time.Duration // wait after which bots fill a table; 0 = never
-	// Rating points between the best and the worst player of a table: what a new ticket accepts, how much that grows with each
+	// The allowed rating gap between the best and the worst player of a table: the gap that a new ticket accepts, its growth per
 	// second of waiting, and its maximum. From level 11 on, a window that would stay at 0 gets the defaults unless ZeroWindow is set.
 	Window, WidenPerSecond, MaxWindow uint32
 	ZeroWindow                        bool
@@ -35,7 +35,7 @@ type Queue struct {
 	// OpenToBots admits bot accounts. Below level 6 every queue does.
 	OpenToBots bool
 
-	// A player that has left so many rounds in a row to auto-play may not queue for this long; 0 = no limit. From level 6 on.
+	// A player that has left AbandonAfter rounds in a row to auto-play may not queue for AbandonWait; 0 = no limit. From level 6 on.
 	AbandonAfter int
 	AbandonWait  time.Duration
 
@@ -80,14 +80,15 @@ type Mode struct {
 	Version uint32 // the highest game.Game.Version that is played; 0 = 1
 	Floor   uint32 // points that a player must have for each point of the stake; 0 = any number; from level 3 on
 
-	// As in game.Traits; a mode with one of the first three is offered from level 10 on. MinSeats 0 = Seats.
+	// These four fields are those of game.Traits. A mode that sets one of the first three is offered from level 10 on.
+	// MinSeats 0 means Seats.
 	MinSeats int
 	Scoring  game.Scoring
 	NoBots   bool
 	JSON     bool
 
 	Hands       uint32 // the mode's default: among Queue.Hands, or above MaxHands; 0 = the first
-	NeedsPolicy bool   // it is offered from level 11 on
+	NeedsPolicy bool   // the mode is offered only from level 11 on
 
 	declared declared
 }
@@ -141,9 +142,9 @@ const (
 	MaxQueueName       = 64 // bytes, also of a mode
 	maxQueues          = 1000
 	MaxStake           = 1_000_000 // points of one base unit
-	maxRatedChallenges = 1000      // of Queue.RatedChallenges
+	maxRatedChallenges = 1000      // upper limit of Queue.RatedChallenges
 	maxChoices         = 64        // stakes, or numbers of hands, of one queue
-	maxHands           = 1000      // that the log accepts; earlier releases wrote up to this
+	maxHands           = 1000      // the most hands per round that the log accepts; earlier releases wrote up to this
 
 	// MaxHands is the longest round that a table plays (table.MaxHands), unless it is open or its rules end the round.
 	MaxHands = 16
@@ -264,7 +265,7 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			out.Open, out.EndsRound = q.opens(mode), mode.declared.endsRound // either needs level 12
 			if versions.Presence.At(level) {
 				out.Version = 0
-				if !q.Untimed && !q.Unrated && !q.Timers.Correspondence && !q.opens(mode) { // there no points are at stake
+				if !q.Untimed && !q.Unrated && !q.Timers.Correspondence && !q.opens(mode) { // no points are at stake in the excluded kinds of queue
 					out.Floor = mode.Floor
 				}
 			}

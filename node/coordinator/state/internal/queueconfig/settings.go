@@ -24,14 +24,14 @@ type Settings struct {
 
 // Limits caps the size of the state. Zero fields take the default.
 type Limits struct {
-	Tickets int // waiting in all queues together; default 20,000
+	Tickets int // tickets waiting in all queues together; default 20,000
 	// Queues limits the kinds of tables (queue, mode, stake, hands) that tickets wait for; default
 	// 1024. What the queues offer must fit in it, so that players cannot use it up.
 	Queues       int
 	Idle         int           // players kept without a ticket or table, separately for newcomers and those that have played; default 100,000
 	Pending      int           // unconfirmed tables of one shard; default 256
-	Tables       int           // in all; default 100,000
-	Rooms        int           // in all; default 10,000
+	Tables       int           // tables in the cluster; default 100,000
+	Rooms        int           // rooms in the cluster; default 10,000
 	OriginIdle   int           // like Idle, per IP address; default 10,000
 	OriginBusy   int           // players of one address with a ticket, a table or a room; default 2000
 	Remember     time.Duration // players without a ticket or table are dropped after this long without a visit; default 30 days
@@ -41,14 +41,14 @@ type Limits struct {
 	SlackPercent int           // allowed load of a shard above the mean; default 10, which keeps a node within 25 % plus one table
 
 	// Correspondence matches count against none of the above. Tickets limits their waiting tickets separately.
-	Matches       int // in all; default 200,000
-	ShardMatches  int // of one shard; default 100,000
+	Matches       int // matches in the cluster; default 200,000
+	ShardMatches  int // matches on one shard; default 100,000
 	OriginMatches int // seats and tickets that the players of one address have asked for; default 2000
 }
 
 const (
-	DefaultSeats = 4 // of a table whose mode has no number of seats
-	MaxSeats     = 8 // below level 10; from then on game.MaxSeats
+	DefaultSeats = 4 // seats of a table whose mode does not give a number
+	MaxSeats     = 8 // seat limit below level 10; from then on it is game.MaxSeats
 )
 
 // Message returns the settings in the format of a level.
