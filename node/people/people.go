@@ -328,7 +328,7 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 		return nil, game.Errorf(wirepb.Code_NOT_FOUND, "no player has this ID")
 	}
 	answer := &wirepb.PersonReply{Player: want.Player, Name: name, Rating: p.Rating, Score: p.Score, Hands: p.Hands}
-	standings, err := s.cfg.Results.Standings(ctx, []game.PlayerID{other}, 1<<30) // no single days
+	standings, err := s.cfg.Results.Standings(ctx, []game.PlayerID{other}, 1<<30) // a first day far in the future: no daily gains are needed
 	if err != nil {
 		return nil, err
 	}
@@ -353,9 +353,9 @@ func (s *Service) person(ctx context.Context, player game.PlayerID, want *wirepb
 			answer.Recent = append(answer.Recent, &wirepb.PublicHand{Queue: h.Queue, Score: h.Score, FinishedUnixMs: h.Finished.UnixMilli()})
 		}
 	}
-	if other == player { // a page without the session reads this before it takes the session over
+	if other == player { // a browser tab without the session reads the player's own presence before it takes the session over
 		answer.Friend = &wirepb.Friend{Player: want.Player, Name: name, Presence: s.cfg.Here(ctx, []game.PlayerID{player})[player]}
-		if answer.Friend.Presence == wirepb.Friend_ONLINE && s.cfg.Seated(ctx, player) { // the session shows a correspondence match meanwhile
+		if answer.Friend.Presence == wirepb.Friend_ONLINE && s.cfg.Seated(ctx, player) { // the session may be showing a correspondence match while the player has a live seat
 			answer.Friend.Presence = wirepb.Friend_PLAYING
 		}
 		return answer, nil

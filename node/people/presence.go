@@ -9,9 +9,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Changes of presence wait in lanes. Each lane takes one worker at most, and a player always uses the same one, so friends see the changes in order.
+// Presence changes wait in several queues (lanes). Each lane takes at most one worker, and a player always uses the same lane, so
+// friends see the changes in order.
 const (
-	presenceLanes  = 7 // a prime spreads ids of any stride
+	presenceLanes  = 7 // a prime number, so that ids with a regular stride spread over all lanes
 	maxMoves       = 64
 	maxQueuedMoves = 16_384 // per lane
 )

@@ -30,7 +30,7 @@ func (p *planner) spread() Step {
 
 // balance moves a replica from a member that hosts many to one that hosts few.
 func (p *planner) balance() Step {
-	byLoad := slices.Clone(p.active) // least first
+	byLoad := slices.Clone(p.active) // least loaded first
 	slices.SortStableFunc(byLoad, func(a, b string) int { return p.keeps[a].more(p.keeps[b]) })
 	for _, from := range slices.Backward(byLoad) {
 		for _, to := range byLoad {

@@ -21,7 +21,7 @@ type Member struct {
 	Failed   bool   // unfit for longer than the grace period
 	Halted   bool   // unfit because a replica has halted
 
-	Probation Cause // it gets nothing but as a last resort, and its replicas move elsewhere
+	Probation Cause // why it is on probation; "" = it is not. It then gets replicas only as a last resort, and its own move elsewhere
 }
 
 // Shard is a Raft group of tables, with the nodes that are assigned to host it.
@@ -45,7 +45,7 @@ type Shard struct {
 type Cluster struct {
 	Members  []Member // the order does not matter
 	Voters   []string // names of the members that vote in the coordinator's group
-	Votes    int      // the wanted number of voters; 0, or more than there are members = see func Voters
+	Votes    int      // the wanted number of voters; if 0 or above the number of members, func Voters decides
 	Electing bool     // the group does not have exactly these voters yet
 	Shards   []Shard  // the order does not matter
 	Last     uint32   // id of the newest shard, even if that is closed: ids are never reused
@@ -112,12 +112,12 @@ type planner struct {
 	stay    []string        // members that are not draining, by name
 	active  []string        // the fit ones among them that are not on probation
 	reserve []string        // the fit ones on probation
-	keeps   map[string]load // replicas
-	leads   map[string]load // preferred leaderships
+	keeps   map[string]load // by member: its replicas
+	leads   map[string]load // by member: its preferred leaderships
 	filling map[string]bool // members that are receiving a replica
 	moving  int             // number of shards that are moving
 	copying int             // those of them that are not stuck
-	wanted  int             // replicas of a shard
+	wanted  int             // the number of replicas that each shard should have
 }
 
 func newPlanner(c Cluster) *planner {
@@ -145,7 +145,7 @@ func newPlanner(c Cluster) *planner {
 	for _, s := range p.Shards {
 		for i, name := range s.Replicas {
 			p.add(p.keeps, name, 1)
-			if i == 0 && !(s.Retiring && s.Matches > 0) { // that shard may sleep for weeks, without live tables
+			if i == 0 && !(s.Retiring && s.Matches > 0) { // a retiring shard with matches may linger for weeks without live tables, so it does not count
 				p.add(p.leads, name, 1)
 			}
 		}

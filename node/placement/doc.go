@@ -18,5 +18,5 @@
 // recent trouble, and which can be evicted. Progress describes the moves to the operator.
 //
 // The package is pure: no clock, no network, no randomness, and equal clusters give equal steps. It moves nothing
-// itself. Only node/host, node/coordinator and simulations may import it.
+// itself. Only node/coordinator with its state, node/internal/membership and simulations import it.
 package placement

@@ -38,7 +38,7 @@ type Health struct {
 	// MaxProbation shortens every probation to at most this long; 0 = it does not.
 	MaxProbation time.Duration
 
-	began   time.Time // the first look
+	began   time.Time // time of the first call of Look
 	looked  time.Time
 	elapsed time.Duration // between the last two looks, at most maxPause
 	names   []string      // in the order of the last look
@@ -51,13 +51,13 @@ type history struct {
 	record   Record
 	run      uint64 // the last Report.Run
 	first    time.Time
-	healthy  time.Time // since when; zero = it is not
-	gone     time.Time // likewise
-	outage   outage    // since it was last fit
+	healthy  time.Time // since when it has been healthy; zero = it is not
+	gone     time.Time // since when it has been gone (see Sight.Gone); zero = it is not
+	outage   outage    // how long it has been unusable since it was last fit
 	failed   bool
 	needed   bool                 // it cannot be evicted yet
-	replicas map[uint32]outage    // of the shards that it hosts
-	barred   map[uint32]time.Time // until when, by shard
+	replicas map[uint32]outage    // by shard: the outage of each replica that it hosts
+	barred   map[uint32]time.Time // by shard: until when the member is in Shard.Barred
 }
 
 // outage is how long a member or a replica has been unusable.
@@ -80,7 +80,7 @@ func (o outage) exceeds(grace time.Duration) bool {
 	return repeated || o.down >= grace || o.catchingUp >= catchUpWithin
 }
 
-// ended returns the outage of a replica that has been in sync for d. The moments that elections take are not remembered.
+// ended returns a replica's outage record after it has been in sync for d. Short gaps, such as elections, are not remembered.
 func (o outage) ended(d time.Duration) outage {
 	return outage{wasInSync: true, earlier: decay(o.earlier, d, troubleHalfLife) + max(0, o.down-shortestOutage)}
 }

@@ -27,7 +27,7 @@ func Next(c Cluster) Step {
 			waits = append(waits, s.Why)
 		}
 	}
-	if len(waits) > 0 && p.enough() { // otherwise pause names the missing node
+	if len(waits) > 0 && p.enough() { // with too few fit members, p.pause gives the better reason: it names the missing node
 		return Step{Why: strings.Join(waits, "; ")}
 	}
 	if why := p.pause(); why != "" {

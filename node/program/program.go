@@ -66,7 +66,7 @@ and rereads --config.`,
 				}
 				return err
 			},
-			// For --print-config, which replaces RunE: it first shows where a wrong value comes from, and then fails.
+			// This is for --print-config, which replaces RunE. So it shows where an invalid value comes from before it fails.
 			PostRunE: func(*cobra.Command, []string) error { return cfg.Check() },
 		}
 		cfg.AddFlags(cmd.Flags())

@@ -34,14 +34,14 @@ type audit struct {
 	looks            int
 	database, boards scan
 	player           game.PlayerID   // the database scan continues after it
-	cursor           string          // of the boards scan
-	recent           []game.PlayerID // oldest first
+	cursor           string          // where the scan of the boards continues
+	recent           []game.PlayerID // players that were written recently, oldest first
 	revisited        int             // index into recent
 }
 
-// scan tracks the repeated passes over one side.
+// scan tracks the repeated passes over one side of the comparison: the database or the boards.
 type scan struct {
-	clean   bool // a full pass has found no difference, and no step since
+	clean   bool // a full pass has found no difference, and neither has any step since
 	tainted bool // a difference was found during the current pass
 }
 

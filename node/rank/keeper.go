@@ -20,8 +20,8 @@ const (
 	fillBatch = 100
 	// batchTimeout limits each call that a batch makes.
 	batchTimeout = 5 * time.Second
-	// yieldFor is how many looks the keeper waits when the mark has a higher term than its own. A deposed leader steps down
-	// well before; one that still leads has found the mark of a cluster from before a restore.
+	// yieldFor is how many looks the keeper waits when the boards' mark has a higher term than its own. A deposed leader steps down
+	// well before that; one that still leads has found the mark of a cluster from before a restore.
 	yieldFor = 5
 )
 
@@ -57,7 +57,8 @@ func (k *Keeper) Run(ctx context.Context) error {
 	}.Run(ctx)
 }
 
-// look writes the changes. It rebuilds all leaderboards if their mark is not the one that the last write has left.
+// look is one update, run every lookEvery: it writes the changed standings. It rebuilds all leaderboards if their mark is not the
+// one that the last write has left.
 func (k *Keeper) look(ctx context.Context) error {
 	term, leading := k.leads()
 	if !leading {
@@ -166,7 +167,7 @@ func (k *Keeper) write(ctx context.Context, players []game.PlayerID, in []season
 		return err
 	}
 	var all []game.BoardUpdate
-	for _, p := range players { // one without a standing is a guest who has expired
+	for _, p := range players { // a player without a standing is a guest who has expired
 		if replace || !slices.ContainsFunc(standings, func(s game.Standing) bool { return s.Player == p }) {
 			all = append(all, game.BoardUpdate{Player: p, Gone: true})
 		}

@@ -20,7 +20,7 @@ const (
 
 // period is a time span with its own leaderboards, in days since 1970; end is exclusive. Times are those of game.DayClock.
 type period struct {
-	name      string // of its boards
+	name      string // the prefix of its boards' names
 	from, end int
 }
 
@@ -37,7 +37,7 @@ func week(t time.Time, before int) period {
 	return period{"week-" + startOf(from).Format(time.DateOnly), from, from + 7}
 }
 
-// month is week for months.
+// month returns the month of t, or the given number of months before it.
 func month(t time.Time, before int) period {
 	t = t.UTC()
 	first := time.Date(t.Year(), t.Month()-time.Month(before), 1, 0, 0, 0, 0, time.UTC)
@@ -47,7 +47,7 @@ func month(t time.Time, before int) period {
 // seasons says how many closed weeks and months have boards.
 type seasons struct{ weeks, months int }
 
-// maxSeasons bounds both: Redis has each board in memory.
+// maxSeasons limits the closed weeks and the closed months that are kept, because Redis holds each board in memory.
 const maxSeasons = 12
 
 // seasonsWithin returns the closed periods that fit completely into the database's retention, so that their leaderboards can be

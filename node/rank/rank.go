@@ -12,7 +12,7 @@
 // The keeper also compares both sides continuously (see Inspector), so the boards converge after either side loses data or goes
 // back in time.
 //
-// The package chooses no technology. node/host wires it.
+// The package reaches Redis and the database only through interfaces. node/host wires it.
 package rank
 
 import (
@@ -39,7 +39,7 @@ const (
 	maxAround    = 49
 )
 
-// amongFriends is a BoardRequest.among.
+// amongFriends is the value of BoardRequest.among that restricts a board to the player and the player's friends.
 const amongFriends = "friends"
 
 type Config struct {
@@ -52,7 +52,7 @@ type Config struct {
 	Leads    func() (term uint64, leading bool)
 	TimeZone *time.Location   // in which weeks and months begin; nil = UTC
 	Days     int              // retention of the daily gains in Standings, which limits the closed weeks and months; 0 = forever
-	Timeout  time.Duration    // of one look-up, default 2 s
+	Timeout  time.Duration    // limit for one call; default 2 s
 	Now      func() time.Time // default time.Now
 	Logger   *slog.Logger     // default none
 }

@@ -80,7 +80,7 @@ func (p *Peers) sender(group game.GroupID, route link.Route) sendFunc {
 	}
 	c := p.pool.Conn(route.Node)
 	if c == nil {
-		return nil // its Down will clear the route
+		return nil // the link is down, and its Down handler will clear the route
 	}
 	return func(req *linkpb.Request, done func(*linkpb.Response, error)) (func(), error) {
 		id, err := c.Go(req, done)

@@ -9,6 +9,6 @@
 // nodes are.
 //
 // Requests from other nodes come in through node/ingress, on links that those nodes made. Only
-// node/host may import this package; shard and coordinator see it as a small interface of their
-// own.
+// node/host and node/internal/membership import this package; shard and coordinator reach it through
+// their own configuration.
 package remote

@@ -29,8 +29,8 @@ type Config struct {
 	// ResendAfter is how long one attempt waits for its response before the call is sent again; a
 	// new leader or a broken link ends it at once. Default 1 s.
 	ResendAfter time.Duration
-	// PauseMin and PauseMax bound the pause after an OUTCOME_UNKNOWN or a full
-	// queue; it doubles. Defaults 10 ms and 500 ms.
+	// PauseMin and PauseMax bound the pause before a failed attempt is repeated with the same leader;
+	// it doubles each time. Defaults 10 ms and 500 ms.
 	PauseMin, PauseMax time.Duration
 }
 

@@ -46,8 +46,8 @@ func kinds() []kind {
 		{what: game.OldHands, usual: 400, least: 30},                     // a shard that comes back must find what it has settled
 		{what: game.OldDailies, usual: 90, least: 2},                     // today's hand may be finished tomorrow, and carries the streak
 		{what: game.OldDays, usual: 400, least: 70},                      // leaderboards show at least the last month
-		{what: game.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // a visit is saved once a day
-		{what: game.OldRevocations, usual: 400, least: 1},                // a guest's expired token returns to a correspondence match
+		{what: game.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // with a margin, because a visit is saved only once a day
+		{what: game.OldRevocations, usual: 400, least: 1},                // a guest may still return to a correspondence match with an expired token
 		{what: game.OldGuests, usual: 90, least: 31},                     // their tokens last for 30 days
 		{what: game.OldLogins, lasts: token.AccountLifetime},
 		{what: game.OldNames},
@@ -91,11 +91,11 @@ type Config struct {
 // Keeper deletes the expired data.
 type Keeper struct {
 	cfg   Config
-	kinds []kind // with days as configured
+	kinds []kind // the kinds that expire, with the configured retention in usual
 
 	mu    sync.Mutex
 	stats Stats
-	tally *tally // of the latest dry run; nil = none, or it has ended
+	tally *tally // the counts of the latest dry run; nil = there is none, or it has ended
 }
 
 // Stats counts since the start of the process.
@@ -103,7 +103,7 @@ type Stats struct {
 	Gone   map[string]int64 `json:"gone"`   // deleted rows, by kind
 	Passes uint64           `json:"passes"` // completed passes
 	Failed uint64           `json:"failed"`
-	Last   time.Time        `json:"last,omitzero"` // end of the last one; zero = there was none
+	Last   time.Time        `json:"last,omitzero"` // end of the last completed pass; zero = there was none
 }
 
 // New checks cfg.
@@ -189,8 +189,8 @@ func (k *Keeper) Stats() Stats {
 
 // Run deletes expired data while this node leads, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) error {
-	var term, ledIn uint64 // terms
-	var due time.Time      // by the monotonic clock
+	var term, ledIn uint64 // Raft terms: the current one, and the one that the store was last told of
+	var due time.Time      // when the next pass is due, by the monotonic clock
 	leads := func() (leading bool) {
 		term, leading = k.cfg.Leads()
 		return leading

@@ -10,7 +10,7 @@
 // A node's view never goes back, even across a restart: the node acts only on a view that is on its disk. So it can also start its
 // shards while the coordinator has no leader.
 //
-// The package starts and stops no replica. Only node/host may import it.
+// The package starts and stops no replica. node/host wires it.
 package roster
 
 import (
@@ -42,7 +42,7 @@ const (
 	fetchEvery = 500 * time.Millisecond
 	// fetchWithin bounds one call.
 	fetchWithin = 2 * time.Second
-	// maxFile is far above the view of a thousand nodes.
+	// maxFile limits the bytes of the view file. It is far more than the view of a thousand nodes needs.
 	maxFile = 16 << 20
 )
 
@@ -78,7 +78,7 @@ type Roster struct {
 	newest   coordinator.View
 	lastView uint64 // number of the last view that Take returned
 	queues   []string
-	names    map[game.PlayerID]string // recently fetched
+	names    map[game.PlayerID]string // cache of recently fetched player names
 }
 
 // Open returns a Roster that starts with the view in the file, if this server has written it.

@@ -57,7 +57,7 @@ func (s *Shard) handleReattach(gateway string, req *linkpb.Request, reply func(*
 
 // seatNotes are what the leader knows about attachments beyond the replicated state.
 type seatNotes struct {
-	breaks uint64 // gateway links lost in this leadership term
+	breaks uint64 // number of gateway links lost in this leadership term
 	tables map[game.TableID][]seatNote
 }
 
@@ -66,7 +66,7 @@ type seatNote struct {
 	detached uint64 // the attachment for which a Detach has been queued
 }
 
-// closed is the value of awaitReturn's breaks that no confirmation cancels.
+// closed, as the argument breaks of awaitReturn, detaches an attachment even if a gateway confirms it.
 const closed = math.MaxUint64
 
 // of returns a seat's note, which is valid until the next call.
@@ -142,7 +142,7 @@ func (l *reign) awaitReturn(ids []game.TableID, breaks uint64, match func(table.
 	if len(list) == 0 {
 		return
 	}
-	// Players who leave within a tenth of that time of each other share an entry, as do the clients of a draining gateway.
+	// Players who leave within a tenth of DetachAfter of each other share an entry, as do the clients of a draining gateway.
 	after := uint64(l.s.cfg.DetachAfter.Milliseconds())
 	if due := l.now() + after; due > l.detachAt+after/10 {
 		l.detachAt = due

@@ -19,7 +19,7 @@ type item struct {
 	source  uint64             // the table of a command that may wait for the commit tick; 0 = urgent
 	answer  func(*table.Reply) // nil = no caller waits; called at most once
 	after   func(*reign)       // called on the loop
-	barrier bool               // for a function: it must also be called before any later command is applied
+	barrier bool               // only without a command: after must also run before any later command is applied
 	span    *tracing.Span      // the current tracing step; nil = not traced
 }
 
@@ -46,7 +46,7 @@ type openMove struct {
 	number  uint64
 	payload string
 	replies []func(*linkpb.Response)
-	span    *tracing.Span // of the first request; nil = not traced
+	span    *tracing.Span // the tracing span of the first request; nil = not traced
 
 	scripted *tablepb.Command // the move, if it needs a worker; then putMove gets no bytes
 }
@@ -81,7 +81,7 @@ func refuse(it item) {
 
 // moves tracks the moves that have no reply yet.
 type moves struct {
-	mu   sync.Mutex // locked before the runtime's
+	mu   sync.Mutex // lock it before the runtime's mutex
 	open map[moveKey]*openMove
 	busy atomic.Uint64 // resends refused at maxJoined
 }
@@ -107,7 +107,7 @@ func (s *Shard) putMove(key moveKey, m *openMove, command []byte) game.Code {
 	case open.number != m.number || open.payload != m.payload:
 		return wirepb.Code_MOVE_IN_FLIGHT
 	case open.epoch != m.epoch:
-		// It needs an answer of its own: the older epoch's may be SUPERSEDED.
+		// A resend from another session epoch needs its own answer, because the older epoch's may be SUPERSEDED.
 		return put(item{command: command, span: m.span, answer: func(r *table.Reply) { s.moves.finish(moveKey{}, m, r) }})
 	case len(open.replies) >= maxJoined:
 		s.moves.busy.Add(1)

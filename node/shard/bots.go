@@ -20,7 +20,7 @@ type botTurn struct {
 	table game.TableID
 	game  game.Game
 	table.BotPrompt
-	rules, view []byte // the table's, and the seat's
+	rules, view []byte // the table's rules, and the seat's view
 	strength    game.Strength
 	pause       time.Duration
 }

@@ -112,16 +112,16 @@ type Config struct {
 	AutoDelay    time.Duration // auto-play answers a prompt after this; default 500 ms
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
-	MaxDoze      time.Duration // see dozeShare; below state.MaxAdvanceMS; default 10 s
+	MaxDoze      time.Duration // the longest sleep of a leader with only matches (see dozeShare); below state.MaxAdvanceMS; default 10 s
 	Unsettled    int           // with this many unsettled hands, no table is created and no hand dealt; default 256
 	MaxTables    int           // live tables; more are refused; default 4096
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
 	BatchItems   int           // commands in one entry; default 1024
-	BatchBytes   int           // default 1 MiB
+	BatchBytes   int           // bytes of commands in one entry; default 1 MiB
 	TakeAtOnce   int           // tables that a new leader takes over in one entry; default 64
 	SettleAtOnce int           // settlements and outbox calls running at a time; default 8
-	JobTimeout   time.Duration // of one of them; default 5 s
-	RetryMin     time.Duration // pause after its first failure, doubled up to RetryMax; default 100 ms
+	JobTimeout   time.Duration // limit for one settlement or outbox call; default 5 s
+	RetryMin     time.Duration // pause after such a job's first failure, doubled up to RetryMax; default 100 ms
 	RetryMax     time.Duration // default 5 s
 	// ConflictPause is the pause between tries to settle a hand for which the database holds a
 	// different result; default 30 s.

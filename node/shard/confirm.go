@@ -18,7 +18,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A hand of a checked table is settled only after a majority of the voters has computed the leader's checksum for it.
+// A hand of a checked table (see table.Table.Checked) is settled only after a majority of the voters has computed the leader's
+// checksum for it.
 // Voters that cannot play the version of the table's game are left out of the count.
 
 // Voter sends a request to another voting replica of the shard.
@@ -101,7 +102,7 @@ func askVoter(ctx context.Context, ask Voter, key jobKey) error {
 	if err != nil {
 		return err
 	}
-	doubts := false // the voter may have yet to apply the last checksum
+	doubts := false // the voter has reported a differing checksum, but may not have applied the last one yet
 	for failures := 1; ; failures++ {
 		var m linkpb.ConfirmReply
 		r, err := ask(ctx, &linkpb.Request{Method: link.MethodConfirm, Table: uint64(key.table), Payload: payload})

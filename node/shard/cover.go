@@ -7,9 +7,9 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// concealment describes how the padding of holds is derived from the times that players take to decline a secret prompt. Hiding the
-// longest times as well as the others would cost the most, so long paddings are made rare. They still occur, so that a long hold
-// does not prove that a seat was prompted.
+// concealment describes how holds (a game's pauses for secret prompts) are padded. The padding is derived from the times that
+// players take to decline a secret prompt. Hiding the longest times as well as the others would cost the most, so long paddings
+// are made rare. They still occur, so that a long hold does not prove that a seat was prompted.
 type concealment struct {
 	below float64 // a quantile of the times; paddings above it are rare
 	rest  float64 // the frequency of those paddings, relative to how often players take that long

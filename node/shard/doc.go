@@ -35,7 +35,7 @@
 // The package makes no decision about a game or a seat (node/table does), owns no connection and no
 // database, and does not choose the leader.
 //
-// node/host may import it.
+// node/host wires it.
 //
 // # Sleeping matches
 //

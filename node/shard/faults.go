@@ -109,8 +109,8 @@ func (l *reign) supervise(t *table.Table) (running bool) {
 	id, v := t.ID(), &l.supervision
 	switch {
 	case t.Quarantined() && v.voiding[id]:
-	case t.Stalled(): // see pauseUnplayable
-	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a missing script pauses it
+	case t.Stalled(): // a stalled match is not voided; see pauseUnplayable
+	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a match whose script is missing is paused, not withdrawn
 	case !v.voiding[id] && lacks(l.s.cfg.Games, state.FactsOf(t)) && (t.Pinned() || l.s.cfg.allows(versions.Budgets)):
 		l.withdraw(t)
 	case t.Quarantined() && !l.s.cfg.allows(versions.OpenGames):

@@ -57,7 +57,7 @@ func (s *Shard) handleMove(req *linkpb.Request, reply func(*linkpb.Response)) er
 	if _, known := wirepb.AutoPlay_name[int32(m.GetAutoPlay())]; !known { // in the log it would halt the replicas
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "auto-play %d is not known", m.GetAutoPlay())
 	}
-	if _, known := wirepb.TableAction_name[int32(m.GetAction())]; !known { // likewise
+	if _, known := wirepb.TableAction_name[int32(m.GetAction())]; !known { // an unknown action would halt the replicas too
 		return game.Errorf(wirepb.Code_MOVE_MALFORMED, "action %d is not known", m.GetAction())
 	}
 	if m.GetAction() != wirepb.TableAction_ACTION_UNSPECIFIED && !s.cfg.allows(versions.Rounds) {
@@ -141,7 +141,7 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 	// Creations are pipelined, so the limit also counts those that are not applied yet. The coordinator limits the matches.
 	if pending := s.creating.Load(); live && int(pending+s.tables.Load()) >= s.cfg.MaxTables {
 		create.Refuse = "too many tables"
-	} else if policy.Concludes(describeGame(g)) && !s.cfg.allows(versions.Endings) { // the coordinator does not know this need
+	} else if policy.Concludes(describeGame(g)) && !s.cfg.allows(versions.Endings) { // the coordinator cannot check this requirement itself
 		create.Refuse = fmt.Sprintf("a game with an afterHand function needs cluster level %d", versions.Endings)
 		create.Permanent = true
 	} else if what := s.cfg.prepare(g, create); what != "" {
@@ -200,7 +200,7 @@ func (s *Shard) submit(c *tablepb.Command, req *linkpb.Request, answer func(*tab
 	return refused(s.put(item{command: raw, span: s.cfg.Tracer.Join(req.GetTrace(), waitStep), answer: answer}))
 }
 
-// refused returns the error for a code that the inbox returned; nil for OK.
+// refused returns the error for a code from put or putMove; nil for OK.
 func refused(code game.Code) error {
 	switch code {
 	case wirepb.Code_OK:

@@ -37,9 +37,9 @@ type jobKey struct {
 	hand  uint32
 	// player, if not 0, has resigned or left, and is freed ahead of the others. At an open table, ticket names the stay.
 	player, ticket uint64
-	// stays marks the job that stores an open table's arrivals and departures.
+	// stays marks the job that stores the arrivals and departures of an open table's players.
 	stays bool
-	// attendance marks the job that reports which of its players can play.
+	// attendance marks the job that reports which of an open table's players can play.
 	attendance bool
 }
 
@@ -62,7 +62,7 @@ type job struct {
 	// conflict: the last try found a different result in the database.
 	conflict bool
 
-	transcribe  game.Game // not nil = the archive has yet to get a transcript
+	transcribe  game.Game // if not nil, the game with which the archive's transcript must still be made
 	transcribed []byte    // the archive to store; nil = the result's own
 }
 
@@ -235,7 +235,7 @@ func (l *reign) finishJob(one *job, err error) (again bool) {
 		outage.failed(&l.s.cfg, one.key, err)
 		return true // one.conflict stays: an unreachable database does not disprove the conflict
 	default:
-		if outage.over(&l.s.cfg) { // no need for the other jobs to wait until their next try
+		if outage.over(&l.s.cfg) { // an outage has ended, so retry the other jobs at once
 			sameCallee := func(j *job) bool { return (j.ended == nil) == (one.ended == nil) }
 			l.jobs.live.sender.Resume(sameCallee)
 			l.jobs.matches.sender.Resume(sameCallee)

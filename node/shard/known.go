@@ -27,10 +27,10 @@ type known struct {
 	tables  map[game.TableID]knownTable
 
 	// Indexes over tables. A writer holds Shard.mu too.
-	lacking      int                   // the tables that this node could not play as leader
+	lacking      int                   // number of tables that this node could not play as leader
 	incompatible map[string]int        // by game; see Shard.Incompatible
 	stranded     map[string]int        // by game, the paused matches that this node cannot play; without zeros
-	paused       int                   // matches
+	paused       int                   // number of paused matches
 	unpaused     map[game.TableID]bool // the matches that this node cannot play, and that are not paused
 	tended       map[gameVersion]tendedMatches
 	checks       scriptChecks
@@ -126,7 +126,8 @@ func (k *known) count(id game.TableID, t knownTable, sign int) {
 }
 
 // refuse reports whether the table exists or has existed, with an error if it is gone or the player has no seat at it. A player may
-// have arrived at an open table in an entry that this replica lacks, so for such a table it returns false until looked is set.
+// have arrived at an open table in an entry that this replica lacks. So for an open table without that player, it returns false
+// unless looked says that the request has already waited for an entry (see Shard.look).
 func (k *known) refuse(id game.TableID, player uint64, looked bool) (there bool, err error) {
 	k.mu.RLock()
 	defer k.mu.RUnlock()

@@ -35,7 +35,7 @@ const (
 type reign struct {
 	*leader.Reign
 	s   *Shard
-	ctx context.Context // for its jobs
+	ctx context.Context // for its jobs; ends with the leadership term
 
 	takeover  takeover
 	matchTime matchTime
@@ -125,7 +125,7 @@ func (l *reign) Wait() time.Duration {
 	if l.deferred {
 		due = max(due, l.now()+deferredPollMS)
 	}
-	if l.matchTime.pending >= time.Millisecond && due <= l.now() { // the state does not know yet that match time has stood still
+	if l.matchTime.pending >= time.Millisecond && due <= l.now() { // the state does not know yet that the match clocks were stopped
 		due = l.now() + uint64(lookEvery.Milliseconds())
 	}
 	idle := leader.Idle
@@ -140,7 +140,7 @@ func (l *reign) Wait() time.Duration {
 	}
 	left := time.Duration(next)*time.Millisecond - time.Duration(l.base)*time.Millisecond - l.Passed()
 	doze := l.doze()
-	untilEntry := max(max(maxIdle, doze)-l.Passed(), leader.TickEvery) // a turn in between must not postpone it
+	untilEntry := max(max(maxIdle, doze)-l.Passed(), leader.TickEvery) // an earlier turn must not postpone the entry that advances log time
 	return l.Sleep(min(max(left, 0), doze, untilEntry, idle))
 }
 
@@ -225,7 +225,7 @@ func (l *reign) dueCommands() [][]byte {
 		if next, _ := t.NextDeadline(); next > own { // match time has stood still since the last entry
 			continue
 		}
-		if t.Pausable() && t.Scripted() && l.s.cfg.worker(versionOf(t)) == nil { // the seat could not have moved
+		if t.Pausable() && t.Scripted() && l.s.cfg.worker(versionOf(t)) == nil { // no worker has the script, so the seat could not have moved: pause the match
 			raw, _ := proto.Marshal(pausing(t.ID(), &tablepb.Pause{})) // cannot fail: it has no strings
 			due = append(due, raw)
 			continue
@@ -329,7 +329,7 @@ func (l *reign) appendBotTurns(turns []botTurn, t *table.Table) []botTurn {
 	if !t.HasBots() {
 		return turns
 	}
-	if t.Paused() { // the bots think again afterwards
+	if t.Paused() { // forget the bots' prompts, so that they get them again after the pause
 		delete(l.thinking, id)
 		return turns
 	}

@@ -54,10 +54,10 @@ type lane struct {
 	poked  bool      // the table may need a Step
 }
 
-// scriptedMove is a Move or Bot that still lacks its outcome. The item lacks its bytes.
+// scriptedMove is a Move or Bot command that still lacks a worker's outcome. Its item has no encoded command yet.
 type scriptedMove struct {
 	command *tablepb.Command
-	arrived time.Time // zero unless it is a player's
+	arrived time.Time // when a player's move reached the leader; zero for other commands
 	// The state of its table when it left the queue:
 	match, paused bool
 	blocked       bool // the command cannot be computed before the pause ends
@@ -240,7 +240,7 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	if task != nil {
 		task.KeepRelease = m.match && sc.s.cfg.allows(versions.Resilience)
 		outcome, err := sc.outcome(l, m, task, w)
-		// Without a worker a move is retried, until the leadership has moved or tend has paused the match.
+		// Without a worker, the client retries its move until the leadership has moved or the leader has paused the match.
 		failing := m.match && (outcome != nil || m.paused || m.command.GetStep() != nil) && sc.failing(id, task, w, err)
 		switch {
 		case (outcome == nil || failing) && sc.ctx.Err() != nil:
@@ -265,7 +265,7 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	}
 	m.item.command, m.source = raw, uint64(id)
 	code := sc.s.put(m.item)
-	if code == wirepb.Code_BUSY { // the work is done, and there is one such command per table
+	if code == wirepb.Code_BUSY { // bypass the mailbox limit: the work is done, and each table has at most one such command
 		code = sc.s.runtime.Note(m.item)
 	}
 	if code != wirepb.Code_OK {
@@ -307,10 +307,10 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 			return &tablepb.Outcome{Failed: true}, err
 		}
 		if sc.ctx.Err() == nil {
-			sc.flush(l, unavailable) // they would wait as long again
+			sc.flush(l, unavailable) // refuse the queued moves too: each would wait just as long for a worker
 		}
 		now := sc.s.cfg.Now()
-		last, waited = now, waited+min(now.Sub(last), workerWait+workerRetry) // more than that is a pause of the machine
+		last, waited = now, waited+min(now.Sub(last), workerWait+workerRetry) // a longer gap means that the machine was paused, and does not count
 		switch {
 		case c.GetStep() == nil || m.match:
 			return nil, err

@@ -32,10 +32,10 @@ type Shard struct {
 	mu      sync.Mutex
 	state   *state.State
 	applied uint64 // index of the last entry
-	// pushing is the term whose entries push their outputs: the term of this replica's applied
-	// TookOver, 0 if there is none.
+	// pushing is the term in which this replica sends the entries' pushes to gateways: the term of its own applied
+	// TookOver command, or 0 if there is none.
 	pushing uint64
-	output  []outgoing // of the entry that is being applied
+	output  []outgoing // replies and pushes of the entry that is being applied
 	habits  habits
 	said    chat.Circles[game.TableID]
 	cheers  chat.Circles[game.TableID] // spectator chat
@@ -45,7 +45,7 @@ type Shard struct {
 	faultLog  faultLog
 
 	runtime  *leader.Runtime[item]
-	workers  sync.WaitGroup // of all leadership terms
+	workers  sync.WaitGroup // the background jobs of all leadership terms
 	moves    moves
 	proposed proposed
 	known    known
@@ -53,16 +53,16 @@ type Shard struct {
 	scripts  atomic.Pointer[scripts] // of the newest leadership term
 
 	transfers atomic.Pointer[tablepb.Transfers] // as of the last entry
-	cargo     atomic.Pointer[cargo]             // of the open transfer, once it has been read
+	cargo     atomic.Pointer[cargo]             // the data of the open transfer of matches, once it has been read
 
-	orders     atomic.Pointer[linkpb.MatchClocks] // as of the last entry
-	matchBytes atomic.Int64                       // likewise; see state.State.MatchBytes
+	orders     atomic.Pointer[linkpb.MatchClocks] // the operators' orders for match clocks, as of the last entry
+	matchBytes atomic.Int64                       // as of the last entry; see state.State.MatchBytes
 
 	unsettled unsettledHands
 	unsaved   unsavedMatches
 	tables    atomic.Int64 // copy of the number of live tables, for callers that must not lock mu
-	matches   atomic.Int64 // the same for correspondence matches
-	creating  atomic.Int64 // creations without an answer
+	matches   atomic.Int64 // like tables, for correspondence matches
+	creating  atomic.Int64 // number of live table creations without an answer yet
 	failures  atomic.Uint64
 	conflicts atomic.Uint64
 	voided    atomic.Uint64
@@ -112,10 +112,10 @@ func New(cfg Config) (*Shard, error) {
 type Status struct {
 	Leading      bool          // its TookOver is applied and it has not stepped down
 	Term         uint64        // of the leadership, 0 without one
-	Tables       int           // live ones
+	Tables       int           // live tables
 	Matches      int           // correspondence matches
-	Paused       int           // of those, the ones that wait for their game
-	Unchecked    int           // of those, the scripted ones that this replica's script has not checked
+	Paused       int           // matches that are paused until their game is available
+	Unchecked    int           // scripted matches that this replica's script has not checked
 	ClocksPaused bool          // an operator has paused all matches
 	Unsettled    int           // finished hands not known to be in the database
 	Delayed      bool          // Unsettled is at its bound: no table is created and no hand dealt

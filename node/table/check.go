@@ -81,7 +81,7 @@ func (t *Table) verify(c *tablepb.Check) {
 	}
 	own := &t.supervision
 	own.doubted = false
-	anonymous := !t.Pinned() && c.GetBuild() == 0 // written at level 10, by any build
+	anonymous := !t.Pinned() && c.GetBuild() == 0 // the Check names no build: any build may have written it, at cluster level 10
 	sameBuild := c.GetBuild() == t.playingBuild() && !t.cmd.leader.foreign()
 	bothFresh := !own.inherited && !c.GetInherited()
 	sameOrigin := sameBuild && (bothFresh || own.agreed == t.cmd.term)

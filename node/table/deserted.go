@@ -87,7 +87,7 @@ func (t *Table) playOn() bool {
 		if t.policy.Grace == policy.SharedGrace {
 			clock.Shuffle(seats, t.record.seed, t.cmd.now+uint64(t.seats[seats[0]].Prompt.Serial))
 		}
-		t.switchTo(seats[0], true, wirepb.AutoPlayChanged_AWAY) // it may have moved without being attached
+		t.switchTo(seats[0], true, wirepb.AutoPlayChanged_AWAY) // the seat may not be on auto-play yet: a player can move without being attached
 		t.answerByClock(seats[0])
 	case t.play.Hold() > 0:
 		t.timerDue = 0

@@ -75,10 +75,11 @@ func (t *Table) recordMix() {
 		s.nonce = nil
 	}
 	kept := t.mixes[max(len(t.mixes)-MaxHands+1, 0):]
-	t.mixes = append(slices.Clip(kept), r) // snapshots share the old one
+	t.mixes = append(slices.Clip(kept), r) // append to a copy, because snapshots share the old slice
 }
 
-// prove adds to the archive of the last hand what RoundEnded may no longer reveal of it.
+// prove adds the seed and the nonces of the hand that has just ended to its archive, if the round is open-ended. RoundEnded
+// reveals only those of the last MaxHands hands.
 func (t *Table) prove(a *wirepb.HandArchive) {
 	if t.policy.OpenEnded && !t.Scripted() && len(t.mixes) > 0 {
 		seed := HandSeed(t.secret, t.hand)

@@ -185,7 +185,7 @@ func contentHash(m *tablepb.Move) uint64 {
 		b = binary.BigEndian.AppendUint32(append(b, "nonce"...), m.GetHand())
 		b = append(b, m.GetNonce()...)
 	}
-	if m.GetReady() != 0 { // nor does a ready signal
+	if m.GetReady() != 0 { // a ready signal never comes together with a move either
 		b = binary.BigEndian.AppendUint32(append(b, "ready"...), m.GetReady())
 	}
 	if m.GetResign() {

@@ -200,7 +200,7 @@ func Plain(g game.Game, r game.Recorded) (*wirepb.HandArchive, error) {
 	if r.Setup.Seats != g.Seats() {
 		a.Plain.Seats = uint32(r.Setup.Seats)
 	}
-	now, last := uint64(stepMs), uint64(0) // starts above 0, which means "time unknown"
+	now, last := uint64(stepMs), uint64(0) // start above 0, because 0 means "time unknown"
 	for i, c := range r.Calls {
 		switch {
 		case i == 0:

@@ -155,7 +155,7 @@ func (t *Table) nextTurn() bool {
 	h, phased := t.play.(game.Phased)
 	phased = phased && t.policy.FullContract
 	over := false
-	if announced := phased || t.policy.WholeViews; announced && !prompted { // no other game gets a Turn without prompts
+	if announced := phased || t.policy.WholeViews; announced && !prompted { // only these kinds of game get a Turn while no seat has a prompt
 		_, over = t.play.Result()
 	}
 	if phased && !over {

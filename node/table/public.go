@@ -53,7 +53,7 @@ func (t *Table) PublicView() *wirepb.TableView {
 	}
 	if v.RoundEnded {
 		if t.conclude(v); v.Game != nil {
-			v.FinalView = nil // the same bytes
+			v.FinalView = nil // it would repeat the bytes of v.Game
 		}
 	}
 	return v
@@ -138,7 +138,7 @@ func (s *Show) Hear(ended, open Recording) {
 		case r.hand == 0 || r.hand < s.hand || last >= 0 && r.hand < s.hands[last].hand:
 		case last >= 0 && r.hand == s.hands[last].hand:
 			s.hands[last] = r
-		case last < 0 && r.hand == s.hand: // it has been shown
+		case last < 0 && r.hand == s.hand: // this hand has already been shown
 		default:
 			s.hands = append(s.hands, r)
 		}
@@ -148,7 +148,7 @@ func (s *Show) Hear(ended, open Recording) {
 // Play advances the show to a log time. A hand that has ended is shown to its end, because spectators can no longer help a player.
 // Play returns at the end of each hand, so that the next one does not replace it unseen. A large game may need several calls.
 func (s *Show) Play(until uint64) error {
-	restored := 0 // earlier entries have another shard's log time, so they take that of the restore
+	restored := 0 // index of the last restore; earlier entries have another shard's log time, so they use its time
 	if len(s.hands) > 0 {
 		for i, e := range s.hands[0].entries[s.applied:] {
 			if e.GetKind() == wirepb.ArchiveEntry_RESTORED {

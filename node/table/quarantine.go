@@ -62,7 +62,7 @@ func readRules(g game.Game, overrides []byte) (rules []byte, hang *panics.Hang, 
 // rejectedSnapshot replaces the game's error, whose text may reveal hidden state.
 const rejectedSnapshot = "Restore rejected the game's own snapshot"
 
-// rejectedState is the same for another build's snapshot.
+// rejectedState is like rejectedSnapshot, for a snapshot that another build has written.
 const rejectedState = "this build cannot read the stored state, as after a change to a field's type"
 
 // restorePlay restores the hand. If the game fails at that, a checked table is quarantined, so that the shard's other
@@ -197,7 +197,7 @@ func (t *Table) Voiding() *tablepb.Command {
 func (t *Table) adopt(m *tablepb.Table) {
 	q := m.GetQuarantine()
 	if q == nil || !t.replace(m) {
-		return // not a command that Voiding makes
+		return // ignore a command that Voiding cannot have made
 	}
 	t.supervision.quarantine = nil
 	switch {

@@ -18,7 +18,7 @@ type record struct {
 	packed  packed
 	entries []*wirepb.ArchiveEntry // after the packed ones; append only, and an entry is never modified
 
-	measured, bytes int // the entries that size has seen, and their size
+	measured, bytes int // how many entries size has counted, and their bytes
 
 	// For spectators, not replicated: whether to keep a hand's recording when it ends, and the last one kept.
 	keep  bool

@@ -30,7 +30,7 @@ func Replay(archive []byte, g game.Game, hook func(e *wirepb.ArchiveEntry, t *Ta
 		}
 	}
 	r.t.witness.before = func(_ *Table, _ *wirepb.ArchiveEntry, c *tablepb.Command) {
-		if c.GetRestored() != nil { // it empties the streams
+		if c.GetRestored() != nil { // a restore empties the streams, so save their events first
 			collect()
 		}
 	}

@@ -184,7 +184,7 @@ type witness struct {
 
 	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // called before each entry is applied
 
-	late []Timeout // since the last entry began; nil outside a replay
+	late []Timeout // the prompts that have timed out since the last entry began; nil outside a replay
 	skew uint64    // added to the log time, modulo 2⁶⁴, it gives a time that does not jump at a restore
 
 	needsRules bool // the replay fails for a scripted game

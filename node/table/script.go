@@ -23,7 +23,7 @@ const (
 	maxStreamed = 8 << 20
 )
 
-// scriptUse is what a scripted hand has used of these limits.
+// scriptUse is what a scripted hand has used of maxFailures, maxRecorded and maxStreamed.
 type scriptUse struct{ failures, recorded, streamed uint32 }
 
 // errStale answers a command whose outcome was computed from another position. Clients retry.
@@ -136,7 +136,7 @@ func (t *Table) step() error {
 		return err
 	}
 	t.cmd.out.changed = true
-	if a.Op == script.Conclude { // endHand takes the answer
+	if a.Op == script.Conclude { // endHand applies the script's conclusion
 		return nil
 	}
 	t.emitStep(step)
@@ -206,7 +206,7 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 			s.stream.forget()
 		}
 	}
-	for i := range t.seats { // an upper bound
+	for i := range t.seats { // count every seat's view and prompt, as an upper bound
 		t.supervision.script.streamed += uint32(len(h.View(i)) + len(h.Prompt(i).Payload))
 	}
 	return step, nil

@@ -20,11 +20,11 @@ type seat struct {
 	total  int64  // points from the round's ended hands
 	left   bool   // the player needs nothing more from the table
 
-	finishedOrder uint32 // what Resigned would have been when the rules finished the seat; 0 below cluster level 13
+	finishedOrder uint32 // the value that Resigned would have got when the rules finished the seat; 0 below cluster level 13
 	fined         bool   // as in ending.Seat; false below cluster level 14, like lostOnTime
 	lostOnTime    bool
 
-	released uint64 // number of the Released event that it got while the others played on; 0 = none
+	released uint64 // number of the Released event that the seat got while the others played on; 0 = none
 
 	switches uint32 // requests to switch auto-play since the deal
 
@@ -53,7 +53,7 @@ type seat struct {
 
 	turn   turnPrompts
 	offers seatOffers
-	stay   *tablepb.Stay // nil = the seats never change; changed in place, so messages get a copy
+	stay   *tablepb.Stay // the player's stay at an open table; nil at other tables. It is changed in place, so messages get a copy
 }
 
 // info returns the public information about the seat's player.

@@ -54,7 +54,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 
 		BackendKey: t.key,
 	}
-	if t.roster != nil { // no hand is its last: see Closing
+	if t.roster != nil { // an open table has no last hand; see Closing
 		for _, s := range t.pending[at].GetSeats() {
 			r.Players, r.Names = append(r.Players, game.PlayerID(s.GetPlayer())), append(r.Names, s.GetName())
 		}
@@ -89,7 +89,7 @@ func (t *Table) settled(hand uint32) {
 	if at < 0 {
 		return
 	}
-	t.pending = slices.Delete(slices.Clone(t.pending), at, at+1) // snapshots share the old one
+	t.pending = slices.Delete(slices.Clone(t.pending), at, at+1) // delete from a copy, because snapshots share the old slice
 	t.cmd.out.changed = true
 	t.broadcast(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: hand}}})
 	t.endRound()

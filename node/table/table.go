@@ -30,7 +30,7 @@ type Table struct {
 	saving      saving
 
 	cmd     command
-	witness witness // of a replay
+	witness witness // observes a replay
 }
 
 // command is the scratch state of the command being applied. No snapshot holds it.
@@ -62,7 +62,7 @@ type Entry struct {
 
 // Output is what a command caused.
 type Output struct {
-	Reply  *Reply // to Attach, Move, Leave and Bot
+	Reply  *Reply // the answer to the command, if it has one
 	Pushes []Push // for attached seats, in order; sent after the reply
 	Answer Answer // set if the command was a player's answer to a prompt
 	Void   string // if not empty, the command has voided the table: the reason, for the operator

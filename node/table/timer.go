@@ -16,7 +16,8 @@ import (
 const (
 	// MaxGrace bounds how long a deadline is delayed for network latency, in milliseconds.
 	MaxGrace = clock.MaxGrace
-	// TakeoverWindow is in milliseconds. TookOver does not change a declared table whose next deadline is further away.
+	// TakeoverWindow is in milliseconds. A new leader's TookOver does not change a table with a policy (see Declared) whose next
+	// deadline is further away.
 	TakeoverWindow = clock.TakeoverGrace + MaxGrace
 )
 
@@ -49,7 +50,7 @@ func (t *Table) Due(nowMS uint64) []*tablepb.Deadline {
 	if t.desertionDue(nowMS) {
 		due = append(due, &tablepb.Deadline{Deserted: true, Steps: t.stepsAtOnce()})
 	}
-	if at := t.rosterDue(); at != 0 && at <= nowMS && len(due) == 0 { // any command will do
+	if at := t.rosterDue(); at != 0 && at <= nowMS && len(due) == 0 { // the roster's timers run on any command, so an empty Deadline is enough
 		due = append(due, &tablepb.Deadline{})
 	}
 	return due

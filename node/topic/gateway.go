@@ -18,11 +18,11 @@ const maxAnswer = 64 << 10
 // gateway is a subscribed gateway process.
 type gateway struct {
 	run     uint64
-	number  uint64                 // of its last call
+	number  uint64                 // the number of its last Follow call
 	reply   func(*linkpb.Response) // answers the open call; nil = there is none
 	topics  []string
 	pending []*linkpb.Told
-	bytes   int // of pending
+	bytes   int // total size of pending
 }
 
 func (g *gateway) follows(topic string) bool { return slices.Contains(g.topics, topic) }

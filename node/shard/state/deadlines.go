@@ -12,7 +12,7 @@ type deadlines struct {
 	slots []deadline
 	free  []int32                // unused slots
 	order []int32                // heap of slots
-	of    map[game.TableID]int32 // slots
+	of    map[game.TableID]int32 // each table's slot
 }
 
 type deadline struct {
@@ -76,7 +76,7 @@ func (d *deadlines) due(now uint64, n int) []game.TableID {
 // at returns a node of the heap.
 func (d *deadlines) at(i int) *deadline { return &d.slots[d.order[i]] }
 
-// heap.Interface.
+// The methods below implement heap.Interface.
 
 func (d *deadlines) Len() int           { return len(d.order) }
 func (d *deadlines) Less(i, j int) bool { return d.at(i).due < d.at(j).due }

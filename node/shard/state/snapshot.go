@@ -37,7 +37,7 @@ type snapshot struct {
 // Snapshot captures the current state. The result can be written once, while the state keeps changing. guard must call its function
 // while no other method of the state runs.
 func (st *State) Snapshot(guard func(func())) io.WriterTo {
-	if earlier := st.snapshot; earlier != nil { // it gets no more copy-on-write calls, so copy the rest now
+	if earlier := st.snapshot; earlier != nil { // the earlier snapshot gets no more copy-on-write calls, so copy its remaining tables now
 		for id := range earlier.uncopied {
 			earlier.copy(id)
 		}
@@ -68,7 +68,7 @@ func (s *snapshot) copy(id game.TableID) {
 	delete(s.uncopied, id)
 	switch {
 	case t.Checked() && s.state.Inspect(t, func() { s.copies[id] = t.Message() }):
-	case t.Quarantined() && !t.Checked(): // it may date from a level at which builds do not know Quarantine
+	case t.Quarantined() && !t.Checked(): // the table may date from a cluster level at which builds cannot read Quarantine
 		s.err = fmt.Errorf("shard: snapshot: table %v is quarantined and not voided yet", id)
 	default:
 		s.copies[id] = t.Message()
@@ -96,7 +96,7 @@ func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
 		return 0, err
 	}
 	sleepers := s.sleepers
-	s.sleepers = nil // the state keeps its newest snapshot
+	s.sleepers = nil // release them, because the state keeps a reference to its newest snapshot
 	var compressed []game.TableID
 	if s.compact {
 		compressed = slices.Sorted(maps.Keys(sleepers))
@@ -136,7 +136,7 @@ func (s *snapshot) WriteTo(w io.Writer) (int64, error) {
 
 // writeDelimited writes an encoded message with its length in front.
 func writeDelimited(w *bufio.Writer, data []byte) (int, error) {
-	n, _ := w.Write(binary.AppendUvarint(w.AvailableBuffer(), uint64(len(data)))) // the next write repeats an error
+	n, _ := w.Write(binary.AppendUvarint(w.AvailableBuffer(), uint64(len(data)))) // an error here is returned again by the next write
 	m, err := w.Write(data)
 	return n + m, err
 }

@@ -42,20 +42,20 @@ type State struct {
 	build func() string // see SetBuild; may be nil
 
 	executable  uint64   // see Executable; 0 = not computed yet
-	leader      uint64   // that of the current entry; 0 = it names none
-	executables []uint64 // that have led the shard, by first appearance; never modified
+	leader      uint64   // the executable that proposed the current entry; 0 = the entry names none
+	executables []uint64 // the executables that have led the shard, by first appearance; never modified
 
 	now      uint64                        // log time, milliseconds
-	stopped  uint64                        // the part of now that is not match time
-	orders   *linkpb.MatchClocks           // never modified
+	stopped  uint64                        // ms of log time during which the match clocks were stopped
+	orders   *linkpb.MatchClocks           // the operators' orders for match clocks; never modified
 	created  uint64                        // sequence number of the last creation
 	refused  []uint64                      // sequence numbers of the last refused creations, ascending
-	parts    []byte                        // of a checkpoint, since the last creation
+	parts    []byte                        // the pieces of a checkpoint that have arrived since the last creation
 	bound    int                           // limit on unsettled hands, from the last TookOver
 	tables   map[game.TableID]*table.Table // the decoded ones
-	load                                   // of all tables
-	pinned   load                          // of the pinned ones
-	declared load                          // of the pinned tables, according to the current entry
+	load                                   // the load of all tables
+	pinned   load                          // the load of the pinned tables (see table.Table.Pinned)
+	declared load                          // the load of the pinned tables, according to the current entry
 	hands    int                           // number of unsettled hands, not weighted by size
 	refusals uint64                        // counted since the process started; not in snapshots
 
@@ -65,7 +65,7 @@ type State struct {
 
 	sleepers   map[game.TableID]*sleeper
 	revisions  map[uint64]int       // counts the sleepers by their revision; no entry is 0
-	sizes      map[game.TableID]int // of the decoded matches
+	sizes      map[game.TableID]int // sizes of the decoded matches, in bytes
 	matchBytes int64                // see MatchBytes
 	stirred    []game.TableID       // see Rest
 
@@ -73,9 +73,9 @@ type State struct {
 
 	snapshot  *snapshot      // the newest; nil = none was taken
 	deadlines deadlines      // index over the live tables
-	turns     deadlines      // the same over the matches, in match time
+	turns     deadlines      // index over the matches, in match time
 	came      []game.TableID // see Came
-	faults    []Fault        // found since Faults
+	faults    []Fault        // found since the last call of Faults
 }
 
 // New makes the state before the first entry.
@@ -125,10 +125,10 @@ func (st *State) Due(now uint64, n int) (due []*table.Table) {
 
 // Counts describe a State.
 type Counts struct {
-	Tables, Deserted int    // Tables are the live ones
+	Tables, Deserted int    // the numbers of live tables and of deserted ones
 	Unsettled        int    // finished hands that are not known to be in the database
 	Delayed          bool   // the limit on unsettled hands is reached
-	Refusals         uint64 // of creations, since the process started
+	Refusals         uint64 // refused creations, since the process started
 	Matches          int    // correspondence matches
 }
 

@@ -32,7 +32,7 @@ func (gs Games) Read(data []byte) (b *tablepb.Batch, commands []tablepb.Command,
 	if err := proto.Unmarshal(data, b); err != nil {
 		return nil, nil, "an entry that is not a batch"
 	}
-	if len(b.ProtoReflect().GetUnknown()) > 0 { // it has no messages or enums
+	if len(b.ProtoReflect().GetUnknown()) > 0 { // a Batch has no nested messages or enums, so this check is enough
 		return nil, nil, versions.Unknown(b)
 	}
 	commands = make([]tablepb.Command, len(b.GetCommands()))
