@@ -200,7 +200,7 @@ func (c Client) Objects(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	isObject := strings.HasPrefix(r.URL.Path, "/objects/") && !r.URL.Query().Has("list-type") // it may be HTML
+	isObject := strings.HasPrefix(r.URL.Path, "/objects/") && !r.URL.Query().Has("list-type") // a stored object may be HTML
 	ctx, classify := httpcall.Track(r.Context())
 	r = r.Clone(ctx)
 	u := *base
@@ -300,7 +300,7 @@ func (c Client) send(ctx context.Context, method, path string, body []byte) (*ht
 	if err != nil {
 		return nil, inDoubt(method, err)
 	}
-	if resp.StatusCode >= http.StatusInternalServerError && !isProblem { // from a proxy
+	if resp.StatusCode >= http.StatusInternalServerError && !isProblem { // the error comes from a proxy, so the gateway may have run the request
 		return nil, inDoubt(method, c.refusal(resp.Status, text))
 	}
 	return nil, c.refusal(resp.Status, text)

@@ -114,7 +114,7 @@ type (
 		Hands   uint32   `json:"hands,omitempty"`
 	}
 	banned struct {
-		Code string `json:"code,omitempty"` // a secret
+		Code string `json:"code,omitempty"` // the secret recovery code; set only by a reset
 	}
 	mute struct {
 		Player  game.PlayerID `json:"player,string"`

@@ -23,7 +23,7 @@ const (
 type holder struct {
 	name    string
 	scope   string // "" = full rights
-	backend string // of an admitted request with scopeTables: the owner of the tables that it creates
+	backend string // owner of the tables that the request creates; admit sets it for scopeTables
 }
 
 // held maps the hash of each token to its holder.
@@ -79,7 +79,7 @@ var (
 	email = regexp.MustCompile(`^[\w.+-]+@(?:[\w-]+\.)+[A-Za-z]{2,}[,;.]?$`)
 	// prose matches a name or a remark, such as night-shift-operator-2, and no random token.
 	prose = regexp.MustCompile(`^(?:[A-Z]?[a-z]+){1,4}(?:[._-](?:(?:[A-Z]?[a-z]+){1,4}|\d{1,4}))*\d{0,2}:?$|[^ -~]`)
-	// remark matches what is bracketed or quoted, a URL, a comment of another syntax, a rule of dashes, or not ASCII.
+	// remark matches text in brackets or quotes, a URL, a // or ; comment, bare punctuation, or text that is not ASCII.
 	remark    = regexp.MustCompile(`^(?:\(.*\)|<.*>|\[.*\]|".*"|'.*'|(?://|;|\w+://).*|[^A-Za-z0-9]*)$|[^ -~]`)
 	nameStart = regexp.MustCompile(`^[@_]?[\pL\pN]`)
 )

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// Advice evaluates a hand without a tile to discard.
+// Advice evaluates a hand as it stands after a discard.
 type Advice struct {
 	Discard mahjong.Kind // the discard that leads to this hand, or NoKind
 	Shanten int          // tiles away from waiting: 0 = waiting
@@ -68,7 +68,7 @@ func (o *outlook) advise(s mahjong.Shape, discard mahjong.Kind) Advice {
 	return a
 }
 
-// nearest is the shanten with the void suit, or else with the best one.
+// nearest returns the hand's shanten without its void suit. If none is chosen yet, it assumes the best one.
 func (o *outlook) nearest(s *mahjong.Shape) int {
 	best := 2 * 4
 	held := suitsOf(s.Melds)

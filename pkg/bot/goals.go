@@ -73,7 +73,7 @@ func (o *outlook) goal(f form, suits, shanten, rounds int) float64 {
 // ladders are cached by form, by whether they are for one suit, and by fan.
 type ladders [len(paces)][2][maxFan + 1]*ladder
 
-// ladder returns the ladder of a form that is built from suits and scores fan.
+// ladder returns the cached table of expected earnings for a form that is built from suits and scores fan.
 func (o *outlook) ladder(f form, suits, fan, rounds int) *ladder {
 	fan = min(fan, maxFan)
 	p, one := &paces[f], 0

@@ -229,7 +229,7 @@ func (o *outlook) whyGang(view *mahjong.View, h *Hint) {
 		k, how = view.Prompt.Tile.Kind(), mahjong.ZhiGang
 	}
 	hand := o.gang(k, how) - settled*o.money(how)
-	late := how == mahjong.BuGang && (!view.Drawn.Valid() || view.Drawn.Kind() != k) // it may pay nothing
+	late := how == mahjong.BuGang && (!view.Drawn.Valid() || view.Drawn.Kind() != k) // a gang added with a tile that was not just drawn may pay nothing
 	switch {
 	case hand >= o.without(view):
 		h.Why = FreeGang

@@ -29,7 +29,7 @@ func (m *memo) weigh(counts [9]uint8) blocks {
 	return b
 }
 
-// packedBits is three for each of the ten numbers of blocks, which range from none to 4.
+// packedBits is the size of a packed blocks value: three bits for each of its ten counts.
 const packedBits = 30
 
 func (b *blocks) pack() (packed uint64) {

@@ -7,7 +7,7 @@ type outlook struct {
 	*strong
 	*sight
 	prospects
-	counts  mahjong.Counts // concealed, less the tiles of the void suit
+	counts  mahjong.Counts // the concealed tiles, except those of the void suit
 	melds   []mahjong.MeldShape
 	ladders *ladders // filled in as needed
 }
@@ -53,8 +53,8 @@ func (o *outlook) shanten() int {
 	return s
 }
 
-// waiting values a waiting hand; false if it does not wait. If the tiles that it waits for are all
-// gone, it merely need not pay at the end.
+// waiting returns the value of a waiting hand; ok is false if the hand is not waiting. If all its winning tiles are
+// gone, its only value is that it avoids the penalty at the end.
 func (o *outlook) waiting(rounds int) (v climbs, ok bool) {
 	var room [9]wait
 	waits, ok := o.waits(room[:0])
@@ -84,7 +84,7 @@ func (o *outlook) waits(waits []wait) ([]wait, bool) {
 
 // nearly values a hand that is one tile away from waiting, looking at each such tile.
 func (o *outlook) nearly(rounds int) float64 {
-	var sum climbs // over the tiles: chance times value
+	var sum climbs // sum of chance times value over the helpful tiles
 	all := 0.0
 	for k := range mahjong.Kind(mahjong.NumKinds) {
 		if o.draw[k] == 0 || o.counts[k] == 4 || k.Suit() == o.missing {
@@ -95,7 +95,7 @@ func (o *outlook) nearly(rounds int) float64 {
 			if v, ok := o.bestWait(rounds); ok {
 				chance := o.draw[k]
 				if o.counts[k] > 2 {
-					chance += o.feed[k] // by a peng
+					chance += o.feed[k] // a peng can also take the tile from a discard
 				}
 				all += chance
 				for r := range v[:rounds] {

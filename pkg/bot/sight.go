@@ -58,7 +58,7 @@ func (s *sight) countUnseen(view *mahjong.View) {
 			s.unseen[k] -= n
 		}
 	}
-	if view.Phase == mahjong.PhaseRob && view.Turn != view.Seat { // neither a discard nor in the own hand
+	if view.Phase == mahjong.PhaseRob && view.Turn != view.Seat { // the tile that may be robbed is in no river and not in this seat's hand
 		see(view.Open.Kind(), 1)
 	}
 	for i := range view.Seats {
@@ -155,8 +155,8 @@ func lossTo(seat *mahjong.SeatView) float64 {
 
 // A waiting seat's expected winnings per round from each opponent.
 const (
-	drawCost = 0.07 * 2.5     // its draws: a small win and the bonus for it
-	feedCost = 0.12 / 3 * 1.5 // a third of what it gets from discards
+	drawCost = 0.07 * 2.5     // from its self-draws: a small win and the self-draw bonus
+	feedCost = 0.12 / 3 * 1.5 // from discards: a third of its winnings, as there are three opponents
 )
 
 func (s *sight) prospects(rules mahjong.Rules) prospects {

@@ -35,8 +35,8 @@ type prospects struct {
 	penalty float64 // for a hand that is not waiting when the wall is empty
 }
 
-// climb gives the next value on a ladder, for a hand that a round improves with chance q and
-// otherwise leaves as it is.
+// climb returns a hand's expected value one round earlier. That round improves the hand to the value better with
+// chance q, and otherwise leaves it at the value same.
 func (p *prospects) climb(q, better, same float64) float64 {
 	return p.keep*(q*better+(1-q)*same) - p.cost
 }

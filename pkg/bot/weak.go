@@ -20,7 +20,7 @@ func (weak) swap(view *mahjong.View) (three [3]mahjong.Tile) {
 
 func (weak) void(view *mahjong.View) mahjong.Suit { return shortestSuit(view.Hand, 0) }
 
-// shortestSuit returns the suit with the fewest tiles, but at least least.
+// shortestSuit returns the suit with the fewest tiles, among the suits that have least tiles or more.
 func shortestSuit(hand []mahjong.Tile, least int) mahjong.Suit {
 	counts := mahjong.Count(hand)
 	best, fewest := mahjong.Wan, len(hand)+1

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Limits of a circle.
+// Limits of a circle, which is one small chat such as that of a table or a room.
 const (
 	CircleLines = 20 // messages retained
 	circleBurst = 5  // rate limit per player: a burst of this many, then one per circleEvery
@@ -34,9 +34,9 @@ type heard struct {
 	by   []game.PlayerID
 }
 
-// Say records a message and its recipients, which include the sender. The message gets the next number, but at least least,
-// so numbers keep rising across a change of owner if least does. For a client's retry, Say returns the original message and
-// fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
+// Say records a message and its recipients, which include the sender. The message gets the next number, or least if that is
+// higher, so numbers keep rising across a change of owner if least does. For a client's retry, Say returns the original
+// message and fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
 func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, least uint64, now time.Time) (_ *wirepb.ChatLine, fresh bool, err error) {
 	at := c.all[in]
 	if at == nil {
@@ -95,7 +95,7 @@ func (c *Circles[K]) Remove(player game.PlayerID) {
 	}
 }
 
-// Keep drops the circles for which is returns false, once there are more than twice as many circles as open.
+// Keep drops the circles for which the function is returns false. It does nothing until there are more than 2*open circles.
 func (c *Circles[K]) Keep(open int, is func(K) bool) {
 	if len(c.all) > 2*open {
 		maps.DeleteFunc(c.all, func(in K, _ *circle) bool { return !is(in) })

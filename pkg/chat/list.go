@@ -39,7 +39,7 @@ var (
 const (
 	// manyEntries is the number of fields from which a line is a list rather than a sentence.
 	manyEntries = 5
-	// rare is how many lines with a single entry it takes to make one other line an exception.
+	// rare is the ratio of single-entry lines to other lines from which the other lines count as exceptions.
 	rare = 5
 )
 

@@ -137,7 +137,7 @@ func (db *MySQL) url(addr, database string) string {
 	return u.String()
 }
 
-// Stop kills the server, whose data is not meant to last, and waits.
+// Stop kills the server, whose data is not meant to last, and waits for it to exit.
 func (db *MySQL) Stop() {
 	db.Kill()
 	db.ports.Close()

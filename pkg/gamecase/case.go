@@ -43,12 +43,12 @@ type Case struct {
 	Options  json.RawMessage   `json:"options,omitempty"`
 	Data     json.RawMessage   `json:"data,omitempty"`
 	SeatData []json.RawMessage `json:"seat_data,omitempty"` // by seat
-	Players  []uint64          `json:"players,omitempty"`   // their ids by seat; absent = 1, 2 and so on
-	Chairs   []int             `json:"chairs,omitempty"`    // the same, at an open table
-	Hand     int               `json:"hand,omitempty"`      // its number in the round; 0 = 1
+	Players  []uint64          `json:"players,omitempty"`   // player IDs by seat; absent = 1, 2 and so on
+	Chairs   []int             `json:"chairs,omitempty"`    // chair numbers by seat, at an open table; absent = 1, 2 and so on
+	Hand     int               `json:"hand,omitempty"`      // the hand's number in the round; 0 = 1
 	Totals   []int64           `json:"totals,omitempty"`    // by seat, before the hand
 	Carried  json.RawMessage   `json:"carried,omitempty"`
-	Out      []Exit            `json:"out,omitempty"` // in the order in which it happened
+	Out      []Exit            `json:"out,omitempty"` // the seats that left play in earlier hands, in order
 	Steps    []Step            `json:"steps,omitempty"`
 
 	// The expected outcome after the last step; absent = anything. Top-level keys that State omits are not compared.

@@ -14,14 +14,14 @@ import (
 // roomHands is the default length of a round in a private room.
 const roomHands = 4
 
-// Round keeps what a table remembers from hand to hand, ends each hand through package ending, and checks the rules' part in that.
+// Round keeps what a table remembers from hand to hand. It ends each hand through package ending, and checks the game's results.
 type Round struct {
 	Setup  game.Setup // of the current hand
 	Guests Guests     // of an open table; changes take effect in Reseat
 
 	scoring      game.Scoring
 	policy       game.Policy
-	least, most  int // seats
+	least, most  int // the game's minimum and maximum number of seats
 	seats        [game.MaxSeats]ending.Seat
 	resignations int
 	ranking      []int // as in ending.Round
@@ -151,7 +151,7 @@ func (r *Round) Apply(h Hand, s Step) (game.Step, error) {
 	return step, nil
 }
 
-// withdraw follows the rules' reaction to a player that has gone.
+// withdraw records a departure or resignation after the game has handled it, and notes whether it ends the hand.
 func (r *Round) withdraw(h Hand, seat int) {
 	if r.Setup.OpenSeats || r.seats[seat].Finished != 0 {
 		r.hand.departed[seat] = true
@@ -173,7 +173,7 @@ func (r *Round) withdraw(h Hand, seat int) {
 	}
 }
 
-// noteCause notes the cause of a step, if that has ended the hand.
+// noteCause records reason and seats as the cause of the hand's end, if the hand now has a result.
 func (r *Round) noteCause(h game.Hand, reason game.EndReason, seats ...int) {
 	if _, over := h.Result(); over {
 		r.hand.cause = ending.Cause{Reason: reason, Seats: seats}

@@ -49,10 +49,10 @@ type Op string
 
 // The kinds of steps.
 const (
-	Move    Op = "move"    // of Seat
-	Timeout Op = "timeout" // of Seats, which have run out of time together
+	Move    Op = "move"    // Seat makes a move
+	Timeout Op = "timeout" // Seats run out of time together
 	Auto    Op = "auto"    // auto-play answers for Seat, which has resigned
-	Resign  Op = "resign"  // of Seat
+	Resign  Op = "resign"  // Seat resigns
 	Expire  Op = "expire"  // the phase ends
 )
 

@@ -41,7 +41,7 @@ type Trial struct {
 	PartialMoves bool
 
 	moves, timeouts, expiries, reseatings int
-	endings                               []game.EndReason // that have occurred
+	endings                               []game.EndReason // the end reasons seen since the last Summary
 	listedMoves, listedNone, reusedCarry  bool
 	places                                []int // after the previous hand
 	forfeitPays                           bool
@@ -78,7 +78,7 @@ func (t *Trial) Warnings() (all []string) {
 	return all
 }
 
-// Hand plays one hand. Four consecutive values of n give the styles of play.
+// Hand plays one hand. n%4 selects how the players behave: attentive, careless, idle or quitting.
 func (t *Trial) Hand(s game.Setup, n int) error {
 	_, err := t.play(NewRound(t.Game, s), style(n%4), t.Rand.IntN(2*s.Seats))
 	return err
@@ -116,7 +116,7 @@ func (t *Trial) Endings(s game.Setup) error {
 	return t.interrupt(s, idle)
 }
 
-// interrupt plays a short round in which every other hand has a style.
+// interrupt plays a round of up to four hands. The first and third have the style interrupted; the others are attentive.
 func (t *Trial) interrupt(s game.Setup, interrupted style) error {
 	_, _, err := t.playRound(s, 4, func(hand int) (style, int) {
 		if hand%2 == 1 {
@@ -191,7 +191,7 @@ func (t *Trial) changeGuests(r *Round, first []game.Player, turn int) error {
 	return r.Reseat()
 }
 
-// play plays and closes the current hand, whose style sets in at a step. It reports whether the round is over.
+// play plays and closes the current hand. Players are attentive until step at, then follow style. It reports whether the round is over.
 func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	var asked game.Ending
 	defer func() {
@@ -242,7 +242,7 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 	return !continues, err
 }
 
-// notingHand notes the ending that its rules are asked about.
+// notingHand records the game.Ending that is passed to the game, for error messages.
 type notingHand struct {
 	game.Hand
 	asked *game.Ending
@@ -253,7 +253,7 @@ func (h notingHand) Conclude(e game.Ending) (game.Conclusion, error) {
 	return game.Conclude(h.Hand, e)
 }
 
-// notePlaces notes whether the rules let a seat overtake another that still plays by forfeiting.
+// notePlaces sets forfeitPays if a forfeit has moved the late seat ahead of a seat that is still playing.
 func (t *Trial) notePlaces(r *Round, o *ending.Outcome) {
 	before := t.places
 	t.places = o.Places

@@ -26,7 +26,7 @@ type request struct {
 
 	Setup    *game.Setup `json:",omitempty"`
 	Snapshot []byte
-	Seats    int // of the hand
+	Seats    int // number of seats in the hand
 	Seat     int
 	Late     []int         `json:",omitempty"` // the seats of Timeouts
 	Elapsed  time.Duration `json:",omitempty"` // for Move
@@ -63,9 +63,9 @@ type description struct {
 type observation struct {
 	Snapshot []byte
 	Prompts  []game.Prompt // by seat
-	Views    [][]byte      // by seat, after that of game.Public
+	Views    [][]byte      // the game.Public view first, then one for each seat
 	Conceals []uint32      // by seat; nil = the hand is not a game.Concealer
-	Finished []int         `json:",omitempty"` // seats
+	Finished []int         `json:",omitempty"` // the seats that have finished
 	Hold     time.Duration
 	Result   game.Result
 	Over     bool

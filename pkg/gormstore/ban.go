@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// ban records a guest's ban, or the end of an account's. For an account, accounts.banned decides, because earlier releases
-// know only that column.
+// ban records a guest's ban, or the expiry time of an account's ban. Whether an account is banned is decided by
+// accounts.banned, because earlier releases know only that column.
 type ban struct {
 	Player  int64 `gorm:"primaryKey;autoIncrement:false"`
 	Name    string

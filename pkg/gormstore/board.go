@@ -115,7 +115,7 @@ func (s *Store) Ranked(ctx context.Context, after game.PlayerID, limit int) ([]g
 func (s *Store) Names(ctx context.Context, players []game.PlayerID) (map[game.PlayerID]string, error) {
 	var rows []player
 	var accounts []account // for players who have no totals yet
-	var guests []guest     // likewise
+	var guests []guest     // for guests who have no totals yet
 	err := s.read(ctx, func(db *gorm.DB) error {
 		if err := db.Select("player, name").Where("player IN ?", signed(players)).Find(&rows).Error; err != nil || len(rows) == len(players) {
 			return err

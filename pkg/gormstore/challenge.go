@@ -44,8 +44,8 @@ func (s *Store) SaveChallengeEvents(ctx context.Context, cluster string, events 
 	return webhookError(s.write(ctx, func(tx *gorm.DB) error { return s.enqueueChallenges(tx, cluster, events, false) }))
 }
 
-// enqueueChallenges writes the webhooks of challenges, unless they exist. Those that a restore has interrupted may have ended
-// otherwise before it, so their ends supersede themselves as in enqueueStays.
+// enqueueChallenges writes the webhooks of challenges, unless they exist. A challenge that a restore has interrupted may have
+// had another outcome before the restore, so its end event lists its own ID in Supersedes, as in enqueueStays.
 func (s *Store) enqueueChallenges(tx *gorm.DB, cluster string, events []game.ChallengeEvent, interrupted bool) error {
 	var rows []webhook
 	var begun []unpairedEvent

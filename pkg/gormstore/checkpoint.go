@@ -15,11 +15,11 @@ import (
 
 var _ game.Checkpoints = (*Store)(nil)
 
-// match is a correspondence match. Its row lock orders checkpoints and the end, after which the row is a tombstone against late ones.
+// match is a correspondence match. Its row lock orders checkpoints and the end. After the end, the row blocks late checkpoints.
 type match struct {
 	MatchID int64  `gorm:"primaryKey;autoIncrement:false"`
 	Cluster string `gorm:"primaryKey"`
-	TableID int64  // that wrote the last checkpoint
+	TableID int64  // the table that wrote the last checkpoint
 	Changes int64
 	Parts   int
 	SavedMs int64
@@ -116,7 +116,7 @@ func (s *Store) SaveMatches(ctx context.Context, cluster string, checkpoints []g
 	return superseded, nil
 }
 
-// storeCheckpoints writes those that are newer than the stored ones, and returns the matches as they are afterwards.
+// storeCheckpoints writes the checkpoints that are newer than the stored ones, and returns the matches as they are afterwards.
 func (s *Store) storeCheckpoints(tx *gorm.DB, cluster string, checkpoints []game.Checkpoint) (map[int64]match, error) {
 	var ids []int64
 	for _, c := range checkpoints {

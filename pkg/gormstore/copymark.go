@@ -10,9 +10,9 @@ import (
 // A copy marks its source and its target in the bootstrap record. Nodes can read that with the least privileges, and nodes of
 // earlier releases refuse a record that does not name their cluster.
 const (
-	// unfinishedCopy is the target's cluster until the copy is complete. Its voters are the ID of the attempt.
+	// unfinishedCopy is the target's births.cluster until the copy is complete. births.voters then holds the attempt's ID.
 	unfinishedCopy = "unfinished-copy"
-	// copiedPrefix begins the source's cluster after the copy: copied:ATTEMPT:CLUSTER. The backup unit knows it too.
+	// copiedPrefix starts the source's births.cluster after the copy: copied:ATTEMPT:CLUSTER. The backup unit also checks for it.
 	copiedPrefix = "copied:"
 )
 
@@ -69,7 +69,7 @@ func sourceAttempt(ctx context.Context, db *sql.DB) (string, error) {
 
 func sourceMark(attempt string) string { return copiedPrefix + attempt + ":" }
 
-// markSource adds a record if no cluster has used the database yet.
+// markSource marks the source's bootstrap record as copied. It creates the record if no cluster has used the database yet.
 func markSource(ctx context.Context, db *sql.DB, attempt string) error {
 	_, err := db.ExecContext(ctx, "INSERT INTO births (one, cluster, voters, created_ms) VALUES (1, ?, '[]', 0) "+
 		"ON CONFLICT (one) DO UPDATE SET cluster = excluded.cluster || cluster", sourceMark(attempt))

@@ -34,7 +34,7 @@ func (d sqliteDialector) Initialize(db *gorm.DB) error {
 
 // writeLimit inlines the numbers, because SQLite recompiles a statement whenever a value is bound to its LIMIT.
 func writeLimit(c clause.Clause, b clause.Builder) {
-	limit, rows := c.Expression.(clause.Limit), -1 // all
+	limit, rows := c.Expression.(clause.Limit), -1 // -1 = no limit
 	if limit.Limit != nil {
 		rows = *limit.Limit
 	}

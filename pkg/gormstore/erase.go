@@ -99,7 +99,7 @@ func erase(tx *gorm.DB, player int64, anonymous string) error {
 // reportsAtOnce is how many chat reports one transaction rewrites, per role of the player.
 const reportsAtOnce = 100
 
-// renameInReports replaces the name in chat reports by and about the player. No others have it; see Complain.
+// renameInReports replaces the name in chat reports by and about the player. No other report contains the name; see Complain.
 func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
 	name, err := json.Marshal(e.Name)
 	if err != nil {

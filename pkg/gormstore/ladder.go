@@ -13,7 +13,7 @@ import (
 
 var _ game.Ladder = (*Store)(nil)
 
-// rung is a bot's standing on the ladder.
+// rung is a bot account's standing in the bot ranking (the ladder), with its current hand.
 type rung struct {
 	Player int64 `gorm:"primaryKey;autoIncrement:false"`
 	Turn   int64

@@ -226,7 +226,7 @@ func unlinked(db *gorm.DB, hands []int64) ([]int64, error) {
 	return slices.DeleteFunc(hands, func(id int64) bool { return slices.Contains(kept, id) }), nil
 }
 
-// unneeded is unlinked that also leaves out the hands which are the evidence of an open report.
+// unneeded filters out the hands that have a share link or are the evidence of an open report.
 func unneeded(db *gorm.DB, hands []int64) ([]int64, error) {
 	var reported []int64
 	err := db.Model(&settlement{}).Where("id IN ?", hands).

@@ -33,7 +33,7 @@ type matchSeat struct {
 	RatingChange *int64 // as in score
 }
 
-// swapNames returns a result whose seats have the given names, and the names that they had. Its summary is that of the seat own.
+// swapNames returns a result whose seats have the given names, and their former names. Out and RatingChange come from own.
 func swapNames(r game.MatchResult, names []string, own matchSeat) (_ game.MatchResult, old []string, err error) {
 	summary, view := new(wirepb.Match), new(wirepb.TableView)
 	if err := errors.Join(proto.Unmarshal(r.Summary, summary), proto.Unmarshal(r.View, view)); err != nil {
@@ -139,7 +139,7 @@ func (s *Store) matchResult(ctx context.Context, player game.PlayerID, condition
 
 // matchResults reads the summaries and further columns of the player's results that pick selects, and restores their names.
 func (s *Store) matchResults(ctx context.Context, player game.PlayerID, columns string, pick func(*gorm.DB) *gorm.DB) (results []game.MatchResult, err error) {
-	if player == 0 { // the seats of bots
+	if player == 0 { // player 0 marks the seats of bots, which have no results
 		return nil, nil
 	}
 	var rows []match

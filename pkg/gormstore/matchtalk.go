@@ -26,8 +26,8 @@ type matchMember struct {
 	MatchID   int64 `gorm:"primaryKey;autoIncrement:false"`
 	Player    int64 `gorm:"primaryKey;autoIncrement:false"`
 	Seat      int
-	LastRead  int64      // number of a message
-	Departure wirepb.Out // while the match continues without the player
+	LastRead  int64      // number of the last message that the player has read
+	Departure wirepb.Out // why the player is out; set while the match continues without the player
 }
 
 func linesOfMatch(db *gorm.DB, id game.TableID) *gorm.DB {
@@ -101,7 +101,7 @@ func enrol(tx *gorm.DB, id game.TableID, players []game.PlayerID) (members []mat
 	return append(members, missing...), tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&missing).Error
 }
 
-// trimLines deletes the oldest messages of a match by the author of its newest one.
+// trimLines deletes the oldest messages of newest's author in a match, so that matchLines remain.
 func trimLines(tx *gorm.DB, id game.TableID, newest game.Line) error {
 	if newest.Number <= matchLines {
 		return nil
@@ -128,7 +128,7 @@ func (s *Store) ReadMatchLines(ctx context.Context, player game.PlayerID, id gam
 		if err := own(db).Take(&member).Error; err != nil {
 			return ignoreNone(err)
 		}
-		// The last number first, so that a message that arrives meanwhile stays unread.
+		// Read the last number first, so that a message that arrives meanwhile stays unread.
 		if err := db.Where("player = ? AND other = -1", int64(id)).Take(&talk).Error; err != nil {
 			return ignoreNone(err)
 		}

@@ -42,7 +42,7 @@ func (s *Store) Points(ctx context.Context, id game.PlayerID, least int64, now t
 func (s *Store) refill(ctx context.Context, id game.PlayerID, now time.Time) (points int64, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
 		query := tx
-		if s.dialect.rowLocks { // settlements and other refills wait
+		if s.dialect.rowLocks { // lock the player's row, so that settlements and other refills wait
 			query = tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 		}
 		var p player
@@ -94,7 +94,7 @@ func offsetUnstaked(tx *gorm.DB, hands []*unsettled) error {
 // purse holds the components of a player's balance. It is zero for a player with no hands.
 type purse struct {
 	Score  int64 // total of all hands
-	Given  int64 // from refills
+	Given  int64 // points from refills, minus the scores of unstaked hands
 	Times  uint64
 	LastMs int64
 }

@@ -25,7 +25,7 @@ type primary struct {
 	credentials atomic.Pointer[credentials]
 	session     string // the statement that prepares each connection
 
-	generation atomic.Int64 // connections of earlier ones are not used again
+	generation atomic.Int64 // connections of earlier generations are not used again
 	failovers  atomic.Int64
 }
 
@@ -63,7 +63,7 @@ type primaryConn struct {
 	mysqlConn
 	of         *primary
 	generation int64
-	readOnly   bool // when it was opened
+	readOnly   bool // the server was read-only when the connection was opened
 	checked    time.Time
 }
 
@@ -122,7 +122,7 @@ func (c *primaryConn) ResetSession(ctx context.Context) error {
 	return c.check(ctx)
 }
 
-// writable asks every time. Waiting for the server to refuse a write would not do: read_only lets an administrator's account write on.
+// writable checks the server on each call. A refused write is no reliable sign: read_only still lets administrators write.
 func (c *primaryConn) writable(ctx context.Context) error {
 	if c.readOnly {
 		return errReadOnly

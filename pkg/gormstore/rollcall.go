@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// rollCallMark is set to 1 by RollCall, and back to 0 by a running node. No content of a dump can look like that answer.
+	// rollCallMark is set to 1 by RollCall, and back to 0 by a running node. A restored dump cannot fake that answer.
 	rollCallMark = "roll_call"
 	// rollCallSchema is the first schema that has marks.
 	rollCallSchema = 27

@@ -31,7 +31,7 @@ func (s *Store) SearchPlayers(ctx context.Context, key, prefix string, limit int
 		if err := db.Table("players").Select("player, name").Where("name LIKE ? ESCAPE '!'", pattern).Order("LENGTH(name), player").Limit(2 * limit).Find(&byName).Error; err != nil {
 			return err
 		}
-		var bans, guests []player // some have settled no hand
+		var bans, guests []player // guests that have settled no hand are missing from the table players
 		if err := db.Table("bans").Select("player, name").Where("name LIKE ? ESCAPE '!' AND guest = ?", pattern, true).Limit(limit).Find(&bans).Error; err != nil {
 			return err
 		}

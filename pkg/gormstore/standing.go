@@ -88,7 +88,7 @@ func (s *Store) addGains(tx *gorm.DB, hands []*unsettled, ids []int64) error {
 	}))
 }
 
-// merits returns what orders the seats of a rated round; more is better.
+// merits returns the values by which the seats of a rated round are ranked; higher is better.
 func merits(r game.HandResult) []int64 {
 	places := r.Places
 	if r.SidePlaces != nil {

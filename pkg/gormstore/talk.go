@@ -29,7 +29,7 @@ type chatLine struct {
 	Emote  int32
 	AtMs   int64
 	SayKey int64
-	Hidden bool // from the recipient, who has blocked the sender
+	Hidden bool // hidden from the recipient, who has blocked the sender
 
 	Withheld uint32 // in a match: bit set of the seats that do not receive it
 }
@@ -223,7 +223,7 @@ func (s *Store) Lines(ctx context.Context, player, with game.PlayerID, after, be
 		if err != nil {
 			return err
 		}
-		newest := talk.Given // one upper bound: of two, SQLite seeks to only one
+		newest := talk.Given // merge the two upper bounds, because SQLite's index seek would use only one
 		if before != 0 {
 			newest = int64(min(before-1, uint64(talk.Given)))
 		}

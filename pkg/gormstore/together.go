@@ -33,7 +33,7 @@ type queue struct {
 	hands []*unsettled
 }
 
-// add appends those whose callers still wait.
+// add appends the hands whose callers still wait.
 func (q *queue) add(hands ...*unsettled) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

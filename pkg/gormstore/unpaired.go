@@ -14,9 +14,9 @@ import (
 // unpairedEvent is a stay or a challenge that has begun and not ended. It lets the database send the end if the shard or the cluster
 // that would have sent it is lost. The outbox cannot tell, because its events expire.
 type unpairedEvent struct {
-	EventID string `gorm:"primaryKey"` // that the end will have
+	EventID string `gorm:"primaryKey"` // the ID that the end event will have
 	TableID int64
-	Data    webhookData `gorm:"serializer:json"` // of the beginning
+	Data    webhookData `gorm:"serializer:json"` // the data of the event that began the stay or challenge
 }
 
 // pairedMark is the generation before which all stays and challenges have ended.

@@ -181,7 +181,7 @@ func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) err
 
 // RoundEvent implements game.Rounds.
 func (s *Store) RoundEvent(ctx context.Context, table game.TableID) (game.Webhook, error) {
-	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the ids of hands and turns sort before these
+	all, err := s.findWebhooks(ctx, func(db *gorm.DB) *gorm.DB { // the IDs of hand and turn events sort before "end" and "void"
 		return db.Where("event_id BETWEEN ? AND ?", eventPrefix(table)+"end", eventPrefix(table)+"~").Order("event_id").Limit(1)
 	})
 	if len(all) == 0 {
@@ -369,7 +369,7 @@ func (s *Store) RedeliverWebhooks(ctx context.Context, now time.Time, f game.Web
 		case f.Table != 0:
 			query = query.Where("event_id BETWEEN ? AND ?", eventPrefix(f.Table), eventPrefix(f.Table)+"~")
 			id = "id + 0" // or SQLite would walk all events by id, to save sorting a few
-		case !f.Since.IsZero(): // no index has it, so the batch is filtered here
+		case !f.Since.IsZero(): // no index covers created_ms, so the batch is filtered below
 			since = f.Since.UnixMilli()
 		default:
 			query = query.Where("state = ?", f.State)

@@ -31,13 +31,13 @@ type queue struct {
 	to     target
 	report func(lost uint64) []byte // formats the report of lost lines
 	lines  chan []byte
-	limit  int64         // maximum of bytes
+	limit  int64         // the most bytes that may be queued
 	reopen chan struct{} // buffer of one
 	ending chan struct{} // closed by close
 	done   chan struct{} // closed when run has ended
 
 	bytes   atomic.Int64  // size of the queued lines and of the one being written
-	lost    atomic.Uint64 // lines
+	lost    atomic.Uint64 // lines that were dropped or could not be written
 	closing sync.Once
 
 	// owned by run

@@ -164,7 +164,7 @@ type collapse struct {
 
 // binding is the argument of one WithAttrs or WithGroup call.
 type binding struct {
-	attrs []slog.Attr // frozen
+	attrs []slog.Attr // copies made by freeze
 	group string
 }
 

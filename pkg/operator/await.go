@@ -31,7 +31,7 @@ func (n Nodes) trouble() string {
 	return strings.Join(all, "; ")
 }
 
-// pending says what is in progress or to be done; "" = nothing is.
+// pending says what rebalancing is in progress or planned; "" = none.
 func (n Nodes) pending() string {
 	if n.AtRest() {
 		return ""

@@ -48,7 +48,7 @@ type Connection struct {
 // maxRecent limits Connections.Recent.
 const maxRecent = 10
 
-// gatewayAnswers are by gateway. One has two during a hot restart.
+// gatewayAnswers holds the replies by gateway name. During a hot restart, a gateway has one from each of its two processes.
 type gatewayAnswers map[string][]*linkpb.GatewayConnections
 
 // connections asks all gateways about a player. lastGateway, if not empty, is that of the player's newest login.

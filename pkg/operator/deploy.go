@@ -60,7 +60,7 @@ func transient(err error) bool {
 // matchWatch is the progress of AwaitMatches.
 type matchWatch struct {
 	before     *linkpb.ListGamesReply
-	fewest     uint32    // pending matches so far
+	fewest     uint32    // the lowest number of pending matches so far
 	progressed time.Time // when fewest last fell
 	unsettled  time.Time // when a leader was last missing or had pending matches
 }
@@ -116,7 +116,7 @@ func newlyPaused(before, now *linkpb.ListGamesReply) (lines []string) {
 	return lines
 }
 
-// mayBePaused reports whether a match is among the paused ones, or may be one of those that are only counted. Each shard names its oldest.
+// mayBePaused reports whether g lists a match as paused, or may only count it: each shard lists just its oldest paused matches.
 func mayBePaused(g *linkpb.GameUse, id uint64) bool {
 	var newest uint64
 	for _, named := range g.Paused {

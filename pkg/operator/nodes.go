@@ -12,7 +12,7 @@ import (
 type Nodes struct {
 	Nodes  []Node  `json:"nodes"`
 	Shards []Shard `json:"shards"`          // by id; 0 is the coordinator
-	Level  uint32  `json:"level,omitempty"` // the cluster's; 0 = not reported
+	Level  uint32  `json:"level,omitempty"` // the cluster version; 0 = not reported
 	Plan
 	Admission
 	// DatabaseProblem and RedisProblem say why that leader cannot use a store, such as "unreachable"; "" = it can.
@@ -62,10 +62,10 @@ type Node struct {
 	Votes    bool   `json:"votes"`    // is a replica of the coordinator
 	Leads    int    `json:"leads"`    // shards that it leads now
 	Keeps    int    `json:"keeps"`    // shards that it hosts, including those that it leads
-	Tables   int    `json:"tables"`   // of the shards that it leads
+	Tables   int    `json:"tables"`   // tables on the shards that it leads
 
 	Slow      bool   `json:"slow"`      // a write of its log has stalled in the last seconds
-	Probation string `json:"probation"` // why it gets no replicas or leadership for now, such as "flapping"; "" = it does
+	Probation string `json:"probation"` // why it gets no replicas or leadership for now, such as "flapping"; "" = not on probation
 
 	DatabaseBehind string `json:"database_behind,omitempty"` // which of its writes the database lacks
 

@@ -12,7 +12,7 @@ import (
 // Restoring is the progress of bringing correspondence matches back from their checkpoints.
 type Restoring struct {
 	Waiting   int              `json:"waiting"`           // matches without a table, including the failed ones
-	Failed    int              `json:"failed"`            // whose last attempt was refused
+	Failed    int              `json:"failed"`            // matches whose last restore attempt was refused
 	Failures  []RestoreFailure `json:"failures"`          // the first ten, by id
 	Searching bool             `json:"searching"`         // the database has not been read to its end, so there may be more
 	Problem   string           `json:"problem,omitempty"` // why the restore makes no progress

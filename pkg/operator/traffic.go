@@ -15,7 +15,7 @@ type Calls struct {
 	MeanUS   uint64 `json:"mean_us"`
 	P99US    uint64 `json:"p99_us"`
 	Errors   uint64 `json:"errors"`
-	InFlight uint32 `json:"in_flight"` // now
+	InFlight uint32 `json:"in_flight"` // calls that await a reply now
 	Outlier  bool   `json:"outlier"`   // the node is much slower than its peers
 }
 

@@ -8,8 +8,9 @@ import (
 	"net/netip"
 )
 
-// The origin of an IPv6 address is one byte of tag, three that hash its /32, two for its /48 and two for its /64. Any other origin is
-// one hash. If that has the tag by chance, it is alone in its networks. Logs and snapshots hold origins, so the layout is fixed.
+// The origin of an IPv6 address is one byte of tag, three that hash its /32, two for its /48 and two for its /64. An IPv4
+// origin is one hash; if it starts with the tag by chance, it counts as the only address of its networks. Logs and snapshots
+// hold origins, so the layout is fixed.
 const tag64, tag48, tag32 = 0x64, 0x48, 0x32
 
 // Of returns the origin of an IPv4 address, or of the /64 of an IPv6 address. It is 0 only if ip is invalid.

@@ -202,7 +202,7 @@ func (n *Nodes) RoundTrip(r *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// ask tries the nodes in random order, with the node named without last.
+// ask tries the nodes in random order, except that it tries the node named by without last.
 func (n *Nodes) ask(r *http.Request, skip int64, without string) (*http.Response, error) {
 	names := slices.Sorted(maps.Keys(n.addresses()))
 	rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })

@@ -29,7 +29,7 @@ type entry struct {
 // configFile reads one configuration file.
 type configFile struct {
 	name  string
-	nodes int // visited by expand
+	nodes int // YAML nodes that expand has visited
 }
 
 // sections returns the settings of each section. Several YAML documents are read as one.

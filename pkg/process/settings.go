@@ -31,7 +31,7 @@ const (
 // settings records each flag's value and source. In order of precedence, the sources are the command line, the environment,
 // the configuration file and the default.
 type settings struct {
-	section string // of the file: the program's role
+	section string // the configuration file's section to read, which is the program's role
 	flags   *pflag.FlagSet
 	from    map[string]string // source by flag name; missing = the default
 	hold    map[string]string // value by flag name
@@ -231,7 +231,7 @@ func public(f *pflag.Flag, text string) string {
 	return string(bundle.NewScrubber(nil).Scrub([]byte(bundle.ScrubAddress(text))))
 }
 
-// These do not match a secret that was pasted in place of its file's name.
+// These patterns match a file's path, but not a secret that was pasted in its place.
 var (
 	looksLikePath = regexp.MustCompile(`^(?:[/.~][^:=\n]*|[^:=\n]*\.[a-z]{2,5})$`)
 	databaseFile  = regexp.MustCompile(`^(?:sqlite|file):[^:=\n]*$`)

@@ -84,7 +84,7 @@ type connection struct {
 
 	mu        sync.Mutex
 	current   redis.UniversalClient
-	past      struct{ Hits, Misses, Timeouts uint32 } // of the clients that were replaced
+	past      struct{ Hits, Misses, Timeouts uint32 } // pool counters of the clients that were replaced
 	problem   string
 	failovers int64
 }
@@ -176,7 +176,7 @@ func parse(text string) (*redis.UniversalOptions, error) {
 	if at := strings.LastIndex(rest, "@"); at >= 0 {
 		user, hosts = rest[:at], rest[at+1:]
 	}
-	if strings.Contains(hosts, "?") { // not quoted: it may hold a password
+	if strings.Contains(hosts, "?") { // the error does not quote the query, which may hold a password
 		return wrong("query parameters are not supported (see the --redis-… flags)")
 	}
 	if strings.Contains(user, ":") {

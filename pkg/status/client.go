@@ -71,7 +71,7 @@ func (c Client) ask(ctx context.Context, method, addr, path string, form url.Val
 		if resp.StatusCode == http.StatusNotFound || resp.StatusCode == http.StatusMethodNotAllowed {
 			err = fmt.Errorf("%w: %w", ErrNoSuch, err)
 		}
-		if resp.StatusCode == http.StatusBadGateway || resp.StatusCode == http.StatusGatewayTimeout { // from a proxy
+		if resp.StatusCode == http.StatusBadGateway || resp.StatusCode == http.StatusGatewayTimeout { // the error comes from a proxy, so the request may have been processed
 			return classify(err)
 		}
 		return err

@@ -54,7 +54,7 @@ func (p *Port) Serve(ctx context.Context, l net.Listener, h http.Handler) error 
 		late, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 		defer cancel()
 		if server.Shutdown(late) != nil {
-			server.Close() // a client that sends nothing
+			server.Close() // the grace period is over, for example because a client sends nothing
 		}
 	})
 	err := server.Serve(l)

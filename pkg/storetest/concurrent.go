@@ -53,7 +53,7 @@ func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 		}
 		return at
 	}
-	var settled [tables + 1]int // when the table was void
+	var settled [tables + 1]int // hands of each table that were settled when Void returned
 	together(open, func(w int, s Store) {
 		for n := 1; n <= tables; n++ {
 			id := game.MakeTableID(1, uint64(n))

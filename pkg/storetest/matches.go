@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// matchStore is both sides of correspondence matches.
+// matchStore stores both the checkpoints and the results of correspondence matches.
 type matchStore interface {
 	game.Checkpoints
 	game.MatchResults
@@ -66,7 +66,7 @@ func testCheckpoints(t *testing.T, s matchStore) {
 	}
 	large, small, restored := checkpoint(1, 1, 2, 2<<20+1), checkpoint(1, 1, 3, 10), checkpoint(1, 9, 1<<32, 10)
 	mustSave(t, s, large, false)
-	mustSave(t, s, checkpoint(1, 1, 1, 10), false) // late
+	mustSave(t, s, checkpoint(1, 1, 1, 10), false) // an older checkpoint that arrives late is ignored
 	stored(large)
 	mustSave(t, s, small, false)
 	mustSave(t, s, small, false)
@@ -123,7 +123,7 @@ func testMatchResults(t *testing.T, s matchStore) {
 		}
 	}
 	mustSave(t, s, checkpoint(2, 2, 1, 10), false)
-	see(1, 2) // too early
+	see(1, 2) // no effect: the match has not finished yet
 	unseen(1, 9)
 	mustFinish(t, s, older)
 	mustFinish(t, s, newer)

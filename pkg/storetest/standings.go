@@ -41,7 +41,7 @@ func testStandings(t *testing.T, open Opener) {
 	if err != nil || len(changed) != 2 || changed[0].Player != 1 || changed[1].Player != 2 {
 		t.Fatalf("changed %+v, %v", changed, err)
 	}
-	play("b", finished.Add(time.Minute), false, false) // meanwhile
+	play("b", finished.Add(time.Minute), false, false) // changes the players again between Changed and Shown
 	even = true
 	play("b", finished.Add(2*time.Minute), false, false) // a score of 0 does not change when the total was reached
 	even = false

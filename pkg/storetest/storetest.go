@@ -129,7 +129,7 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 // milliseconds.
 var finished = time.Date(2026, 5, 4, 3, 2, 1, 7e6, time.UTC)
 
-// result makes a hand of four seats with scores derived from their players.
+// result makes a hand of up to four seats, which score 6, -1, -2 and -3.
 func result(table game.TableID, hand uint32, players ...game.PlayerID) game.HandResult {
 	r := game.HandResult{
 		Key:  game.HandKey{Cluster: "c1", Table: table, Hand: hand},
@@ -275,7 +275,7 @@ func testArchive(t *testing.T, open Opener) {
 	read(first.Key, 0, nil, game.ErrNotFound)
 }
 
-// A round that never has a last hand must end too.
+// The archives of a voided table become readable, although its round has no last hand.
 func testArchiveOfVoidTable(t *testing.T, open Opener) {
 	s := open()
 	void, running := result(game.MakeTableID(1, 1), 1, 1, 2, 3, 4), result(game.MakeTableID(1, 2), 1, 1, 2, 3, 4)

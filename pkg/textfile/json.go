@@ -206,7 +206,7 @@ func (c *checker) object(path string, t reflect.Type, kind reflect.Kind, depth i
 	if path != "" {
 		path += "."
 	}
-	start, given := c.in.InputOffset(), make(map[string]bool) // false for null
+	start, given := c.in.InputOffset(), make(map[string]bool) // given has the keys seen so far; the value is false for null
 	var unknown []string
 	for c.in.More() {
 		token, err := c.in.Token()

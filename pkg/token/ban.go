@@ -8,7 +8,7 @@ import (
 
 // Ban is the part of a Revocation that begins or ends a ban. It is zero for a logout or a kick.
 type Ban struct {
-	EndsUnixMs int64 // to tell the player; Indefinite = no end. Only a Lift ends a ban
+	EndsUnixMs int64 // only shown to the player, as only a Lift ends a ban; Indefinite = no end
 	Restorable bool  // a Lift makes the tokens valid again, because a guest has no other way to log in
 	Lift       bool  // ends the player's ban, and revokes nothing
 }

@@ -38,7 +38,7 @@ type Tracer struct {
 // Span is one step of a traced call.
 type Span struct {
 	span   trace.Span
-	parent context.Context // for Next
+	parent context.Context // the parent span's context, under which Next starts the following step
 	tracer *Tracer
 }
 

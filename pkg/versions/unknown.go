@@ -75,7 +75,7 @@ func unknownInAny(m protoreflect.Message) (what string) {
 
 func unknownIn(f protoreflect.FieldDescriptor, v protoreflect.Value) (what string) {
 	switch {
-	case f.IsMap(): // no stored message has one; add them here with the first
+	case f.IsMap(): // no stored message has a map yet; add support here when one does
 		what = fmt.Sprintf("%s, a map", f.FullName())
 	case f.Message() != nil && f.IsList():
 		for list, i := v.List(), 0; i < list.Len() && what == ""; i++ {

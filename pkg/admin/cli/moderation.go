@@ -33,7 +33,7 @@ func calling[R proto.Message](t *target, cmd *cobra.Command, method string, requ
 	return cmd
 }
 
-// runCall returns the RunE of calling.
+// runCall returns a cobra RunE function that calls method and prints the reply; see calling.
 func runCall[R proto.Message](t *target, method string, request func(args []string) (proto.Message, error), show func(io.Writer, R)) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		req, err := request(args)

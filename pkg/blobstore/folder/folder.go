@@ -60,7 +60,7 @@ type Store struct {
 // Usage is this process's count of the stored objects.
 type Usage struct {
 	Objects int64 `json:"objects"`
-	Bytes   int64 `json:"bytes"` // of the files
+	Bytes   int64 `json:"bytes"` // total size of the files, including checksums
 }
 
 var _ blobstore.Store = (*Store)(nil)

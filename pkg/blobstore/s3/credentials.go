@@ -52,7 +52,7 @@ func (c *chain) RetrieveWithCredContext(cc *credentials.CredContext) (credential
 	switch inFile = withoutContent(inFile); {
 	case inFile == nil && v.AccessKeyID != "":
 		c.source, c.fromFile = file, none
-		if v.Expiration.IsZero() { // minio-go reads these again for each request
+		if v.Expiration.IsZero() { // minio-go rereads keys without an expiry for each request
 			c.fromFile = v
 		}
 		return v, nil

@@ -64,7 +64,7 @@ type mirror struct {
 	*past
 	x      exchange
 	rng    *rand.Rand
-	given  [mahjong.Seats][]mahjong.Tile // by the other seats, on the second deal; nil until a swap is known
+	given  [mahjong.Seats][]mahjong.Tile // the tiles that each seat gives in the swap on the second deal; nil until the swap is known
 	hands  [2]*mahjong.Hand
 	events [2][]mahjong.Event // without the secret answers
 	same   int                // number of events compared so far
@@ -193,7 +193,7 @@ func offers(p mahjong.Prompt, a mahjong.Action) bool {
 	return a == mahjong.ActHu && p.Hu || a == mahjong.ActGang && p.Gang || a == mahjong.ActPeng && p.Peng
 }
 
-// threeOfASuit draws three of 13 tiles or more: at least one suit has that many.
+// threeOfASuit picks three random tiles of one suit. hand must have 13 tiles or more, so some suit has three.
 func threeOfASuit(hand []mahjong.Tile, rng *rand.Rand) (three []mahjong.Tile) {
 	suit := mahjong.Suit(rng.IntN(3))
 	for counts := mahjong.Count(hand); counts.InSuit(suit) < 3; {

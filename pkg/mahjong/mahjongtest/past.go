@@ -12,14 +12,14 @@ type past struct {
 	rules  mahjong.Rules
 	deal   mahjong.Deal
 	viewer int
-	known  tiles // to the viewer
+	known  tiles // the tiles that the viewer knows
 
 	inputs []mahjong.Command // all inputs, with the other seats' timeouts replaced by the resulting answers
 
 	swap    *mahjong.Event                // nil before the swap
 	voids   *mahjong.Event                // nil while they are secret
 	base    [mahjong.Seats][]mahjong.Tile // held after the swap, or as dealt
-	now     [mahjong.Seats][]mahjong.Tile // held
+	now     [mahjong.Seats][]mahjong.Tile // each seat's concealed tiles at that moment
 	got     [mahjong.NumTiles]int         // number of the input at which the holder got the tile
 	free    [mahjong.Seats]int            // last input that the seat could not have made while holding a tile of its void suit
 	won     [mahjong.Seats]bool
@@ -75,7 +75,7 @@ func spelledOut(e *mahjong.Event) mahjong.Command {
 
 // peng is a meld for which its maker used the two lowest tiles that it held.
 type peng struct {
-	at, seat int // number of the input
+	at, seat int // at is the number of the input that made the peng
 	tiles    []mahjong.Tile
 }
 

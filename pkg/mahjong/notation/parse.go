@@ -133,7 +133,7 @@ func (p *parser) meld() error {
 		closer = ')'
 	}
 	p.at++
-	var ranks []int // their positions
+	var ranks []int // byte offsets of the rank digits
 	plus := -1      // number of ranks before the plus
 	for {
 		switch c := p.peek(); {

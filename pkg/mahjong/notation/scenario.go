@@ -64,7 +64,7 @@ func ParseScenario(text string) (Scenario, error) {
 
 // Kinds reads any number of tiles, such as "123m55p", in their order.
 func Kinds(text string) (kinds []mahjong.Kind, err error) {
-	ranks := 0 // at the end of kinds, still without their suit
+	ranks := 0 // how many entries at the end of kinds still lack their suit
 	for _, c := range []byte(text) {
 		switch suit := strings.IndexByte("mps", c); {
 		case rank(c):
@@ -88,7 +88,7 @@ func Kinds(text string) (kinds []mahjong.Kind, err error) {
 type stack struct {
 	dealer     int
 	hands      [mahjong.Seats][]mahjong.Kind
-	next, last []mahjong.Kind // draws
+	next, last []mahjong.Kind // the first draws after the deal, and the last draws of the wall
 }
 
 // deal builds the wall. Unspecified tiles go between the next draws and the last ones, tiao and high ranks first.

@@ -10,7 +10,7 @@ import (
 // encodeEvent encodes an event that is already projected. wall is used for a draw.
 func encodeEvent(e *mahjong.Event, wall int) *mahjongpb.Event {
 	m := &mahjongpb.Event{Items: encodeItems(e.Items)}
-	seat := uint32(max(e.Seat, 0)) // unused if below 0
+	seat := uint32(max(e.Seat, 0)) // a negative seat means that the event has none, and seat is then unused
 	switch e.Kind {
 	case mahjong.EventDeal:
 		m.Body = &mahjongpb.Event_Deal{Deal: &mahjongpb.Deal{Dealer: seat, Hand: onlyTiles(e.Shown.Hands)}}

@@ -136,7 +136,7 @@ func (h *hand) Opening() []game.Event {
 func (h *hand) project(e *mahjong.Event, seats [][]byte) game.Event {
 	wall := 0
 	if e.Kind == mahjong.EventDraw {
-		// Nothing is drawn after a draw, so the wall is still as this one left it.
+		// A command draws no further tile after this one, so the current wall size is the one after this draw.
 		wall = h.played.Wall()
 	}
 	if own, others, ok := quickEvent(e, wall); ok && !leakDraws {

@@ -100,7 +100,7 @@ func promptBytes(p *mahjong.Prompt, previews []mahjong.Preview) []byte {
 		b = append(b, fieldPromptDiscard<<3|byte(protowire.BytesType), 0)
 		start := len(b)
 		for i, t := range p.Discard {
-			if i == 0 || t.Kind() != p.Discard[i-1].Kind() { // each once
+			if i == 0 || t.Kind() != p.Discard[i-1].Kind() { // list each kind once
 				b = append(b, byte(t.Kind()))
 			}
 		}
