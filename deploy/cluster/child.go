@@ -28,7 +28,7 @@ type child struct {
 	role string
 	spec roleSpec
 
-	run        *run // the newest; nil before the first
+	run        *run // the newest process; nil before the first start
 	addresses  map[string]string
 	respawning bool // it exited unexpectedly, and Respawn is about to restart it
 	releasing  bool // it is being drained; see Supervisor.Release
@@ -82,9 +82,9 @@ type run struct {
 	notice   func(string)  // gets readiness.Notice
 	stdin    io.Closer     // closing it makes the process exit
 	reported chan struct{} // closed once it has reported its addresses or an error, or has exited
-	ready    chan struct{} // closed once the supervisor has recorded that
+	ready    chan struct{} // closed once the supervisor has recorded the report
 	exited   chan struct{} // closed once the process has ended and was waited for
-	gone     chan struct{} // closed once the supervisor has recorded that
+	gone     chan struct{} // closed once the supervisor has recorded the exit
 
 	// May be read once reported is closed.
 	addresses map[string]string

@@ -223,7 +223,7 @@ func (c *Client) Restart(ctx context.Context, name string) error {
 	for {
 		now, err := pid()
 		switch {
-		case ctx.Err() != nil: // see below
+		case ctx.Err() != nil: // the select below reports the timeout
 		case err != nil:
 			return err
 		case now == 0:

@@ -77,7 +77,7 @@ func (s *Supervisor) enter(n int, zone string) (added []*child, err error) {
 		spec := s.complete(s.nodeSpec(node))
 		added = append(added, &child{name: spec.Name, role: spec.Role, spec: spec})
 	}
-	if err := s.nodes.write(s.data); err != nil { // first, so that no name is used twice
+	if err := s.nodes.write(s.data); err != nil { // save the roster before any node starts, so that no name is used twice
 		return nil, err
 	}
 	s.children = slices.Insert(s.children, after, added...)

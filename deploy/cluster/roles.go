@@ -75,9 +75,9 @@ type roleSpec struct {
 	Admin                     string         `json:",omitempty"` // a gateway's previous admin address
 	State                     string         `json:",omitempty"` // the state file, for a gateway whose dashboard may kill nodes as a demo
 	Flags                     []string       // more flags of a gateway
-	Drain                     time.Duration  // see Config, of a gateway
-	Engine                    string         // see Config
-	Trust                     []netip.Prefix // see Config
+	Drain                     time.Duration  // a gateway's Config.Drain
+	Engine                    string         // see Config.Engine
+	Trust                     []netip.Prefix // see Config.Trust
 	TLS                       string         `json:",omitempty"` // directory with a gateway's certificate for clients
 	Expect                    int            // number of nodes that start the cluster; 0 = the node joins one
 	Zone                      string         `json:",omitempty"` // of a node
@@ -88,30 +88,30 @@ type roleSpec struct {
 	Archive                   string
 	After                     time.Duration     // see Config.ArchiveAfter
 	Keep                      map[string]int    `json:",omitempty"`
-	Cost                      login.Cost        // of passwords
+	Cost                      login.Cost        // cost of password hashing
 	Watch                     time.Duration     `json:",omitempty"` // see Config.WatchDelay
 	Disable                   []string          `json:",omitempty"`
 	Hidden                    string            `json:",omitempty"` // see Config.HiddenWords
 	TimeZone                  string            `json:",omitempty"`
-	Redis                     string            `json:",omitempty"` // its URL
-	Password                  string            `json:",omitempty"` // file with its password
-	Access                    redisstore.Access `json:",omitzero"`  // to that Redis
-	RealRedis                 bool              `json:",omitempty"` // the server is the program from PATH
+	Redis                     string            `json:",omitempty"` // URL of the Redis server
+	Password                  string            `json:",omitempty"` // file with the Redis password
+	Access                    redisstore.Access `json:",omitzero"`  // TLS and ACL settings for Redis
+	RealRedis                 bool              `json:",omitempty"` // run a real Redis server instead of the in-memory one
 	Queues                    string            // a queues.json
 	Bots                      time.Duration     // wait after which bots fill a table
-	Strength                  string            // of bots
-	Pace                      string            // of bots
-	Holds                     string            // of tables
+	Strength                  string            // see Config.BotStrength
+	Pace                      string            // see Config.BotPace
+	Holds                     string            // see Config.Holds
 	Deserted                  time.Duration     // see Config.DesertedAfter
-	Unsettled                 int               // see Config
+	Unsettled                 int               // see Config.Unsettled
 	MaxTables, MaxShardTables int
 	MatchLimits               host.MatchLimits
 	Commit                    host.Commit   `json:",omitzero"`
 	GiveUp                    time.Duration // see Config.GiveUpAfter
-	MinFree                   int64         // see Config
+	MinFree                   int64         // see Config.MinFree
 	MaxLevel                  uint32        `json:",omitempty"` // see Config.MaxLevels
 	Insecure                  bool          `json:",omitempty"` // see Config.InsecurePeers
-	Echo                      bool          // see Config
+	Echo                      bool          // see Config.Echo
 	Profile                   string        `json:",omitempty"` // directory for a CPU profile
 	Reap                      *reapSpec     `json:",omitempty"`
 	Log                       logging.Config

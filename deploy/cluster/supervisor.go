@@ -59,7 +59,7 @@ type Supervisor struct {
 	mu       sync.Mutex
 	children []*child // in starting order
 	nodes    roster
-	registry string // its address, as new children get it
+	registry string // the registry's address, as new children get it
 	ended    bool
 	ending   chan struct{}  // closed when ended is set
 	watchers sync.WaitGroup // one per started process
@@ -284,7 +284,7 @@ func (s *Supervisor) launchLocked(c *child) error {
 	}
 	r := c.run
 	s.watchers.Go(func() {
-		<-r.reported // closed in any case, because its end closes its standard output
+		<-r.reported // always closed in the end, because the process's exit closes its standard output
 		s.mu.Lock()
 		if r.err == nil && c.run == r {
 			s.setAddressesLocked(c, r.addresses)

@@ -70,7 +70,7 @@ func (s *Supervisor) stateFlag() string {
 	return ""
 }
 
-// runnable completes the admin commands that a node's message has on indented lines of their own.
+// runnable prefixes the indented admin commands in a node's message, so that the user can run them on this cluster.
 func (s *Supervisor) runnable(text string) string {
 	return strings.ReplaceAll(text, "\n  admin ", "\n  "+invocation.Local()+s.stateFlag()+" admin ")
 }

@@ -170,7 +170,7 @@ const recoverWithin = 2 * time.Minute
 // healthy before.
 func (c *Client) upgradeNodes(ctx context.Context, state State, nodes []string, say func(string)) error {
 	broken := state.brokenNodes(ctx)
-	spared := len(nodes) >= replicas // of two nodes, neither is ever safe to stop
+	spared := len(nodes) >= replicas // with fewer than three nodes, none is ever safe to stop
 	for _, name := range slices.Sorted(maps.Keys(broken)) {
 		if err := c.restartNode(ctx, name, spared && len(broken) == 1, say); err != nil {
 			return err

@@ -69,7 +69,7 @@ func newProtocol(files *protoregistry.Files) *protocol {
 	}
 }
 
-// message finds one by its name without the wire package, or by its full name.
+// message finds a message by its name without the wire package, or by its full name.
 func (p *protocol) message(name string) (protoreflect.MessageDescriptor, error) {
 	full := protoreflect.FullName(name)
 	if !strings.Contains(name, ".v1.") {

@@ -9,8 +9,8 @@
 // the seeds are revealed after the round. A table that knew the nonces before committing could
 // choose the wall; the order of the events in a seat's stream shows that it did not.
 //
-// The package is pure. The node's table and the verification tools import it. It does not protect
-// against an attacker who can read a node's memory or disk, and so the walls of its hands. Also, a
+// The package is pure. The node's packages that deal hands, and the verification tools, import it. It does not
+// protect against an attacker who can read a node's memory or disk, and so the walls of its hands. Also, a
 // table that colludes with one seat can try nonces for that seat until it likes the wall: a seat
 // can check only its own nonce, and that all nonces belong to seats.
 package fair

@@ -22,7 +22,7 @@
 // tracked at a time; others are written as they come. Close writes the pending counts; a killed
 // process loses those of its last 10 s.
 //
-// The package does not rotate or ship logs. Main packages and those that assemble a process import
+// The package does not rotate or ship logs. Packages that open a log or change its level import
 // it; all others get a *slog.Logger.
 package logging
 

@@ -4,7 +4,7 @@
 //	after := rating.Round([]rating.Rating{a, b, rating.Bot(game.Strong)}, totals)
 //	fmt.Println(after[0].Shown())
 //
-// It is pure: it uses no clock or storage. Packages that settle rounds import it.
+// It is pure: it uses no clock or storage. Packages that settle rounds or show ratings import it.
 package rating
 
 import (

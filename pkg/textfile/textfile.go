@@ -54,7 +54,7 @@ var (
 )
 
 // Read returns the decoded content of a file. It refuses a file of more than max bytes, having read
-// no more than that.
+// at most one byte beyond that.
 func Read(path string, max int64) ([]byte, error) {
 	raw, err := readRaw(path, max)
 	if err != nil {

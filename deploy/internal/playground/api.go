@@ -29,14 +29,14 @@ type overview struct {
 	OwnPage  bool          `json:"ownPage"`
 	Setup    gamecase.Case `json:"setup"`
 	Table    uint64        `json:"table"`   // changes with each run; 0 = there is none
-	Failure  string        `json:"failure"` // the reason
+	Failure  string        `json:"failure"` // why no hand could be dealt
 	Seats    []seatInfo    `json:"seats"`
 	Enforced bool          `json:"enforced"`
 	Moves    []moveInfo    `json:"moves"`
 	Position int           `json:"position"` // how many moves are played
 	Over     bool          `json:"over"`
 	Last     bool          `json:"last"`   // no hand can follow
-	Ending   string        `json:"ending"` // of a hand that is over
+	Ending   string        `json:"ending"` // how the hand has ended, once it is over
 	Guests   []guestInfo   `json:"guests"` // nil unless the table is open
 	// JSON in strings, so that the page can read large integers exactly.
 	State   string `json:"state"`
@@ -176,7 +176,7 @@ type command struct {
 	Position int             `json:"position"`
 	Seat     int             `json:"seat"`
 	Player   uint64          `json:"player"`
-	Data     json.RawMessage `json:"data"` // of a newcomer
+	Data     json.RawMessage `json:"data"` // seat data of an arriving player
 	On       bool            `json:"on"`
 	Name     string          `json:"name"`
 }
@@ -257,5 +257,5 @@ func respond(w http.ResponseWriter, code int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(code)
-	_ = json.NewEncoder(w).Encode(body) // the page has gone
+	_ = json.NewEncoder(w).Encode(body) // an error means that the browser has disconnected
 }

@@ -44,8 +44,8 @@ type client struct {
 
 	// Guarded by session.mu.
 	loggedIn bool
-	attached bool   // to the current table
-	left     bool   // the current table, after its end
+	attached bool   // it is attached to the current table
+	left     bool   // it has called table.leave for the current table
 	watched  uint64 // the table that it has named in table.watch; 0 = none
 }
 

@@ -27,7 +27,7 @@ func (r *run) roundOver() bool {
 	return r.table.Over() && last
 }
 
-// totals returns those of the round, with the hand if that has ended.
+// totals returns the round's totals, including the current hand if that has ended.
 func (r *run) totals() []int64 {
 	if r.hand.outcome != nil {
 		return r.hand.outcome.Totals

@@ -106,7 +106,7 @@ func (h *recorder) Auto(seat int) (game.Step, error) {
 }
 
 func (h *recorder) Resign(seat int) (game.Step, error) {
-	if h.round.Gone(seat) { // in an earlier hand, so the deal has told the rules
+	if h.round.Gone(seat) { // the seat resigned in an earlier hand, and the deal has already told the rules
 		return game.Step{}, nil
 	}
 	return h.record(gamecase.Step{Op: gamecase.Resign, Seat: &seat})

@@ -37,10 +37,10 @@ type run struct {
 	setup game.Setup
 	hand  *recorder
 
-	played  int             // actions
-	before  json.RawMessage // the state before the last one
-	nowMS   uint64          // the table's time at the last one
-	since   time.Time       // the real time of that
+	played  int             // number of actions applied
+	before  json.RawMessage // the game's state before the last action
+	nowMS   uint64          // the table's time at the last action
+	since   time.Time       // the real time of the last action
 	numbers [game.MaxSeats]uint64
 }
 

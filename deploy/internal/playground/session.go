@@ -54,7 +54,7 @@ type session struct {
 	history  []entry
 	target   int    // how many entries the author wants played
 	run      *run   // nil = no hand could be dealt
-	failure  string // the reason
+	failure  string // why run is nil
 	tables   uint64 // runs so far
 	bots     [game.MaxSeats]bool
 	resting  [game.MaxSeats]bool // bots that wait for another seat's action

@@ -52,7 +52,7 @@ type program struct {
 	log      *console
 	timeout  time.Duration // of one call
 
-	builds  atomic.Int64 // since the start
+	builds  atomic.Int64 // successful builds since the start
 	stop    context.CancelFunc
 	watcher sync.WaitGroup
 	scratch string // holds the newest build; the watcher sets it before it raises builds

@@ -1,9 +1,9 @@
-// Command image makes the image of Teahouse's programs without a container engine.
+// Command image builds the container image of Teahouse's programs without a container engine.
 //
 //	go run -C deploy/ship ./image --out teahouse.tar     # docker load -i teahouse.tar
 //	go run -C deploy/ship ./image --push REGISTRY/teahouse:TAG
 //
-// It is the image of deploy/docker/Dockerfile: static programs and the authorities of the web, no shell, nobody's rights.
+// It matches deploy/docker/Dockerfile: static binaries and the public CA certificates, no shell, and an unprivileged user.
 package main
 
 import (
@@ -27,7 +27,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
-// nobody owns what the programs may write to, and is who runs them.
+// nobody is the unprivileged user and group ID that runs the programs and owns their data and key directories.
 const nobody = 65532
 
 var programs = []string{"node", "gateway", "bench", "deploy/local"}

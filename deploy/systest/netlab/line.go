@@ -36,7 +36,7 @@ type Counts struct {
 	Lost       int // for whatever reason
 	Duplicated int
 	Reordered  int
-	Bytes      int           // of those that were not lost
+	Bytes      int           // size of the packets that were not lost
 	Taken      time.Duration // total delay of the delivered packets
 }
 

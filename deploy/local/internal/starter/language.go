@@ -8,7 +8,7 @@ import (
 // language is what differs between projects. Templates read its exported fields.
 type language struct {
 	Name, Title string
-	Main, Rules string // files
+	Main, Rules string // paths of the project's entry point and rules file
 	Interpreter string // runs Main; empty for Go
 	Test        string // the command that runs the project's test
 
@@ -21,7 +21,7 @@ type installer struct {
 	command  []string
 	manifest string   // lists the dependencies
 	writes   []string // what it creates or replaces in the project
-	done     string   // exists once it has succeeded
+	done     string   // a path that exists once the install has succeeded
 }
 
 var (

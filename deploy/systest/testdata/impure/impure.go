@@ -17,7 +17,7 @@ func Impure(out chan int) {
 	count++
 	seen[count] = time.Now()
 	go func() { out <- rand.IntN(6) }()
-	count := 0 // no other's
+	count := 0 // a local variable, so changing it is pure
 	count++
 	seen := rand.New(rand.NewPCG(1, 2))
 	_ = seen
