@@ -9,7 +9,7 @@ import (
 	"teahouse/bench/swarm"
 )
 
-// playFlags choose what simulated players play. binaryUse ends the help of --binary.
+// playFlags adds the flags that choose what simulated players play. binaryUse is appended to the help of --binary.
 func playFlags(cmd *cobra.Command, queue, mode, binary *string, binaryUse string) {
 	flags := cmd.Flags()
 	flags.StringVar(queue, "queue", "bench", "queue to join")

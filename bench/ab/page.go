@@ -18,9 +18,9 @@ type state struct {
 	StatusToken string `json:"status_token"` // "" = the status endpoints need no token
 	Processes   []struct {
 		Name      string            `json:"name"`
-		Role      string            `json:"role"` // gateway, node, or another
+		Role      string            `json:"role"` // such as "gateway" or "node"
 		PID       int               `json:"pid"`
-		Addresses map[string]string `json:"addresses"` // by purpose; "status" is one
+		Addresses map[string]string `json:"addresses"` // by purpose, such as "status"
 	} `json:"processes"`
 }
 

@@ -32,7 +32,7 @@ func played(t Table) *wirepb.Opened {
 // choose picks the rules to replay with.
 func (c *checker) choose(o *wirepb.Opened) (err error) {
 	c.zeroSum = o.GetScoring() == ""
-	if c.NewerTables > 0 { // see run
+	if c.NewerTables > 0 { // run is repeating the audit of a later release's table without rules
 		c.open = true
 		return nil
 	}

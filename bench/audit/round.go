@@ -15,7 +15,7 @@ type round struct {
 	ended    map[uint32][]int64 // scores by hand, as a seat received them, or else as the replay gives them
 	over     bool
 	voided   bool
-	totals   []int64 // at the end
+	totals   []int64 // each seat's total at the end of the round
 	ends     []end
 
 	openEnded bool // promised is only a limit
@@ -26,7 +26,7 @@ type end struct {
 	ending   wirepb.Ending
 	view     []byte
 	voided   bool
-	snapshot bool // it may lack the view
+	snapshot bool // learned from a snapshot, which may lack the final view
 }
 
 func (r *round) opened(o *wirepb.Opened) {
@@ -54,8 +54,8 @@ func (r *round) snapshot(m *wirepb.TableView) {
 	}
 }
 
-// finished lists the hands that must be settled and archived. Whether the newest hand of a voided round had ended, only the
-// stored hands may show.
+// finished lists the hands that must be settled and archived. In a voided round, the newest hand counts only if a seat
+// saw it end or it is among the stored hands.
 func (r *round) finished(stored map[uint32]Hand) []uint32 {
 	hands := slices.Collect(maps.Keys(r.ended))
 	for hand := uint32(1); hand <= min(r.dealt, r.promised); hand++ {

@@ -29,7 +29,7 @@ type Ladder struct {
 	Listed []Rung `json:"listed"` // the best bots among those with enough deals
 }
 
-// Rung is the JSON form of a wirepb.Rung.
+// Rung is a bot's standing on the ladder: the JSON form of a wirepb.Rung.
 type Rung struct {
 	Name  string `json:"name"`
 	Deals uint64 `json:"deals"`

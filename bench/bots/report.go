@@ -27,7 +27,7 @@ type Report struct {
 
 	Sides    [2]Side `json:"sides"` // of A and of B
 	Seconds  float64 `json:"seconds"`
-	HandsPer float64 `json:"hands_per_s"` // by all workers together
+	HandsPer float64 `json:"hands_per_s"` // hands per second, by all workers together
 }
 
 // Side is what was counted for one player. Rates are per seat and hand: in Xueliu, where a seat can

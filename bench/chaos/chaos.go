@@ -57,7 +57,7 @@ type Config struct {
 // Second reports on the interval since the previous report.
 type Second struct {
 	At     time.Duration
-	Moves  int           // acknowledged
+	Moves  int           // moves acknowledged in the interval
 	Outage time.Duration // longest outage of any player since the last step
 	Step   string        // the plan step about to be taken, if any; the other fields describe the time before it
 	Replicas

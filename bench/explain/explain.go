@@ -111,7 +111,7 @@ func (e *explainer) win(score *mahjong.Score) {
 	pairs := slices.ContainsFunc(score.Items(), func(item mahjong.FanItem) bool { return item.ID == mahjong.QiDui })
 	for _, item := range score.Items() {
 		name := e.words.fan(item.ID)
-		if pairs { // one element has two names
+		if pairs { // one scoring element has another name in a seven-pairs hand
 			name = strings.Replace(name, "将对", "将七对", 1)
 		}
 		e.line("  %s  %d", name, item.Fan)
@@ -166,7 +166,7 @@ func (e *explainer) discards() {
 		e.shape.Concealed[a.Discard]--
 		d := discard{a, e.distance(&e.shape, a)}
 		if d.said == e.words.dead {
-			d.Shanten = 1 // it has to change before it can win
+			d.Shanten = 1 // the hand holds all its winning tiles, so it must change before it can win
 		}
 		if a.Useful != 0 {
 			d.said += "; " + e.useful(a)

@@ -50,7 +50,7 @@ func tiles(kinds ...int) string {
 // reader splits a hand into groups.
 type reader struct {
 	counts              mahjong.Counts
-	triplets, terminals bool // the only sets allowed, and what each group must contain
+	triplets, terminals bool // triplets: no runs are allowed; terminals: each group must contain a 1 or 9
 	groups              []string
 	pair                string
 }

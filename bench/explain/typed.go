@@ -33,7 +33,7 @@ func parse(typed string) (*notation.Hand, error) {
 		narrow = append(narrow, c)
 	}
 	var text strings.Builder
-	var columns []int // of each character of text
+	var columns []int // for each character of text, its column in typed
 	for at, depth := 0, 0; at < len(narrow); {
 		c := narrow[at]
 		out, n := string(c), 1

@@ -123,13 +123,13 @@ type Try struct {
 	LeaderMS    *float64     `json:"leader_ms"`                // until the first of its groups had a new serving leader; null if it led none
 	AllMS       *float64     `json:"all_leaders_ms"`           // until all of its groups had one
 	GapMS       float64      `json:"gap_ms"`                   // longest wait for a move's reply in the whole try
-	FaultGapMS  float64      `json:"fault_gap_ms"`             // the same, from the fault until the victim was restored
-	HealGapMS   float64      `json:"heal_gap_ms"`              // the same, until the cluster had healed, before the last hands were played out
-	BackGapMS   float64      `json:"return_gap_ms"`            // the same, only from the victim's return until healed
+	FaultGapMS  float64      `json:"fault_gap_ms"`             // longest such wait from the fault until the victim was restored
+	HealGapMS   float64      `json:"heal_gap_ms"`              // longest such wait until the cluster had healed, before the last hands were played out
+	BackGapMS   float64      `json:"return_gap_ms"`            // longest such wait from the victim's return until the cluster had healed
 	OutageMS    float64      `json:"longest_outage_ms"`        // longest outage of a player in the whole try; see package outage
-	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // the same, from the fault until the victim was restored
-	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // the same, until the cluster had healed
-	BackOutMS   float64      `json:"return_longest_outage_ms"` // the same, only from the victim's return until healed
+	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // longest outage from the fault until the victim was restored
+	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // longest outage until the cluster had healed
+	BackOutMS   float64      `json:"return_longest_outage_ms"` // longest outage from the victim's return until the cluster had healed
 	OutageCause string       `json:"longest_outage_cause"`
 	Felt        int          `json:"players_1s"` // players with an outage of 1 s or more
 	Unreachable int          `json:"prompts_unreachable"`

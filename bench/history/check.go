@@ -99,7 +99,7 @@ func Check(ops []Op, cfg Config) Result {
 		c.fates(p)
 		c.search(&c.result.Audit.Impossible, []game.PlayerID{p})
 	}
-	if c.result.Audit.Impossible == 0 { // else the pairs add nothing
+	if c.result.Audit.Impossible == 0 { // if one player's history is impossible, that of any group with the player is too
 		for _, g := range groups(c.tables) {
 			c.search(&c.result.Audit.ImpossiblePairs, g)
 		}

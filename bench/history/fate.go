@@ -18,8 +18,8 @@ func (c *checker) fates(p game.PlayerID) {
 		return
 	}
 	var (
-		tickets   = make(map[uint64]bool)         // whose number the player was told
-		cancelled = make(map[uint64]bool)         // for sure
+		tickets   = make(map[uint64]bool)         // tickets whose number the player was told
+		cancelled = make(map[uint64]bool)         // tickets that were certainly cancelled
 		perhaps   = make(map[uint64]bool)         // possibly cancelled
 		ended     = make(map[uint64]bool)         // expired while the player was offline
 		told      = make(map[uint64]game.TableID) // the table that each ticket became

@@ -34,7 +34,7 @@ const (
 
 	// Internal steps, which Check adds.
 	earlier // the effect of a join's attempt before a resume, if any
-	match   // four tickets become a table that its shard has not confirmed
+	match   // tickets become a table that its shard has not confirmed
 	refuse  // the shard takes no tables: the tickets are queued again
 	seat    // the shard has confirmed
 	release // the table is over

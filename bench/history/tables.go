@@ -14,7 +14,7 @@ type table struct {
 	id      game.TableID
 	players []game.PlayerID // those who were told of it, sorted
 	heard   int64           // a player was told of it before this time
-	seated  int64           // a player learned of its seat before this time; Open = none did, but see sure
+	seated  int64           // a player learned of its seat before this time; Open = none did, although sure may be set
 	sure    bool            // at least one player sat there
 }
 

@@ -165,7 +165,7 @@ type model struct {
 
 	now    swarm.Progress
 	points []point // the newest last, at most maxPoints
-	events []event // likewise, at most maxEvents
+	events []event // the newest last, at most maxEvents
 }
 
 const (

@@ -26,7 +26,7 @@ type Watched struct {
 	Items   int                `json:"items"`   // items broadcast while all clients watched
 	Seen    int                `json:"seen"`    // items received by all clients together
 	Node    map[string]float64 `json:"node"`    // CPU time in ms per second, by phase: "nobody", "one" and "all"
-	Gateway map[string]float64 `json:"gateway"` // the same for all gateways together
+	Gateway map[string]float64 `json:"gateway"` // CPU time of all gateways together, in ms per second, by phase
 }
 
 // Watch starts a cluster with one table, where auto-play and bots play at a human pace. It measures with no spectator, one,
