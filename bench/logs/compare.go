@@ -30,7 +30,7 @@ type entry struct {
 type cursor struct {
 	server
 	pull func() (store.StoredEntry, error, bool)
-	head *entry // the next one; nil = none
+	head *entry // the next entry; nil = none is left
 }
 
 func (c *cursor) advance() error {

@@ -30,7 +30,7 @@ import (
 // Config says what to compare.
 type Config struct {
 	Data  string // the cluster's data directory, which contains the nodes' directories
-	Moves []Move // the acknowledged ones
+	Moves []Move // the acknowledged moves to look for
 }
 
 // Report is what was found.
@@ -53,7 +53,7 @@ type Group struct {
 	Conflicts int `json:"conflicts"`  // committed indexes that hold different entries
 	TermsDown int `json:"terms_down"` // entries with a lower term than the previous one
 	Malformed int `json:"malformed"`  // entries of a shard that are not a batch of commands
-	Apart     int `json:"apart"`      // indexes at the end where replicas differ: not committed everywhere
+	Apart     int `json:"apart"`      // indexes at the end of the log where replicas differ, because the entries are not committed
 }
 
 // Moves counts the acknowledged moves by search result.

@@ -127,8 +127,8 @@ func (b *book) entry(data []byte, majority bool) error {
 	return nil
 }
 
-// verdict covers the moves that were not found; whole are the groups of which some replica has the
-// log from the beginning.
+// verdict classifies the moves that were not found. whole says for each group whether some replica has its log from
+// the beginning.
 func (b *book) verdict(whole map[raftgroup.GroupID]bool, note func(string, ...any)) Moves {
 	v := Moves{Acknowledged: b.total, Found: b.total - len(b.wanted)}
 	for _, m := range sortedKeys(b.wanted) {

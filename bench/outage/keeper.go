@@ -54,11 +54,11 @@ type Keeper struct {
 	calls   []call        // unanswered calls on the current connection; id 0 is the login
 	pings   []time.Time   // send times of unanswered heartbeats, oldest first
 	down    time.Time     // start of the current disconnection; zero = connected
-	cause   Cause         // of down
+	cause   Cause         // cause of the outage that began at down
 	back    time.Time     // the previous value of down, until the first definite reply after the login
 	doubt   map[kind]call // calls that may be retried, with their first send time
 	said    time.Time     // time of the last reply or login on the current connection
-	longest Span          // since Lap
+	longest Span          // the longest outage since Lap
 	ever    Span          // the longest since Forget
 	recent  Span          // the longest that has ended since the last call of Recent
 	spans   []Span

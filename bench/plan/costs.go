@@ -36,16 +36,16 @@ type Costs struct {
 	DatabaseIdle float64 `json:"database_idle_cores"`
 
 	GatewayMB  float64 `json:"gateway_mb"`            // memory of an idle process
-	NodeMB     float64 `json:"node_mb"`               // after some play
-	DatabaseMB float64 `json:"database_mb"`           // likewise
-	ClientKB   float64 `json:"gateway_kb_per_client"` // over TLS
-	TableKB    float64 `json:"nodes_kb_per_table"`    // of all nodes together
+	NodeMB     float64 `json:"node_mb"`               // memory of a node after some play
+	DatabaseMB float64 `json:"database_mb"`           // memory of the database after some play
+	ClientKB   float64 `json:"gateway_kb_per_client"` // memory per client over TLS
+	TableKB    float64 `json:"nodes_kb_per_table"`    // memory per table, on all nodes together
 
-	GatewayBytes float64 `json:"gateway_bytes_per_move"` // in and out, to clients and nodes
-	RaftBytes    float64 `json:"raft_bytes_per_move"`    // between nodes
-	LogBytes     float64 `json:"log_bytes_per_move"`     // written by all nodes
-	Syncs        float64 `json:"log_syncs_per_move"`     // by all nodes; fewer at a higher load
-	Entries      float64 `json:"log_entries_per_move"`   // in one replica of each group
+	GatewayBytes float64 `json:"gateway_bytes_per_move"` // per move: in and out, to clients and nodes
+	RaftBytes    float64 `json:"raft_bytes_per_move"`    // per move: sent between nodes
+	LogBytes     float64 `json:"log_bytes_per_move"`     // per move: written by all nodes
+	Syncs        float64 `json:"log_syncs_per_move"`     // per move: disk syncs by all nodes; fewer at a higher load
+	Entries      float64 `json:"log_entries_per_move"`   // per move: log entries, counted on one replica of each group
 
 	Batched Batched `json:"batched"` // zero = not measured
 

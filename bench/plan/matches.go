@@ -47,7 +47,7 @@ func (l Load) nodesForMatches() float64 {
 	return math.Ceil(float64(l.Matches) / math.Ceil(full*each))
 }
 
-// matchCosts is for a node that votes in the coordinator.
+// matchCosts returns the matches' costs for one node, assuming that it also hosts a replica of the coordinator.
 func (l Load) matchCosts(nodes int) matchCosts {
 	const replicas, garbage, snapshots = 3, 2, 3 // two snapshots are kept while the next is written
 	matches := float64(l.Matches)

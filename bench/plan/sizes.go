@@ -19,7 +19,7 @@ func (l Load) checkSizes() error {
 	return nil
 }
 
-// sizes follows the capacity guide's section "Your game".
+// sizes estimates the extra costs of the game's state and views, as in the capacity guide's section "Your game".
 func (l Load) sizes(movesPerHand float64) sizes {
 	const seats, replicas, garbage = 4, 3, 2
 	state, views := float64(l.StateBytes), seats*float64(l.ViewBytes)

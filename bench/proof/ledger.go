@@ -48,7 +48,7 @@ type ledger struct {
 	dealt     [mahjong.Seats]kinds
 
 	excess [mahjong.Seats]kinds // tiles gained minus tiles accounted for, ignoring the swap
-	given  []uint32             // by the seat itself
+	given  []uint32             // the tiles that the record's own seat gave in the swap
 	rob    bool                 // a bu-gang is declared, and nobody has robbed it yet
 	over   bool
 }
@@ -102,7 +102,7 @@ func (l *ledger) told(e *mahjongpb.Event) error {
 		for s := range l.excess {
 			l.excess[s].add(-1, b.HandOver.Hands[s].GetTiles()...)
 			for _, m := range b.HandOver.Melds[s].GetMelds() {
-				own := map[mahjongpb.Meld_Type]int{ // without the one that was claimed
+				own := map[mahjongpb.Meld_Type]int{ // tiles of the meld that came from the seat's own hand
 					mahjongpb.Meld_PENG: 2, mahjongpb.Meld_ZHI_GANG: 3, mahjongpb.Meld_BU_GANG: 3, mahjongpb.Meld_AN_GANG: 4,
 				}[m.GetType()]
 				l.excess[s].add(-own, m.GetKind())
@@ -174,7 +174,7 @@ func (l *ledger) pass(first int, gave kinds, given *[mahjong.Seats]kinds) error 
 
 // swappable reports whether a seat with these tiles may give three of them away.
 func (l *ledger) swappable(gave, had kinds) bool {
-	n, suits := 0, 0 // one bit each
+	n, suits := 0, 0 // suits has one bit for each suit
 	for k, c := range gave {
 		if c < 0 || c > had[k] {
 			return false

@@ -156,7 +156,7 @@ func (q *queue) hold(h held, now time.Time) {
 		}
 		q.inOrder = d.at
 	}
-	// After those due at the same time.
+	// Insert d after the frames that are due at the same time.
 	i, _ := slices.BinarySearchFunc(q.waiting, d.at, func(w due, at time.Time) int { return cmp.Or(w.at.Compare(at), -1) })
 	q.waiting = slices.Insert(q.waiting, i, d)
 }

@@ -93,7 +93,7 @@ type Bench struct {
 	cfg     Config
 	cluster *cluster.Client // nil without a state file
 	target  target.Target
-	rate    *openloop.Schedule // of joins; nil = at random
+	rate    *openloop.Schedule // the open-loop schedule of joins; nil = players join at random times
 	addr    string
 	kinds   []kind // the table kinds of this run
 	players []*player

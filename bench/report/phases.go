@@ -15,7 +15,7 @@ type RampUp struct {
 	Logins      int     `json:"logins"`
 	LoginMS     Millis  `json:"login_latency_ms"`
 	RateLimited int     `json:"rate_limited"` // attempts that the gateways refused with TOO_OFTEN
-	// BehindS is the longest delay of a login's start after its time by the arrival or spawn rate.
+	// BehindS is the longest time by which a login started later than the arrival or spawn rate had scheduled it.
 	BehindS float64 `json:"behind_s,omitempty"`
 	// Play is what the players did during the ramp-up; zero = they waited for each other.
 	Play Phase `json:"play,omitzero"`

@@ -16,7 +16,7 @@ const maxMove = 4096
 
 // entry is what the player has selected or typed at the table of a JSON game.
 type entry struct {
-	at     int // of the listed moves
+	at     int // index of the selected move among the listed ones
 	typing bool
 	text   string
 }

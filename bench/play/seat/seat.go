@@ -99,8 +99,8 @@ type Turn struct {
 
 // seatClock is a seat's limit and time bank together.
 type seatClock struct {
-	ends time.Time     // of a running clock
-	left time.Duration // of a stopped one
+	ends time.Time     // when the clock runs out, if it is running
+	left time.Duration // the time remaining, if the clock is stopped
 }
 
 func turnOf(m *wirepb.Turn, at time.Time) *Turn {
