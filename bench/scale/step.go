@@ -30,9 +30,9 @@ type Step struct {
 	CPU       report.CPU `json:"cpu_us_per_move"` // in the quiet period
 
 	Tables     float64 `json:"tables_max_mean"`   // maximum over mean of tables per node, by weight; 1 = even
-	TablesMean float64 `json:"tables_mean"`       // by weight; placement aims at no more than 1.25 times this, plus one
-	Replicas   float64 `json:"replicas_max_mean"` // like Tables
-	Leaders    float64 `json:"leaders_max_mean"`  // likewise
+	TablesMean float64 `json:"tables_mean"`       // mean tables per node, by weight; placement aims at no more than 1.25 times this, plus one
+	Replicas   float64 `json:"replicas_max_mean"` // maximum over mean of replicas per node, by weight
+	Leaders    float64 `json:"leaders_max_mean"`  // maximum over mean of shards led per node, by weight
 	Usage      Usage   `json:"usage"`             // the maximum of each figure over the nodes
 
 	Busiest Work `json:"busiest_node"` // in the quiet period; the maximum of each figure

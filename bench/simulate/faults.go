@@ -30,13 +30,13 @@ type plan struct {
 	chaos     time.Duration // duration of the faults
 	every     time.Duration // mean interval between calls of disaster
 
-	slow, drop, lag, busy, refuse, hint   int // messages, replicas, proposals, creations, notices
+	slow, drop, lag, busy, refuse, hint   int // frequencies of faults in messages, replicas, proposals, creations and notices
 	zombie, repeat                        int // requests read from a broken link; late copies
 	database                              int
 	cancel, asleep, illegal, auto, giveUp int // player behaviours
 	hold                                  int // calls between nodes that are delayed
 	moment                                int // elections right after an entry is applied
-	aim                                   int // the same, aimed at short-lived states: a hand ending, a bot thinking
+	aim                                   int // elections aimed at short-lived states: a hand ending, a bot thinking
 	crash                                 int // leaders that die before their entry is synced
 	slowReader                            int
 	bans                                  int // number of logins that an operator revokes in the run
@@ -161,7 +161,7 @@ func (w *world) disaster() {
 			w.tracef("player %d takes another device", p.id)
 			p.take()
 		}
-	case 16, 17: // the same, just as the old one's gateway loses the table's node
+	case 16, 17: // the player takes another device just as the old one's gateway loses the table's node
 		if d := p.now; p.token != "" && d.table != nil && d.conn != nil {
 			w.tracef("player %d takes another device, and %s loses a link", p.id, d.conn.gate.name)
 			p.take()

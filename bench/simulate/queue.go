@@ -166,7 +166,7 @@ func (b *book) follow(s *coordpb.Snapshot, cancels, absent, refused, ended map[u
 		}
 		q.epochs[p.Id] = p.Epoch
 	}
-	// What became of the tickets that existed before.
+	// Check what has become of the tickets that existed before.
 	live := q.live[:0]
 	for _, id := range q.live {
 		t := q.tickets[id]

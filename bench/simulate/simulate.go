@@ -64,10 +64,10 @@ import (
 type Result struct {
 	Seed      uint64
 	Violation string        // empty if all invariants held
-	Steps     uint64        // events simulated
-	Time      time.Duration // simulated
-	Moves     int           // acknowledged
-	Hands     int           // settled
+	Steps     uint64        // number of events simulated
+	Time      time.Duration // simulated time
+	Moves     int           // moves acknowledged
+	Hands     int           // hands settled
 	Waits     int           // Waiting notices sent to clients, counting both start and end
 	Departed  int           // clients that changed gateways as planned
 	Joined    int           // nodes that joined

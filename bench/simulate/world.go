@@ -224,5 +224,5 @@ func (s *stepper) poke(d time.Duration) {
 	})
 }
 
-// soon pokes as if something had just woken it.
+// soon schedules a step almost at once, as if something had just woken the stepper.
 func (s *stepper) soon() { s.poke(s.p.w.between(0, 200*time.Microsecond)) }

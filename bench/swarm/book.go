@@ -32,7 +32,7 @@ const (
 // tables, as soon as the book exceeds its size limit.
 type book struct {
 	ledger records
-	bound  int                         // bytes
+	bound  int                         // size limit of the book, in bytes
 	games  func(name string) game.Game // as in audit.Table
 
 	mu          sync.Mutex
@@ -43,8 +43,8 @@ type book struct {
 	ending      bool
 	result      audit.Result
 	unreachable int       // prompts, including those beyond maxUnreachable
-	failure     error     // of the latest attempt; nil = it succeeded
-	progress    time.Time // of the latest success, or of finish
+	failure     error     // error of the latest audit attempt; nil = it succeeded
+	progress    time.Time // time of the latest successful audit, or of the call of finish
 	skipped     int       // tables that could not be audited
 	err         error     // why the first of them could not
 	swept       time.Time // see stayed
@@ -65,7 +65,7 @@ type chapter struct {
 	queued     time.Time
 	attempts   int
 	stays      bool     // the seats are stays at an open table
-	releases   []func() // of the stays' records on the shelf
+	releases   []func() // functions that release the stays' records on the shelf
 }
 
 // sample is the digest of an archive that a player downloaded.

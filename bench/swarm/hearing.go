@@ -68,7 +68,7 @@ type hearing struct {
 	open map[game.TableID]*heard
 }
 
-// heard is that record for one table.
+// heard tracks which events each player has received at one table.
 type heard struct {
 	mu    sync.Mutex
 	table *outage.Table

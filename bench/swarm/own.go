@@ -61,7 +61,7 @@ func (s *Swarm) findGame(ctx context.Context) (stop func(), err error) {
 	if s.cfg.Binary != "" {
 		return nil, fmt.Errorf("--binary %s: %w; its main must pass the game to cluster.Main", binary, err)
 	}
-	if !errors.Is(err, errNoGame) { // else it is a script
+	if !errors.Is(err, errNoGame) { // errNoGame needs no warning: the game is then a scripted one
 		s.cfg.Logger.Warn("cannot use the game of the cluster's binary", "binary", binary, "err", err)
 	}
 	return func() {}, nil

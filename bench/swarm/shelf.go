@@ -26,9 +26,9 @@ type shelf struct {
 	joined []game.TableID // tables whose earlier settlements have not been read yet
 }
 
-// shelved is the part of one table.
+// shelved holds the shelf's records of one table.
 type shelved struct {
-	firstHands []uint32 // of each stay that is not audited yet; never empty
+	firstHands []uint32 // the first hand of each stay that is not audited yet; never empty
 	records    map[uint32][]byte
 }
 

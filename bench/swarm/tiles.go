@@ -20,7 +20,7 @@ const (
 
 	gameDeal, gameSwapped, gameDraw, gameDiscard = 1, 3, 5, 6 // mahjongpb.Event
 	gamePeng, gameDeclared, gameGang, gameWin    = 7, 8, 9, 10
-	actionSeat, actionTile                       = 1, 2 // the seat in these six; the tile in Draw, Discard and BuGangDeclared
+	actionSeat, actionTile                       = 1, 2 // the seat's field in the six events from Draw to Win; the tile's field in Draw, Discard and BuGangDeclared
 )
 
 // follow applies a push, and reports whether the player needs nothing else of it.
@@ -100,7 +100,7 @@ func (t *tiles) decode(event []byte) {
 	case *mahjongpb.Event_Gang:
 		t.add(b.Gang.Meld.GetKind(), -meldTiles[b.Gang.Meld.GetType()])
 	case *mahjongpb.Event_Win:
-		if b.Win.How == mahjongpb.Win_ZIMO { // only in Xueliu, but otherwise the seat gets no further prompt
+		if b.Win.How == mahjongpb.Win_ZIMO { // the tile leaves the hand only in Xueliu; in other modes the seat gets no further prompt
 			t.add(b.Win.GetTile(), -1)
 		}
 	}

@@ -13,7 +13,7 @@ const (
 	optionalLimit = time.Second
 	// phaseSlack is how far the end of one phase may seem to move, because the client only estimates the time of an event.
 	phaseSlack = 500 * time.Millisecond
-	// bankShare is the inverse of the share of its time bank that a player may plan with for one move.
+	// A player plans to spend at most 1/bankShare of its time bank on one move.
 	bankShare = 20
 )
 

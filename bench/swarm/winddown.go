@@ -40,7 +40,7 @@ func (t *throttle) adjust(moves, slow int64, limiting bool) {
 // pacer lets players cut their think time short during the wind-down.
 type pacer struct {
 	permits  chan struct{} // one for each move that may be made now
-	thinking atomic.Int64  // players
+	thinking atomic.Int64  // number of players that are thinking now
 	unpaced  atomic.Int64  // moves made without a permit, because their think time was over
 
 	slowAbove      atomic.Int64 // nanoseconds
