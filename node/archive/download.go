@@ -40,7 +40,7 @@ func (s *Service) Hand(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		}
 		r, from := reading{key: key, reader: game.PlayerID(req.Player)}, int64(want.GetOffset())
 		d, cached := s.downloads.GetIfPresent(r)
-		if !cached || from == 0 { // names may have changed
+		if !cached || from == 0 { // a first part reads the record again, because names may have changed
 			if d, err = s.download(ctx, r); err != nil {
 				return nil, err
 			}

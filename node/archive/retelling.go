@@ -31,11 +31,11 @@ type retelling struct {
 	total int         // events of the hand
 
 	teller *table.Teller         // nil = no pass is under way
-	told   int                   // events that it has produced
+	told   int                   // number of events that teller has produced
 	views  [game.MaxSeats][]byte // with deltas: each seat's last payload
 	first  int                   // index of window[0] in the hand
 	window []*wirepb.HandEvent
-	size   int // of window, in bytes
+	size   int // size of window, in bytes
 }
 
 // read returns the hand, the number of its events, and some of them from an index on.

@@ -17,11 +17,11 @@ import (
 // OIDC holds the values of the repeatable --oidc flags. With several issuers, each list and Config.Audiences has either
 // one value per issuer, in order, or values of the form ISSUER=VALUE.
 type OIDC struct {
-	// The values after the first, which is in Config.
+	// The second and later values of each flag. The first value is in Config.
 	Issuers, JWKS, NameClaims, Labels, LoginURLs []string
 
 	ClientIDs, SecretFiles, FormerIssuers []string
-	NewIssuers                            []string // plain issuers
+	NewIssuers                            []string // only issuer URLs; unlike the other lists, it does not pair values with issuers
 }
 
 func (c *Config) addOIDCFlags(f *pflag.FlagSet) {
@@ -42,7 +42,7 @@ func (c *Config) addOIDCFlags(f *pflag.FlagSet) {
 type repeated struct {
 	first *string
 	rest  *[]string
-	kind  string // for pkg/process: values of stringLines may contain commas
+	kind  string // the flag's type name; pkg/process does not split values of the type stringLines at commas
 }
 
 func (r repeated) Type() string       { return r.kind }
@@ -60,7 +60,7 @@ func (r repeated) Replace(all []string) error {
 	return nil
 }
 
-// values lists those that are not empty.
+// values returns a flag's first and later values, without the empty ones.
 func values(first string, rest []string) []string {
 	return slices.DeleteFunc(append([]string{first}, rest...), func(v string) bool { return v == "" })
 }

@@ -23,7 +23,7 @@ type book struct {
 	buckets map[string]game.Bucket
 	cors    map[string][]corsRule // by bucket name
 	began   time.Time             // when the last finished read began
-	failed  error                 // its result
+	failed  error                 // the error of that read; nil = it succeeded
 	reading chan struct{}         // closed when the running read ends; nil = none runs
 }
 

@@ -29,7 +29,7 @@ func (c call) readWithdrawChallenges(f *linkpb.ChallengeFilter) (*coordpb.Comman
 	case f.Id == 0 && f.Challenger == 0 && f.Network == 0:
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "name a challenge, a challenger or a network")
 	}
-	known := &linkpb.ChallengeFilter{Id: f.Id, Challenger: f.Challenger, Network: f.Network} // a replica halts at an unknown field
+	known := &linkpb.ChallengeFilter{Id: f.Id, Challenger: f.Challenger, Network: f.Network} // copy only the known fields, because a replica halts at an unknown one
 	order := &coordpb.WithdrawChallenges{Filter: known, UnixMs: c.unixMs()}
 	return &coordpb.Command{Body: &coordpb.Command_WithdrawChallenges{WithdrawChallenges: order}}, nil
 }

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	linkBytes      = 16  // of randomness in a challenge's link
-	maxLinkLen     = 64  // bytes in a request
-	maxAccountName = 256 // the same
+	linkBytes      = 16  // random bytes in a challenge's link
+	maxLinkLen     = 64  // limit on the bytes of a link in a request
+	maxAccountName = 256 // limit on the bytes of an account name in a request
 )
 
 // challengeCall is a call about a challenge on its way to the log. The leader first does what replicas cannot: it asks the game and

@@ -23,7 +23,7 @@ type forfeits struct {
 	revision uint64 // Agenda.Forfeits when the state was last read
 	current  bool   // false = read the state even at the same revision
 	readAt   time.Time
-	listed   map[state.Forfeit]bool // by the state at that time
+	listed   map[state.Forfeit]bool // the seats that the state listed when it was last read
 	unsent   []state.Forfeit
 }
 

@@ -120,7 +120,7 @@ func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response)
 	case !serves:
 		refuse(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 	case awaited && family != 0 && c.cfg.Renewed && c.cfg.IsGuest != nil:
-		c.cfg.IsGuest(guest, decide) // registering revokes a guest's family, but a renewal loses revocations
+		c.cfg.IsGuest(guest, decide) // ask the database: registering revokes a guest's family, but a restore of the cluster loses revocations
 	case !may && searching:
 		refuse(&linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: stillSearching})
 	default:

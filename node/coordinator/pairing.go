@@ -20,7 +20,7 @@ type livePairing struct {
 	progress   state.Teller
 	changed    bool      // the state has changed since the last check
 	pairableAt time.Time // when waiting alone makes a pairing possible; zero = never
-	notBefore  time.Time // of the next check
+	notBefore  time.Time // the earliest time of the next check
 }
 
 func (p *livePairing) applied([]*coordpb.Command, *state.Effects) { p.changed = true }
@@ -78,7 +78,7 @@ type correspondencePairing struct {
 	*leadership
 	checked    state.Revision // at the last check
 	pairableAt time.Time      // when to check again without a change
-	notBefore  time.Time      // of the next check
+	notBefore  time.Time      // the earliest time of the next check
 }
 
 // dueAt returns when to ask the state whether it would pair any tickets; zero = no ticket waits.

@@ -24,10 +24,10 @@ const (
 	maxWatch     = 3600    // seconds of spectator delay
 )
 
-// origin is what differs between the private tables of rooms and of backends.
+// origin holds what depends on whether a room or a backend creates a private table.
 type origin struct {
 	room  bool
-	hands uint32 // if neither the request nor the game names a number
+	hands uint32 // the round's length if neither the request nor the game names one
 
 	// A backend's settings, which a room lacks:
 	autoPlay, spectators, aborts *bool
@@ -62,7 +62,7 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 		asked.Timers = &linkpb.Timers{Correspondence: true}
 	}
 	switch f, what := policy.Needs(asked, policy.Game{}); {
-	case !c.allows(f): // whatever the game is
+	case !c.allows(f): // the settings need a higher cluster level, whichever game is played
 		return nil, c.levelLow(what, f)
 	case len(m.Rules) > maxRoomRules:
 		return nil, invalid("rules of %d bytes, at most %d", len(m.Rules), maxRoomRules)
@@ -92,7 +92,7 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	if err := readOverrides(play, m, from, untimed); err != nil {
 		return nil, err
 	}
-	if declared.OpenSeats && !play.Open && !m.Correspondence { // so that the room shows it
+	if declared.OpenSeats && !play.Open && !m.Correspondence { // store that the table is not open, so that the room shows it
 		play.Timers = cmp.Or(play.Timers, &linkpb.Timers{})
 		play.Timers.OpenSeats = new(false)
 	}

@@ -16,7 +16,7 @@ import (
 const (
 	// defaultTransferRate is in matches per second.
 	defaultTransferRate = 500
-	// transferBytes is the most bytes per second.
+	// transferBytes limits the bytes per second that transfers copy.
 	transferBytes = 4 << 20
 	// transferStepWithin bounds the wait for a shard, and so a player's wait when the target stalls.
 	transferStepWithin = 2 * time.Second
@@ -33,10 +33,10 @@ type transfers struct {
 	*leadership
 	sender    duty.Sender[transferPart]
 	batch     *batch                     // nil = none is being prepared
-	nextAt    time.Time                  // of the next batch, by the rate limit
-	resting   map[game.GroupID]time.Time // until when a shard is in no batch
+	nextAt    time.Time                  // the earliest start of the next batch, by the rate limit
+	resting   map[game.GroupID]time.Time // by shard: until when it takes part in no batch
 	current   bool                       // nothing has changed since the state was read
-	readAgain time.Time                  // zero = only after a change
+	readAgain time.Time                  // when to read the state again; zero = only after a change
 }
 
 // transferPart is a shard's part in a transfer. The coordinator's part is the decision.

@@ -17,7 +17,7 @@ import (
 // settings is what the leader has written, or tried to write, about the cluster itself.
 type settings struct {
 	bootstrapRefused bool
-	bootstrapAt      time.Time // of the next attempt; zero = now, or never after a refusal
+	bootstrapAt      time.Time // time of the next attempt to bootstrap; zero = now, or never after a refusal
 
 	level      uint32                 // of the settings that this leader has written; 0 = none yet
 	declared   []*coordpb.Declaration // the games in those settings
@@ -37,7 +37,7 @@ func (l *leadership) bootstrap() []*coordpb.Command {
 	birth := &coordpb.Birth{
 		Cluster: b.Cluster, Members: b.Members, LedShards: uint32(l.c.cfg.LedShards), Replicas: uint32(l.c.cfg.Replicas), LogMs: b.Log,
 	}
-	if b.Level > versions.FirstLevel { // a binary that knows only the first one does not know the field
+	if b.Level > versions.FirstLevel { // omit the first level: a binary that supports only that level does not know the field
 		birth.Level = b.Level
 	}
 	return []*coordpb.Command{{Body: &coordpb.Command_Birth{Birth: birth}}}

@@ -17,7 +17,7 @@ func (c *Coordinator) witness(started []*linkpb.CreateTable) {
 		for _, seat := range t.Seats {
 			m.Seats = append(m.Seats, &wirepb.SeatInfo{Player: seat.Player, Name: seat.Name})
 		}
-		payload, _ := proto.Marshal(m) // its strings come from the log
+		payload, _ := proto.Marshal(m) // cannot fail: its strings come from the log, so they are valid UTF-8
 		c.cfg.Broadcast(&linkpb.Push{Payload: payload})
 	}
 }

@@ -37,7 +37,7 @@ func (s *Shard) handleLeave(req *linkpb.Request, reply func(*linkpb.Response)) e
 }
 
 func (l *reign) holdLeave(held heldLeave) {
-	if len(l.leaves) < l.s.cfg.Mailbox { // otherwise it is overdue at once
+	if len(l.leaves) < l.s.cfg.Mailbox { // at the limit, until stays 0, so the leave is overdue at once
 		held.until = l.now() + uint64(leaveWait.Milliseconds())
 		l.after(leaveWait, l.answerLeaves)
 	}

@@ -94,7 +94,7 @@ func (s *Shard) restore(spec *linkpb.CreateTable, arrived time.Time, req *linkpb
 	if create.CheckpointOffset == 0 {
 		return s.propose(c, req, reply)
 	}
-	reply(s.await(c, req)) // a repetition that waits behind this one must not load so much again
+	reply(s.await(c, req)) // wait here, so that a repetition queued behind this one does not load the large checkpoint again
 	return nil
 }
 

@@ -36,7 +36,7 @@ type saver struct {
 
 // saving is the leader's record of an unsaved match.
 type saving struct {
-	queued     bool   // from the queue until its Saved is applied
+	queued     bool   // true from when it is queued until its Saved command is applied
 	announced  uint64 // the players have had notices of the turns up to this change
 	storedHand uint32 // the last pending hand that a stored checkpoint holds
 	superseded bool   // the database has the match from another table

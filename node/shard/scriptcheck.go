@@ -32,7 +32,7 @@ const (
 type verdict uint8
 
 const (
-	passed      verdict = iota // or there is nothing to check
+	passed      verdict = iota // the check has passed, or there is nothing to check
 	uncheckable                // the worker does not have the request, or the result is script.Unchecked
 	failed
 	queued
@@ -48,9 +48,9 @@ var errMisfit = fmt.Errorf("%w: this node's script cannot continue the match", s
 // scriptChecks is the work of the background check. It is part of known.
 type scriptChecks struct {
 	queue     []game.TableID        // the last one is next
-	postponed map[game.TableID]bool // they have found no worker
+	postponed map[game.TableID]bool // matches whose check has found no worker
 	failed    map[game.TableID]bool
-	reasons   map[game.TableID]string // of the failures
+	reasons   map[game.TableID]string // why each failed check has failed
 	unchecked int                     // matches that are pending or uncheckable
 	done      int                     // checks so far
 	busy      bool                    // a match has left the queue and has no verdict yet

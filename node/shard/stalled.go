@@ -80,7 +80,7 @@ func (s *Shard) handleStalled(gateway string, req *linkpb.Request, reply func(*l
 	show := func(r *linkpb.Response, v *wirepb.TableView) {
 		reply(r)
 		// The number 0 makes the next attach start over, whatever this replica has missed.
-		payload, _ := proto.Marshal(v) // the table has sent the same texts before
+		payload, _ := proto.Marshal(v) // cannot fail: the table has encoded the same strings before
 		s.cfg.Push(gateway, &linkpb.Push{Session: req.GetSession(), Epoch: req.GetEpoch(), Kind: wirepb.Push_SNAPSHOT, Table: req.GetTable(), Payload: payload})
 	}
 	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(*reign) {

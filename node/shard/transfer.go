@@ -178,7 +178,7 @@ func (l *reign) requestFreeze(r *freezeRequest) {
 		return
 	}
 	l.departures.freeze = r
-	l.after(0, func() {}) // for another turn
+	l.after(0, func() {}) // makes the loop run another turn
 }
 
 // queueFreeze puts a requested freeze first in the next entry, so that no command can wake a match after it was found asleep.
@@ -285,5 +285,5 @@ func (l *reign) afterTransfer(frozen []uint64) {
 		l.s.touched = append(l.s.touched, id)
 		l.s.mu.Unlock()
 	}
-	l.after(0, func() {}) // for another turn
+	l.after(0, func() {}) // makes the loop run another turn
 }

@@ -74,7 +74,7 @@ func (t *Table) applyToMatch(e Entry) Output {
 		t.saving.saved(saved.GetChanges())
 		return Output{}
 	}
-	if thaw := e.Command.GetThaw(); thaw != nil { // likewise
+	if thaw := e.Command.GetThaw(); thaw != nil { // like Saved, it applies in quarantine and needs no new checksum
 		t.thaw(thaw.GetFrozenMs())
 		return Output{}
 	}

@@ -22,7 +22,7 @@ const (
 var sleepCompressor, _ = zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithNoEntropyCompression(true),
 	zstd.WithEncoderCRC(false), zstd.WithWindowSize(maxSleeping), zstd.WithLowerEncoderMem(true))
 
-func init() { sleepCompressor.EncodeAll(nil, nil) } // as for compressor
+func init() { sleepCompressor.EncodeAll(nil, nil) } // see the init function for compressor in checkpoint.go
 
 // Sleeper is a correspondence match as compressed bytes. It is never modified. Replicas need not agree on which matches they keep
 // in this form: a match has the same Message, and takes commands in the same way, after Sleep and Wake.

@@ -23,7 +23,7 @@ const (
 
 // Stored is a table's message, whose record may still be encoded.
 type Stored struct {
-	// Head lacks only entries in which this build knows every field and value.
+	// Head is the message. It may lack the record's entries, but only if this build knows all their fields and values.
 	Head   *tablepb.Table
 	From   Lineage // of the executable that has written it
 	record record
@@ -104,7 +104,7 @@ func commandSize(entry []byte) (size int, known bool) {
 		if n < 0 {
 			return 0, false
 		}
-		value, m := protowire.ConsumeVarint(entry[n:]) // or the length of the command
+		value, m := protowire.ConsumeVarint(entry[n:]) // a number field's value, or the length of the command
 		if m < 0 {
 			return 0, false
 		}

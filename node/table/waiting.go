@@ -94,7 +94,7 @@ func (t *Table) awaitPlayers() {
 	t.runWhile(tooFew, &state.StallDueMs, max(open.GetCloseAfterMs(), stallAfter))
 	t.clock.Deserted, t.clock.DesertedDue = false, 0 // only a hand that all its players have left is hurried
 	for _, s := range t.seats {
-		s.comings = 0 // the wait may be long, and no record grows
+		s.comings = 0 // reset the limit on presence events: the wait may be long, and it adds to no record
 	}
 }
 

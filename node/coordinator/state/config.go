@@ -29,8 +29,8 @@ type (
 const (
 	MaxQueueFile = queueconfig.MaxQueueFile // bytes of a queues.json
 	MaxQueueName = queueconfig.MaxQueueName // bytes, also of a mode
-	MaxHands     = queueconfig.MaxHands     // of a round, unless its table is open or its rules end it
-	MaxSeats     = queueconfig.MaxSeats     // below LevelWide; from then on game.MaxSeats
+	MaxHands     = queueconfig.MaxHands     // hands of a round, unless its table is open or its rules end it
+	MaxSeats     = queueconfig.MaxSeats     // seats of a table below LevelWide; from then on the limit is game.MaxSeats
 )
 
 // DefaultQueues returns the live queues of a cluster that configures none.

@@ -74,7 +74,7 @@ func (s *State) unseated(t *tables.Table, d departure, e *Effects) {
 		ticket.Away = r.Has(func(m rooms.Member) bool { return m.Away })
 		s.roomChanged(r, e)
 	} else {
-		p.Ticket = ticket.ID // the table has named it to the client
+		p.Ticket = ticket.ID // the table has already given the client this ticket id
 		s.players.Touch(p)
 	}
 	s.requeue(ticket, false, e)

@@ -63,7 +63,7 @@ func (s *State) MatchDue(now uint64) (due bool, next uint64) {
 		next = env.Earlier(next, at)
 	}
 	if s.capacity.FreeTables() == 0 {
-		return false, next // until a table ends
+		return false, next // nothing can be paired until a table ends
 	}
 	if takes, at := s.capacity.TakesTable(now); !takes {
 		return false, env.Earlier(next, at)

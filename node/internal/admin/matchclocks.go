@@ -73,7 +73,7 @@ func (s *Service) order(ctx context.Context, orders *linkpb.MatchClocks) error {
 func (s *Service) adopt(ctx context.Context, shards []coordinator.Shard, orders *linkpb.MatchClocks) (unreachable []uint32) {
 	ctx, cancel := context.WithTimeout(ctx, adoptWithin)
 	defer cancel()
-	payload, _ := proto.Marshal(orders) // it has no text
+	payload, _ := proto.Marshal(orders) // cannot fail: the message has no strings
 	confirmed := make([]bool, len(shards))
 	var asking sync.WaitGroup
 	for i, sh := range shards {

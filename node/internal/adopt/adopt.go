@@ -69,7 +69,7 @@ func Open(ctx context.Context, store folder.Config, cfg Config) (*folder.Store, 
 	}
 	delete(record, own)
 	if own != ring {
-		record[own] = false // for the start after a change of --archive
+		record[own] = false // record it as not adopted, so that a start after a change of --archive adopts it
 		candidates = append(candidates, filepath.Dir(own))
 	}
 	slices.Sort(candidates)

@@ -15,7 +15,7 @@ import (
 // Start is what a node would give a new cluster.
 type Start struct {
 	Level  uint32
-	File   string        // of the queues; "" = the defaults
+	File   string        // the path of the queue file; "" = the default queues
 	Queues []state.Queue // as Games.Queues returns them
 	Own    []game.Game
 }
@@ -30,7 +30,7 @@ func (s Start) Differences(level uint32, queues []byte) (all []string) {
 	if s.File == "" {
 		return append(all, s.keptHands(queues)...)
 	}
-	initial, _ := state.QueuesFile(state.QueueMessages(s.Queues, level)) // the games have checked the rules, which are JSON
+	initial, _ := state.QueuesFile(state.QueueMessages(s.Queues, level)) // cannot fail: the games have checked that their rules are JSON
 	if !bytes.Equal(initial, queues) {
 		all = append(all, fmt.Sprintf("The cluster keeps its stored queues, which differ from what the queue file and the games' defaults now give. "+
 			"To replace them:\n  admin queues set %q", s.File))

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// identifyWithin leaves a backend's order time to go on without the database.
+// identifyWithin limits the database lookup, so that a backend's order has time left to continue without it.
 const identifyWithin = 1500 * time.Millisecond
 
 // Players is safe for concurrent use. All fields are required.

@@ -12,7 +12,7 @@ import (
 
 // The coordinator frees a player that is out of a match, so that the match counts toward no limit. The database keeps it in the list.
 
-// maxLeft bounds such matches in a list.
+// maxLeft limits the matches in a list that continue without the player.
 const maxLeft = 100
 
 // locate returns the ids and tables of the open ones among some matches.
@@ -38,7 +38,7 @@ func (s *Service) readLeft(ctx context.Context, player game.PlayerID, left map[g
 	for id := range left {
 		ids, all = append(ids, uint64(id)), append(all, &wirepb.Match{Id: uint64(id)})
 	}
-	found, _ := s.locate(ctx, player, ids) // the others are unreachable
+	found, _ := s.locate(ctx, player, ids) // a match that is not found is listed as unreachable
 	for _, m := range found {
 		all[slices.Index(ids, m.GetId())] = m
 	}

@@ -194,7 +194,7 @@ func byUrgency(a, b *wirepb.Match) int {
 		}
 		return 1
 	}
-	// No deadline wraps around to the latest.
+	// Subtracting 1 wraps a missing deadline (0) around, so that it sorts last.
 	return cmp.Or(cmp.Compare(uint64(a.GetDeadlineUnixMs()-1), uint64(b.GetDeadlineUnixMs()-1)), cmp.Compare(a.GetId(), b.GetId()))
 }
 

@@ -8,11 +8,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Beyond maxNotices waiting ones, a notice is dropped: match.list is authoritative.
+// maxNotices limits the notices that wait. Further ones are dropped, because match.list is authoritative.
 const maxNotices, noticesAtOnce = 32 << 10, 256
 
-// retryAfter is the delay of the second and last try for a player who seemed offline. A gateway reports a login only with its next
-// sweep, within 250 ms, and the player may have listed the matches before that.
+// retryAfter is the delay of the second and last try for a player who seemed offline. A gateway may take 250 ms to report a
+// login, and the player may have listed the matches before that.
 const retryAfter = 750 * time.Millisecond
 
 type notice struct {

@@ -25,7 +25,7 @@ const (
 
 // health is what this node has observed while it leads the coordinator, and what the planner does about it.
 type health struct {
-	records records // outlive the leadership
+	records records // kept when the leadership ends
 
 	mu sync.Mutex
 	observed
@@ -33,7 +33,7 @@ type health struct {
 
 type observed struct {
 	seen     placement.Health
-	led      placement.Health // the same for shards: one without a leader counts as gone
+	led      placement.Health // like seen, but for shards: one without a leader counts as gone
 	reports  map[string]*placement.Report
 	starting []string // members that are about to become fit (healthy and caught up)
 	progress placement.Progress

@@ -21,9 +21,9 @@ const (
 type Scope uint8
 
 const (
-	PublicPrompts   Scope = iota // without a limit of their own; this spares the short claims of a game such as mahjong
-	OrdinaryPrompts              // secret ones too, because a JSON game has one default for both
-	AllPrompts                   // and phases that start with a prompt
+	PublicPrompts   Scope = iota // public prompts without a limit of their own; this spares the short claims of a game such as mahjong
+	OrdinaryPrompts              // also secret prompts, because a JSON game has one default for both
+	AllPrompts                   // all prompts, and phases that start with a prompt
 )
 
 // Banks says which seats have a time bank.
@@ -40,8 +40,8 @@ type Grace uint8
 
 const (
 	NoGrace     Grace = iota
-	OwnGrace          // the seat's; timeouts apply one by one, in the order of their commands
-	SharedGrace       // the table's longest; timeouts apply in the order of their deadlines, and equal ones together
+	OwnGrace          // the seat's own round trip; timeouts apply one by one, in the order of their commands
+	SharedGrace       // the longest round trip at the table; timeouts apply in deadline order, and equal ones together
 )
 
 // AutoPlay says when auto-play starts for a player who has not resigned.
@@ -69,7 +69,7 @@ type Behaviour struct {
 	Increment   uint32
 	AutoDelay   uint32
 	AutoAfter   uint32
-	DesertAfter uint32 // without any player; 0 = only once all have resigned
+	DesertAfter uint32 // ms without any player until the table is deserted; 0 = only once all have resigned
 	MaxMissed   uint64 // turns, public or secret, that a player may miss in a row before resigning; 0 = any number
 
 	Late     tablepb.Clock_Late

@@ -25,12 +25,12 @@ type progress struct {
 	active   bool // the beginning has been logged
 	problem  string
 	failures map[game.TableID]failure
-	logged   map[string]bool // reasons
+	logged   map[string]bool // the failure reasons that have been logged
 }
 
 type failure struct {
 	why   string
-	count int // in a row
+	count int // consecutive failures
 	again time.Time
 }
 
@@ -126,7 +126,7 @@ func (r *Restorer) Status() *linkpb.Restoring {
 // Stats are Status as metrics. They are 0 on a node that does not lead the coordinator.
 type Stats struct {
 	Waiting uint32 `json:"waiting"`
-	Refused uint32 `json:"refused"` // of those, at their last attempt
+	Refused uint32 `json:"refused"` // waiting matches whose last attempt was refused
 }
 
 // Stats returns the current figures.

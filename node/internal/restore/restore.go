@@ -38,8 +38,8 @@ const (
 	// fullPause is the wait for room in a shard's outbox.
 	fullPause = 50 * time.Millisecond
 	page      = 500 // checkpoints in one query
-	atOnce    = 32  // matches that are given tables
-	// boundAtOnce is the same for the search, during which no player can list matches.
+	atOnce    = 32  // matches that are given tables concurrently
+	// boundAtOnce is how many matches the search binds concurrently. No player can list matches during the search.
 	boundAtOnce = 256
 	// attemptPage is the most matches whose attempts share their queries. GiveUp waits for them.
 	attemptPage = 128
@@ -119,7 +119,7 @@ func (r *Restorer) pass(ctx context.Context) error {
 // search binds the players of all checkpoints. It waits for no shard, so that players find their matches within moments.
 func (r *Restorer) search(ctx context.Context) error {
 	err := r.list(ctx, func(ctx context.Context, found []game.Checkpoint) error {
-		bound := func(c game.Checkpoint) bool { // by an earlier search, which did not finish
+		bound := func(c game.Checkpoint) bool { // true if an earlier, unfinished search has bound the match
 			_, open := r.cfg.Coordinator.MatchTable(c.Match)
 			return open
 		}

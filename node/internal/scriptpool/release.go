@@ -46,7 +46,7 @@ func checksumOf(c Command) uint64 {
 		if err != nil {
 			return 0
 		}
-		relative, _ := filepath.Rel(root, name) // otherwise the arguments have named it
+		relative, _ := filepath.Rel(root, name) // on an error, the file is one that the arguments name, and those are hashed
 		fmt.Fprintln(sum, relative, size)
 	}
 	return sum.Sum64()

@@ -60,9 +60,9 @@ func (f fleet) find(name string) *linkpb.GatewayLoad {
 
 // headroom is what the other gateways offer to the clients of one.
 type headroom struct {
-	free, waiting int64    // on the gateways that take new clients
+	free, waiting int64    // totals over the gateways that take new clients
 	drains        int64    // drained gateways that still have clients
-	reserved      int64    // their clients
+	reserved      int64    // the clients of those drained gateways
 	excluded      []string // the gateways that take no new clients, each with the reason
 }
 

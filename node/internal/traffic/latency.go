@@ -13,7 +13,7 @@ import (
 const (
 	outlierFactor  = 4
 	outlierFloorUS = 20_000
-	outlierCalls   = 10 // fewer say too little
+	outlierCalls   = 10 // the fewest calls on which a node can be judged an outlier
 )
 
 // latencies merges the gateways' figures for each node.

@@ -47,7 +47,7 @@ func (b *Book) Run(ctx context.Context) error {
 	}.Run(ctx)
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), saveEvery)
 	defer cancel()
-	b.savePending(last) // after an error, a guest's next visit is saved
+	b.savePending(last) // an error is ignored: each guest's next visit will be saved
 	return nil
 }
 

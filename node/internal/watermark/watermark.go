@@ -11,7 +11,7 @@
 //
 // The node also answers the roll call of `database renew`, and reports a renewal that has happened nevertheless.
 //
-// Only node/host imports it.
+// Only node/host and node/program import it.
 package watermark
 
 import (
@@ -38,7 +38,7 @@ const (
 	AnswersWithin = 2*stampEvery + time.Second
 
 	renewedProblem = "the database was renewed while this node was running; stop all old nodes, and start new ones with empty data directories"
-	// formerProblem cannot be accepted, because no node starts on such a database.
+	// formerProblem is a loss that an operator cannot accept, because no node starts on such a database.
 	formerProblem = "the database is from before the cluster's last restore: go back to the newer database; only if that is gone, restore the cluster with `database renew`"
 )
 
@@ -55,7 +55,7 @@ type Config struct {
 	Store  Store
 	Data   string // the node's data directory
 	Disk   string // identifies the data in it; a stamp of other data does not count
-	Log    uint64 // of the cluster's game.Birth
+	Log    uint64 // game.Birth.Log of the cluster's bootstrap record
 	Logger *slog.Logger
 }
 

@@ -17,7 +17,7 @@ import (
 const (
 	pollEvery     = 250 * time.Millisecond
 	batch         = 256
-	atOnce        = 16 // per lane
+	atOnce        = 16 // concurrent requests per lane
 	deliverWithin = 15 * time.Second
 	recordWithin  = 2 * time.Second
 
@@ -59,7 +59,7 @@ func (s *Sender) dispatch(ctx context.Context) {
 	d := &dispatcher{Sender: s, inFlight: make(map[uint64]bool), done: make(chan attempt, 2*atOnce)}
 	for failures := 0; ctx.Err() == nil; {
 		recording := len(d.unrecorded) > 0
-		if err := d.poll(ctx); err != nil && ctx.Err() == nil { // of the database
+		if err := d.poll(ctx); err != nil && ctx.Err() == nil { // an error of the database, not of the receiver
 			d.warn(err)
 			failures++
 			retry.Sleep(ctx, laneBackoff.Jittered(failures))

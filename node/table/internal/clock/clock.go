@@ -8,8 +8,8 @@
 // # The public turn
 //
 // The Turn event is sent when a public prompt opens or the phase changes, and in a JSON game also when a seat's wait ends. It
-// carries every seat's real clock. With Policy.HiddenClocks it has only the most that the rules allow. Then, and at an untimed
-// table, it is not sent when one of several seats answers.
+// carries every seat's real clock. If the game hides its clocks, it has only the most that the rules allow. Then, and at an
+// untimed table, it is not sent when one of several seats answers.
 //
 // # Simultaneous timeouts
 //
@@ -62,12 +62,12 @@ type Seat struct {
 
 	Prompt  Prompt
 	Reserve uint32 // time bank left in this hand
-	Grace   uint32 // from the latest round-trip time
+	Grace   uint32 // ms added to its deadlines, from the latest round-trip time
 	Pace    uint32 // mean time for a public prompt, for timing padding; 0 = unknown
 	Rests   bool   // the bot has answered an optional prompt since the last new wait or phase
 
 	Auto     bool   // auto-play is on
-	Timeouts uint32 // in a row
+	Timeouts uint32 // consecutive timeouts
 	// AutoShown is what the other seats know of Auto. It depends only on requests, disconnects and public prompts.
 	AutoShown  bool
 	AutoChosen bool   // the player has asked for it, so a return does not end it
@@ -189,13 +189,13 @@ func (c *Clock) prompt(s *Seat, p game.Prompt, reserve uint32, now uint64) Promp
 	if !p.Secret {
 		q.Reserve = reserve
 	}
-	reopened := p.Forfeits && !s.Prompt.Forfeits // auto-play has had no answer
+	reopened := p.Forfeits && !s.Prompt.Forfeits // the game has reopened the prompt because auto-play had no answer
 	continued := c.Continues && s.Prompt.Required() && s.Prompt.Secret == p.Secret
 	if sameTurn := reopened || continued; sameTurn && s.Prompt.Limit != 0 {
 		left, _ := s.Prompt.Left(now)
 		q.Limit = min(q.Limit, max(left, 1))
 	}
-	keepsLimit := s.Bot && q.Limit > 1 // by which it paces itself
+	keepsLimit := s.Bot && q.Limit > 1 // a bot paces itself by the limit
 	switch {
 	case p.Optional:
 		q.Optional, q.Limit, q.Reserve = true, 0, 0

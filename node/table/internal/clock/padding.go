@@ -29,7 +29,7 @@ func (c *Clock) Pad(h game.Hand, least uint32, secret []byte, serial uint64) uin
 	}
 	share, like, possible := c.concealed(h)
 	switch {
-	case !possible: // as every seat sees
+	case !possible: // every seat can see that no seat was prompted, so there is nothing to hide
 		return 1
 	case slices.ContainsFunc(c.Seats, func(s *Seat) bool { return s.Prompt.Number != 0 && !s.Bot && !s.Auto }):
 		share = share * min(cover.GetAskedPercent(), 100) / 100

@@ -95,7 +95,7 @@ func (p *Planner) TakesTable(now uint64) (takes bool, next uint64) {
 // FreeTables returns how many more live tables the cluster may have.
 func (p *Planner) FreeTables() int {
 	most := int(p.Env.Settings().GetMaxTables())
-	if most == 0 { // below level 3
+	if most == 0 { // there is no limit below cluster level 3
 		return math.MaxInt
 	}
 	return max(0, most-p.Tables.Len()-p.Outboxes.Live())

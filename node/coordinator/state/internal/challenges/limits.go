@@ -15,8 +15,8 @@ import (
 // An invitation counts against no limit of its recipient, and does not pin that player. Only a seat that a player has accepted does.
 const (
 	// Limits of the invitations to one player from one source: a player, or the strangers at one address.
-	maxInvitations = 3  // that wait
-	maxUnanswered  = 10 // that wait, or have ended without a match within closedLastsMs
+	maxInvitations = 3  // invitations that are waiting
+	maxUnanswered  = 10 // invitations that are waiting, or have ended without a match within closedLastsMs
 
 	// Limits of the invitations that wait for one player. They are separate, so strangers cannot crowd out friends.
 	maxFromStrangers = 16

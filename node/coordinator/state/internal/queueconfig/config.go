@@ -214,7 +214,7 @@ func (c *Config) CheckPoints(key Key, points *int64) (floor uint64, code game.Co
 
 // DefaultRating stands for a rating that is unknown because the database was down. It is a newcomer's, and all builds must agree on it.
 func (c *Config) DefaultRating() int64 {
-	if !c.env.Allows(versions.Rooms) { // every ticket has it there
+	if !c.env.Allows(versions.Rooms) { // below that level, every ticket has this rating
 		return 1500
 	}
 	return 1000

@@ -25,7 +25,7 @@ type Timers struct {
 	Reserve       *time.Duration // time bank per seat and hand
 	NoAutoPlay    bool           // neither timeouts nor a disconnect turn auto-play on
 	AutoPlayAfter int            // consecutive timeouts that turn it on
-	AutoPlayDelay *time.Duration // of its answers
+	AutoPlayDelay *time.Duration // the delay before each auto-play move
 
 	// From level 11 on:
 	NoTurnLimit bool           // only the reserve runs
@@ -37,7 +37,7 @@ type Timers struct {
 
 	// From level 12 on:
 	OpenSeats  *bool         // players come and go between hands
-	CloseAfter time.Duration // without any player, until an open table closes
+	CloseAfter time.Duration // how long an open table may be without players before it closes
 	Aborts     *bool         // a player may abort the round before moving
 }
 
@@ -109,8 +109,8 @@ func (q Queue) liveOnly() (field string) {
 func CheckLevel(queues []Queue, level uint32) error {
 	for _, q := range queues {
 		over := policy.Overrides(q.Timers)
-		over.AutoPlay = false // the default of the levels that cannot store it
-		over.OpenSeats = nil  // false is the default there too
+		over.AutoPlay = false // ignore it: auto-play is the default at the levels that cannot store the setting
+		over.OpenSeats = nil  // ignore it: false is the default at those levels too
 		needed, _ := policy.Needs(&linkpb.CreateTable{Timers: over.Message(versions.Levels().Max)}, policy.Game{})
 		for _, m := range q.Modes {
 			needed = max(needed, m.needs())
