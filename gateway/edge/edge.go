@@ -4,8 +4,8 @@
 //	cfg := edge.Config{Registry: reg, Transport: transport, Verifier: verifier}
 //	err := edge.Run(ctx, cfg) // until ctx ends
 //
-// A gateway keeps no durable state, so a client may reconnect through any other. This is the only package of the gateway
-// that chooses concrete technologies. Only gateway/main.go and deploy import it.
+// A gateway keeps no durable state, so a client may reconnect through any other. Only gateway/main.go and deploy import this
+// package.
 package edge
 
 import (

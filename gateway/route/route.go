@@ -5,7 +5,7 @@
 //
 // A Snapshot is an immutable value: each change returns a new one and the owner swaps a pointer, so
 // readers need no lock and never see half a change. The package has no clock and no network, keeps
-// no links and parks no calls. Only package gateway/upstream needs it.
+// no links and parks no calls. Package gateway/upstream maintains the snapshot, and other packages of the gateway read it.
 package route
 
 import (

@@ -12,9 +12,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An open table that moves a player releases the player first, and a client without Hello.table_moves may take that Released for the
-// end of the round. Such a client gets Matched first. If it then attaches to the new table, it never gets the Released. If it keeps
-// reading the old table, as a Go program does, the Released follows.
+// To move a player to another table, an open table first sends Released. A client without Hello.table_moves may mistake that
+// for the end of the round, so the gateway holds the Released back until after Matched. If the client then attaches to the new
+// table, the Released is dropped. If it keeps reading the old table, as the Go client does, the Released is sent.
 
 const (
 	// followWithin is the least time that a client gets to attach after Matched.
@@ -23,7 +23,7 @@ const (
 	maxDeferral = time.Minute
 )
 
-// deferral is the Released of a move, which the stream has passed but the client has not received.
+// deferral is a Released push that is held back. The stream has already counted it as forwarded.
 type deferral struct {
 	push   wire.Push
 	check  time.Time // when to look at the ticket again
@@ -34,7 +34,7 @@ type deferral struct {
 // of reports whether d, which may be nil, belongs to a table's stream.
 func (d *deferral) of(table game.TableID) bool { return d != nil && d.push.Table == uint64(table) }
 
-// over makes a check if one is due, and reports whether to send the push.
+// over checks the ticket if a check is due, and reports whether to send the push now. queued means that the client has a ticket.
 func (d *deferral) over(queued bool, now time.Time) bool {
 	if now.Before(d.check) {
 		return false

@@ -63,5 +63,5 @@
 //   - Limits.MaxFrame bytes per frame: Bye FRAME_TOO_LONG. A longer reply is replaced by INTERNAL.
 //   - MaxOutbound pending bytes: Bye TOO_SLOW.
 //
-// The package does not listen and knows nothing of links. Only package gateway/edge may import it.
+// The package does not listen and knows nothing of links. Only gateway/edge, gateway/httpapi and simulations may import it.
 package session

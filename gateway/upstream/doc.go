@@ -12,5 +12,5 @@
 // order of arrival.
 //
 // A call costs no goroutine and no timer. Apart from caching queue lists and replays, the package does not interpret calls.
-// It holds no sessions: pushes and routing changes go to the Sink. Only packages of the gateway may import it.
+// It holds no sessions: pushes and routing changes go to the Sink. Only packages of the gateway and simulations may import it.
 package upstream

@@ -10,5 +10,5 @@
 // Extensions are not supported: game messages are too short to gain from compression.
 //
 // The package checks neither Origin nor cookies; gateway/httpapi does. It sends no WebSocket pings, because the client
-// protocol has its own heartbeats. Only the gateway may import it.
+// protocol has its own heartbeats. Only the gateway and the playground (deploy/internal/playground) may import it.
 package websocket

@@ -62,14 +62,14 @@ type Webhook struct {
 	View     []byte        // the final public view; only Rounds.RoundEvent reads it
 	Created  time.Time
 	State    WebhookState
-	Due      time.Time // the next attempt while pending; otherwise when the state was reached
+	Due      time.Time // time of the next attempt while pending; otherwise when the state was reached
 	Attempts uint32
-	Failure  string // of the last attempt; "" = none
+	Failure  string // why the last attempt failed; "" = it did not
 
 	Stored     time.Time // when the database got a result; Created is when it was decided
-	Generation uint64    // see Restore
+	Generation uint64    // the cluster's generation; see Restore.Generation
 	Supersedes []string  // the ids that the same result may have had before a restore
-	Restores   Restores  // of ClusterRestored, which announces the last one
+	Restores   Restores  // set in a ClusterRestored event, which announces the last of these restores
 }
 
 // WebhookResult is the result of a hand or a round, or describes a turn. It contains no player names, and is stored as JSON.
@@ -79,26 +79,26 @@ type WebhookResult struct {
 	Rated             bool
 	Players           []PlayerID // by seat; 0 = a bot
 	Scores            []int64    // by seat; for RoundEnded, the totals
-	Places            []int      `json:",omitempty"` // in RoundEnded; as in HandResult
-	Teams             []int      `json:",omitempty"` // in all types; as in HandResult
+	Places            []int      `json:",omitempty"` // set in RoundEnded events; as in HandResult
+	Teams             []int      `json:",omitempty"` // set in events of all types; as in HandResult
 
 	BackendKey string `json:",omitempty"`
-	Ending     string `json:",omitempty"` // of a round: played, timeout, resignation or voided
+	Ending     string `json:",omitempty"` // how the round ended: played, timeout, resignation or voided
 	Reason     string `json:",omitempty"` // why the round was voided
-	ViewFormat string `json:",omitempty"` // of Webhook.View: ViewJSON or ViewBinary; "" = there is none
+	ViewFormat string `json:",omitempty"` // format of Webhook.View: ViewJSON or ViewBinary; "" = there is no view
 	Drawn      bool   `json:",omitempty"` // as in HandResult
 	Aborted    bool   `json:",omitempty"` // as in VoidedRound
 	LostOnTime []int  `json:",omitempty"` // as in HandResult
 
-	// PlayerArrived and PlayerLeft have this, with Game, Queue, Hand, BackendKey, Reason, and their one player in Players.
+	// Stay is set in PlayerArrived and PlayerLeft events. They also set Game, Queue, Hand, BackendKey, Reason, and one player in Players.
 	Stay *Stay `json:",omitempty"`
 
-	// A TurnStarted event has these, with Game, Queue, Hand, BackendKey, and its one player in Players.
-	// DrawOffered has no deadline, and the offering player as a second one.
+	// Seat and DeadlineMs are set in TurnStarted events, which also set Game, Queue, Hand, BackendKey, and one player in Players.
+	// A DrawOffered event is the same, but has no deadline and adds the offering player to Players.
 	Seat       int   `json:",omitempty"`
 	DeadlineMs int64 `json:",omitempty"` // Unix time
 
-	Challenge *ChallengeEvent `json:",omitempty"` // of ChallengeCreated and ChallengeEnded, which also fill Players
+	Challenge *ChallengeEvent `json:",omitempty"` // set in ChallengeCreated and ChallengeEnded events, which also fill Players
 }
 
 // The formats of a final view.
@@ -153,7 +153,7 @@ type Webhooks interface {
 	// RecordWebhooks stores the outcome of one attempt for each event: delivered at now if Failure is empty, otherwise
 	// to be retried at Due. A failure changes only an event that is still pending.
 	RecordWebhooks(ctx context.Context, now time.Time, attempts []Webhook) error
-	// WebhookBacklog counts the events that are not delivered.
+	// WebhookBacklog counts the pending and the dropped events.
 	WebhookBacklog(context.Context) (WebhookBacklog, error)
 	// DropWebhooks marks up to n of the oldest pending events as dropped, TurnStarted events before all others; it may do so in batches.
 	DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error)

@@ -81,10 +81,10 @@ type BoardUpdate struct {
 // BoardPage is a part of a leaderboard, best first.
 type BoardPage struct {
 	Places  []Place
-	Players int64    // on the whole leaderboard
-	Own     Place    // of the requesting player
+	Players int64    // number of players on the whole leaderboard
+	Own     Place    // the place of the requesting player
 	Boards  []string // all existing leaderboards
-	Mark    string   // see Boards
+	Mark    string   // the marker value of the last write; see Boards
 }
 
 // ErrMark means that the leaderboards' mark is not the one that their writer expected.

@@ -68,7 +68,7 @@ type Part struct {
 // Piece is a chunk of a Part, stored as one object in the object store.
 type Piece struct {
 	Object [32]byte
-	Number int   // within its part
+	Number int   // position within its part
 	Size   int64 // bytes; no piece is empty
 }
 

@@ -13,11 +13,11 @@ type ChallengeEvent struct {
 	Rated         bool
 	Hands, TurnMs uint32
 	Players       []PlayerID // the challenger, then the opponents that can see the challenge
-	FreeSeats     int        // for players with the link
+	FreeSeats     int        // number of seats that any player with the challenge's link may take
 	Rematch       TableID    // the match that it repeats; 0 = none
 	ExpiresMs     int64      // Unix time
 
 	Outcome string   // started, declined, withdrawn, expired or failed; "" = the challenge has been created
 	By      PlayerID // the player that has declined or withdrawn it; 0 = none
-	Match   TableID  // that has started
+	Match   TableID  // the match that the challenge has started, if any
 }

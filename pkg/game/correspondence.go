@@ -39,7 +39,7 @@ type Turn struct {
 	Player                  PlayerID
 	Prompt                  uint64 // with Table and Seat, it determines the webhook's id
 	Deadline                time.Time
-	OfferedBy               PlayerID // of a draw offer, which has no Deadline; 0 = it is a prompt
+	OfferedBy               PlayerID // the player that offers a draw, in which case there is no Deadline; 0 = the turn is a prompt
 }
 
 // MatchResult is a finished correspondence match. Apart from Settings, it holds only what all seats may see.

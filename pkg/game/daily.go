@@ -22,7 +22,7 @@ type Daily struct {
 	Day     int32
 	Secret  []byte // determines the deal
 	Game    string
-	Version uint32 // of the game
+	Version uint32 // version of the game
 	Rules   []byte
 }
 

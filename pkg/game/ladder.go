@@ -2,12 +2,12 @@ package game
 
 import "context"
 
-// Rung is a player-owned bot's standing on the ladder, and the hand that it is playing there.
+// Rung is the record of one player-owned bot on the ladder, which ranks such bots: its results, and the hand that it is playing.
 type Rung struct {
 	Player PlayerID
-	Turn   uint64   // number of its open prompt, counted from 1 over all deals
-	Seed   [32]byte // of the deal; secret
-	Hand   []byte   // Hand.Snapshot
+	Turn   uint64   // number of the bot's open prompt, counted from 1 over all deals
+	Seed   [32]byte // seed of the current deal; secret
+	Hand   []byte   // the current hand, as Hand.Snapshot returns it
 	Leads  []int64  // for each of its latest deals, its points minus the strong bot's on the same deal; newest last
 	Deals  uint64   // total number of deals that it has completed
 	// Mean is its average lead per hundred deals, and Sure is the lower end of Mean's confidence interval.
@@ -17,9 +17,10 @@ type Rung struct {
 
 // Ladder stores one Rung per bot, for as long as the bot's account exists.
 type Ladder interface {
-	// Rung returns a bot's rung, or ErrNotFound if the bot has not started.
+	// Rung returns a bot's record, or ErrNotFound if the bot has not started.
 	Rung(ctx context.Context, player PlayerID) (Rung, error)
-	// Climb stores r in place of the rung of the previous turn. It fails with ErrReplaced if that is no longer the stored one.
+	// Climb stores r as the bot's record. It fails with ErrReplaced unless the stored record has the turn r.Turn-1 or, for turn 1,
+	// there is none yet.
 	Climb(ctx context.Context, r Rung) error
 	// Rungs lists the best limit ranked bots, highest Sure first, and then omits the banned ones. Seed, Hand and Leads are not set.
 	Rungs(ctx context.Context, limit int) ([]Rung, error)

@@ -16,7 +16,7 @@ type MatchLine struct {
 
 // MatchExit is a player's departure from a correspondence match that continues.
 type MatchExit struct {
-	StayEvent // of the type PlayerLeft; Table is the match's id, and the scores are those so far
+	StayEvent // Type is PlayerLeft, Table is the match's id, and the scores are those so far
 	Seat      int
 	Out       wirepb.Out
 }

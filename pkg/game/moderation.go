@@ -7,7 +7,7 @@ type NearbyComplaint struct {
 	By     PlayerID
 	Table  TableID // either Table or Room is set
 	Room   uint32
-	Number uint64 // of the reported message, which is another player's
+	Number uint64 // number of the reported message, which must be another player's
 	Lines  []Line // the messages that By has received
 	Text   string
 	At     time.Time
@@ -22,7 +22,7 @@ const (
 	CaseDirect CaseKind = "direct"
 	CaseTable  CaseKind = "table"
 	CaseRoom   CaseKind = "room"
-	CasePlay   CaseKind = "play" // a Report; the others are messages
+	CasePlay   CaseKind = "play" // a Report about conduct in a game; the other kinds are about chat messages
 )
 
 // Case is a Report or a complaint as a moderator sees it.
@@ -35,7 +35,7 @@ type Case struct {
 	Table     TableID
 	Hand      uint32
 	Room      uint32
-	Number    uint64 // of the reported message among Lines
+	Number    uint64 // number of the reported message among Lines
 	Lines     []Line
 
 	Resolved   time.Time // zero = open
@@ -44,7 +44,7 @@ type Case struct {
 
 // CaseQuery selects a page of cases, newest first.
 type CaseQuery struct {
-	About    PlayerID // if not 0, Resolved is ignored
+	About    PlayerID // only cases about this player, whatever Resolved says; 0 = any player
 	Resolved bool
 	Before   time.Time // zero = no limit
 	Limit    int
@@ -70,7 +70,7 @@ type SeatResult struct {
 // Ban keeps a guest or an account from logging in.
 type Ban struct {
 	Player PlayerID
-	Name   string // at the time of the ban; a guest may have no other record
+	Name   string // the player's name at the time of the ban; a guest may have no other record
 	Guest  bool
 	Until  time.Time // zero = indefinitely
 }

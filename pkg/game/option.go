@@ -60,8 +60,8 @@ type Option struct {
 	// Defaults are conditional defaults: the first one whose If holds replaces Default. A condition may
 	// refer only to an option that has no conditional defaults itself.
 	Defaults []OtherDefault `json:"defaults,omitempty"`
-	Range    Range          `json:"range,omitzero"`   // of a number, or of each number in a list
-	Length   int            `json:"length,omitempty"` // of a list
+	Range    Range          `json:"range,omitzero"`   // allowed range of a number, or of each number in a list
+	Length   int            `json:"length,omitempty"` // number of items in a list
 	// Values lists all values of a choice. For a number, it lists the values in Range that have a name.
 	Values []OptionValue `json:"values,omitempty"`
 	// Only is the condition under which the option has an effect; nil = always. The option may still be set if it does not hold.

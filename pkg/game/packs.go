@@ -16,7 +16,7 @@ type Pack struct {
 
 // Unpacked is a hand whose archive is still in the database.
 type Unpacked struct {
-	ID       uint64 // as HandLine has it
+	ID       uint64 // the hand's id, as in HandLine
 	Finished time.Time
 }
 

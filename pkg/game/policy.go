@@ -32,7 +32,8 @@ type Policy struct {
 	// ignores the seats that it lacks.
 	Teams [][]int
 
-	// The remaining fields take effect from cluster level 12 on. Below it, a game with one of the first three gets no table.
+	// The remaining fields take effect from cluster level 12 on. Below that level, no table is created for a game with Carries,
+	// EndsRound or OpenSeats.
 
 	// Carries means that a hand passes Result.Carry to the next.
 	Carries bool
@@ -48,7 +49,8 @@ type Policy struct {
 	// Concludes means that the hands are a Concluder that answers every ending. Such a game also sets Carries and EndsRound, and gets
 	// no table below cluster level 13.
 	Concludes bool
-	// RatedWaits makes rated tables follow AbsenceWait, so that no bot plays for a rating. It takes effect from cluster level 13 on.
+	// RatedWaits makes rated tables use AbsenceWait, so that a bot's moves never count toward a player's rating. It takes effect
+	// from cluster level 13 on.
 	RatedWaits bool
 
 	// BotStrengths lists the strengths at which the game's bots can play. A table rates its bots at the one that is nearest to the
@@ -131,7 +133,8 @@ type Player struct {
 	Name string
 	Team int    // from 1; 0 = the game has no teams
 	Data []byte // private JSON from the backend; nil = none
-	// Chair is a position from 1 that the player keeps at an open table, whose seats are renumbered for each hand; 0 = another table.
+	// Chair is a position from 1 that the player keeps at an open table, whose seats are renumbered for each hand; 0 = the table
+	// is not open.
 	Chair int
 }
 
@@ -153,7 +156,7 @@ type Phased interface {
 	Expire() (Step, error)
 }
 
-// Phase is a period whose deadline moves do not extend. All seats and spectators see its remaining time. A phase in
+// Phase is a period with a fixed deadline, which moves do not extend. All seats and spectators see its remaining time. A phase in
 // which no seat has a prompt is a pause.
 type Phase struct {
 	Serial uint32 // 0 = no timed phase; rises with each new one

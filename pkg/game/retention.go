@@ -16,7 +16,7 @@ const (
 	OldLogins        = "logins"        // logins of accounts that began before the cutoff
 	OldNames         = "names"         // names whose reservation for their former owner ended before the cutoff
 	OldDeeds         = "deeds"         // audit log entries
-	OldReports       = "reports"       // about players
+	OldReports       = "reports"       // reports about players
 	OldLines         = "chat"          // chat messages
 	OldTalks         = "talks"         // private conversations without activity since the cutoff, once their messages are deleted
 	OldAccounts      = "accounts"      // deleted accounts: their names are removed from their remaining hands and messages

@@ -14,9 +14,9 @@ const (
 	LeftFinished = "finished" // see Finisher
 	LeftAbsent   = "absent"   // the player was disconnected or sat out for too long
 	LeftTimeout  = "timeout"  // the table's rule for a missed deadline is to resign
-	LeftRemoved  = "removed"  // by a host, a backend or a ban
-	LeftMoved    = "moved"    // to another table of the queue, because this one had too few players
-	LeftResigned = "resigned" // from a correspondence match that continues
+	LeftRemoved  = "removed"  // removed by a host, a backend or a ban
+	LeftMoved    = "moved"    // moved to another table of the queue, because this one had too few players
+	LeftResigned = "resigned" // resigned from a correspondence match that continues
 	LeftClosed   = "closed"   // the round has ended
 )
 
@@ -27,18 +27,19 @@ type StayEvent struct {
 	Game, Queue, BackendKey string
 	Hand                    uint32 // the last hand that had been dealt; 0 = none
 	Player                  PlayerID
-	Reason                  string // of PlayerLeft
+	Reason                  string // one of the Left constants; set for PlayerLeft
 	Stay                    Stay
 }
 
 // Stay is one visit of a player to a table. It is stored as JSON.
 type Stay struct {
-	Number uint64 // within the table; with the event's type, it determines the webhook's id
+	Number uint64 // identifies the stay within the table; with the event's type, it determines the webhook's id
 	Chair  int    `json:",omitempty"`
-	Key    string `json:",omitempty"` // of the backend's request that has seated the player
+	Key    string `json:",omitempty"` // key of the backend's request that has seated the player
 	Score  int64  `json:",omitempty"` // won during this stay; set in PlayerLeft
-	Total  int64  `json:",omitempty"` // with the earlier stays that it has continued; in PlayerArrived, the total so far
-	// Heir is set in PlayerArrived if Total has yet to include the event's Hand, which an earlier stay of the player is in.
+	Total  int64  `json:",omitempty"` // Score plus that of the earlier stays that this one continues; in PlayerArrived, the total so far
+	// Heir is set in PlayerArrived if the player took part in the event's Hand during an earlier stay, and Total does not include
+	// that hand yet.
 	Heir bool `json:",omitempty"`
 }
 

@@ -20,7 +20,7 @@ type Line struct {
 	Player PlayerID
 	Name   string
 	Text   string
-	Emote  int32 // in place of a text
+	Emote  int32 // id of an emote that is sent instead of a text
 	At     time.Time
 	Key    uint64 // idempotency key; see Talks.Say
 }

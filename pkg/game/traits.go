@@ -71,8 +71,10 @@ func CheckTraits(g Game) error {
 
 // Resigner is a Hand that reacts when a player gives up the round. Without it, auto-play answers for the seat.
 type Resigner interface {
-	// Resign is called once per hand for each resigned seat, including directly after later deals, and never after the hand is over.
-	// It must not fail. The hand may stop prompting the seat, or end, which also ends the round. With Policy.EndsRound, the round
-	// ends only when a later call has ended another hand, and that hand scores nothing.
+	// Resign tells the hand that a seat has resigned. It is called once in the current hand and again right after each later deal,
+	// but never once the hand is over. It must not fail. The hand may stop prompting the seat, or may end.
+	//
+	// A hand that ends here also ends the round, except with Policy.EndsRound, where the other players may play on. If the same
+	// resignation then ends a second hand, that hand scores nothing and the round ends.
 	Resign(seat int) (Step, error)
 }

@@ -44,7 +44,7 @@ func (c *calls) remove(id uint64) func(*linkpb.Response, error) {
 	return done
 }
 
-// fail ends all open calls and refuses new ones.
+// fail ends all calls in flight with err, and refuses new ones.
 func (c *calls) fail(err error) {
 	c.mu.Lock()
 	open := c.open

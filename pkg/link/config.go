@@ -24,16 +24,16 @@ func Revoked(m *linkpb.Members) (serials []string) {
 	return serials
 }
 
-// nodePace is the factor by which heartbeats between two nodes are slower. No player waits for that timeout: Raft monitors its
-// own connections, a killed process breaks the link at once, and nodes retry their calls. Each ping costs an idle node about 20 µs.
+// nodePace is the factor by which heartbeats between two nodes are slower. That delays no player: Raft monitors its own
+// connections, a killed process breaks the link at once, and nodes retry their calls. Each ping costs an idle node about 20 µs.
 const nodePace = 4
 
 // operatorPace multiplies DeadAfter on a link to or from an operator. An operator has no faster route to fail over to, may be
 // far away, and is needed most when the nodes are overloaded.
 const operatorPace = 10
 
-// gatewayPace is how many times DeadAfter a node waits for a silent gateway. No failover waits for that, whereas closing the link of
-// a gateway that is only short of CPU fails its open calls and makes it ask for new leaders.
+// gatewayPace multiplies DeadAfter when a node waits for a silent gateway. No failover depends on that timeout, whereas closing
+// the link of a gateway that is only short of CPU fails its calls in flight and makes it ask for new leaders.
 const gatewayPace = 10
 
 // The default and the maximum of Config.FlushWindow.
@@ -71,7 +71,7 @@ type Config struct {
 	// MaxFrame is the longest body of a frame in bytes, both ways. Default 4 MiB.
 	MaxFrame int
 	// QueueFrames and QueueBytes bound the frames that are queued for writing; beyond them sending
-	// fails with ErrFull. Defaults 32,768 frames and 28 MiB, which is six moves at the largest table.
+	// fails with ErrFull. Defaults 32,768 frames and 28 MiB, which holds the views of six moves at the largest table.
 	QueueFrames int
 	QueueBytes  int
 	// MaxCalls bounds the calls without a response yet; beyond it Go fails with ErrBusy. Default

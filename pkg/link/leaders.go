@@ -36,7 +36,7 @@ func (l Leaders) Announced(node string, a *linkpb.Announce) (Leaders, bool) {
 	case a.Term < old.Term && !planted.Is(planted.LowerTerm):
 		return l, false
 	case a.Withdrawn && a.Term == old.Term && node != old.Node:
-		return l, false // no longer its route
+		return l, false // the node withdraws from a route that it no longer holds
 	case a.Withdrawn:
 		route.Node = ""
 	}

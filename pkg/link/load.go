@@ -14,7 +14,7 @@ type load struct {
 	cpu   func() time.Duration
 	cores int
 
-	at, used time.Duration // of the last sample
+	at, used time.Duration // time of the last sample, and the CPU time used until then
 	high     bool
 }
 

@@ -40,7 +40,7 @@ const (
 	MethodPresent = "cluster.present" // Present, from a gateway to any node
 	MethodUnled   = "cluster.unled"   // Unled, from a gateway to any node
 	MethodLive    = "cluster.live"    // Live, from a gateway to any node
-	MethodRelay   = "cluster.relay"   // the same, from that node to the coordinator's leader
+	MethodRelay   = "cluster.relay"   // Present, from a node that received it from a gateway to the coordinator's leader
 	MethodRevoked = "cluster.revoked" // Revoked, from a gateway to the coordinator's leader
 	MethodEngaged = "cluster.engaged" // Engaged, from a gateway to the coordinator's leader
 	MethodRenew   = "cluster.renew"   // Renew, from a gateway to a home node of the player
@@ -97,12 +97,12 @@ const (
 
 	// correspondence.proto has their messages:
 	MethodMatchClocks = "cluster.match-clocks" // SetMatchClocks, from an operator to the coordinator's leader
-	MethodAdoptClocks = "cluster.adopt-clocks" // MatchClocks, from there to the leader of Request.group
+	MethodAdoptClocks = "cluster.adopt-clocks" // MatchClocks, from the coordinator's leader to the leader of Request.group
 
 	// To the coordinator's leader; correspondence.proto has their messages:
 	MethodBlock              = "cluster.block"               // Block, from a home node
 	MethodChallenges         = "cluster.challenges"          // ChallengeFilter, from an operator
-	MethodWithdrawChallenges = "cluster.withdraw-challenges" // the same
+	MethodWithdrawChallenges = "cluster.withdraw-challenges" // ChallengeFilter, from an operator
 
 	// load.proto has their messages:
 	MethodLoad         = "cluster.load"          // Load, from a gateway to every node
@@ -110,9 +110,9 @@ const (
 
 	// tables.proto has their messages:
 	MethodEndTable = "cluster.end-table" // EndTable, from an operator to the coordinator's leader
-	MethodAbort    = "cluster.abort"     // the same, from there to the leader of the shard of Request.table
+	MethodAbort    = "cluster.abort"     // EndTable, from the coordinator's leader to the leader of the shard of Request.table
 	MethodGames    = "cluster.games"     // ListGames, from an operator to the coordinator's leader
-	MethodCensus   = "cluster.census"    // the same, from there to the leader of Request.group
+	MethodCensus   = "cluster.census"    // no payload, from the coordinator's leader to the leader of Request.group
 
 	// From any node to the coordinator's leader; their messages are the coordinator's:
 	MethodFetch = "cluster.fetch" // Fetch

@@ -16,7 +16,7 @@ import (
 
 // Loss is a link that broke.
 type Loss struct {
-	Name    string // of the peer
+	Name    string // the peer's name
 	At      time.Time
 	Err     error
 	Refused bool // the address refuses connections, so the process is gone
@@ -66,7 +66,7 @@ type Pool struct {
 type target struct {
 	name, addr string             // immutable
 	cancel     context.CancelFunc // ends its goroutine
-	done       chan struct{}      // closed when that has ended
+	done       chan struct{}      // closed when its goroutine has ended
 	ending     bool               // no longer wanted; guarded by Pool.mu
 }
 
@@ -104,14 +104,14 @@ func (p *Pool) SetTargets(addrs map[string]string) {
 	}
 }
 
-// endLocked needs Pool.mu.
+// endLocked marks the target as unwanted and stops its goroutine. The caller holds Pool.mu.
 func (t *target) endLocked() {
 	t.ending = true
 	t.cancel()
 }
 
-// startLocked needs mu. The new target waits for the end of the old one, so that Up and Down of one
-// name stay in order.
+// startLocked starts a target's goroutine, which waits for the end of the old one, so that Up and Down of one name stay in
+// order. The caller holds mu.
 func (p *Pool) startLocked(name, addr string, old *target) {
 	ctx, cancel := context.WithCancel(context.Background())
 	t := &target{name: name, addr: addr, cancel: cancel, done: make(chan struct{})}
@@ -172,7 +172,7 @@ func (p *Pool) keep(ctx context.Context, t *target) {
 		case ctx.Err() != nil:
 			return
 		default:
-			if !told { // once, not for each attempt
+			if !told { // log only the first of a series of failures
 				log.Warn("link: cannot connect", "error", err)
 			}
 			told = true
@@ -197,7 +197,7 @@ func (p *Pool) hold(ctx context.Context, t *target, c *Conn) (*Conn, error) {
 	loss := Loss{Name: t.name, At: time.Now(), Err: c.Err()}
 	p.cfg.Link.Logger.Warn("link: lost", "peer", t.name, "error", loss.Err)
 	if time.Since(born) < p.cfg.BackoffMax {
-		// Otherwise two processes of one name would replace each other without a pause.
+		// Do not redial at once, or two processes with the same name would keep replacing each other's link without a pause.
 		loss.Refused = p.cfg.Link.Transport.Refuses(ctx, t.addr)
 		p.lost(loss)
 		return nil, loss.Err

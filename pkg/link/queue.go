@@ -27,16 +27,16 @@ type queue struct {
 	room    sync.Cond // for awaitRoom
 	stalled bool      // awaitRoom waits
 	closed  bool
-	buf     []byte // pending
+	buf     []byte // encoded frames that wait to be written
 	scratch []byte // the message that is being added
-	frames  int    // in buf
+	frames  int    // number of frames in buf
 	counted QueueStats
 }
 
 // QueueStats counts what a link sent.
 type QueueStats struct {
-	Frames uint64 // accepted
-	Bytes  uint64 // accepted
+	Frames uint64 // frames queued for writing
+	Bytes  uint64 // bytes queued for writing
 	Writes uint64 // system calls
 	Full   uint64 // frames refused with ErrFull
 	Stalls uint64 // times that reading requests paused until the peer had read its answers
@@ -82,7 +82,7 @@ func (q *queue) signal() {
 	}
 }
 
-// addLocked needs mu.
+// addLocked is add without waking the writer. The caller holds mu.
 func (q *queue) addLocked(kind protowire.Number, m proto.Message, id uint64) error {
 	if q.closed {
 		return ErrClosed

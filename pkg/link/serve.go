@@ -33,7 +33,7 @@ func Serve(ctx context.Context, port *peer.Port, cfg Config, h Handler) error {
 		switch {
 		case err == nil:
 			s.running.Go(func() { s.serve(running, nc) })
-		case ctx.Err() != nil: // check ctx: its child running may be cancelled only after the port has ended
+		case ctx.Err() != nil: // test ctx, not running, which may be canceled only after the port has ended
 			return nil
 		default:
 			return fmt.Errorf("link: %w", err)
@@ -51,7 +51,7 @@ type server struct {
 	running sync.WaitGroup
 
 	mu    sync.Mutex
-	links map[peer.Identity][]*Conn // running or about to; oldest first; several are twins or an operator's
+	links map[peer.Identity][]*Conn // by peer, oldest first; several only in a hot restart or for an operator
 }
 
 // serve runs one link to its end.

@@ -5,7 +5,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ThinWatched is wire.ThinWatched.
+// ThinWatched calls wire.ThinWatched, which shrinks a long update for spectators.
 func ThinWatched(m *wirepb.Watched, first []*wirepb.WatchedItem) *wirepb.Watched {
 	return wire.ThinWatched(m, first)
 }

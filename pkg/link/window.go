@@ -14,7 +14,7 @@ const (
 )
 
 // window decides whether a write waits for more frames. Waiting pays on a link that is busy with many small writes, each of
-// which wakes two processes. An idle link never waits, nor does one whose frames depend on each other's answers. It does no I/O.
+// which wakes two processes. It stops on an idle link, and on one where waiting brings no further frames. It does no I/O.
 type window struct {
 	length time.Duration // Config.FlushWindow
 	last   time.Duration // time of the last write

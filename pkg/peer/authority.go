@@ -69,7 +69,7 @@ func NewAuthority(cluster string) (*Authority, error) {
 func newSerial() *big.Int {
 	b := make([]byte, 16)
 	rand.Read(b) // never fails
-	b[0] &= 0x7f // positive
+	b[0] &= 0x7f // keep the number positive
 	return new(big.Int).SetBytes(b)
 }
 

@@ -37,7 +37,7 @@ type Credentials struct {
 
 	mu     sync.Mutex
 	now    *material
-	stamp  string    // stampOf the files when they were last read
+	stamp  string    // stampOf(dir) when the files were last read
 	looked time.Time // when they were last checked
 	warned time.Time // when the last expiry warning was logged
 
@@ -114,7 +114,7 @@ func (c *Credentials) current() *material {
 	if err == nil && m.self != c.now.self {
 		err = fmt.Errorf("the files belong to %s", m.self)
 	}
-	if err != nil { // perhaps only some of them have been replaced so far
+	if err != nil { // perhaps only some of the files have been replaced so far
 		c.log.Warn("peer: cannot load the new certificate files; keeping the current ones", "process", c.now.self.String(), "error", err)
 		return c.now
 	}

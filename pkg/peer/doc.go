@@ -3,7 +3,7 @@
 //
 //	creds, err := peer.Load("certs/node-1", logger)
 //	t, err := peer.New(peer.Config{Credentials: creds})
-//	conn, err := t.Dial(ctx, link.Protocol(), "10.0.0.7:7710", peer.Target{Role: peer.RoleNode, Name: "node-2"})
+//	conn, err := t.Dial(ctx, protocol, "10.0.0.7:7710", peer.Target{Role: peer.RoleNode, Name: "node-2"})
 //	conn.Peer // the authenticated identity; authorize by this, never by what the peer sends
 //
 // # Handshake

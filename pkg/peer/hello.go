@@ -17,7 +17,7 @@ import (
 // maxHello bounds a Hello in bytes.
 const maxHello = 4 << 10
 
-// greet is the dialer's part after TLS.
+// greet exchanges Hellos as the dialer, after the TLS handshake.
 func (t *Transport) greet(nc net.Conn, who Peer, p Protocol, want Target) (*Conn, error) {
 	mine := t.hello(p)
 	mine.Name, mine.Wanted = want.Name, want.Server
@@ -47,7 +47,7 @@ func (t *Transport) greet(nc net.Conn, who Peer, p Protocol, want Target) (*Conn
 	return t.live.add(&Conn{Conn: nc, Peer: peer, transport: t})
 }
 
-// answer is the acceptor's part after TLS.
+// answer exchanges Hellos as the acceptor, after the TLS handshake.
 func (t *Transport) answer(nc net.Conn, who Peer, protocols func(name string) (Protocol, bool)) (*Conn, error) {
 	theirs, err := read(nc)
 	if err != nil {
@@ -73,7 +73,7 @@ func (t *Transport) answer(nc net.Conn, who Peer, protocols func(name string) (P
 	return t.live.add(&Conn{Conn: nc, Peer: peer, transport: t})
 }
 
-// refuse tells a peer why, and returns err.
+// refuse sends the peer a Hello with err as the reason for the refusal, and returns err.
 func refuse(nc net.Conn, err error) error {
 	return errors.Join(err, write(nc, &peerpb.Hello{Refused: err.Error(), Outdated: errors.Is(err, ErrOutdated)}))
 }

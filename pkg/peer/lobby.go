@@ -13,7 +13,7 @@ import (
 
 // Limits on unauthenticated connections. A normal handshake takes a few milliseconds.
 const (
-	maxUnproven = 128 // connections
+	maxUnproven = 128 // connections that may be in their handshake at once
 	// New connections per second from one address from which no peer has authenticated, and from all such addresses
 	// together. Each handshake costs a signature.
 	maxFromStranger, maxFromStrangers = 20, 100

@@ -20,7 +20,7 @@ const acceptPause = 50 * time.Millisecond
 // Port accepts the connections of other processes for all protocols at one address:
 //
 //	port := transport.Port(ln)
-//	links := port.Listen(link.Protocol())
+//	links := port.Listen(protocol)
 //	go port.Run(ctx)
 //	conn, err := links.Accept()
 type Port struct {

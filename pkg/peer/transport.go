@@ -31,9 +31,9 @@ type Peer struct {
 	Boot    uint64 // how often that server has started
 	Run     uint64 // random id of the process; two may run on copies of one data directory
 	After   uint64 // the Run of the process that it replaces in a hot restart; 0 = none
-	Serial  string // of its certificate, hexadecimal
-	Addr    string // of this connection, for logs
-	Version uint32 // of the protocol
+	Serial  string // serial number of its certificate, hexadecimal
+	Addr    string // remote address of this connection, for logs
+	Version uint32 // the negotiated version of the protocol
 }
 
 // Target is the peer that a dialer expects. Empty fields match any peer.
@@ -209,7 +209,7 @@ func (t *Transport) secure(ctx context.Context, nc net.Conn, side func(net.Conn,
 		// right after the handshake, which has proved that the peer holds the key.
 		InsecureSkipVerify:     true,
 		SessionTicketsDisabled: true,
-		// Otherwise the first megabytes go out in packets of 1 KB, each with a system call of its own.
+		// With dynamic sizing, the first megabytes would go out in records of 1 KB, each with its own system call.
 		DynamicRecordSizingDisabled: true,
 	})
 	if err := c.HandshakeContext(ctx); err != nil {
@@ -237,7 +237,7 @@ func (t *Transport) Refuses(ctx context.Context, addr string) bool {
 			if errors.Is(err, os.ErrDeadlineExceeded) {
 				return false
 			}
-		} else if !errors.Is(err, syscall.ECONNRESET) { // a reset is such a close, before the dial has returned
+		} else if !errors.Is(err, syscall.ECONNRESET) { // a reset means that a dying process closed the connection during the dial, so try again
 			return errors.Is(err, syscall.ECONNREFUSED)
 		}
 		select {

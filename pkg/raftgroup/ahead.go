@@ -14,7 +14,7 @@ import (
 
 // early is an append that was sent before raft asked for it.
 type early struct {
-	term, prev uint64 // of the request
+	term, prev uint64 // the request's term, and the index of the entry before its first
 	offered    int    // number of entries sent
 
 	done   chan struct{} // closed once the fields below are set
@@ -40,7 +40,7 @@ func (l leaderLog) StoreLogs(entries []*raft.Log) error {
 // there was such a voter, and does nothing on a follower.
 func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
 	for _, e := range entries {
-		if e.Type != raft.LogCommand { // only commands: then the previous entry is of this term too, and the members are unchanged
+		if e.Type != raft.LogCommand { // send only commands early: the previous entry is then of this term too, and the members are unchanged
 			return false
 		}
 	}
@@ -76,7 +76,7 @@ func (g *Group) sendAhead(entries []*raft.Log) (sent bool) {
 // answerEarly answers raft's request with the follower's reply to an early append, and cuts the request to the entries that
 // the early append covered. It returns false if the request must be sent.
 func (g *Group) answerEarly(to ServerID, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) bool {
-	if len(req.Entries) == 0 { // it carries only the commit index, while the leader is still writing
+	if len(req.Entries) == 0 { // such a request carries only the commit index, while the leader is still writing
 		return false
 	}
 	e := g.takeEarly(to, req.Term)

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/raftgroup/store"
 )
 
-// The limits of one group's cache. It has room for what a deferred follower lacks.
+// The limits of one group's cache. It has room for the entries that a deferred follower (see deferred.go) has not been sent yet.
 const (
 	cacheEntries = 512
 	cacheBytes   = 2 * maxDeferredBytes

@@ -29,10 +29,10 @@ type deferral struct {
 	late *time.Timer // runs while a proposal may depend on the fast follower alone
 
 	mu      sync.Mutex
-	resume  time.Time     // nothing is deferred before
+	resume  time.Time     // no request is deferred before this time
 	release chan struct{} // closed to send the held request; nil = none is held
-	room    int           // proposals until the held request is sent
-	bytes   int           // of the held request and the proposals since
+	room    int           // proposals that may still come before the held request is sent
+	bytes   int           // size of the held request and of the proposals since
 }
 
 func (d *deferral) init() {
@@ -55,7 +55,7 @@ func (d *deferral) releaseLocked() {
 	}
 }
 
-// proposed counts a proposal against the held request, and starts to time it unless an earlier one is being timed.
+// proposed counts a proposal against the limits of the held request. It starts the lateCommit timer if no earlier proposal is in flight.
 func (d *deferral) proposed(size int, batching, first bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -68,7 +68,7 @@ func (d *deferral) proposed(size int, batching, first bool) {
 	}
 }
 
-// resolved times the next proposal, if there is one.
+// resolved is called when a proposal has its outcome. It restarts the lateCommit timer if another proposal is in flight.
 func (d *deferral) resolved(inFlight func() int32) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -77,7 +77,8 @@ func (d *deferral) resolved(inFlight func() int32) {
 	}
 }
 
-// hold registers a held request and returns the channel that releases it, or nil if deferral is suspended.
+// hold registers a held request and returns the channel that releases it. It returns nil if deferral is suspended, or if the
+// request already has too many entries or bytes.
 func (d *deferral) hold(room, size int) <-chan struct{} {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -10,7 +10,7 @@ type match struct {
 	index uint64
 	sent  time.Time
 	early *early        // nil = no early append is outstanding
-	took  time.Duration // to acknowledge the last request with new entries
+	took  time.Duration // time that the follower took to acknowledge the last request with new entries
 }
 
 // reach returns the highest index that the follower may have stored, counting an early append.
@@ -21,7 +21,7 @@ func (m match) reach() uint64 {
 	return m.index
 }
 
-// noteMatched records that a follower has accepted a request, and chooses the fast follower.
+// noteMatched records that a follower has accepted a request. It also chooses the fast follower, which is never deferred.
 func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -44,8 +44,9 @@ func (g *Group) noteMatched(id ServerID, term, index uint64, sent time.Time) {
 	g.matched[id] = m
 }
 
-// comesFirst reports whether a precedes b in the ring of server ids that begins after self. If leaders break ties this way, each of
-// three nodes is the fast follower of one other, and has a write with which its own can share a sync.
+// comesFirst reports whether a precedes b in the cyclic order of server ids that begins after self. It breaks ties between equally
+// fast followers. With three nodes, each is then the fast follower of exactly one other, so each node receives entries on every
+// tick, and its writes as a leader can share a disk sync with them.
 func comesFirst(self, a, b ServerID) bool {
 	if (a > self) != (b > self) {
 		return a > self
@@ -58,7 +59,7 @@ func (g *Group) expect(id ServerID) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	delete(g.matched, id)
-	if g.added != nil { // otherwise no member has answered yet, and silence is not counted
+	if g.added != nil { // nil until a member answers, and until then silence is not counted
 		g.added[id] = time.Now()
 	}
 }
@@ -85,7 +86,7 @@ func (g *Group) matchOf(id ServerID, term uint64) match {
 // offer records an attempt to transfer leadership to a follower: the term, and the leader's last index when the attempt ended.
 type offer struct{ term, index uint64 }
 
-// settledAfter is how many more entries a follower must accept before raft has surely discarded a failed transfer.
+// settledAfter is how many more entries a follower must accept before raft has surely discarded a failed leadership transfer.
 const settledAfter = 32
 
 func (g *Group) noteOffer(id ServerID, term uint64) {

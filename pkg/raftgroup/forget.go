@@ -29,7 +29,7 @@ func (h *Host) Forget(id GroupID) error {
 	}
 	defer h.release(id)
 	done := make(chan error, 1)
-	if !h.net.Go(func() { done <- h.cfg.Disk.Forget(id) }) { // so that Close waits for it
+	if !h.net.Go(func() { done <- h.cfg.Disk.Forget(id) }) { // run it as a goroutine of the transport, so that Close waits for it
 		return ErrStopped
 	}
 	return <-done

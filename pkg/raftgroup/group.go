@@ -31,8 +31,8 @@ type Group struct {
 	onState  func(State)
 	fsm      *fsm
 	log      *store.Log
-	trailing *trailingLog  // log, with compaction that spares what followers need
-	cache    raft.LogStore // trailing, with its newest entries in memory
+	trailing *trailingLog  // wraps log, and keeps the entries that followers still need from compaction
+	cache    raft.LogStore // wraps trailing, and keeps the newest entries in memory
 	raft     *raft.Raft    // set before started is closed
 
 	deferral deferral
@@ -49,9 +49,9 @@ type Group struct {
 	stop          sync.Once
 	stopErr       error
 
-	rpcs   chan raft.RPC // to raft
-	queue  chan inbound  // to serveLoop
-	signal chan struct{} // to stateLoop; capacity 1
+	rpcs   chan raft.RPC // peers' requests, which raft consumes
+	queue  chan inbound  // peers' requests that wait for serveLoop
+	signal chan struct{} // wakes stateLoop; capacity 1
 
 	// withheld holds back append requests and heartbeats while the log store is stalled.
 	withheld   atomic.Bool
@@ -62,7 +62,7 @@ type Group struct {
 	appended     atomic.Bool // a request other than a heartbeat has arrived
 	lastAtStart  uint64      // index of the last entry when the replica started
 
-	roundTrip atomic.Int64 // to the farthest voter, see timings
+	roundTrip atomic.Int64 // round-trip time to the farthest voter; see timings
 	failover  *failover.Watch
 
 	stepping atomic.Bool // Align is changing the members
@@ -81,10 +81,10 @@ type Group struct {
 
 	mu           sync.Mutex
 	changed      chan struct{}      // closed and replaced at every change of leadership
-	matched      map[ServerID]match // leader only
+	matched      map[ServerID]match // each follower's progress in matchedTerm; leader only
 	matchedTerm  uint64
 	fastest      ServerID               // the fast follower, which is never deferred; see noteMatched
-	matchedSince time.Time              // first answer in matchedTerm
+	matchedSince time.Time              // time of the first answer in matchedTerm
 	added        map[ServerID]time.Time // members that were added in matchedTerm
 	accepted     map[ServerID]acceptance
 	offered      map[ServerID]offer
@@ -205,13 +205,13 @@ func (g *Group) bootstrap(conf *raft.Config, snaps raft.SnapshotStore, members [
 		return nil
 	}
 	err := raft.BootstrapCluster(conf, g.log, g.log, snaps, sender{g}, c)
-	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // the disk already has state of the group
+	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // ErrCantBootstrap only means that the disk already has state of the group
 		return err
 	}
 	if after == 0 {
 		return nil
 	}
-	return g.log.RaiseTerm(after) // usually done already, unless the first start crashed just before this
+	return g.log.RaiseTerm(after) // needed even with existing state: the first start may have crashed just before this
 }
 
 // ID returns the group's id.
@@ -255,7 +255,7 @@ func (g *Group) setHeartbeat(f func(raft.RPC)) {
 	g.heartbeat = f
 }
 
-// observe runs inside raft's loop.
+// observe passes raft's changes of leadership on to notify. It runs inside raft's loop.
 func (g *Group) observe(o *raft.Observation) bool {
 	switch o.Data.(type) {
 	case raft.LeaderObservation, raft.RaftState:
@@ -356,7 +356,7 @@ type Status struct {
 
 // Status returns figures for health pages and tests.
 func (g *Group) Status() Status {
-	config := g.fsm.config.Load() // before the members, so that it is never newer than they are
+	config := g.fsm.config.Load() // read it before the members, so that it is never newer than they are
 	s := Status{
 		State:     g.State(),
 		ID:        g.id,
@@ -400,9 +400,9 @@ func (g *Group) member(id ServerID) (Member, bool) {
 }
 
 // Transfer moves the leadership to a voter. It returns nil only when that voter is known to lead;
-// proposals get ErrBusy meanwhile. Errors: ErrNotLeader, ErrNotMember, ErrBusy (the voter is not
-// connected, or did not take over in time, now or before and is still behind), ErrStopped, the error of ctx, or one that names the
-// server that leads instead.
+// proposals get ErrBusy meanwhile. Errors: ErrNotLeader, ErrNotMember, ErrBusy, ErrStopped, the error of ctx, or one that names the
+// server that leads instead. ErrBusy means that the voter is not connected, did not take over in time, or has not caught up since
+// an earlier attempt.
 func (g *Group) Transfer(ctx context.Context, to ServerID) error {
 	if m, ok := g.member(to); !ok || !m.Voter {
 		return fmt.Errorf("%w: %s is not a voter", ErrNotMember, to)

@@ -24,18 +24,18 @@ type ChangeKind int
 const (
 	NoChange     ChangeKind = iota // the group has the wanted members
 	WaitToChange                   // the next change would be unsafe now
-	AddMember                      // as a non-voter
+	AddMember                      // add the server as a non-voter
 	PromoteMember
 	DropMember
 	DemoteMember // make a voter a non-voter
-	MoveLeader   // to Server, by Group.Transfer; the next leader then demotes or drops this one
+	MoveLeader   // transfer leadership to Server with Group.Transfer; the next leader then demotes or drops this one
 )
 
 // Change is the next step from a group's current members to the wanted ones.
 type Change struct {
 	Kind   ChangeKind
 	Server ServerID
-	Why    string // of WaitToChange, for the operator; the text does not change while the reason lasts
+	Why    string // the reason for WaitToChange, for the operator; the text does not change while the reason lasts
 }
 
 // Changes reports whether the step changes the members.
@@ -106,7 +106,7 @@ func NextChange(self ServerID, st Status, want []Member) Change {
 	}
 
 	var dead, ready, alive []Change
-	var late ServerID // will get a vote, but not yet
+	var late ServerID // a member that will get a vote once it has caught up
 	leaves := false   // the leader is to lose its vote
 	for _, m := range st.Members {
 		var role Member

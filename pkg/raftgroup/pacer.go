@@ -34,7 +34,7 @@ type Pacer struct {
 	interval time.Duration
 
 	mu     sync.Mutex
-	began  time.Time // of the current window
+	began  time.Time // start of the current window
 	seen   map[source]struct{}
 	active map[GroupID]int // sources in the previous window
 	early  map[GroupID]int // calls of Hurry in the current window

@@ -83,7 +83,7 @@ func (g *Group) Propose(data []byte) *Future {
 	}
 	g.deferral.proposed(len(data), g.batching(), inFlight == 1)
 	f := &Future{done: make(chan struct{}), began: time.Now(), raft: g.raft.ApplyLog(raft.Log{Data: data, Extensions: store.Extensions(g.entryLevel())}, 0)}
-	g.futures <- f // has room for maxInFlight
+	g.futures <- f // never blocks: the channel has room for maxInFlight
 	return f
 }
 

@@ -2,8 +2,8 @@ package raftgroup
 
 import "github.com/hashicorp/raft"
 
-// replaying reports whether a committed command that the log held at the start is still to be applied. Until then the replica
-// may halt, however few entries it is behind.
+// replaying reports whether a committed command that the log held at the start is still to be applied. Until it is, the replica
+// may yet meet a command that this binary does not understand, and halt.
 func (g *Group) replaying(applied, commit uint64) bool {
 	for i := min(g.lastAtStart, commit); i > applied; i-- {
 		var l raft.Log

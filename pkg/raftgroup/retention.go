@@ -11,8 +11,8 @@ import (
 // hashicorp/raft limits its log by time and by the number of entries. This file adds limits in bytes, as multiples of
 // Config.SnapshotBytes.
 const (
-	retainedFactor = 8  // the log that stays behind a snapshot
-	urgentFactor   = 16 // the log that causes a snapshot before Raft's next periodic check
+	retainedFactor = 8  // limit on the log that is kept after a snapshot
+	urgentFactor   = 16 // log size that causes a snapshot before Raft's next periodic check
 )
 
 // limitRetention tells Raft how many entries to keep behind the snapshot that has just been written.

@@ -18,7 +18,7 @@ var (
 // inbound is one request that waits for a group.
 type inbound struct {
 	transport.Request
-	stream io.ReadCloser // of a snapshot
+	stream io.ReadCloser // the data, if the request installs a snapshot
 	// barrier, in place of a request, receives the end of the log once all earlier requests have been processed.
 	barrier chan<- transport.Position
 }
@@ -89,7 +89,7 @@ func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
 func (g *Group) noteCommit(req *raft.AppendEntriesRequest) {
 	switch n := uint64(len(req.Entries)); {
 	case isHeartbeat(req):
-	case !g.appended.Swap(true): // the leader may have built the first request long ago, and waited for this replica to start
+	case !g.appended.Swap(true): // ignore the first request, which the leader may have built long before this replica started
 	case n == 0 || req.LeaderCommitIndex < req.PrevLogEntry+n:
 		raise(&g.leaderCommit, req.LeaderCommitIndex)
 	case n == transport.MaxAppend:

@@ -66,7 +66,7 @@ func (g *Group) adapt() {
 	}
 	g.roundTrip.Store(int64(farthest))
 	t := g.timings()
-	if g.State().Leading { // a leader uses it only as its send rate, so followers need not know what the leader has measured
+	if g.State().Leading { // a leader uses this only to pace heartbeats; keep the base rate, since followers may have measured less
 		t.Heartbeat = g.host.cfg.Timings.Heartbeat
 	}
 	if err := g.reconfigure(func(c *raft.ReloadableConfig) {
@@ -92,8 +92,8 @@ func (g *Group) otherVoters() (others []ServerID, voting bool) {
 	return others, voting
 }
 
-// Steady reports whether this replica would keep a leadership: its connections to a quorum have lost nothing for about two seconds,
-// and its snapshot is not known to be damaged. A replica that is not steady should not ask to lead.
+// Steady reports whether this replica could keep the leadership: its connections to a quorum show no packet loss for about two
+// seconds, and its snapshot is not known to be damaged. A replica that is not steady should not ask to lead.
 func (g *Group) Steady() bool {
 	if g.snapshots.problem() != nil {
 		return false

@@ -30,7 +30,7 @@ func (l *trailingLog) keep(id ServerID, n need) {
 	l.needs[id] = n
 }
 
-// release drops the need of a follower to which a request has failed.
+// release stops keeping entries for a follower to which a request has failed.
 func (l *trailingLog) release(id ServerID) {
 	l.needing.Lock()
 	defer l.needing.Unlock()

@@ -15,9 +15,9 @@ const PageBytes = 60 << 10
 // thinAbove is the size in bytes above which ThinWatched shrinks a message.
 const thinAbove = 32 << 10
 
-// ThinWatched shrinks a long part of a hand by replacing outdated items with empty events, which keep the items'
-// numbers. A view outdates the game's earlier events, and each event of a JSON game is such a view. A short part is
-// returned as it is. first is the hand's first items. m is not modified.
+// ThinWatched shrinks a long update for spectators by replacing outdated items with empty events, which keeps the numbering. A
+// view makes the game's earlier events outdated, and in a JSON game every event is a view. An update of up to thinAbove bytes is
+// returned as it is. first holds the hand's first items, which show whether it is a JSON game. m is not modified.
 func ThinWatched(m *wirepb.Watched, first []*wirepb.WatchedItem) *wirepb.Watched {
 	if len(first) == 0 || proto.Size(m) <= thinAbove {
 		return m
@@ -27,7 +27,7 @@ func ThinWatched(m *wirepb.Watched, first []*wirepb.WatchedItem) *wirepb.Watched
 	}
 	whole, empty := first[0].GetView().GetOpened().GetJson(), item(new(wirepb.TableEvent))
 	thin := &wirepb.Watched{Table: m.Table, Hand: m.Hand, From: m.From, Items: slices.Clone(m.Items), Over: m.Over, Said: m.Said}
-	var view, turn bool // a later item has one
+	var view, turn bool // whether a later item has a view, and whether one has a Turn
 	for i, it := range slices.Backward(m.Items) {
 		e := it.GetEvent()
 		switch {

@@ -9,18 +9,18 @@ import (
 )
 
 const (
-	// minCopy is more than a copy takes to encode, so a delta is hardly ever longer than its result.
+	// minCopy is the shortest copy, in bytes. It is more than a copy takes to encode, so a delta is hardly ever longer than its result.
 	minCopy = 8
 	// longCopy is the length from which a copy is unlikely to be a coincidence, even on a board of few symbols.
 	longCopy = 64
-	// The distances between the offsets of the old bytes that are indexed for each of these lengths.
+	// The old bytes are indexed every shortStride bytes for copies of minCopy, and every longStride bytes for those of longCopy.
 	shortStride, longStride = 4, 31
 	// drift is the largest shift that is tried without an index, as after a number has gained a digit.
 	drift = 16
-	// On a map of similar tiles, long copies are coincidences too. A search for probe bytes, within reach of the last
-	// copy of that length, finds the true shift.
+	// On a game map of similar tiles, even long copies match by coincidence. To find the true shift, the matcher searches for the
+	// next probe bytes within reach bytes of where the last copy of that length would continue.
 	probe, reach = 1 << 10, 32 << 10
-	// searchPasses bounds all such searches, in multiples of the input.
+	// searchPasses limits the bytes that all such searches scan, in multiples of the input's length.
 	searchPasses = 4
 
 	multiplier = 0x9E3779B97F4A7C15
@@ -126,7 +126,7 @@ func (m *matcher) longest(at, aligned, tail int) (distance, n int) {
 		try(aligned + d)
 		try(aligned - d)
 	}
-	if m.misses++; n < probe && bits.OnesCount(m.misses) == 1 { // with exponential backoff
+	if m.misses++; n < probe && bits.OnesCount(m.misses) == 1 { // search only after 1, 2, 4, 8, ... short copies
 		try(m.search(at))
 	}
 	if n >= probe {

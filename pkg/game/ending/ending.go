@@ -42,7 +42,8 @@ type Seat struct {
 	Resigned, Finished int
 	// Retired means that the seat finished in an earlier hand.
 	Retired bool
-	// Fined means that the seat's resignation has ended an earlier hand. A second hand that it ends scores nothing.
+	// Fined means that the seat's resignation has ended an earlier hand and was scored there. If it ends a second hand, that one
+	// scores nothing.
 	Fined bool
 }
 
@@ -57,16 +58,16 @@ type Outcome struct {
 	game.Ending
 	Result game.Result // with the table's scores if the hand is Cut, and with the rules' conclusion
 	Earned []int64     // by seat, before the stake; nil if the hand does not count
-	Cut    bool        // the hand has no result of its own, or one that would fine a resignation again
+	Cut    bool        // the hand was cut short: it has no result of its own, or its result would penalize a resignation twice
 
-	Carried []byte // for the next hand
-	Reused  bool   // a shortened hand passes on the value that it was dealt with, which players may have seen, and no Conclusion says so
+	Carried []byte // the value that is passed to the next hand
+	Reused  bool   // after a draw or forfeit, Carried is by default the value from this deal, which players may have seen
 
 	Over     bool // the round ends, whatever its limit on hands
-	Conceded bool // it does so because players have given it up
+	Conceded bool // the round ends because players have given it up
 
-	Places []int // in the round so far, by seat, from 1
-	Ranked bool  // the rules have given them
+	Places []int // places in the round so far, by seat, from 1
+	Ranked bool  // Places comes from the rules rather than from the totals
 }
 
 // End ends a hand, which may be nil for game.ByVoid. The error is the hand's own, or says how the rules have broken their contract.
@@ -87,7 +88,7 @@ func (r Round) End(h game.Hand, c Cause) (Outcome, error) {
 			return Outcome{}, err
 		}
 	}
-	if r.finesAgain(&o) && r.allFined(o.Resigned) && r.Ranking != nil { // the rules may have counted the second fine in their places
+	if r.finesAgain(&o) && r.allFined(o.Resigned) && r.Ranking != nil { // keep the earlier places: the new ones may count a resignation twice
 		o.Places, o.Ranked = r.Ranking, true
 	}
 	o.Conceded = !cancelled && r.conceded(&o)
@@ -101,7 +102,7 @@ func (o *Outcome) Fines(seat int) bool {
 	return o.Reason == game.ByResignation && slices.Contains(o.Seats, seat)
 }
 
-// finesAgain reports whether only resignations that have been paid for have ended the hand.
+// finesAgain reports whether the hand was ended only by resignations that an earlier hand has already penalized.
 func (r Round) finesAgain(o *Outcome) bool {
 	return o.Reason == game.ByResignation && len(o.Seats) > 0 && r.allFined(o.Seats)
 }
@@ -110,8 +111,8 @@ func (r Round) allFined(seats []int) bool {
 	return !slices.ContainsFunc(seats, func(seat int) bool { return !r.Seats[seat].Fined })
 }
 
-// Withdrawals returns the resigned seats in the order in which a new hand learns of them. Fined seats come last, so that they do not
-// end the hand before another seat has paid.
+// Withdrawals returns the resigned seats in the order in which a new hand is told of them. Fined seats come last, so that they
+// do not end the hand before another seat's resignation has been penalized.
 func (r Round) Withdrawals() []int {
 	var unfined, fined []int
 	for seat, s := range r.Seats {
@@ -159,7 +160,7 @@ func (r Round) equalScores() []int64 {
 	return make([]int64, len(r.Seats))
 }
 
-// scoresAgainst scores a hand that some seats have given up. One that has already paid its fine neither pays nor receives.
+// scoresAgainst scores a hand that some seats have given up. In a zero-sum game, any of them that is Fined neither pays nor receives.
 func (r Round) scoresAgainst(seats []int) []int64 {
 	var scored []int
 	var lost []bool

@@ -31,8 +31,8 @@ func (r Round) Places() []int {
 	return placesBy(all, compareStandings)
 }
 
-// placesAfter is Places with the totals of an outcome. The table's own scores for a resignation say nothing about the seats that had
-// finished, so they do not count.
+// placesAfter is Places with the totals of an outcome. It ignores the default scores of a hand that a resignation has cut short,
+// because they say nothing about the seats that had already finished.
 func (r Round) placesAfter(o *Outcome) []int {
 	if o.Cut && o.Reason == game.ByResignation && !r.Legacy {
 		return r.Places()
@@ -51,7 +51,7 @@ type standing struct {
 	resigned, finished int // when the seat gave up, and when its team's last seat that has not resigned finished
 }
 
-// level is a position just below a mean total, to which a resignation can push a seat down.
+// level is a seat's sort key: a mean total, and how many steps below that total resignations have placed the seat.
 type level struct {
 	mean  mean
 	below int

@@ -52,7 +52,7 @@ func (w *walk) move(seat int, move []byte) act {
 	return a
 }
 
-// timeout returns the timeout of a seat. If the hand takes several at once, some other seats are late too.
+// timeout returns the timeout of a seat. If the hand is a game.Forfeiter, other seats may time out with it.
 func (w *walk) timeout(seat int) act {
 	if _, ok := w.h.(game.Forfeiter); !ok {
 		return act{kind: 't', seat: seat}
@@ -129,7 +129,7 @@ func (s *suite) timesOutTogether(h game.Hand) error {
 		if _, err := a.do(twin); err != nil {
 			return fmt.Errorf("the %v is refused: %w", a, err)
 		}
-		looks[i] = s.look(twin)[1:] // a snapshot may hold the order
+		looks[i] = s.look(twin)[1:] // skip the snapshot, which may record the order of the seats
 		slices.Reverse(seats)
 	}
 	if err := differ(looks[0], looks[1]); err != nil {

@@ -14,5 +14,5 @@
 // With TEAHOUSE_SLOW=1 the suite plays many more hands.
 //
 // The suite cannot know what a game hides; Config.Twins tells it. It can find violations, but cannot prove a game
-// correct. Only tests import it.
+// correct. Only tests and package typedtest import it.
 package gametest

@@ -240,7 +240,7 @@ type try struct {
 
 func (s *suite) tries(w *walk, old [][]byte) (all []try, err error) {
 	add := func(a act, perhaps bool, why string) { all = append(all, try{a, why, perhaps}) }
-	var moves [][]byte // of any seat
+	var moves [][]byte // candidate moves, which are tried for every seat
 	asked := s.asked(w.h)
 	for _, seat := range asked {
 		if move, err := s.think(w, seat, game.Weak); err == nil {

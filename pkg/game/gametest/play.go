@@ -20,8 +20,8 @@ type act struct {
 	seat int
 	move []byte
 
-	elapsed time.Duration // of a move
-	seats   []int         // that time out together
+	elapsed time.Duration // the time that a move took
+	seats   []int         // the seats that time out together, for 'T'
 }
 
 func (a act) do(h game.Hand) (game.Step, error) {
@@ -164,7 +164,7 @@ func (s *suite) deal(n int, salt uint64, rules []byte) (*walk, error) {
 	w.drawSeed()
 	s.seatPlayers(&w.setup, w.rng)
 	gamecase.Join(s.g, &w.setup)
-	if s.remembers() { // its rules may rely on totals that its own hands have produced
+	if s.remembers() { // such a game may rely on totals that its own hands have produced, so drop the random ones
 		w.setup.Totals = nil
 	}
 	if err := w.start(n); err != nil {

@@ -49,7 +49,7 @@ type recordedHand struct {
 	Carried   []byte `json:"carried,omitempty"`
 	OpenSeats bool   `json:"open_seats,omitempty"`
 	Endings   bool   `json:"endings,omitempty"`
-	Carry     []byte `json:"carry,omitempty"` // for the next hand
+	Carry     []byte `json:"carry,omitempty"` // the value that the hand passes to the next
 }
 
 // setup returns the start of the hand, without its rules and version.
@@ -66,11 +66,11 @@ type recordedStep struct {
 	Move    []byte        `json:"move,omitempty"`
 	Elapsed time.Duration `json:"elapsed,omitempty"`
 	Seats   []int         `json:"seats,omitempty"`
-	Flow    string        `json:"flow"` // see flow
+	Flow    string        `json:"flow"` // the step's effects, as the function flow describes them
 
 	// Set for the steps 0, 1, 2, 4, 8 and so on, and for the last one.
 	Snapshot []byte   `json:"snapshot,omitempty"`
-	Views    [][]byte `json:"views,omitempty"` // of viewers(Seat)
+	Views    [][]byte `json:"views,omitempty"` // the public view and that of Seat; see viewers
 }
 
 func viewers(seat int) []int { return []int{game.Public, seat} }
@@ -175,7 +175,7 @@ func flow(g game.Game, h game.Hand, setup game.Setup, step game.Step, rejected e
 	for seat := range setup.Seats {
 		switch p := h.Prompt(seat); {
 		case p.Serial == 0:
-		case game.TraitsOf(g).JSON && len(g.Limits()) == 1 && !p.Secret && !p.OwnLimit: // a table keeps this time limit by itself
+		case game.TraitsOf(g).JSON && len(g.Limits()) == 1 && !p.Secret && !p.OwnLimit: // a table keeps this time limit itself, so do not record it
 			payload, _ := leadingJSON(p.Payload).(map[string]any)
 			moves, _ := payload["moves"].([]any)
 			parts = append(parts, fmt.Sprintf("seat %d has prompt %d with %d listed moves (%.4x)", seat, p.Serial, len(moves), sha256.Sum256(encode(moves))))

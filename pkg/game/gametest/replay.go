@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// resumedSteps is how far a hand is played from each snapshot but its first.
+// resumedSteps is how many steps are replayed from each recorded snapshot. From the first one, the whole hand is replayed.
 const resumedSteps = 4
 
 // errFieldLost is a difference that no new version makes compatible.
@@ -129,7 +129,7 @@ func (r replayer) replay() error {
 			if err != nil {
 				return err
 			}
-			if at == 0 { // a field that the saved state lacks may be used late
+			if at == 0 { // play to the end, because a field that the old snapshot lacks may be used only late
 				return r.playAfter(h, at, len(r.Steps))
 			}
 			return r.playAfter(h, at, resumedSteps)
@@ -167,7 +167,7 @@ func (r replayer) compare(h game.Hand, want recordedStep, done game.Step, reject
 		}
 	}
 	_, over := h.Result()
-	o, _ := outcome(r.g, h, r.setup())            // flow has the error
+	o, _ := outcome(r.g, h, r.setup())            // the call of flow above has already covered any error
 	if over && !bytes.Equal(o.Carried, r.Carry) { // the table stores it, and its replicas compare it
 		return fmt.Errorf("the carried value was %.200s and is now %.200s", text(r.Carry), text(o.Carried))
 	}

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// remembers reports whether a hand of the game may depend on earlier hands in more than arbitrary zero-sum totals.
+// remembers reports whether a hand of the game may depend on earlier hands, so that it cannot be dealt with arbitrary totals.
 func (s *suite) remembers() bool {
 	traits := game.TraitsOf(s.g)
 	p := cmp.Or(traits.Policy, &game.Policy{})
@@ -83,7 +83,7 @@ func (w *walk) followTurns(before *[game.MaxSeats]game.Prompt) error {
 	return nil
 }
 
-// concludesAlike checks that the rules answer the end of a hand in the same way on another replica.
+// concludesAlike checks that a hand restored from a snapshot, as on another replica, ends with the same outcome.
 func (w *walk) concludesAlike() error {
 	if _, over := w.h.Result(); !over {
 		return nil

@@ -52,8 +52,9 @@ func duration(ms int64) time.Duration {
 	return time.Duration(min(max(ms, -most), most)) * time.Millisecond
 }
 
-// encodeFrame encodes a frame so that replicas parse no JSON. What the releases 0.3.0 to 0.6.0 lack is in one extension
-// each, which is present only if needed, and is flagged by a bit above those of the active seats. The carry is not encoded.
+// encodeFrame encodes a frame so that replicas parse no JSON. The fields that were added after each of the releases 0.3.0 to 0.6.0
+// form one extension per release. An extension is present only if needed, and is flagged by a bit above those of the active
+// seats. The carried value is not encoded.
 func encodeFrame(f *turns.Frame, sizeHint int) []byte {
 	var active turns.Seats
 	extended := f.Phase != turns.Phase{} || f.Unrated || f.Forfeits != turns.Forfeits{}

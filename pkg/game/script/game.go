@@ -29,7 +29,7 @@ type Game struct {
 	description Description
 	encoded     []byte
 	limit       time.Duration
-	worker      Worker // nil in a table's copy
+	worker      Worker // nil in a Game from Decode, such as the copy that a table keeps
 }
 
 // New returns the game of a worker's current description, or says what is wrong with that.
@@ -116,7 +116,7 @@ func build(d Description) (g *Game, err error) {
 	}
 	g = &Game{description: d}
 	g.encoded, err = json.Marshal(&d)
-	if err != nil || len(g.OldEncoded()) > maxDescription { // game.CheckTraits bounds the declaration
+	if err != nil || len(g.OldEncoded()) > maxDescription { // the Declaration is not counted here; game.CheckTraits limits its size
 		return nil, fmt.Errorf("script: the description must be JSON of at most %d bytes", maxDescription)
 	}
 	defer func() {
@@ -179,7 +179,7 @@ func (g *Game) Encoded() []byte { return g.encoded }
 func (g *Game) OldEncoded() []byte {
 	d := g.description
 	d.Declaration = Declaration{}
-	encoded, _ := json.Marshal(&d) // build reports an error
+	encoded, _ := json.Marshal(&d) // cannot fail: build has already encoded the description
 	return encoded
 }
 
@@ -187,7 +187,7 @@ func (g *Game) OldEncoded() []byte {
 func (g *Game) EncodedWithoutRounds() []byte {
 	d := g.description
 	d.Carries, d.EndsRound, d.OpenSeats, d.DrawOffers, d.PerfectInformation = false, false, false, false, false
-	encoded, _ := json.Marshal(&d) // build reports an error
+	encoded, _ := json.Marshal(&d) // cannot fail: build has already encoded the description
 	return encoded
 }
 

@@ -15,8 +15,9 @@ import (
 	"teahouse/pkg/game/internal/turns"
 )
 
-// Hand is a game.Hand that installs positions. Whatever needs the rules but has no command of its own (the setup, a
-// timeout, a resignation, the end of a phase or of the hand) is pending until a position for it is installed. Its byte slices are never modified.
+// Hand is a game.Hand that runs no rules itself: it installs the positions that a worker computes. An action that needs the rules
+// but is no player's move (the setup, a timeout, a resignation, the end of a phase or of the hand) stays pending until its
+// position is installed. The hand's byte slices are never modified.
 type Hand struct {
 	turn    turns.Hand
 	g       *Game
@@ -24,16 +25,16 @@ type Hand struct {
 	dealer  int
 	version uint32
 	lineup  turns.Lineup
-	players []byte // encoded as in a Request, like totals
+	players []byte // players and totals are cached in the JSON form of a Request
 	totals  []byte
 
-	revision uint32    // positions installed
+	revision uint32    // counts the installed positions, and the questions of Conclude
 	pending  []pending // oldest first
 	state    []byte    // nil in a replay
 	raw      []byte    // the encoded frame; nil before the setup
 
 	ending     []byte           // the game.Ending that Conclude has asked about
-	conclusion *game.Conclusion // the answer, which the table takes in the command that installs it; no snapshot holds it
+	conclusion *game.Conclusion // the script's answer; not in snapshots, because the table reads it in the command that installs it
 
 	prompts [][]byte // payloads by seat, made on demand
 }
@@ -47,8 +48,8 @@ type Action struct {
 // pending is an action that waits for a position.
 type pending struct {
 	Action
-	late  turns.Seats // of a Timeout: all its seats, of which Seat is the lowest
-	early bool        // of a Timeout: auto-play has caused it
+	late  turns.Seats // for a Timeout: all seats that timed out, of which Seat is the lowest
+	early bool        // for a Timeout: auto-play has caused it before the deadline
 }
 
 // pendingOps numbers the pending actions in snapshots.
@@ -82,7 +83,7 @@ func (h *Hand) resize(seats int) error {
 // Think fails: a bot's move is a Task.
 func (g *Game) Think(_, _, _ []byte, _ game.Strength) ([]byte, error) { return nil, errNoRules }
 
-// Revision counts the installed positions.
+// Revision returns a number that rises with each installed position, and each time that Conclude has to ask the script.
 func (h *Hand) Revision() uint32 { return h.revision }
 
 // Pending returns the oldest action that waits for a position.
@@ -247,7 +248,7 @@ func (h *Hand) Result() (game.Result, bool) {
 	return r, over
 }
 
-// Snapshot implements game.Hand. What release 0.3.0 lacks comes last, and only if the hand has it.
+// Snapshot implements game.Hand. Fields that were added after release 0.3.0 come last, and are written only if the hand uses them.
 func (h *Hand) Snapshot() []byte {
 	b := appendUints(nil, uint64(h.dealer), uint64(h.version), uint64(h.revision), uint64(h.turn.Serial), uint64(len(h.turn.Serials)))
 	for _, serial := range h.turn.Serials {

@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/game/internal/turns"
 )
 
-// The value that a hand carries to the next is as private as its state, and archives hold frames but no state. So the value
-// follows the last state in Result.State, after a newline, which no JSON value from a worker contains.
+// withCarry appends the value that a hand passes to the next to its last state, after a newline, which no JSON value from a worker
+// contains. The value is as private as the state, so it must not be in the frame, which archives hold.
 
 func withCarry(state, carry []byte) []byte {
 	if carry == nil {
@@ -52,12 +52,12 @@ func (h *Hand) Conclude(e game.Ending) (game.Conclusion, error) {
 	if h.concluding() {
 		return game.Conclusion{}, ErrPending
 	}
-	ending, _ := json.Marshal(e)                              // numbers and a constant
-	if h.conclusion != nil && bytes.Equal(ending, h.ending) { // a player may have resigned meanwhile
+	ending, _ := json.Marshal(e)                              // cannot fail: it holds only numbers and a constant
+	if h.conclusion != nil && bytes.Equal(ending, h.ending) { // the ending differs if a player has resigned meanwhile
 		return *h.conclusion, nil
 	}
 	h.ending, h.conclusion, h.pending = ending, nil, []pending{{Action: Action{Op: Conclude}}}
-	h.revision++ // the result of an earlier task is no answer to this one
+	h.revision++ // invalidate the results of earlier tasks
 	return game.Conclusion{}, ErrPending
 }
 
@@ -78,7 +78,8 @@ func (r *run) answerEnding() (Result, error) {
 	request := r.request
 	request.Totals, request.CutShort = encodeTotals(e.Totals), r.frame.Scores == nil
 	reply, err := r.call(request)
-	// Without afterHand, this is roundOver after a draw. A script written for release 0.5.0 may rely on a result there, so the round continues.
+	// Without afterHand, this call is roundOver after a draw. A script written for release 0.5.0 may fail there because the hand has
+	// no result, so ignore the failure and continue the round.
 	if errors.Is(err, ErrFailed) && !r.description.AfterHand {
 		reply, err = &Reply{}, nil
 	}
@@ -135,6 +136,6 @@ func encodeTotals(totals []int64) json.RawMessage {
 	if totals == nil {
 		return nil
 	}
-	encoded, _ := json.Marshal(totals) // numbers
+	encoded, _ := json.Marshal(totals) // cannot fail for numbers
 	return encoded
 }

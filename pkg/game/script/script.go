@@ -29,8 +29,8 @@ type Worker interface {
 	// Describe returns the rules that new tables get. It must not block, and the caller must not modify the result.
 	Describe() *Description
 	// Call runs a request, and retries it if its process is killed. It waits for a free process until ctx ends, and then
-	// for the worker's own time limit. The reply has passed Description.Check, and the caller owns its bytes. An error
-	// wraps ErrUnavailable or ErrFailed, and the Worker has logged its details.
+	// for the reply until the worker's own time limit. The reply has passed Description.Check, and the caller owns its bytes. An
+	// error wraps ErrUnavailable or ErrFailed, and the Worker has logged its details.
 	Call(ctx context.Context, r *Request) (*Reply, error)
 }
 
@@ -47,11 +47,12 @@ var (
 	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
 	// every attempt. It counts against the table.
 	ErrFailed = errors.New("the script failed")
-	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count if a player's unlisted move caused it.
+	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count against the table if a player caused
+	// it with a move that the prompt did not list.
 	ErrException = fmt.Errorf("%w with an exception", ErrFailed)
 )
 
-// Description is a worker's first line. A table keeps the one that it was created with.
+// Description describes a game, and is the first line that a worker writes. A table keeps the one that it was created with.
 type Description struct {
 	Protocol     int      `json:"protocol"`
 	Name         string   `json:"name"`
@@ -137,8 +138,8 @@ const (
 // must not modify them.
 type Request struct {
 	Table string `json:"-"` // for the log
-	Build string `json:"-"` // of the table's description; a Worker that lacks it uses its current one
-	Trial bool   `json:"-"` // no player waits for it, and its failure is no failure of a table
+	Build string `json:"-"` // the Build of the table's description; a Worker without that build uses its current one
+	Trial bool   `json:"-"` // a test run: no player waits for it, and its failure does not count against a table
 
 	Op      Op              `json:"op"`
 	Seats   int             `json:"seats"`
@@ -182,7 +183,7 @@ type Reply struct {
 	Places    []int64         `json:"places"`
 }
 
-// Position is a state and all that follows from it.
+// Position is a state with everything that the rules derive from it: views, prompts, phase and result.
 type Position struct {
 	State  json.RawMessage   `json:"state"`
 	Public json.RawMessage   `json:"public"`

@@ -51,13 +51,13 @@ type run struct {
 	Task
 	ctx context.Context
 	w   Worker
-	d   *Description // says which functions the worker has
+	d   *Description // the description that says which functions the worker has
 }
 
 // Result is what a Task has computed, for Hand.Install.
 type Result struct {
 	Delta, State []byte // the last State of a hand includes the carried value; for Conclude, see answerEnding
-	Move         []byte // that the bot chose
+	Move         []byte // the move that was made, such as the one that a bot chose
 }
 
 // Task returns the work for an action. move is a player's, for Move. Bot chooses a move and makes it.
@@ -149,7 +149,7 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 		if move, err = r.legal(r.request.Move); err == nil {
 			f, err = r.position(Move, move)
 		}
-		// An unlisted move is arbitrary JSON. If its exception counted against the table, a losing player could void that.
+		// An unlisted move is arbitrary JSON. If its exception counted against the table, a losing player could get the table voided.
 		if errors.Is(err, ErrException) && listedIn(r.moves(), move) == nil {
 			err = ErrMoveFailed
 		}
@@ -157,7 +157,7 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 		f, err = r.timeouts(r.action.late, r.action.early)
 		return f, nil, err
 	case op == Bot:
-		// The timeout function would act anyway, once the others had waited out the bot's time.
+		// If the rules reject the bot's moves, call the timeout function now. It would be called anyway at the deadline.
 		if f, move, err = r.bot(); rejected(err) && r.d.Timeout && !r.frame.Seats[seat].Optional {
 			f, err = r.timeouts(turns.SeatsOf(seat), false)
 			return f, nil, err
@@ -183,7 +183,7 @@ func (r *run) perform() (f turns.Frame, move []byte, err error) {
 // timeouts acts for seats that have run out of time together.
 func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 	order := late.List()
-	listed, _ := json.Marshal(order) // numbers
+	listed, _ := json.Marshal(order) // cannot fail for numbers
 	r.random().Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
 	timeout := func(at *turns.Frame, seat int) (turns.Frame, error) {
 		r.frame, r.request.Seat, r.request.Late = *at, seat, listed
@@ -194,7 +194,7 @@ func (r *run) timeouts(late turns.Seats, early bool) (turns.Frame, error) {
 			return turns.Frame{}, turns.ErrForfeit
 		}
 		f, _, err := r.bot()
-		if rejected(err) { // nothing else would answer the prompt
+		if rejected(err) { // fail, because nothing else would answer the prompt
 			err = fmt.Errorf("%w: the rules rejected %d moves of the bot for a seat that timed out", ErrFailed, botTries)
 		}
 		return f, err
@@ -327,7 +327,7 @@ func (r *run) legal(move []byte) ([]byte, error) {
 // listedIn returns the entry of a list of moves that equals a move, or nil.
 func listedIn(moves, move []byte) []byte {
 	var listed []json.RawMessage
-	_ = json.Unmarshal(moves, &listed) // an array, or nothing
+	_ = json.Unmarshal(moves, &listed) // moves is a JSON array or empty, and empty lists nothing
 	if slices.ContainsFunc(listed, func(m json.RawMessage) bool { return bytes.Equal(m, move) }) {
 		return move
 	}

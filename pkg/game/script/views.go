@@ -32,7 +32,7 @@ func (v views) compare(now views) (changed, missing string) {
 		case d.Lost != "" && d.GainedValue:
 			return d.Lost, ""
 		}
-		if reverse := turns.Compare(now[i], v[i]); reverse.GainedValue { // unlike Lost, this includes a zero
+		if reverse := turns.Compare(now[i], v[i]); reverse.GainedValue { // compare in reverse, because Lost omits missing fields that were zero
 			missing = cmp.Or(missing, reverse.Gained)
 		}
 	}

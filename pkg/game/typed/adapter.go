@@ -49,7 +49,7 @@ func (g *adapter) Rules(overrides []byte) ([]byte, error) {
 
 func (g *adapter) Options() (c game.Catalogue) {
 	if err := json.Unmarshal(plainJSON(g.options), &c); err != nil {
-		panic(err) // build has encoded them
+		panic(err) // cannot happen: build has already encoded the options
 	}
 	return c
 }
@@ -109,7 +109,7 @@ func (g *adapter) Validate(s game.Setup) (err error) {
 		return err
 	}
 	defer func() {
-		if recover() != nil { // any player can host a room and choose its data
+		if recover() != nil { // contain the panic, because any player can host a room and choose its data
 			err = errors.New("the game failed on this setup")
 		}
 	}()

@@ -75,7 +75,7 @@ func build[S, M, V any](def Game[S, M, V]) (*adapter, error) {
 	if _, err := json.Marshal(g.options); err != nil {
 		return nil, fmt.Errorf("options: %w", err)
 	}
-	g.options = g.Options() // a copy
+	g.options = g.Options() // make a deep copy, which the caller cannot modify
 	seen := make(map[reflect.Type]bool)
 	return g, errors.Join(
 		game.CheckTraits(g),

@@ -21,7 +21,7 @@ type engine interface {
 	setup(t Table) (json.RawMessage, error)
 	// act returns the state after an action. A rejected move is an error with a code.
 	act(t Table, state json.RawMessage, a action) (json.RawMessage, error)
-	// show returns all that follows from a state.
+	// show returns the frame of a state: its views, prompts, phase and scores.
 	show(seats int, state json.RawMessage) (turns.Frame, error)
 	// conclude returns what the last state of a hand means for the round. cutShort is as in turns.Frame.
 	conclude(t Table, state json.RawMessage, cutShort bool) (turns.Conclusion, error)
@@ -50,9 +50,9 @@ const (
 type action struct {
 	kind   actionKind
 	seat   int
-	move   json.RawMessage // if moved
-	view   json.RawMessage // the seat's
-	prompt prompt          // the seat's, if moved or timed out
+	move   json.RawMessage // set if kind is moved
+	view   json.RawMessage // the seat's view
+	prompt prompt          // the seat's prompt, if kind is moved or timedOut
 }
 
 // prompt is the payload of a game.Prompt.
@@ -64,7 +64,7 @@ type prompt struct {
 
 // listed returns the legal moves; none = any move.
 func (p prompt) listed() (moves []json.RawMessage) {
-	_ = json.Unmarshal(p.Moves, &moves) // an array, or nothing
+	_ = json.Unmarshal(p.Moves, &moves) // Moves is a JSON array or empty, and empty lists nothing
 	return moves
 }
 

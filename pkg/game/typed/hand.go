@@ -116,7 +116,7 @@ func (h *hand) adopt(state json.RawMessage, f turns.Frame, answered turns.Seats,
 		next.Forfeit = &f.Out.List()[0]
 	}
 	for seat, serial := range h.Serials {
-		if serial == 0 { // another version of the rules may find it active in a restored state
+		if serial == 0 { // a seat without a prompt needs a new one if another version of the rules finds it active
 			answered |= turns.SeatsOf(seat)
 		}
 	}
@@ -220,7 +220,7 @@ func (h *hand) Resign(seat int) (game.Step, error) {
 	if seat < 0 || seat >= len(h.Serials) || h.Frame.Scores != nil {
 		return game.Step{}, game.Errorf(wirepb.Code_NOT_OFFERED, "seat %d is not playing", seat)
 	}
-	if h.Out.Has(seat) { // the rules know that it has left
+	if h.Out.Has(seat) { // the seat has already forfeited, so the rules need not be told again
 		return game.Step{}, nil
 	}
 	state, err := h.g.engine.act(h.table(0), h.State, action{kind: resigned, seat: seat})

@@ -14,8 +14,8 @@ import (
 // A node calls these methods of a hand to find out whether this build continues what another one has stored. They are no part of
 // game.Hand, because only a typed game's state has fields.
 
-// CompareState compares the state in a snapshot with the hand's, as this build encodes that. It names a field of the snapshot that the
-// hand lacks, one that only the hand has, and one whose value differs. nil stands for the snapshot from which the hand was restored.
+// CompareState compares the state in a snapshot with the hand's state as this build encodes it. It names a field that only the
+// snapshot has, one that only the hand has, and one whose value differs. nil stands for the snapshot from which the hand was restored.
 func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
 	stored := h.State
 	if snapshot != nil {
@@ -27,7 +27,7 @@ func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
 	return d.Lost, d.Gained, d.Changed
 }
 
-// Active reports whether this build's rules let a seat move. Prompt says what the build that stored the hand has found.
+// Active reports whether this build's rules let a seat move. Prompt, in contrast, reflects the build that stored the hand.
 func (h *hand) Active(seat int) bool { return h.Frame.Seats[seat].Active }
 
 // Reencode drops the state's fields that this build does not have.

@@ -25,7 +25,8 @@ func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
 	return game.Conclusion{}, errors.ErrUnsupported
 }
 
-// afterDraw calls RoundOver. A game written for release 0.5.0 may rely on a result there, so after a panic the round continues.
+// afterDraw calls RoundOver after a draw. A game written for release 0.5.0 may panic there because the hand has no result, and
+// the round then continues.
 func (h *hand) afterDraw(t Table) (game.Conclusion, error) {
 	defer func() { _ = recover() }()
 	c, err := h.g.engine.conclude(t, h.State, true)
@@ -37,7 +38,7 @@ func (f functions[S, M, V]) afterHand(t Table, state json.RawMessage, e game.End
 	if err != nil {
 		return game.Conclusion{}, err
 	}
-	e.Seats, e.Scores, e.Totals = slices.Clone(e.Seats), slices.Clone(e.Scores), slices.Clone(e.Totals) // the table still needs its own
+	e.Seats, e.Scores, e.Totals = slices.Clone(e.Seats), slices.Clone(e.Scores), slices.Clone(e.Totals) // the rules may modify these copies
 	o := f.def.AfterHand(t, s, e)
 	c := game.Conclusion{EndsRound: o.RoundOver, Places: o.Places}
 	if o.Carry == nil {

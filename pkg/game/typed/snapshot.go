@@ -20,12 +20,12 @@ type saved struct {
 	Steps   uint32          `json:"steps"` // states so far
 	turns.Hand
 	Asked   []uint32        `json:"asked"`             // by seat: its prompts so far
-	Forfeit *int            `json:"forfeit,omitempty"` // without Players: the seat whose timeout has ended the hand
+	Forfeit *int            `json:"forfeit,omitempty"` // if Players is nil: the seat whose timeout has ended the hand
 	State   json.RawMessage `json:"state"`
 
 	Budgeted bool `json:"budgeted,omitempty"` // the limits of package budget apply
 	turns.Lineup
-	turns.Forfeits // with Players
+	turns.Forfeits // used instead of Forfeit if Players is set
 }
 
 func (h *hand) Snapshot() []byte {

@@ -123,12 +123,13 @@ type Prompt struct {
 	Optional, Secret bool
 }
 
-// Phase is a period whose deadline moves do not extend. Its time starts when Key changes, and again after Expire; both
-// give every active seat a new prompt. A phase without an active seat is a pause.
+// Phase is a period with a fixed deadline, which moves do not extend. Its time starts when Key changes, and again after Expire.
+// Both give every active seat a new prompt, but see KeepPrompts. A phase without an active seat is a pause.
 type Phase struct {
 	Key   string // such as "day 2"; up to 64 bytes, and never sent to a client
 	Limit time.Duration
-	// KeepPrompts leaves open prompts as they are when Key changes, for a deadline that every move restarts.
+	// KeepPrompts makes a change of Key restart the phase's time without replacing the open prompts. Use it for a deadline that
+	// restarts after each move, such as that of an auction: change Key with every move.
 	KeepPrompts bool
 }
 
@@ -146,7 +147,7 @@ type Player struct {
 type Table struct {
 	Seats   int
 	Dealer  int    // a seat that is random in the first hand and advances with each hand
-	Version uint32 // of the rules by which this hand is played, up to Game.Version
+	Version uint32 // the version of the rules by which this hand is played, up to Game.Version
 	// Rand is the only source of randomness. It follows from the hand's secret seed. Do not keep it.
 	Rand *rand.Rand
 
@@ -162,7 +163,7 @@ type Table struct {
 	Hand int
 	// Totals is what each seat has earned in the earlier hands, before the stake. Once this hand has ended, it is included.
 	Totals    []int64
-	Carried   json.RawMessage // from the hand before; nil = none
+	Carried   json.RawMessage // the value that the previous hand has passed on; nil = none
 	OpenSeats bool            // players come and go between hands
 
 	rules       []byte

@@ -62,7 +62,7 @@ func (w *Watch) findSuccessor(s transport.Survey) {
 	}
 	majority := (len(others)+1)/2 + 1
 	others = slices.DeleteFunc(others, func(id transport.ServerID) bool { return id == s.Lost })
-	yielded := false // to a better candidate
+	yielded := false // this replica has already let a better candidate go first
 	for range surveyTries {
 		agreed, first := w.survey(s, others, majority)
 		if done, _ := w.succeeded(s.Term); done {
@@ -88,7 +88,7 @@ func (w *Watch) hears(leader transport.ServerID) bool {
 	}
 	t := w.replica.Timings()
 	err := w.d.net.Peer(leader).Leading(w.group, max(t.Survey, t.doubt()-w.silence()), w.replica.Done())
-	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // then its heartbeats are arriving, or this process was paused
+	return err == nil || err == transport.ErrTimeout && w.silence() < t.doubt()/2 // a timeout with little silence means that heartbeats still arrive, or that this process was paused
 }
 
 // positionWithout returns the end of the log once everything that the lost leader sent is processed, or errHeard if it is alive.

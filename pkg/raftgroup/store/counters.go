@@ -19,7 +19,7 @@ type Counters struct {
 	Synced latency.Snapshot
 }
 
-// Counters may be called at any time, also after Close.
+// Counters returns the disk's counters. It may be called at any time, also after Close.
 func (d *Disk) Counters() Counters {
 	c := &d.counters
 	return Counters{Entries: c.entries.Load(), Bytes: c.bytes.Load(), Syncs: c.syncs.Load(), Synced: c.synced.Snapshot()}
@@ -96,7 +96,7 @@ func (f countFile) SyncData() error {
 
 func (f countFile) SyncTo(length int64) (bool, error) {
 	full, err := f.File.SyncTo(length)
-	if full { // otherwise it has only started to write back, which is not a sync
+	if full { // a partial SyncTo only starts the write-back, and is not a sync
 		f.to.syncs.Add(1)
 	}
 	return full, err

@@ -50,14 +50,14 @@ type identity struct {
 
 	Boots   uint64 `json:"boots"`           // how often the disk was opened, this time included
 	Lost    string `json:"lost,omitempty"`  // why the data must not be used; see Forsake
-	Cluster string `json:"cluster"`         // that the data belongs to; "" = created by an earlier build
+	Cluster string `json:"cluster"`         // id of the cluster that the data belongs to; "" = created by an earlier build
 	Begun   uint64 `json:"begun,omitempty"` // see Adopt
 }
 
 // Disk is an open data directory: its identity and its log stores.
 type Disk struct {
 	dir    string
-	fs     vfs.FS // under the log stores
+	fs     vfs.FS // the file system that the log stores use
 	id     identity
 	fresh  bool
 	reason string
@@ -68,7 +68,7 @@ type Disk struct {
 
 	main        *engine
 	coordinator *engine            // == main unless id.Split
-	extents     map[GroupID]extent // as found by Open
+	extents     map[GroupID]extent // each group's range of log indexes, as Open found it
 	counters    diskCounters
 
 	mu   sync.Mutex
@@ -83,7 +83,7 @@ type Disk struct {
 // disk) and change nothing. Open may already call Config.Fatal, if the log store cannot be written.
 func Open(dir string, cfg Config) (_ *Disk, err error) {
 	cfg = cfg.withDefaults()
-	// The log holds every hidden tile, so the directory must be closed to other users.
+	// The log holds the games' hidden state, so the directory must be closed to other users.
 	if err := keyfile.Folder(dir); err != nil {
 		return nil, fmt.Errorf("raftgroup: data directory: %w", err)
 	}
@@ -292,7 +292,7 @@ func (d *Disk) openStores(cfg Config, boot string) (err error) {
 		return err
 	}
 	if fresh {
-		// Last, because a directory without an identity counts as never used.
+		// Write the identity last, because a directory without one counts as never used.
 		return d.writeIdentity()
 	}
 	return nil

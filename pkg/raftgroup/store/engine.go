@@ -80,7 +80,7 @@ func openStore(fs vfs.FS, dir string, create bool, fatal func(error), logger *sl
 		L0StopWritesThreshold:       1000, // a late compaction must not stop writes to the log
 		MaxOpenFiles:                200,
 		Logger:                      pebbleLog{s, logger},
-		// Pebble's default handler ends the process. Here the caller that reads decides.
+		// Pebble's default handler would end the process. Only log here, and let the reader handle the error.
 		EventListener: &pebble.EventListener{DataCorruption: func(i pebble.DataCorruptionInfo) {
 			logger.Warn("log store is damaged", "path", i.Path, "details", i.Details)
 		}},

@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// errNotFound has the text that raft compares with.
+// errNotFound must have exactly this text, because raft compares error strings.
 var errNotFound = errors.New("not found")
 
 // currentTermKey is the name of raft's term.

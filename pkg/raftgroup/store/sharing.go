@@ -15,7 +15,7 @@ const expectSyncs = 30 * time.Millisecond
 type sharing struct {
 	mu   sync.Mutex
 	next chan struct{} // closed when the next sync to begin has ended; nil = no write waits for it
-	last time.Time     // when a write without patience last began
+	last time.Time     // when the last write that syncs at once (patience 0) began
 }
 
 // commit returns once the batch is durable or the engine has failed.
@@ -48,7 +48,7 @@ func (s *engine) commit(b *pebble.Batch, patience time.Duration) {
 		return
 	case <-timer.C:
 	}
-	if h.mu.Lock(); h.next != synced { // that sync has begun
+	if h.mu.Lock(); h.next != synced { // the awaited sync has already begun, so wait for its end
 		h.mu.Unlock()
 		<-synced
 		return
@@ -62,7 +62,7 @@ func (s *engine) commit(b *pebble.Batch, patience time.Duration) {
 // syncAndUnlock commits a batch with a sync, and then releases the writes that were waiting for one. The caller holds sharing.mu.
 func (s *engine) syncAndUnlock(b *pebble.Batch) {
 	waiting := s.sharing.next
-	if b.Empty() { // it causes no sync
+	if b.Empty() { // an empty batch causes no sync
 		waiting = nil
 	} else {
 		s.sharing.next = nil

@@ -27,7 +27,7 @@ const tombstoneKey = "Forgotten"
 
 // Tombstone is stored as term(8) index(8) deleting(1), big endian.
 type Tombstone struct {
-	term, index uint64 // of the last entry of the deleted log, or of its snapshot
+	term, index uint64 // position of the last entry of the deleted log, or of its snapshot
 	deleting    bool   // the snapshots are not deleted yet
 }
 
@@ -88,7 +88,7 @@ func (d *Disk) Used() bool {
 	for _, s := range []*engine{d.main, d.coordinator} {
 		for _, name := range []string{currentTermKey, tombstoneKey} {
 			if ids, err := s.holders(name); err != nil || len(ids) > 0 {
-				return true // also if it is unknown, because a used disk must not pass for a new one
+				return true // also after an error, because a used disk must not pass for a new one
 			}
 		}
 	}

@@ -25,7 +25,7 @@ import (
 const (
 	walBlock     = 32 << 10
 	walHead      = 19
-	walTypeFirst = 9 // the four types of this format
+	walTypeFirst = 9 // first and last of the four chunk types of this format
 	walTypeLast  = 12
 )
 

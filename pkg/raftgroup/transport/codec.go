@@ -310,7 +310,7 @@ func (m *chunkMsg) decode(r *bodyReader) {
 // Survey reports that a leader is lost, and asks for the end of the receiver's log.
 type Survey struct {
 	Lost ServerID
-	Term uint64 // in which it led
+	Term uint64 // the term in which Lost was the leader
 }
 
 func (m *Survey) append(b []byte) []byte {
@@ -324,7 +324,7 @@ func (m *Survey) decode(r *bodyReader) {
 
 // Position is the end of a replica's log.
 type Position struct {
-	Term                uint64 // the replica's current one
+	Term                uint64 // the replica's current term
 	LastTerm, LastIndex uint64
 }
 

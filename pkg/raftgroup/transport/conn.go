@@ -40,7 +40,7 @@ type conn struct {
 	nc      net.Conn
 	br      *bufio.Reader
 	peer    ServerID
-	version uint32        // of the protocol, on connections that this host has made
+	version uint32        // the protocol version; set only on connections that this host has dialed
 	done    chan struct{} // closed with the connection
 
 	// drained is closed once an incoming connection's last request has been passed to its group.

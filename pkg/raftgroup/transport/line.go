@@ -105,7 +105,7 @@ func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
 	w.delivered += int64(arrived)
 	allowed := windowTime + roundTrip
 	fits := int(min(maxAppendBytes, float64(w.delivered-mark)*min(windowGrowth, allowed.Seconds()/took.Seconds())))
-	if took > allowed || fits > w.bytes { // otherwise the sender just had little to send
+	if took > allowed || fits > w.bytes { // a small request that arrived in time is no reason to shrink the window
 		w.bytes = fits
 	}
 }

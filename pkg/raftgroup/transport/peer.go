@@ -22,8 +22,8 @@ const (
 	// It is short so that a restarted peer is used soon.
 	redialPause = 10 * time.Millisecond
 
-	// refusedPause is the same for a peer that refuses the handshake: it is not restarting but
-	// misconfigured.
+	// refusedPause is redialPause for a peer that refuses the handshake. Such a peer is misconfigured rather than
+	// restarting.
 	refusedPause = time.Second
 )
 
@@ -66,9 +66,9 @@ func (p *Peer) links() (bulk, control *link) {
 	return p.link, p.control
 }
 
-// quickest returns the link for a small request: the control link, unless the bulk link has gone silent. If only the peer's disk
-// is slow, an answer on the bulk link then shows that. If that link is stuck, heartbeats fail too, and do not keep a leader in
-// place whose entries cannot arrive.
+// quickest returns the link for a small request: the control link, unless the bulk link has gone silent. The request then tests
+// the bulk link. It is answered if only the peer's disk is slow. If the link is stuck, heartbeats fail too, so a leader whose
+// entries cannot arrive is replaced.
 func (p *Peer) quickest(bulk *link) *link {
 	if _, control := p.links(); control != nil && bulk.silence() < p.stretched(p.net.timeout/2) {
 		return control
@@ -95,7 +95,7 @@ func (p *Peer) Steady() bool {
 func (p *Peer) bulk(l *link, kind byte, group uint32, cut func(share int) (message, int, error), reply message, cancel <-chan struct{}) error {
 	var c *call
 	err := p.paced(func(share int) (int, error) {
-		if l.version < controlVersion { // nothing can be measured
+		if l.version < controlVersion { // such a peer answers no pings, so throughput cannot be measured
 			share = maxAppendBytes
 		}
 		req, size, err := cut(share)

@@ -17,7 +17,7 @@ type streams struct {
 
 type streamKey struct {
 	from *conn
-	id   uint64 // of the request that opened it
+	id   uint64 // id of the request that opened the stream
 }
 
 // snapshotStream is one snapshot that is being received, as an io.Reader for raft. It buffers one chunk; the

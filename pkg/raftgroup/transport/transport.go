@@ -16,7 +16,7 @@ import (
 // Config describes a Transport. All of it is required.
 type Config struct {
 	Peers    Peers
-	Versions versions.Range // of this package's protocol
+	Versions versions.Range // the supported versions of this package's protocol
 	// Timeout is how long a nearby leader may be silent. The ping interval and the links' timeouts are derived from it.
 	Timeout time.Duration
 	Handler Handler
@@ -33,7 +33,7 @@ type Handler struct {
 type Transport struct {
 	lines     Peers
 	protocol  peer.Protocol
-	control   peer.Protocol       // the same, for control links
+	control   peer.Protocol       // the protocol of control links
 	listeners map[string]Listener // by protocol
 	timeout   time.Duration
 	handler   Handler
@@ -48,7 +48,7 @@ type Transport struct {
 	mu     sync.Mutex
 	closed bool
 	peers  map[ServerID]*Peer
-	in     map[origin]*conn // the newest of each
+	in     map[origin]*conn // the newest incoming connection of each origin
 
 	counters struct{ appends, heartbeats, bytes, snapshots, silent atomic.Uint64 }
 }
@@ -63,7 +63,7 @@ type Counters struct {
 	LateTicks   uint64 // see Tick
 }
 
-// Counters may be called at any time, also after Close.
+// Counters returns the transport's counters. It may be called at any time, also after Close.
 func (n *Transport) Counters() Counters {
 	c := &n.counters
 	return Counters{c.appends.Load(), c.heartbeats.Load(), c.snapshots.Load(), c.bytes.Load(), c.silent.Load(), n.clock.late.Load()}
@@ -215,7 +215,7 @@ func (n *Transport) acceptLoop(protocol string) {
 	for {
 		nc, err := n.listeners[protocol].Accept()
 		if err != nil {
-			return // close, or the end of the port
+			return // the transport or its port has been closed
 		}
 		n.accept(nc, protocol)
 	}

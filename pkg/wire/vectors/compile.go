@@ -20,7 +20,7 @@ type step struct {
 	*Step
 	at      int // number of the script's step, from 1
 	receive []message
-	request proto.Message // of User
+	request proto.Message // the parsed request of Step.User
 	sends   []message
 }
 
@@ -33,8 +33,8 @@ type message struct {
 // compiler parses and validates a script's messages.
 type compiler struct {
 	methods *wire.Methods
-	labels  map[string]string // method by Call.As
-	answers map[string]bool   // Op.As
+	labels  map[string]string // the method of each Call.As label
+	answers map[string]bool   // the Op.As labels that are in use
 	token   string            // the newest session token
 	name    string
 	out     []step

@@ -62,7 +62,7 @@ type Read struct {
 type Refused struct {
 	Name string `json:"name"`
 	Hex  Hex    `json:"hex"`
-	Code string `json:"code"` // of the Bye
+	Code string `json:"code"` // the code of the Bye that the gateway must send
 }
 
 // Unfinished is the beginning of a frame, which is neither a message nor an error until more input arrives.

@@ -25,8 +25,8 @@ func Needs() []string { return []string{"heartbeat", "keeps", "leaves", "switche
 
 // Start is what a client knows before its first connection.
 type Start struct {
-	Name  string `json:"name,omitempty"`  // of a new guest
-	Token string `json:"token,omitempty"` // of a session to resume
+	Name  string `json:"name,omitempty"`  // the name of a new guest
+	Token string `json:"token,omitempty"` // the token of a session to resume
 	Keeps int    `json:"keeps,omitempty"` // maximum events that it buffers for its user; 0 = many
 }
 
@@ -106,7 +106,7 @@ type Push struct {
 // Op is a user's action. Exactly one field other than As and Table is set.
 type Op struct {
 	As    string `json:"as,omitempty"`    // the label under which the client reports the answer
-	Table uint64 `json:"table,omitempty"` // of Sit, Move, Leave and Detach
+	Table uint64 `json:"table,omitempty"` // the table of Sit, Move, Leave and Detach
 
 	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without number
 	Cancel json.RawMessage `json:"cancel,omitempty"` // CancelRequest without number
@@ -128,15 +128,15 @@ type Asked struct {
 
 // Told is something that a client reports to its user. Exactly one of Answer, Over, Offline and Ended is set.
 type Told struct {
-	Answer string `json:"answer,omitempty"` // Op.As
+	Answer string `json:"answer,omitempty"` // the Op.As of the action that is answered
 	Number uint64 `json:"number,omitempty"` // the number under which a move was sent
-	Ticket uint64 `json:"ticket,omitempty"` // of a join
+	Ticket uint64 `json:"ticket,omitempty"` // the ticket that a join has got
 
 	Over    uint64 `json:"over,omitempty"`    // a table whose event stream has ended
 	Offline bool   `json:"offline,omitempty"` // a logged-in connection was lost
 	Ended   bool   `json:"ended,omitempty"`   // the session has ended permanently
 
-	Code string `json:"code,omitempty"` // of Answer, Over and Ended; absent = OK
+	Code string `json:"code,omitempty"` // the code that comes with Answer, Over or Ended; absent = OK
 }
 
 // Event is an event that the user has read: its number, or that of a snapshot.

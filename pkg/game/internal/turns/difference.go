@@ -19,7 +19,7 @@ type Difference struct {
 	GainedValue bool // a gained member is not null
 }
 
-// Whole names a value that is not an object.
+// Whole stands in for the key in a Difference if the value is not an object.
 const Whole = "(all)"
 
 // Compare compares two JSON values. The order and the case of keys do not matter, as for encoding/json.

@@ -22,7 +22,8 @@ const (
 	MaxPhaseKey = 64 // bytes
 )
 
-// Frame is all that follows from a state. Its byte slices are never modified, because callers share them.
+// Frame is everything that the rules derive from a state: views, prompts, phase and scores. Its byte slices are never modified,
+// because callers share them.
 type Frame struct {
 	Public  []byte
 	Seats   []Seat
@@ -58,7 +59,7 @@ type Terms struct {
 type Phase struct {
 	Key         string
 	Limit       time.Duration
-	KeepPrompts bool // its start renews no prompt
+	KeepPrompts bool // the start of this phase leaves the open prompts unchanged
 }
 
 // Check reports why a hand could not continue from, or end with, a frame that the rules have returned.
@@ -97,7 +98,7 @@ func (f *Frame) samePhase(before *Frame) bool {
 	return f.Phase.Key == before.Phase.Key && (f.Phase.Limit > 0) == (before.Phase.Limit > 0)
 }
 
-// continues reports whether the turns of before continue, because neither a stage nor a phase has ended them.
+// continues reports whether the seats' turns in the previous frame continue in f, because no new stage or phase has ended them.
 func (f *Frame) continues(before *Frame) bool {
 	phaseKeeps := f.samePhase(before) || f.Phase.KeepPrompts
 	return phaseKeeps && f.Stage == before.Stage

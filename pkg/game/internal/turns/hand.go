@@ -12,13 +12,13 @@ import (
 // Hand numbers the prompts and phases of successive frames. It supplies the methods of game.Hand that need no rules.
 // The JSON tags are those of a typed game's snapshot.
 type Hand struct {
-	Serial  uint32   `json:"serial"`           // of the newest prompt
-	Serials []uint32 `json:"serials"`          // by seat: of its open prompt; 0 = none
+	Serial  uint32   `json:"serial"`           // serial number of the newest prompt
+	Serials []uint32 `json:"serials"`          // by seat: serial number of its open prompt; 0 = none
 	Phases  uint32   `json:"phases,omitempty"` // timed phases so far
 	Turns   []uint32 `json:"turns,omitempty"`  // by seat: game.Prompt.Turn; nil at a table from below cluster level 12
 
 	Frame      Frame         `json:"-"`
-	Limit      time.Duration `json:"-"` // of a prompt without its own
+	Limit      time.Duration `json:"-"` // time limit of a prompt that has none of its own
 	NextDealer int           `json:"-"`
 }
 
@@ -46,7 +46,7 @@ func (h *Hand) Advance(next Frame, answered Seats, expired bool) (step game.Step
 	}
 	step = game.Step{Events: next.Events(&h.Frame), NoIncrement: next.NoIncrement}
 	h.Frame = next
-	h.Frame.NoIncrement = false // a later step may start from this frame
+	h.Frame.NoIncrement = false // clear it, because a later step may start from this frame
 	return step, renewed
 }
 

@@ -22,7 +22,7 @@ type Round struct {
 
 func newRound(s game.Setup, seats int) (Round, error) {
 	if s.Hand == 0 {
-		return Round{OpenSeats: s.OpenSeats}, nil // Validate gets this setup
+		return Round{OpenSeats: s.OpenSeats}, nil // a setup without a hand number, such as the one that Validate gets
 	}
 	r := Round{Number: s.Hand, Totals: s.Totals, Carried: s.Carried, OpenSeats: s.OpenSeats, Endings: s.Endings}
 	if !r.Fits(seats) {
@@ -90,8 +90,8 @@ func StoredCarry(carry []byte) []byte {
 	return utf8json.Unescape(carry)
 }
 
-// AsksAfter reports whether a game with only a roundOver function has yet to be asked. A hand asks it for its own endings, and of
-// the table's endings only a draw lets the round continue.
+// AsksAfter reports whether the roundOver function of a game without afterHand must still be called after this ending. The hand
+// has already called it if the rules ended the hand. Of the endings that the table imposes, only a draw lets the round continue.
 func (r Round) AsksAfter(e game.Ending) bool { return r.Endings && e.Reason == game.ByDraw }
 
 // CheckCarry checks the size of a carried value.

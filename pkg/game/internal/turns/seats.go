@@ -65,7 +65,7 @@ func NewLineup(s game.Setup, seats int, teams [][]int) (l Lineup, err error) {
 		given.Players = given.Seated(seats, teams)
 		for seat, p := range s.Players {
 			team := given.Players[seat].Team
-			if p.Team != 0 { // the table's teams are the same on replicas with different builds
+			if p.Team != 0 { // prefer the table's team, which is the same on replicas with different builds
 				team = p.Team - 1
 			}
 			given.Players[seat] = Player{p.ID, p.Name, team, p.Data, p.Chair}

@@ -15,11 +15,11 @@ var ErrForfeit = errors.New("the game has no bot for this prompt")
 
 // Forfeits records the seats that have left a hand. The JSON tags are those of a typed game's snapshot.
 type Forfeits struct {
-	Out      Seats `json:"out,omitempty"`      // have forfeited by a timeout
+	Out      Seats `json:"out,omitempty"`      // seats that have forfeited by a timeout
 	Last     Seats `json:"last,omitempty"`     // of those, the ones that did so in the latest step
 	Resigned Seats `json:"resigned,omitempty"` // the rules have been told of their resignation
-	Spared   Seats `json:"spared,omitempty"`   // auto-play has had no answer for them since their last move
-	Exempt   Seats `json:"exempt,omitempty"`   // had finished before the first forfeit, so no forfeit lifts them
+	Spared   Seats `json:"spared,omitempty"`   // auto-play would have forfeited for these seats since their last move; see Timeouts
+	Exempt   Seats `json:"exempt,omitempty"`   // seats that had finished before the first forfeit, and so gain nothing from one
 }
 
 // AfterMove returns the record after a seat's move.
@@ -48,12 +48,12 @@ type Referee struct {
 	Scoring     game.Scoring
 	Lineup      Lineup
 	TimeoutFunc bool          // the game has a timeout function
-	ResignFunc  bool          // the same for resign
-	Limit       time.Duration // the game's own, for a prompt
+	ResignFunc  bool          // the game has a resign function
+	Limit       time.Duration // the game's default time limit for a prompt
 }
 
-// defers reports whether the rules alone deal with a forfeit. Players at an open table have stakes of their own and no places, so
-// the referee must neither end their hand early nor change its scores.
+// defers reports whether forfeits are left to the game's resign function. At an open table each player has a separate stake and
+// there are no places, so the referee must neither end the hand early nor change its scores.
 func (r Referee) defers() bool { return r.Lineup.Endings && r.Lineup.OpenSeats && r.ResignFunc }
 
 // losesOnTime reports whether a seat forfeits at the deadline of a prompt without terms. If the table has given no rule, that is so
@@ -141,7 +141,8 @@ func (r Referee) decided(out Seats) bool {
 }
 
 // Settle applies the forfeits so far to a frame that the rules have returned. Seats that are out get no prompts and are
-// placed last. The hand ends early if no contest is left, or if it cannot continue without them. But see defers.
+// placed last. The hand ends early if no opponents are left, or if it cannot continue without those seats. See defers for an
+// exception.
 func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	if !r.Lineup.Remembers() {
 		f.Finished, f.NoIncrement = 0, false
@@ -152,7 +153,7 @@ func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	}
 	if f.Scores != nil {
 		others := r.all() &^ out &^ forfeits.Exempt
-		wholeTeams := r.Lineup.teammates(out) == out // otherwise the result of the team stands
+		wholeTeams := r.Lineup.teammates(out) == out // if only part of a team is out, the rules' scores stand
 		if wholeTeams && others != 0 && !r.defers() {
 			f.Scores = r.placeBehind(f.Scores, out, others)
 		}
@@ -194,7 +195,7 @@ func (r Referee) placeBehind(scores []int64, out, ahead Seats) []int64 {
 	gone, others := out.List(), ahead.List()
 	worstGone, bestGone := scoreRange(scores, out)
 	worstOther, _ := scoreRange(scores, ahead)
-	penalty := (bestGone-worstOther)/int64(len(gone)+len(others)) + 1 // that each seat in out pays to each in ahead
+	penalty := (bestGone-worstOther)/int64(len(gone)+len(others)) + 1 // what each seat in out pays to each seat in ahead
 	pays := r.Scoring == game.ZeroSum && bestGone >= worstOther
 	placed := slices.Clone(scores)
 	for seat := range scores {
@@ -214,7 +215,7 @@ func (r Referee) placeBehind(scores []int64, out, ahead Seats) []int64 {
 func rankBehind(ranks []int64, out, ahead Seats) []int64 {
 	_, lastGone := scoreRange(ranks, out)
 	_, lastOther := scoreRange(ranks, ahead)
-	doubled := make([]int64, len(ranks)) // which leaves room between two ranks
+	doubled := make([]int64, len(ranks)) // doubling leaves room to insert a rank between two others
 	for seat, rank := range ranks {
 		doubled[seat] = 2 * rank
 		if out.Has(seat) {

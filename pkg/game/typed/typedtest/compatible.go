@@ -18,7 +18,7 @@ func Compatible(t *testing.T, g game.Game, dir string, examples ...any) {
 	}
 	if err := gametest.Replay(g, dir); err != nil {
 		t.Error(err)
-		if file != "" { // this version will change before it is released
+		if file != "" { // discard the new recording, because this version still has to be fixed
 			_ = os.Remove(file)
 		}
 	} else if file != "" {

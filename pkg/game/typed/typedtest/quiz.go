@@ -8,10 +8,10 @@ import (
 )
 
 type state struct {
-	Left    int     // questions
+	Left    int     // questions left
 	Guesses []int   // by seat; 0 = none yet
 	Points  []int64 // by seat
-	Answer  int     // to the previous question
+	Answer  int     // the answer to the previous question
 }
 
 // Quiz returns the game of deploy/example/quiz, for tests in this module: 2 to 12 seats guess a number from 1 to 10.

@@ -48,7 +48,7 @@ func trial(g game.Game, cfg gametest.Config, warnings io.Writer) error {
 	for _, seats := range slices.Compact([]int{game.TraitsOf(g).MinSeats, g.Seats()}) {
 		s, err := firstHand(g, cfg, seats)
 		if err != nil {
-			continue // no such table starts
+			continue // the game does not start with this setup, so there is nothing to try
 		}
 		if _, _, err := t.Round(s, roundHands); err != nil {
 			return err
