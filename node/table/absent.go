@@ -63,7 +63,7 @@ func (t *Table) passAbsent() {
 	switch phase := &t.clock.Phase; {
 	case !blocked:
 	case phase.Due == 0:
-		t.cut(reason, lost...)
+		t.cutHandShort(reason, lost...)
 	case !attended && !t.policy.HidesPauses:
 		phase.Due = min(phase.Due, t.cmd.now+uint64(max(t.policy.AutoDelay, 1)))
 	}

@@ -45,7 +45,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	if after > s.stream.last() || after < s.stream.dropped {
 		view = encode(t.view(i, s)) // also on followers: if the game panics here, all replicas must void the table
 	}
-	if !t.cmd.unheard {
+	if !t.cmd.noOutput {
 		t.catchUp(i, s, after, view)
 	}
 	if i == noSeat {

@@ -22,17 +22,17 @@
 // A hand:
 //
 //   - It ends when it has a result, which is then scored and settled (written to the database). Every hand that ends passes
-//     through endHand in ending.go.
+//     through endHand in handend.go.
 //   - It is cut short if the table ends it before the rules do: after a resignation, a departure, an agreed draw or an abort.
 //   - It is forfeited if it is cut short against the resigned seats, because at most one seat or team is left.
 //
-// A round (end.go reports its conclusion and applies the End command):
+// A round (conclusion.go reports its conclusion and applies the End command):
 //
 //   - It is over once it will deal no further hand (Table.Over, from phase SETTLING), and has ended once its hands are also
 //     settled (phase ENDED).
 //   - It is voided if it is stopped without a final result: after a fault of the game, by an End command, by an abort, or
 //     when all players of an unrated table have resigned. The open hand is discarded; earlier hands keep their results,
-//     unless a fault has made them untrustworthy (see adopt).
+//     unless a fault has made them untrustworthy (see applyVoid).
 //   - It is aborted if it is voided by or because of a player who has not moved yet.
 //   - An open table closes when its round is over without being voided, as when it has stayed empty for too long.
 //

@@ -23,7 +23,7 @@ func (t *Table) noteFinished() {
 				s.finishedOrder = uint32(t.resignations()) + 1
 			}
 			t.tellStatus(i)
-			t.dropOffer()
+			t.cancelOffer()
 		}
 	}
 }
@@ -47,8 +47,8 @@ func (t *Table) depart(i int, s *seat, reason string) {
 		t.switchTo(i, true, wirepb.AutoPlayChanged_AWAY)
 	}
 	if playing && s.Finished == 0 {
-		t.dropOffer()
-		t.withdraw(i)
+		t.cancelOffer()
+		t.reportExitToHand(i)
 	}
 	t.clock.Visit(t.cmd.now)
 }

@@ -129,7 +129,7 @@ func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
 		return
 	}
 	t.game = standIn{name: t.game.Name(), version: t.version, seats: sizeOf(t.timing, len(t.seats)), pinned: t.timing.GetPinned(), build: t.game.Version()}
-	t.isolate(err.Error())
+	t.enterQuarantine(err.Error())
 	t.supervision.quarantine.Following = true
 	t.supervision.fault = &Fault{Why: err.Error()}
 }

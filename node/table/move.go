@@ -199,7 +199,7 @@ func contentHash(m *tablepb.Move) uint64 {
 
 // moveReply is the reply to an accepted move of this number.
 func (t *Table) moveReply(number uint64) []byte {
-	if t.cmd.unheard {
+	if t.cmd.noOutput {
 		return nil
 	}
 	return movecodec.EncodeReply(number + 1)

@@ -110,7 +110,7 @@ func (t *Table) agreeToDraw(i int, opens bool) error {
 		return nil
 	}
 	t.offers.draw, t.offers.drawn = nil, true
-	t.cut(game.ByDraw)
+	t.cutHandShort(game.ByDraw)
 	return nil
 }
 
@@ -123,8 +123,8 @@ func (t *Table) declineDraw(i int) error {
 	return nil
 }
 
-// dropOffer cancels the open draw offer, if there is one.
-func (t *Table) dropOffer() {
+// cancelOffer cancels the open draw offer, if there is one.
+func (t *Table) cancelOffer() {
 	if len(t.offers.draw) > 0 {
 		t.offers.draw = nil
 		t.tellOffer(nil)
@@ -142,19 +142,19 @@ func (t *Table) playPast(i int) {
 	secondMove := agreed == 0 && !own.waiting && t.policy.TracksPresence
 	own.waiting = false
 	if agreed < 0 || secondMove {
-		t.dropOffer()
+		t.cancelOffer()
 	}
 }
 
 // outdateOffer cancels the draw offer after a public step that a timeout or auto-play has made.
 func (t *Table) outdateOffer() {
 	if t.policy.TracksPresence && !planted.Is(planted.OfferOutlasts) {
-		t.dropOffer()
+		t.cancelOffer()
 	}
 }
 
-// closeOffers resets the draw offers when a hand ends. If another hand follows, no player can abort any more.
-func (t *Table) closeOffers() {
+// resetOffers resets the draw offers when a hand ends. If another hand follows, no player can abort any more.
+func (t *Table) resetOffers() {
 	t.offers.draw = nil
 	for i, s := range t.seats {
 		s.offers.made, s.offers.waiting = 0, false
@@ -184,15 +184,15 @@ func (t *Table) mayAbort(i int) bool {
 func (t *Table) abort(by game.PlayerID, reason string, seats ...int) {
 	t.offers.aborted, t.offers.abortedBy, t.reason = true, by, reason
 	if t.phase != tablepb.Phase_PLAYING {
-		t.cancel()
+		t.voidAborted()
 		return
 	}
-	t.cut(game.ByAbort, seats...)
+	t.cutHandShort(game.ByAbort, seats...)
 	t.endHand()
 }
 
-// cancel voids an aborted round.
-func (t *Table) cancel() {
+// voidAborted voids an aborted round.
+func (t *Table) voidAborted() {
 	t.keepFinalView()
 	t.void("") // no fault, so there is nothing to report
 }

@@ -6,7 +6,7 @@ import (
 	"teahouse/pkg/game/ending"
 )
 
-// A seat loses on time if a missed deadline resigns it (see giveUp), or if its timeout ends the last hand and leaves it behind.
+// A seat loses on time if a missed deadline resigns it (see resignSeats), or if its timeout ends the last hand and leaves it behind.
 
 // noteLate is called after the rules have handled the timeout of some seats. If that has ended the hand, it provisionally marks
 // them as lost on time; judgeLate decides.

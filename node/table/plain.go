@@ -37,10 +37,10 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 	if a := plain(archive); a != nil {
 		return a.GetPlain().GetGame(), recorded(a), nil
 	}
-	s := new(scribe)
+	s := new(callRecorder)
 	t, err := replay(archive, func(name string) (game.Game, bool) {
 		g, ok := games(name)
-		return scribed{g, s}, ok
+		return recordingGame{g, s}, ok
 	}, witness{
 		needsRules: true,
 		before:     func(t *Table, e *wirepb.ArchiveEntry, _ *tablepb.Command) { s.now = e.GetLogMs() + t.witness.skew },
@@ -56,7 +56,7 @@ func Recorded(archive []byte, games func(name string) (game.Game, bool)) (string
 	}
 	s.Stake, s.Setup.Players, s.Setup.Data, s.Setup.Untimed, s.Setup.Late = t.stake, nil, nil, false, ""
 	s.Setup.Hand, s.Setup.Carried, s.Setup.OpenSeats = 0, nil, false
-	if t.policy.FullContract && !endsAlike(s.Recorded, t.game.(scribed).Game, t.play) {
+	if t.policy.FullContract && !endsAlike(s.Recorded, t.game.(recordingGame).Game, t.play) {
 		return "", game.Recorded{}, errNeedsTable
 	}
 	return t.game.Name(), s.Recorded, nil
@@ -78,21 +78,21 @@ func endsAlike(r game.Recorded, g game.Game, played game.Hand) bool {
 	return over && slices.Equal(got.Scores, want.Scores) && bytes.Equal(got.Summary, want.Summary)
 }
 
-// scribe records the calls to a hand, starting at its deal.
-type scribe struct {
+// callRecorder records the calls to a hand, starting at its deal.
+type callRecorder struct {
 	game.Recorded
 	now   uint64
 	timed bool // the hand has an interface for the table's clock, which the scribe does not forward
 }
 
-type scribed struct {
+type recordingGame struct {
 	game.Game
-	s *scribe
+	s *callRecorder
 }
 
-func (g scribed) Traits() game.Traits { return game.TraitsOf(g.Game) }
+func (g recordingGame) Traits() game.Traits { return game.TraitsOf(g.Game) }
 
-func (g scribed) Deal(setup game.Setup) (game.Hand, error) {
+func (g recordingGame) Deal(setup game.Setup) (game.Hand, error) {
 	h, err := g.Game.Deal(setup)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (g scribed) Deal(setup game.Setup) (game.Hand, error) {
 }
 
 // Restore restores the previous hand. Calls to that hand are discarded at the next deal.
-func (g scribed) Restore(snapshot []byte) (game.Hand, error) {
+func (g recordingGame) Restore(snapshot []byte) (game.Hand, error) {
 	h, err := g.Game.Restore(snapshot)
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (g scribed) Restore(snapshot []byte) (game.Hand, error) {
 }
 
 // follow wraps a hand for recording. It preserves Concealer and Leaver if the hand has both, because they affect the table.
-func (s *scribe) follow(h game.Hand) game.Hand {
+func (s *callRecorder) follow(h game.Hand) game.Hand {
 	of := hand{h, s}
 	_, s.timed = h.(game.Phased)
 	conceals, can := h.(game.Concealer)
@@ -128,7 +128,7 @@ func (s *scribe) follow(h game.Hand) game.Hand {
 
 type hand struct {
 	game.Hand
-	s *scribe
+	s *callRecorder
 }
 
 func (h hand) Finished(seat int) bool {

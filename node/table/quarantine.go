@@ -37,7 +37,7 @@ func (t *Table) TakeFault() *Fault {
 func (t *Table) Inspect(f func()) (ok bool) {
 	defer func() {
 		if p := recover(); p != nil {
-			t.stop(describe(p))
+			t.quarantineAfterFault(describe(p))
 		}
 	}()
 	f()
@@ -79,9 +79,9 @@ func (t *Table) restorePlay(snapshot []byte, rejected string) error {
 		return err
 	}
 	if _, panicked := err.(*panics.Panic); panicked {
-		t.stop("Restore " + err.Error())
+		t.quarantineAfterFault("Restore " + err.Error())
 	} else {
-		t.stop(rejected)
+		t.quarantineAfterFault(rejected)
 	}
 	return nil
 }
@@ -99,12 +99,12 @@ func describe(p any) string {
 	return "panicked with " + panics.Describe(p)
 }
 
-// stop quarantines the table because its game failed. A round that has ended only loses its last view.
-func (t *Table) stop(why string) {
+// quarantineAfterFault quarantines the table because its game failed. A round that has ended only loses its last view.
+func (t *Table) quarantineAfterFault(why string) {
 	t.supervision.fault = &Fault{Why: why}
 	t.play = nil
 	if t.phase < tablepb.Phase_ENDED && !t.Quarantined() {
-		t.isolate(why)
+		t.enterQuarantine(why)
 	}
 }
 
@@ -114,11 +114,11 @@ func (t *Table) diverge(why string) {
 		return
 	}
 	t.supervision.fault = &Fault{Why: why, Diverged: true}
-	t.isolate(why)
+	t.enterQuarantine(why)
 	t.supervision.quarantine.Diverged = true
 }
 
-func (t *Table) isolate(why string) {
+func (t *Table) enterQuarantine(why string) {
 	if !t.Quarantined() {
 		t.supervision.found, t.supervision.suspended = true, t.Paused()
 	}
@@ -138,7 +138,7 @@ func (t *Table) supervise(c *tablepb.Command) (done bool) {
 	}
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Void:
-		t.adopt(b.Void.GetTable())
+		t.applyVoid(b.Void.GetTable())
 		t.reply(nil, nil)
 		return true
 	case *tablepb.Command_Check:
@@ -192,9 +192,9 @@ func (t *Table) Voiding() *tablepb.Command {
 	return &tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Void{Void: &tablepb.Void{Table: m}}}
 }
 
-// adopt replaces the table with the leader's quarantined copy and voids it. All replicas are equal afterwards, whatever
+// applyVoid replaces the table with the leader's quarantined copy and voids it. All replicas are equal afterwards, whatever
 // each of them had computed.
-func (t *Table) adopt(m *tablepb.Table) {
+func (t *Table) applyVoid(m *tablepb.Table) {
 	q := m.GetQuarantine()
 	if q == nil || !t.replace(m) {
 		return // ignore a command that Voiding cannot have made

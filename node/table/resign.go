@@ -21,7 +21,7 @@ func (t *Table) resign(i int, s *seat, m *tablepb.Move) error {
 	case s.mayDepart():
 		t.depart(i, s, game.LeftByChoice)
 	default:
-		t.giveUp(wirepb.AutoPlayChanged_ASKED, i)
+		t.resignSeats(wirepb.AutoPlayChanged_ASKED, i)
 	}
 	return nil
 }
@@ -41,7 +41,7 @@ func (t *Table) expel(f *linkpb.Forfeit) {
 		t.cmd.out.changed = true
 	default:
 		t.cmd.out.changed = true
-		t.giveUp(wirepb.AutoPlayChanged_AWAY, i)
+		t.resignSeats(wirepb.AutoPlayChanged_AWAY, i)
 		t.clock.Visit(t.cmd.now)
 	}
 }
@@ -59,17 +59,17 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 		}
 		return true
 	}
-	t.giveUp(wirepb.AutoPlayChanged_TIMEOUTS, late...)
+	t.resignSeats(wirepb.AutoPlayChanged_TIMEOUTS, late...)
 	t.clock.Visit(t.cmd.now)
 	return true
 }
 
-// giveUp resigns the given seats, which then share their place. One of three things follows:
+// resignSeats resigns the given seats, which then share their place. One of three things follows:
 //
 //   - At an unrated table whose players have all resigned, the round is voided.
 //   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see ending.Round.Resumes.
 //   - Otherwise the others play on, auto-play answers for the seat (but see passAbsent), and its player is released early.
-func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
+func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
 	for _, i := range seats {
 		t.seats[i].Resigned = order
@@ -81,7 +81,7 @@ func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 		t.void("") // no fault, so there is nothing to report
 		return
 	}
-	t.dropOffer()
+	t.cancelOffer()
 	if t.policy.OpenEnded {
 		t.memory.resignedIn = t.hand
 	}
@@ -91,14 +91,14 @@ func (t *Table) giveUp(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 			t.switchTo(i, true, why)
 		}
 		if t.phase == tablepb.Phase_PLAYING && (!final || len(seats) == 1) { // the game would let the first of several lose
-			t.withdraw(i)
+			t.reportExitToHand(i)
 		}
 	}
 	if t.phase != tablepb.Phase_PLAYING {
 		t.cmd.out.hurried = t.decided() // the result needs a hand, which is dealt and forfeited at once
 		return
 	}
-	if t.forfeit(); final {
+	if t.forfeitIfDecided(); final {
 		t.clock.Stop() // no deadline passes while a script reacts
 	}
 }
@@ -112,14 +112,14 @@ func (t *Table) resignAgain() bool {
 		t.noteCause(game.ByResignation)
 	}
 	for _, i := range t.standing().Withdrawals() {
-		t.withdraw(i)
+		t.reportExitToHand(i)
 	}
-	t.forfeit()
+	t.forfeitIfDecided()
 	return true
 }
 
-// withdraw reports a resignation or a departure to the open hand, if that implements game.Resigner.
-func (t *Table) withdraw(i int) {
+// reportExitToHand reports a resignation or a departure to the open hand, if that implements game.Resigner.
+func (t *Table) reportExitToHand(i int) {
 	h, ok := t.play.(game.Resigner)
 	if t.handOver() || !ok {
 		return
@@ -128,11 +128,11 @@ func (t *Table) withdraw(i int) {
 	t.must(err, "resignation of seat %d", i)
 	t.emitStep(step)
 	t.updatePrompts()
-	t.noteWithdrawal(i)
+	t.noteExitCause(i)
 }
 
-// noteWithdrawal records the cause if the rules have ended the hand after a resignation or a departure.
-func (t *Table) noteWithdrawal(i int) {
+// noteExitCause records the cause if the rules have ended the hand after a resignation or a departure.
+func (t *Table) noteExitCause(i int) {
 	if t.roster != nil {
 		t.noteCause(game.ByDeparture, i)
 	} else {
@@ -140,8 +140,8 @@ func (t *Table) noteWithdrawal(i int) {
 	}
 }
 
-// forfeit cuts the open hand short against the resigned seats if the round is decided. It does nothing while a script has yet to react.
-func (t *Table) forfeit() {
+// forfeitIfDecided cuts the open hand short against the resigned seats if the round is decided. It does nothing while a script has yet to react.
+func (t *Table) forfeitIfDecided() {
 	if t.resignations() == 0 || !t.decided() || t.Waiting() || t.handOver() {
 		return
 	}
@@ -151,7 +151,7 @@ func (t *Table) forfeit() {
 			lost = append(lost, i)
 		}
 	}
-	t.cut(game.ByResignation, lost...)
+	t.cutHandShort(game.ByResignation, lost...)
 }
 
 // finalHand returns the number of the round's last hand.
@@ -189,8 +189,8 @@ func (t *Table) addTo(e *linkpb.TableEnded, s *seat) {
 	}
 }
 
-// release records that the coordinator has freed a player that has resigned or departed. Nothing more is pushed to the seat.
-func (t *Table) release(f *tablepb.Freed) {
+// releasePlayer records that the coordinator has freed a player that has resigned or departed. Nothing more is pushed to the seat.
+func (t *Table) releasePlayer(f *tablepb.Freed) {
 	i, s, err := t.member(f.GetPlayer())
 	if err != nil || !s.Gone() || s.released != 0 || !s.hasTicket(f.GetTicket()) || t.Over() {
 		return // at the end of the round, all seats are released together
@@ -206,7 +206,7 @@ func (t *Table) release(f *tablepb.Freed) {
 // attachReleased sends a released player the stream up to Released, and changes nothing.
 func (t *Table) attachReleased(i int, s *seat, a *tablepb.Attach) {
 	t.reply(encode(&wirepb.AttachReply{Seat: uint32(max(i, 0)), Watching: i == noSeat, NextNumber: s.number + 1, LastEvent: s.released}), nil)
-	if t.cmd.unheard {
+	if t.cmd.noOutput {
 		return
 	}
 	push := func(kind wirepb.Push_Kind, number uint64, payload []byte) {

@@ -213,7 +213,7 @@ func (s *seat) resume(old *seat) {
 // releaseEarly releases a stay whose player has come back before its Freed command: the coordinator has evidently freed the player.
 func (t *Table) releaseEarly(old *seat) {
 	freed := &tablepb.Freed{Player: uint64(old.player)}
-	t.release(freed)
+	t.releasePlayer(freed)
 	if t.cmd.out.changed { // the arrival itself is in no record
 		t.cmd.out.changed = false
 		t.note(&tablepb.Command{Body: &tablepb.Command_Freed{Freed: freed}})

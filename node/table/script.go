@@ -145,7 +145,7 @@ func (t *Table) step() error {
 	case script.Setup:
 		t.noteCause(game.ByDeal)
 	case script.Resign:
-		t.noteWithdrawal(a.Seat)
+		t.noteExitCause(a.Seat)
 	case script.Timeout:
 		t.noteLate(late...)
 	}
@@ -155,10 +155,10 @@ func (t *Table) step() error {
 // concluding reports whether a scripted hand is over, and waits for its script's conclusion.
 func (t *Table) concluding() bool { return t.Waiting() && t.handOver() }
 
-// forfeitLate calls forfeit for a scripted hand, whose resignations may have had to wait for a worker.
-func (t *Table) forfeitLate() {
+// forfeitAfterScript calls forfeitIfDecided for a scripted hand, whose resignations may have had to wait for a worker.
+func (t *Table) forfeitAfterScript() {
 	if t.scriptedHand() != nil {
-		t.forfeit()
+		t.forfeitIfDecided()
 	}
 }
 

@@ -213,7 +213,7 @@ func (t *Table) emitTo(seat int, s *seat, payload []byte) uint64 {
 }
 
 func (t *Table) push(seat int, s *seat, kind wirepb.Push_Kind, number uint64, payload []byte) {
-	if !s.Attached || t.cmd.unheard {
+	if !s.Attached || t.cmd.noOutput {
 		return
 	}
 	if t.cmd.out.Pushes == nil { // most commands cause one or two events for each seat

@@ -110,8 +110,8 @@ func (t *Table) endRound() {
 	}}})
 }
 
-// freed records that the coordinator has freed the players, who may queue again.
-func (t *Table) freed() {
+// releaseAll records that the coordinator has freed the players, who may queue again.
+func (t *Table) releaseAll() {
 	if t.phase != tablepb.Phase_ENDED {
 		return
 	}

@@ -101,7 +101,7 @@ func (s Sleeper) Encoded(buffer []byte) []byte {
 func (s Sleeper) Wake(games func(name string) (game.Game, bool)) *Table {
 	t, head, b := s.withoutHand(games)
 	if t.restoreHand(head, b, SameBuild) != nil {
-		t.stop(rejectedSnapshot)
+		t.quarantineAfterFault(rejectedSnapshot)
 	}
 	t.supervision.verified, t.supervision.agreed = t.supervision.commands, s.agreed
 	return t

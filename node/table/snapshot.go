@@ -238,7 +238,7 @@ func (s Stored) withoutHand(games func(name string) (game.Game, bool)) (*Table, 
 // restoreHand completes a table that withoutHand has made.
 func (t *Table) restoreHand(m *tablepb.Table, b binding, from Lineage) error {
 	if b.lacks != nil {
-		t.standAside(b.lacks)
+		t.startFollowing(b.lacks)
 	} else if m.GetPlay() != nil {
 		rejected := rejectedSnapshot
 		if t.direction(m.GetToldVersion(), from) != 0 {
@@ -247,7 +247,7 @@ func (t *Table) restoreHand(m *tablepb.Table, b binding, from Lineage) error {
 		if err := t.restorePlay(m.GetPlay(), rejected); err != nil {
 			return fmt.Errorf("table %v: %w", t.id, err)
 		}
-		t.cutAgain()
+		t.cutHandShortAgain()
 		t.checkHand(m, from)
 	}
 	t.blameBuild(m.GetToldVersion(), from)

@@ -35,17 +35,17 @@ type Table struct {
 
 // command is the scratch state of the command being applied. No snapshot holds it.
 type command struct {
-	now     uint64 // the table's time; it stays after the command
-	behind  uint64 // how far now lags behind log time, in a paused match
-	term    uint64
-	leader  Lineage
-	room    int
-	others  int
-	unheard bool
-	outcome *tablepb.Outcome
-	marked  int           // the number of pushes to keep if the game fails; see guard
-	prompts []game.Prompt // by seat, after the last step
-	out     Output
+	now      uint64 // the table's time; it stays after the command
+	behind   uint64 // how far now lags behind log time, in a paused match
+	term     uint64
+	leader   Lineage
+	room     int
+	others   int
+	noOutput bool
+	outcome  *tablepb.Outcome
+	marked   int           // the number of pushes to keep if the game fails; see guard
+	prompts  []game.Prompt // by seat, after the last step
+	out      Output
 }
 
 // Entry is a command with its place in the log.
@@ -176,9 +176,9 @@ func New(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	}
 	t.cmd.out = Output{} // no session is attached yet
 	if hang != nil {
-		t.stop(hang.What)
+		t.quarantineAfterFault(hang.What)
 	} else if b.lacks != nil {
-		t.standAside(b.lacks)
+		t.startFollowing(b.lacks)
 	}
 	return t, nil
 }
@@ -252,7 +252,7 @@ func (t *Table) Apply(e Entry) Output {
 }
 
 func (t *Table) apply(e Entry) Output {
-	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.unheard, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
+	t.cmd.now, t.cmd.term, t.cmd.room, t.cmd.others, t.cmd.noOutput, t.cmd.out = t.ownTime(e.NowMS), e.Term, e.Room, e.Others, e.Unheard, Output{}
 	t.cmd.behind, t.cmd.leader = e.NowMS-t.cmd.now, e.Leader
 	if t.supervise(e.Command) {
 		return t.output()
@@ -261,7 +261,7 @@ func (t *Table) apply(e Entry) Output {
 	ok := t.guard(func() {
 		t.dispatch(e.Command)
 		if t.cmd.out.changed {
-			t.forfeitLate()
+			t.forfeitAfterScript()
 			t.passAbsent()
 			t.record.add(t, e)
 			t.measure()
@@ -289,7 +289,7 @@ func (t *Table) apply(e Entry) Output {
 // output returns the current command's output and resets the scratch state.
 func (t *Table) output() Output {
 	out := t.cmd.out
-	t.cmd.out, t.cmd.unheard, t.cmd.outcome = Output{}, false, nil
+	t.cmd.out, t.cmd.noOutput, t.cmd.outcome = Output{}, false, nil
 	return out
 }
 
@@ -307,11 +307,11 @@ func (t *Table) guard(f func()) (ok bool) {
 			s.stream.rollBack(s.mark)
 		}
 		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // a replay has no other replicas
-			t.stop(describe(p))
+			t.quarantineAfterFault(describe(p))
 			return
 		}
 		if t.stallsOn(p) {
-			t.stop(describe(p))
+			t.quarantineAfterFault(describe(p))
 			return
 		}
 		if limit, is := p.(tooLong); is {
@@ -400,16 +400,16 @@ func (t *Table) dispatch(c *tablepb.Command) {
 		t.settled(b.Settled.GetHand())
 	case *tablepb.Command_Freed:
 		if b.Freed.GetPlayer() != 0 {
-			t.release(b.Freed)
+			t.releasePlayer(b.Freed)
 		} else {
-			t.freed()
+			t.releaseAll()
 		}
 	}
 }
 
 func (t *Table) reply(payload []byte, err error) {
 	switch {
-	case t.cmd.unheard:
+	case t.cmd.noOutput:
 		return
 	case err != nil:
 		t.cmd.out.Reply = &Reply{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}

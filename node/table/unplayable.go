@@ -38,12 +38,12 @@ func (t *Table) Abstains() bool {
 	return is && !t.supervision.quarantine.GetDiverged()
 }
 
-// standAside quarantines a table whose game is a stand-in, and starts following the leader's results. A round that is over needs no game.
-func (t *Table) standAside(why error) {
+// startFollowing quarantines a table whose game is a stand-in, and starts following the leader's results. A round that is over needs no game.
+func (t *Table) startFollowing(why error) {
 	if t.Over() || t.Quarantined() {
 		return
 	}
-	t.isolate(why.Error())
+	t.enterQuarantine(why.Error())
 	t.supervision.quarantine.Following = true
 	t.blameBuild(t.version, UnknownBuild)
 }
@@ -86,7 +86,7 @@ func (t *Table) followCheck(c *tablepb.Check) {
 	t.supervision.accept(t.lastPending())
 	t.supervision.quarantine = nil
 	if !t.Over() || len(t.pending) < len(m.GetPending()) {
-		t.isolate("")
+		t.enterQuarantine("")
 		t.supervision.quarantine = q
 	}
 }
@@ -128,7 +128,7 @@ func (t *Table) replace(m *tablepb.Table) bool {
 		return false
 	}
 	now := t.cmd.now + t.cmd.behind // only one of the two copies may be paused
-	next.cmd = command{now: next.ownTime(now), term: t.cmd.term, room: t.cmd.room, others: t.cmd.others, unheard: t.cmd.unheard}
+	next.cmd = command{now: next.ownTime(now), term: t.cmd.term, room: t.cmd.room, others: t.cmd.others, noOutput: t.cmd.noOutput}
 	next.cmd.behind = now - next.cmd.now
 	next.pending = t.unpackArchives(next.pending)
 	*t = *next

@@ -41,7 +41,7 @@ func (t *Table) tendRoster() {
 	t.updateAttendance()
 	t.showBystanders(r.state.TooFew != wasTooFew || r.offersMove() != offered)
 	if t.passed(clock.Sooner(r.state.EmptyDueMs, r.state.StallDueMs)) {
-		t.close()
+		t.closeOpenTable()
 	}
 }
 
@@ -181,12 +181,12 @@ func (t *Table) closeAfterHand() {
 	case t.phase == tablepb.Phase_PLAYING:
 		t.lastHand = t.hand
 	default:
-		t.close()
+		t.closeOpenTable()
 	}
 }
 
-// close closes an open table between hands.
-func (t *Table) close() {
+// closeOpenTable closes an open table between hands.
+func (t *Table) closeOpenTable() {
 	t.phase, t.timerDue, t.ending = tablepb.Phase_SETTLING, 0, wirepb.Ending_ENDING_PLAYED
 	t.keepFinalView()
 	t.endRound()

@@ -30,14 +30,14 @@ func (t *Table) noteCause(reason game.EndReason, seats ...int) {
 	}
 }
 
-// cut cuts the open hand short: it ends without a result from the rules.
-func (t *Table) cut(reason game.EndReason, seats ...int) {
+// cutHandShort cuts the open hand short: it ends without a result from the rules.
+func (t *Table) cutHandShort(reason game.EndReason, seats ...int) {
 	t.cause = ending.Cause{Reason: reason, Seats: seats}
 	t.play, t.clock.Turn = cutShort{Hand: t.play}, clock.Turn{}
 }
 
-// cutAgain repeats cut for a hand that has been restored from a snapshot.
-func (t *Table) cutAgain() {
+// cutHandShortAgain repeats cutHandShort for a hand that has been restored from a snapshot.
+func (t *Table) cutHandShortAgain() {
 	if t.cause.Reason != "" && t.Waiting() && !t.handOver() {
 		t.play = cutShort{Hand: t.play}
 	}
@@ -100,7 +100,7 @@ func (t *Table) endHand() {
 	}
 	t.cause = ending.Cause{}
 	if o.Reason == game.ByAbort {
-		t.cancel()
+		t.voidAborted()
 		return
 	}
 	if o.Cut {
@@ -113,7 +113,7 @@ func (t *Table) endHand() {
 	t.clock.Stop()
 	t.resume()
 	t.noteEnding(&o)
-	t.closeOffers()
+	t.resetOffers()
 	t.settleHand(&o)
 	t.next, t.timerDue = o.Result.NextDealer, 0
 	cutShortByPlant := t.clock.Deserted && planted.Is(planted.DesertedCutShort)

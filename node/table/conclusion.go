@@ -12,8 +12,8 @@ import (
 // Over reports whether the round will deal no further hand: it has played its last one, was voided, or has closed.
 func (t *Table) Over() bool { return t.phase >= tablepb.Phase_SETTLING }
 
-// end voids the round and gives the players a reason. It needs cluster level 11.
-func (t *Table) end(reason string) {
+// voidWithReason voids the round and gives the players a reason. It needs cluster level 11.
+func (t *Table) voidWithReason(reason string) {
 	t.reason, t.cmd.out.Ended = reason, reason
 	t.keepFinalView()
 	t.void("")
@@ -23,7 +23,7 @@ func (t *Table) end(reason string) {
 func (t *Table) applyEnd(e *tablepb.End) error {
 	switch {
 	case !t.Over():
-		t.end(e.GetReason())
+		t.voidWithReason(e.GetReason())
 	case t.reason != e.GetReason():
 		return game.Errorf(wirepb.Code_TABLE_GONE, "the round is already over")
 	}
