@@ -22,9 +22,9 @@ const (
 	standsBytes = 16 << 20
 )
 
-// stands returns the cache of continued hands, keyed by request, so that a move does not replay all earlier ones. It is only an
+// continuedHands returns the cache of continued hands, keyed by request, so that a move does not replay all earlier ones. It is only an
 // optimization.
-func stands() *memo.Cache[string, []byte] {
+func continuedHands() *memo.Cache[string, []byte] {
 	return memo.New(memo.Options[string, []byte]{
 		MaximumWeight: standsBytes,
 		Weigher:       func(key string, hand []byte) uint32 { return uint32(len(key) + len(hand) + 100) },
@@ -64,7 +64,7 @@ func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *ta
 	// Start from the cached state before the last move, or else from the archive.
 	known := len(want.Moves) - 1
 	if known >= 0 {
-		if stood, ok := s.stands.GetIfPresent(standing(want, known, player)); ok {
+		if stood, ok := s.stands.GetIfPresent(continuedKey(want, known, player)); ok {
 			line.Hand, _ = g.Restore(stood)
 		}
 	}
@@ -104,7 +104,7 @@ func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *ta
 		answer.Ended.Totals = answer.Ended.Scores
 		return answer, nil
 	}
-	s.stands.Set(standing(want, len(want.Moves), player), line.Hand.Snapshot())
+	s.stands.Set(continuedKey(want, len(want.Moves), player), line.Hand.Snapshot())
 	answer.Prompt = line.Hand.Prompt(line.Seat).Payload
 	if adviser, can := g.(game.Adviser); can {
 		answer.Hint, _ = adviser.Advise(line.Rules, line.Hand.View(line.Seat), answer.Prompt) // on an error there is just no hint
@@ -112,9 +112,9 @@ func (s *Service) again(ctx context.Context, want *wirepb.AgainRequest, told *ta
 	return answer, nil
 }
 
-// standing returns the cache key of a hand after the first moves of a request. It includes the player, because each player has a
+// continuedKey returns the cache key of a hand after the first moves of a request. It includes the player, because each player has a
 // separate copy of a daily hand.
-func standing(want *wirepb.AgainRequest, moves int, player game.PlayerID) string {
+func continuedKey(want *wirepb.AgainRequest, moves int, player game.PlayerID) string {
 	key, err := proto.MarshalOptions{Deterministic: true}.Marshal(&wirepb.AgainRequest{
 		Table: want.Table, Hand: want.Hand, Seat: want.Seat, Step: want.Step, Moves: want.Moves[:moves],
 	})

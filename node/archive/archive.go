@@ -102,7 +102,7 @@ func New(cfg Config) (*Service, error) {
 	}
 	return &Service{
 		cluster: cfg.Cluster, results: cfg.Results, links: cfg.Links, daily: cfg.Daily, games: games, names: slices.Sorted(maps.Keys(cfg.Games)), calls: calls, retold: retellings(retoldBytes),
-		long: retellings(longBytes), downloads: downloads(), analysed: analyses(), stands: stands(), thinkers: cfg.Thinkers,
+		long: retellings(longBytes), downloads: downloads(), analysed: analyses(), stands: continuedHands(), thinkers: cfg.Thinkers,
 	}, nil
 }
 

@@ -44,7 +44,7 @@ type variant struct {
 
 // replayed is a cache entry for the replay of a hand.
 type replayed struct {
-	*retelling
+	*replayWindow
 	bytes int // its weight in the cache that holds it
 	long  int // its weight in Service.long; 0 if the first call has completed the replay
 }
@@ -95,7 +95,7 @@ func (s *Service) part(ctx context.Context, want *wirepb.EventsRequest, reader g
 			return nil, 0, err
 		}
 		if r.long > 0 {
-			s.long.Set(of, replayed{retelling: r.retelling, bytes: r.long})
+			s.long.Set(of, replayed{replayWindow: r.replayWindow, bytes: r.long})
 			s.retold.Invalidate(of)
 		}
 	}
@@ -110,7 +110,7 @@ func (s *Service) retell(ctx context.Context, of variant) (replayed, error) {
 		return replayed{}, err
 	}
 	s.reads.Add(1)
-	r := &retelling{
+	r := &replayWindow{
 		open: func() (*table.Teller, error) { return table.NewTeller(data, s.games) }, deltas: of.deltas, filter: filter, turn: make(chan struct{}, 1),
 	}
 	switch _, _, err := r.read(ctx, 0); {
@@ -119,7 +119,7 @@ func (s *Service) retell(ctx context.Context, of variant) (replayed, error) {
 	case r.open != nil:
 		return replayed{r, 1, 2*len(data) + windowBytes + 2*budget.Position}, nil
 	}
-	return replayed{retelling: r, bytes: proto.Size(r.hand.Info) + r.size}, nil
+	return replayed{replayWindow: r, bytes: proto.Size(r.hand.Info) + r.size}, nil
 }
 
 // unplayable logs why a replay has failed: the record is damaged, or this build lacks its game or version.

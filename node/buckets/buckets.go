@@ -73,7 +73,7 @@ type Server struct {
 	cfg      Config
 	extended extendedNames                      // cfg.Names if it has these methods, otherwise nil
 	places   *memo.Cache[version, []game.Piece] // piece lists of objects, which never change
-	book     book
+	book     bucketCache
 	memory   memory
 
 	uploaders sync.Map // the players that are uploading a clip through this node
@@ -112,7 +112,7 @@ func New(cfg Config) (*Server, error) {
 		MaximumWeight: known, Weigher: func(v version, all []game.Piece) uint32 { return uint32(48*len(all)+len(v.tag)) + 100 },
 	})
 	extended, _ := cfg.Names.(extendedNames)
-	return &Server{cfg: cfg, extended: extended, places: places, book: book{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
+	return &Server{cfg: cfg, extended: extended, places: places, book: bucketCache{fresh: fresh}, memory: memory{left: inMemory, of: make(map[string]int64), freed: make(chan struct{})}}, nil
 }
 
 // Stats returns the current counters.

@@ -27,7 +27,7 @@ func takeChecksums(h http.Header) map[string]string {
 
 // verifyParts checks the checksums in a CompleteMultipartUpload request, of the parts and of the whole object.
 // Only MD5 is stored, so it reads the parts back; a request without checksums costs nothing.
-func (s *Server) verifyParts(a *ask, wanted []wantedPart, there map[int]game.Part, whole map[string]string) error {
+func (s *Server) verifyParts(a *request, wanted []wantedPart, there map[int]game.Part, whole map[string]string) error {
 	if len(whole) == 0 && !slices.ContainsFunc(wanted, func(w wantedPart) bool { return len(w.Checksums) > 0 }) {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (s *Server) verifyParts(a *ask, wanted []wantedPart, there map[int]game.Par
 	return nil
 }
 
-func (s *Server) readPart(a *ask, p game.Part, to io.Writer) error {
+func (s *Server) readPart(a *request, p game.Part, to io.Writer) error {
 	pieces, err := s.extended.PartPieces(a.r.Context(), p.ID)
 	if err != nil {
 		return err

@@ -73,7 +73,7 @@ func forPlayer(r *http.Request) (game.PlayerID, bool) {
 }
 
 // clips answers a player's request. A clip's name begins with its owner's ID and cannot be guessed, so any player that knows it may watch.
-func (s *Server) clips(a *ask, player game.PlayerID) (err error) {
+func (s *Server) clips(a *request, player game.PlayerID) (err error) {
 	a.name = strings.TrimPrefix(a.r.URL.Path, game.ClipsPath)
 	if _, _, a.in, _, err = s.look(a.r.Context(), "", game.ClipsBucket); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (s *Server) clipsBucket(ctx context.Context) (game.Bucket, error) {
 	}
 }
 
-func (s *Server) listClips(a *ask, player game.PlayerID) error {
+func (s *Server) listClips(a *request, player game.PlayerID) error {
 	all, err := s.cfg.Names.Objects(a.r.Context(), a.in.ID, game.ClipsOf(player), "", clipCount)
 	if err != nil {
 		return err
@@ -131,7 +131,7 @@ func (s *Server) listClips(a *ask, player game.PlayerID) error {
 	return nil
 }
 
-func (s *Server) putClip(a *ask, player game.PlayerID) error {
+func (s *Server) putClip(a *request, player game.PlayerID) error {
 	title, size := a.r.URL.Query().Get("title"), a.r.ContentLength
 	switch {
 	case title == "" || !utf8.ValidString(title) || utf8.RuneCountInString(title) > mostTitle || strings.ContainsFunc(title, unicode.IsControl):
@@ -179,7 +179,7 @@ func (s *Server) putClip(a *ask, player game.PlayerID) error {
 	return nil
 }
 
-func (s *Server) getClip(a *ask) error {
+func (s *Server) getClip(a *request) error {
 	o, err := s.find(a)
 	if err != nil {
 		return err
@@ -196,7 +196,7 @@ func (s *Server) getClip(a *ask) error {
 	return s.send(a, o)
 }
 
-func (s *Server) deleteClip(a *ask) error {
+func (s *Server) deleteClip(a *request) error {
 	o, err := s.find(a)
 	if err == nil {
 		err = s.cfg.Names.Remove(a.r.Context(), o, s.cfg.Now().Add(clipGrace))
@@ -208,7 +208,7 @@ func (s *Server) deleteClip(a *ask) error {
 }
 
 // refuseClip answers a player's failed clip request, with the game protocol's error codes instead of those of S3.
-func (s *Server) refuseClip(a *ask, err error) {
+func (s *Server) refuseClip(a *request, err error) {
 	s.refused.Add(1)
 	f := faultOf(err)
 	switch {

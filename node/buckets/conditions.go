@@ -66,7 +66,7 @@ func (w *statusWriter) Write(p []byte) (int, error) { return len(p), nil }
 
 // checkWrite evaluates If-Match and If-None-Match for a write. It returns the object that the write may replace
 // (ID 0 = the key must stay free), or nil if the request has no condition.
-func (s *Server) checkWrite(a *ask) (*game.Object, error) {
+func (s *Server) checkWrite(a *request) (*game.Object, error) {
 	match, noneMatch := list(a.r.Header, "If-Match"), list(a.r.Header, "If-None-Match")
 	if match == nil && noneMatch == nil {
 		return nil, nil
@@ -87,7 +87,7 @@ func (s *Server) checkWrite(a *ask) (*game.Object, error) {
 }
 
 // commit publishes an object if the request's conditions hold at that moment.
-func (s *Server) commit(a *ask, o game.Object, parts []uint64) error {
+func (s *Server) commit(a *request, o game.Object, parts []uint64) error {
 	previous, err := s.checkWrite(a)
 	if err != nil {
 		return err

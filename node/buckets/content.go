@@ -29,7 +29,7 @@ const (
 
 // receive stores the body of a request as a part of o. The last piece is stored only once the whole body is verified. On failure o is
 // deleted, unless it existed before the call, as in a multipart upload.
-func (s *Server) receive(a *ask, o game.Object, p game.Part) (game.Object, game.Part, error) {
+func (s *Server) receive(a *request, o game.Object, p game.Part) (game.Object, game.Part, error) {
 	body, size, err := a.body()
 	if err != nil {
 		return o, p, err
@@ -38,7 +38,7 @@ func (s *Server) receive(a *ask, o game.Object, p game.Part) (game.Object, game.
 }
 
 // receiveFrom is receive for content from any source.
-func (s *Server) receiveFrom(a *ask, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
+func (s *Server) receiveFrom(a *request, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
 	if size > mostObject || size > mostPart && a.claim != nil { // an operator restores a multipart object in one request
 		return o, p, errTooLarge
 	}
@@ -118,7 +118,7 @@ func cut(err error) error {
 }
 
 // abandon deletes a failed upload.
-func (s *Server) abandon(a *ask, o game.Object) {
+func (s *Server) abandon(a *request, o game.Object) {
 	s.broken.Add(1)
 	if o.ID == 0 {
 		return

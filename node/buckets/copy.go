@@ -15,7 +15,7 @@ import (
 
 // source opens the object that x-amz-copy-source names, if the caller may read it and it meets the request's conditions.
 // A copy gets its own pieces, because a piece is deleted with its object.
-func (s *Server) source(a *ask) (o game.Object, _ *content, err error) {
+func (s *Server) source(a *request) (o game.Object, _ *content, err error) {
 	if a.r.ContentLength > 0 {
 		return o, nil, fault{http.StatusBadRequest, "InvalidRequest", "a copy request must not have a body"}
 	}
@@ -42,7 +42,7 @@ func (s *Server) source(a *ask) (o game.Object, _ *content, err error) {
 	case a.claim != nil && in.Owner != a.key.Owner:
 		return o, nil, errDenied
 	}
-	if o, err = s.find(&ask{r: a.r, in: in, name: name}); err != nil {
+	if o, err = s.find(&request{r: a.r, in: in, name: name}); err != nil {
 		return o, nil, err
 	}
 	if checkRead(a.r.Header, "X-Amz-Copy-Source-", o) != http.StatusOK {
@@ -53,7 +53,7 @@ func (s *Server) source(a *ask) (o game.Object, _ *content, err error) {
 	return o, c, err
 }
 
-func (s *Server) copyObject(a *ask) error {
+func (s *Server) copyObject(a *request) error {
 	from, body, err := s.source(a)
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func (s *Server) copyObject(a *ask) error {
 	return nil
 }
 
-func (s *Server) copyPart(a *ask) error {
+func (s *Server) copyPart(a *request) error {
 	from, body, err := s.source(a)
 	if err != nil {
 		return err
@@ -102,7 +102,7 @@ func (s *Server) copyPart(a *ask) error {
 	return nil
 }
 
-func (a *ask) copied(element, tag string, at time.Time) {
+func (a *request) copied(element, tag string, at time.Time) {
 	answer(a.w, http.StatusOK, struct {
 		XMLName      xml.Name
 		LastModified string

@@ -66,7 +66,7 @@ func corsRules(buckets []game.Bucket) map[string][]corsRule {
 	return all
 }
 
-func (s *Server) getCORS(a *ask) error {
+func (s *Server) getCORS(a *request) error {
 	all, err := s.cfg.Names.Buckets(a.r.Context()) // not the cache: another node may just have changed it
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (s *Server) getCORS(a *ask) error {
 	return nil
 }
 
-func (s *Server) putCORS(a *ask) error {
+func (s *Server) putCORS(a *request) error {
 	var in corsConfiguration
 	if err := a.document(&in, "CORSConfiguration", "CORSRule*", "CORSRule/ID", "CORSRule/MaxAgeSeconds",
 		"CORSRule/AllowedOrigin*", "CORSRule/AllowedMethod*", "CORSRule/AllowedHeader*", "CORSRule/ExposeHeader*"); err != nil {
@@ -97,7 +97,7 @@ func (s *Server) putCORS(a *ask) error {
 	return s.setCORS(a, string(text))
 }
 
-func (s *Server) deleteCORS(a *ask) error {
+func (s *Server) deleteCORS(a *request) error {
 	if err := s.setCORS(a, ""); err != nil {
 		return err
 	}
@@ -105,7 +105,7 @@ func (s *Server) deleteCORS(a *ask) error {
 	return nil
 }
 
-func (s *Server) setCORS(a *ask, document string) error {
+func (s *Server) setCORS(a *request, document string) error {
 	if s.extended == nil {
 		return unsupported("CORS on this store")
 	}
@@ -117,7 +117,7 @@ func (s *Server) setCORS(a *ask, document string) error {
 }
 
 // rules returns the cached CORS rules of the request's bucket. The caller need not be authenticated.
-func (s *Server) rules(a *ask) ([]corsRule, error) {
+func (s *Server) rules(a *request) ([]corsRule, error) {
 	bucket, _ := splitPath(a.r.URL.Path)
 	if _, _, _, _, err := s.look(a.r.Context(), "", bucket); err != nil {
 		return nil, err
@@ -128,7 +128,7 @@ func (s *Server) rules(a *ask) ([]corsRule, error) {
 }
 
 // allowOrigin adds the CORS headers to a response. It runs before authentication, so that a page can read errors too.
-func (s *Server) allowOrigin(a *ask) {
+func (s *Server) allowOrigin(a *request) {
 	rules, _ := s.rules(a) // admit reports the error
 	if len(rules) == 0 {
 		return
@@ -138,7 +138,7 @@ func (s *Server) allowOrigin(a *ask) {
 	a.grant(rules, a.r.Method, nil)
 }
 
-func (s *Server) preflight(a *ask) error {
+func (s *Server) preflight(a *request) error {
 	method := a.r.Header.Get("Access-Control-Request-Method")
 	if a.r.Header.Get("Origin") == "" || method == "" {
 		return fault{http.StatusBadRequest, "BadRequest", "a CORS preflight needs the headers Origin and Access-Control-Request-Method"}
@@ -156,7 +156,7 @@ func (s *Server) preflight(a *ask) error {
 }
 
 // grant sets the response headers of the first rule that allows the request's origin, a method and headers.
-func (a *ask) grant(rules []corsRule, method string, headers []string) bool {
+func (a *request) grant(rules []corsRule, method string, headers []string) bool {
 	origin, h := a.r.Header.Get("Origin"), a.w.Header()
 	for _, r := range rules {
 		if origin == "" || !matchesPattern(r.AllowedOrigin, origin) || !slices.Contains(r.AllowedMethod, method) ||

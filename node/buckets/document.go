@@ -10,7 +10,7 @@ import (
 )
 
 // document reads an XML request body into v. elements is the allow list of paths below root; a final * lets an element repeat.
-func (a *ask) document(v any, root string, elements ...string) error {
+func (a *request) document(v any, root string, elements ...string) error {
 	text, err := a.text()
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ type listedBucket struct {
 	CreationDate time.Time
 }
 
-func (s *Server) listBuckets(a *ask) error {
+func (s *Server) listBuckets(a *request) error {
 	most, err := a.limit("max-buckets")
 	if err != nil || most == 0 {
 		return invalid("max-buckets must be a number, 1 or greater")
@@ -79,14 +79,14 @@ type listedPrefix struct{ Prefix string }
 var listEscapes = strings.NewReplacer("+", "%20", "%2F", "/")
 
 // shown encodes a name as the request asks, because XML cannot hold every character of a name.
-func (a *ask) shown(name string) string {
+func (a *request) shown(name string) string {
 	if a.query.Get("encoding-type") == "url" {
 		return listEscapes.Replace(url.QueryEscape(name))
 	}
 	return name
 }
 
-func (a *ask) limit(name string) (int, error) {
+func (a *request) limit(name string) (int, error) {
 	text := a.query.Get(name)
 	if text == "" {
 		return page, nil
@@ -99,7 +99,7 @@ func (a *ask) limit(name string) (int, error) {
 }
 
 // commonPrefix returns the prefix under which the request's delimiter groups a key, if it does.
-func (a *ask) commonPrefix(name string) (string, bool) {
+func (a *request) commonPrefix(name string) (string, bool) {
 	prefix, delimiter := a.query.Get("prefix"), a.query.Get("delimiter")
 	rest, found := strings.CutPrefix(name, prefix)
 	if i := strings.Index(rest, delimiter); found && delimiter != "" && i >= 0 {
@@ -109,7 +109,7 @@ func (a *ask) commonPrefix(name string) (string, bool) {
 }
 
 // after returns the first key that can be listed after a marker. A common prefix that does not sort after the marker is skipped whole.
-func (a *ask) after(marker string) string {
+func (a *request) after(marker string) string {
 	if folder, ok := a.commonPrefix(marker); ok {
 		behind := []byte(folder)
 		behind[len(behind)-1]++ // UTF-8 has no byte 0xff
@@ -121,7 +121,7 @@ func (a *ask) after(marker string) string {
 	return marker + "\x00"
 }
 
-func (a *ask) entries(names []game.Object, folders []string, withOwner bool) (contents []listed, prefixes []listedPrefix) {
+func (a *request) entries(names []game.Object, folders []string, withOwner bool) (contents []listed, prefixes []listedPrefix) {
 	var owner *listedOwner
 	if withOwner {
 		owner = &listedOwner{a.in.Owner, a.in.Owner}
@@ -136,7 +136,7 @@ func (a *ask) entries(names []game.Object, folders []string, withOwner bool) (co
 }
 
 // listV1 is ListObjects. Its marker is the last key or common prefix of the previous page.
-func (s *Server) listV1(a *ask) error {
+func (s *Server) listV1(a *request) error {
 	q := a.query
 	most, err := a.limit("max-keys")
 	if err != nil {
@@ -175,7 +175,7 @@ func (s *Server) listV1(a *ask) error {
 }
 
 // list is ListObjectsV2. A continuation token encodes the next name.
-func (s *Server) list(a *ask) error {
+func (s *Server) list(a *request) error {
 	q := a.query
 	if q.Get("list-type") != "2" {
 		return unsupported("a list-type other than 2")
@@ -226,7 +226,7 @@ func (s *Server) list(a *ask) error {
 // names lists up to most objects and common prefixes (folders), starting at from, and returns the next name; "" = there is none. It
 // skips the contents of folders, and shrinks its queries while most rows are skipped. So the database reads only a small multiple of
 // the listed names, whatever the bucket holds.
-func (s *Server) names(a *ask, from string, most int) (names []game.Object, folders []string, next string, err error) {
+func (s *Server) names(a *request, from string, most int) (names []game.Object, folders []string, next string, err error) {
 	prefix := a.query.Get("prefix")
 	for atOnce := most + 1; most > 0; {
 		before := len(names) + len(folders)
@@ -263,7 +263,7 @@ func (s *Server) names(a *ask, from string, most int) (names []game.Object, fold
 }
 
 // deleteMany deletes up to a thousand objects of a bucket.
-func (s *Server) deleteMany(a *ask) error {
+func (s *Server) deleteMany(a *request) error {
 	var in struct {
 		Quiet  bool
 		Object []struct {

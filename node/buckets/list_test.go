@@ -51,7 +51,7 @@ func TestFolders(t *testing.T) {
 			slices.Sort(want)
 			for _, most := range []int{7, 100, 1000} {
 				s := &Server{cfg: Config{Names: all}}
-				a := &ask{r: httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), query: url.Values{"prefix": {"x/"}, "delimiter": {"/"}}}
+				a := &request{r: httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), query: url.Values{"prefix": {"x/"}, "delimiter": {"/"}}}
 				all.queries, all.rows = 0, 0
 				got, pages := []string{}, 0
 				for from, more := "", true; more; pages++ {

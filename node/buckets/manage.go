@@ -29,7 +29,7 @@ const (
 var bucketName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$`)
 
 // manage answers GET buckets and keys, PUT and DELETE buckets/NAME, POST keys and DELETE keys/ACCESS.
-func (s *Server) manage(a *ask, path string) {
+func (s *Server) manage(a *request, path string) {
 	kind, name, _ := strings.Cut(path, "/")
 	out, what, err := any(nil), "", error(errNotHere)
 	switch ask := a.r.Method + " " + kind; {
@@ -67,7 +67,7 @@ func (s *Server) manage(a *ask, path string) {
 	json.NewEncoder(a.w).Encode(out)
 }
 
-func (s *Server) keys(a *ask) ([]game.BucketKey, error) {
+func (s *Server) keys(a *request) ([]game.BucketKey, error) {
 	all, err := s.cfg.Names.BucketKeys(a.r.Context())
 	for i := range all {
 		all[i].Secret = ""
@@ -76,7 +76,7 @@ func (s *Server) keys(a *ask) ([]game.BucketKey, error) {
 }
 
 // decode reads a JSON body, and rejects unknown fields.
-func (a *ask) decode(to any) error {
+func (a *request) decode(to any) error {
 	d := json.NewDecoder(io.LimitReader(a.r.Body, mostMeta))
 	d.DisallowUnknownFields()
 	if err := d.Decode(to); err != nil {
@@ -92,7 +92,7 @@ func checkOwner(owner string) error {
 	return nil
 }
 
-func (s *Server) setBucket(a *ask, name string) (what string, err error) {
+func (s *Server) setBucket(a *request, name string) (what string, err error) {
 	var in struct {
 		Owner string        `json:"owner"`
 		Quota int64         `json:"quota"`
@@ -121,7 +121,7 @@ func (s *Server) setBucket(a *ask, name string) (what string, err error) {
 	return what, s.cfg.Names.SetBucket(a.r.Context(), game.Bucket{Name: name, Owner: in.Owner, Quota: in.Quota, Keep: in.Keep, Made: s.cfg.Now()})
 }
 
-func (s *Server) makeKey(a *ask) (out any, what string, err error) {
+func (s *Server) makeKey(a *request) (out any, what string, err error) {
 	var in struct {
 		Owner     string `json:"owner"`
 		ReadsOnly bool   `json:"reads_only"`

@@ -27,7 +27,7 @@ const (
 var kept = []string{"Content-Type", "Content-Disposition", "Content-Encoding", "Content-Language", "Cache-Control", "Expires"}
 
 // headers returns the request's headers that are to be stored and served with the object.
-func (a *ask) headers() (map[string]string, error) {
+func (a *request) headers() (map[string]string, error) {
 	all, size := make(map[string]string), 0
 	add := func(name, value string) {
 		all[name] = value
@@ -61,7 +61,7 @@ func (s *Server) ends(b game.Bucket, now time.Time) time.Time {
 	return now.Add(b.Keep)
 }
 
-func (s *Server) put(a *ask) error {
+func (s *Server) put(a *request) error {
 	headers, err := a.headers()
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (s *Server) put(a *ask) error {
 }
 
 // store writes an object of one part under the request's key.
-func (s *Server) store(a *ask, body io.Reader, size int64, headers map[string]string) (game.Object, error) {
+func (s *Server) store(a *request, body io.Reader, size int64, headers map[string]string) (game.Object, error) {
 	if _, err := s.checkWrite(a); err != nil { // fail before the upload; commit checks again
 		return game.Object{}, err
 	}
@@ -92,7 +92,7 @@ func (s *Server) store(a *ask, body io.Reader, size int64, headers map[string]st
 }
 
 // publish makes an object of one part visible under its name. On failure it deletes the object.
-func (s *Server) publish(a *ask, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
+func (s *Server) publish(a *request, o game.Object, p game.Part, headers map[string]string) (game.Object, error) {
 	now := s.cfg.Now()
 	o.Size, o.Tag, o.Headers, o.At, o.Ends = p.Size, hex.EncodeToString(p.Sum), headers, now, s.ends(a.in, now)
 	if err := s.commit(a, o, []uint64{p.ID}); err != nil {
@@ -103,7 +103,7 @@ func (s *Server) publish(a *ask, o game.Object, p game.Part, headers map[string]
 }
 
 // checkSum compares the MD5 of a body with the request's Content-MD5, if any.
-func (a *ask) checkSum(sum []byte) error {
+func (a *request) checkSum(sum []byte) error {
 	values := a.r.Header.Values("Content-Md5")
 	if len(values) == 0 {
 		return nil
@@ -118,7 +118,7 @@ func (a *ask) checkSum(sum []byte) error {
 	return nil
 }
 
-func (s *Server) find(a *ask) (game.Object, error) {
+func (s *Server) find(a *request) (game.Object, error) {
 	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, a.name)
 	if errors.Is(err, game.ErrNotFound) {
 		err = errNoKey
@@ -127,7 +127,7 @@ func (s *Server) find(a *ask) (game.Object, error) {
 }
 
 // get answers GET and HEAD, with ranges and conditions, as net/http does for files.
-func (s *Server) get(a *ask) error {
+func (s *Server) get(a *request) error {
 	o, err := s.find(a)
 	if err != nil {
 		return err
@@ -162,7 +162,7 @@ func (s *Server) get(a *ask) error {
 }
 
 // send answers with an object's bytes.
-func (s *Server) send(a *ask, o game.Object) error {
+func (s *Server) send(a *request, o game.Object) error {
 	a.w.Header().Set("ETag", `"`+o.Tag+`"`)
 	s.gets.Add(1)
 	if a.r.Method == http.MethodHead {
@@ -182,7 +182,7 @@ func (s *Server) send(a *ask, o game.Object) error {
 	return nil
 }
 
-func (s *Server) delete(a *ask) error {
+func (s *Server) delete(a *request) error {
 	if err := s.remove(a, a.name, list(a.r.Header, "If-Match")); err != nil {
 		return err
 	}
@@ -191,7 +191,7 @@ func (s *Server) delete(a *ask) error {
 }
 
 // remove deletes an object if it has one of the ETags; nil = whichever it has. Deleting a missing object succeeds.
-func (s *Server) remove(a *ask, name string, tags []string) error {
+func (s *Server) remove(a *request, name string, tags []string) error {
 	o, err := s.cfg.Names.Object(a.r.Context(), a.in.ID, name)
 	switch {
 	case errors.Is(err, game.ErrNotFound):
@@ -209,7 +209,7 @@ func (s *Server) remove(a *ask, name string, tags []string) error {
 }
 
 // tagging answers that an object has no tags, which holds for all. The AWS CLI asks before a multipart copy.
-func (s *Server) tagging(a *ask) error {
+func (s *Server) tagging(a *request) error {
 	if _, err := s.find(a); err != nil {
 		return err
 	}

@@ -28,7 +28,7 @@ type operation struct {
 	copies   bool // the request has x-amz-copy-source
 	query    string
 	headers  string // in lower case; a final * matches any suffix
-	serve    func(*Server, *ask) error
+	serve    func(*Server, *request) error
 }
 
 const (
@@ -50,7 +50,7 @@ const (
 var operations = []operation{
 	{name: "ListBuckets", scope: onService, method: "GET", query: "prefix max-buckets continuation-token", serve: (*Server).listBuckets},
 
-	{name: "HeadBucket", scope: onBucket, method: "HEAD", serve: func(*Server, *ask) error { return nil }},
+	{name: "HeadBucket", scope: onBucket, method: "HEAD", serve: func(*Server, *request) error { return nil }},
 	{name: "GetBucketLocation", scope: onBucket, method: "GET", selector: "location", serve: (*Server).location},
 	{name: "GetBucketCors", scope: onBucket, method: "GET", selector: "cors", serve: (*Server).getCORS},
 	{name: "PutBucketCors", scope: onBucket, method: "PUT", selector: "cors", headers: bodyHeaders, serve: (*Server).putCORS},
@@ -59,7 +59,7 @@ var operations = []operation{
 	{name: "ListObjectsV2", scope: onBucket, method: "GET", selector: "list-type", query: listQuery + "max-keys continuation-token start-after fetch-owner", serve: (*Server).list},
 	{name: "ListObjects", scope: onBucket, method: "GET", query: listQuery + "max-keys marker", serve: (*Server).listV1},
 	{name: "DeleteObjects", scope: onBucket, method: "POST", selector: "delete", headers: bodyHeaders, serve: (*Server).deleteMany},
-	{name: "CreateBucket", scope: onBucket, method: "PUT", headers: bodyHeaders + "x-amz-acl", serve: func(*Server, *ask) error {
+	{name: "CreateBucket", scope: onBucket, method: "PUT", headers: bodyHeaders + "x-amz-acl", serve: func(*Server, *request) error {
 		return fault{http.StatusConflict, "BucketAlreadyOwnedByYou", "the bucket already exists"}
 	}},
 
@@ -77,8 +77,8 @@ var operations = []operation{
 	{name: "DeleteObject", scope: onObject, method: "DELETE", headers: "if-match", serve: (*Server).delete},
 }
 
-func (s *Server) route(a *ask) error {
-	if err := a.hoist(); err != nil {
+func (s *Server) route(a *request) error {
+	if err := a.queryToHeaders(); err != nil {
 		return err
 	}
 	on := onObject
@@ -99,8 +99,8 @@ func (s *Server) route(a *ask) error {
 	return errNotHere
 }
 
-// hoist turns the x-amz-* query parameters of a presigned URL into the headers that they stand for.
-func (a *ask) hoist() error {
+// queryToHeaders turns the x-amz-* query parameters of a presigned URL into the headers that they stand for.
+func (a *request) queryToHeaders() error {
 	a.r = a.r.WithContext(a.r.Context()) // a copy, because handlers change its headers
 	a.r.Header = a.r.Header.Clone()
 	if a.claim == nil || !a.claim.URL {
@@ -132,7 +132,7 @@ func headerName(name string) bool {
 
 // check refuses whatever is not on the operation's allow list. Headers outside the namespaces that S3 and HTTP use to change
 // the meaning of a request pass, because clients and proxies add their own.
-func (op operation) check(a *ask) error {
+func (op operation) check(a *request) error {
 	for name, values := range a.query {
 		if (name != op.selector || name == "") && name != "x-id" && !allowed(op.query, name) {
 			return unsupported(fmt.Sprintf("the query parameter %.60q in this request", name))
@@ -205,7 +205,7 @@ func list(h http.Header, name string) (all []string) {
 	return all
 }
 
-func (s *Server) location(a *ask) error {
+func (s *Server) location(a *request) error {
 	answer(a.w, http.StatusOK, location{Space: space})
 	return nil
 }

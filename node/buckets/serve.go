@@ -23,8 +23,8 @@ const (
 	mostXML    = 2 << 20  // bytes
 )
 
-// ask is a request, with the identity and target that admit has resolved.
-type ask struct {
+// request is a request, with the identity and target that admit has resolved.
+type request struct {
 	w     http.ResponseWriter
 	r     *http.Request
 	query url.Values
@@ -37,7 +37,7 @@ type ask struct {
 // Serve returns the handler for requests from gateways or, if operator is set, for operators, who may do everything.
 func (s *Server) Serve(operator bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		a := &ask{w: w, r: r}
+		a := &request{w: w, r: r}
 		if operator {
 			if rest, found := strings.CutPrefix(r.URL.Path, manage); found {
 				s.manage(a, rest)
@@ -78,7 +78,7 @@ func splitPath(path string) (bucket, name string) {
 }
 
 // admit authenticates a request, resolves its bucket and object name, and checks the permissions. It does not read the body.
-func (s *Server) admit(a *ask, operator bool) (err error) {
+func (s *Server) admit(a *request, operator bool) (err error) {
 	if !operator {
 		if a.claim, err = sigv4.Read(a.r, s.cfg.Now()); err != nil {
 			return err
@@ -134,7 +134,7 @@ func checkName(name string) error {
 }
 
 // body returns the content of a request and its length.
-func (a *ask) body() (io.Reader, int64, error) {
+func (a *request) body() (io.Reader, int64, error) {
 	if a.claim != nil {
 		return a.claim.Body(a.r)
 	}
@@ -145,7 +145,7 @@ func (a *ask) body() (io.Reader, int64, error) {
 }
 
 // text reads an XML request body, and verifies its checksums.
-func (a *ask) text() ([]byte, error) {
+func (a *request) text() ([]byte, error) {
 	r, size, err := a.body()
 	if err != nil {
 		return nil, err

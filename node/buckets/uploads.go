@@ -23,7 +23,7 @@ const mostParts = 10_000
 
 // begin is CreateMultipartUpload. The upload id works from any connection, until a week after the last part. So an interrupted client
 // can list the stored parts and upload the rest.
-func (s *Server) begin(a *ask) error {
+func (s *Server) begin(a *request) error {
 	headers, err := a.headers()
 	if err != nil {
 		return err
@@ -44,7 +44,7 @@ func (s *Server) begin(a *ask) error {
 func uploadID(o game.Object) string { return fmt.Sprintf("%016x", o.Upload) }
 
 // upload returns the multipart upload that a request names.
-func (s *Server) upload(a *ask) (game.Object, error) {
+func (s *Server) upload(a *request) (game.Object, error) {
 	id, err := strconv.ParseUint(a.query.Get("uploadId"), 16, 63)
 	if err != nil {
 		return game.Object{}, errNoUpload
@@ -56,7 +56,7 @@ func (s *Server) upload(a *ask) (game.Object, error) {
 	return o, err
 }
 
-func (s *Server) putPart(a *ask) error {
+func (s *Server) putPart(a *request) error {
 	body, size, err := a.body()
 	if err != nil {
 		return err
@@ -70,7 +70,7 @@ func (s *Server) putPart(a *ask) error {
 }
 
 // storePart writes the part that the request names.
-func (s *Server) storePart(a *ask, body io.Reader, size int64) (p game.Part, err error) {
+func (s *Server) storePart(a *request, body io.Reader, size int64) (p game.Part, err error) {
 	number, err := strconv.Atoi(a.query.Get("partNumber"))
 	if err != nil || number < 1 || number > mostParts {
 		return p, invalid("partNumber must be from 1 to 10000")
@@ -100,7 +100,7 @@ type wantedPart struct {
 }
 
 // complete joins the parts into one object. It is idempotent, so a client that has missed the reply may retry.
-func (s *Server) complete(a *ask) error {
+func (s *Server) complete(a *request) error {
 	whole := takeChecksums(a.r.Header) // they describe the object, not this request's body
 	var in struct{ Part []wantedPart }
 	if err := a.document(&in, "CompleteMultipartUpload", "Part*", "Part/PartNumber", "Part/ETag",
@@ -137,7 +137,7 @@ func (s *Server) complete(a *ask) error {
 	return nil
 }
 
-func (s *Server) join(a *ask, wanted []wantedPart, tag string, whole map[string]string) error {
+func (s *Server) join(a *request, wanted []wantedPart, tag string, whole map[string]string) error {
 	o, err := s.upload(a)
 	if err != nil {
 		return err
@@ -178,7 +178,7 @@ func (s *Server) join(a *ask, wanted []wantedPart, tag string, whole map[string]
 	return err
 }
 
-func (s *Server) abort(a *ask) error {
+func (s *Server) abort(a *request) error {
 	o, err := s.upload(a)
 	if err != nil {
 		return err
@@ -197,7 +197,7 @@ type listedPart struct {
 	Size         int64
 }
 
-func (s *Server) listParts(a *ask) error {
+func (s *Server) listParts(a *request) error {
 	most, err := a.limit("max-parts")
 	if err != nil {
 		return err
@@ -248,7 +248,7 @@ type listedUpload struct {
 
 // uploadsAfter returns the first most+1 uploads and common prefixes after a marker, ordered by key and upload ID.
 // A common prefix has Upload 0. The database orders uploads by ID, so all with the request's prefix are read.
-func (s *Server) uploadsAfter(a *ask, marker game.Object, most int) (all []game.Object, _ error) {
+func (s *Server) uploadsAfter(a *request, marker game.Object, most int) (all []game.Object, _ error) {
 	order := func(a, b game.Object) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Upload, b.Upload))
 	}
@@ -274,7 +274,7 @@ func (s *Server) uploadsAfter(a *ask, marker game.Object, most int) (all []game.
 	}
 }
 
-func (s *Server) listUploads(a *ask) error {
+func (s *Server) listUploads(a *request) error {
 	most, err := a.limit("max-uploads")
 	if err != nil {
 		return err

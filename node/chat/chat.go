@@ -173,8 +173,8 @@ func handler[Q any, P interface {
 	}
 }
 
-// often applies a player's rate limit. Its error is meant for the player.
-func (s *Service) often(who limiters, player game.PlayerID, every time.Duration, free int) error {
+// checkRate applies a player's rate limit. Its error is meant for the player.
+func (s *Service) checkRate(who limiters, player game.PlayerID, every time.Duration, free int) error {
 	limit := who.GetOrCreate(player, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
 	if limit.AllowN(s.cfg.Now(), 1) {
 		return nil
@@ -195,12 +195,12 @@ func (s *Service) say(_ string, req *linkpb.Request, reply func(*linkpb.Response
 		return
 	}
 	player := game.PlayerID(req.Player)
-	if err := s.often(s.speakers, player, linesEvery, freeLines); err != nil {
+	if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {
 		refuse(reply, err)
 		return
 	}
 	if want.To == 0 {
-		s.lobby.take(spoken{player, want, req.Family.GetName(), req.Family.GetEndsUnix() != 0, reply})
+		s.lobby.take(queuedMessage{player, want, req.Family.GetName(), req.Family.GetEndsUnix() != 0, reply})
 		return
 	}
 	s.calls.Answer(req, want, reply, func(ctx context.Context) (proto.Message, error) {
@@ -398,7 +398,7 @@ func (s *Service) report(ctx context.Context, player game.PlayerID, want *wirepb
 	if utf8.RuneCountInString(want.Text) > maxReason || want.With == uint64(player) {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the report exceeds %d characters", maxReason)
 	}
-	if err := s.often(s.speakers, player, linesEvery, freeLines); err != nil {
+	if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {
 		return nil, err
 	}
 	err := s.cfg.Talks.Complain(ctx, game.Complaint{

@@ -417,7 +417,7 @@ func TestDatabasePaused(t *testing.T) {
 		t.Errorf("%v", entered)
 	}
 	r.store.hold(false)
-	for deadline := time.Now().Add(time.Minute); r.lobby.away.Load(); time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); r.lobby.databaseDown.Load(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("the lobby does not find its database again")
 		}
@@ -493,7 +493,7 @@ func testRefusalsOfModeration(t *testing.T) {
 	post(2, account, 0, "")
 	post(3, account, 0, "muted until "+end.Format(time.RFC3339))
 	for _, outage := range []bool{false, true} {
-		r.lobby.away.Store(outage)
+		r.lobby.databaseDown.Store(outage)
 		spectator := make(chan error, 1)
 		if r.MayPost(1, func(err error) { spectator <- err }); <-spectator == nil {
 			t.Errorf("a guest may post to spectator chat; outage: %t", outage)

@@ -35,10 +35,10 @@ const (
 
 // lobby stores and publishes messages. Those that arrive while a batch is written form the next batch.
 type lobby struct {
-	s       *Service
-	waiting chan spoken
-	loud    *rate.Limiter
-	away    atomic.Bool // the database is unreachable
+	s            *Service
+	waiting      chan queuedMessage
+	lobbyLimiter *rate.Limiter
+	databaseDown atomic.Bool // the database is unreachable
 
 	mu     sync.Mutex
 	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
@@ -47,8 +47,8 @@ type lobby struct {
 	muted  map[game.PlayerID]bool // as last read from the database
 }
 
-// spoken is a queued message with its pending call.
-type spoken struct {
+// queuedMessage is a queued message with its pending call.
+type queuedMessage struct {
 	player  game.PlayerID
 	want    *wirepb.SayRequest
 	known   string // the name from the player's token, used if the lookup finds none
@@ -58,14 +58,14 @@ type spoken struct {
 
 func newLobby(s *Service) *lobby {
 	return &lobby{
-		s: s, waiting: make(chan spoken, maxWaiting), loud: rate.NewLimiter(rate.Every(loudEvery), loudLines),
+		s: s, waiting: make(chan queuedMessage, maxWaiting), lobbyLimiter: rate.NewLimiter(rate.Every(loudEvery), loudLines),
 		muted: make(map[game.PlayerID]bool),
 	}
 }
 
 // take queues a message, or refuses it with BUSY. It never blocks.
-func (l *lobby) take(line spoken) {
-	if l.loud.AllowN(l.s.cfg.Now(), 1) {
+func (l *lobby) take(line queuedMessage) {
+	if l.lobbyLimiter.AllowN(l.s.cfg.Now(), 1) {
 		select {
 		case l.waiting <- line:
 			return
@@ -85,7 +85,7 @@ func (l *lobby) run(ctx context.Context) error {
 		case <-ctx.Done():
 			return nil
 		case first := <-l.waiting:
-			batch := []spoken{first}
+			batch := []queuedMessage{first}
 			for len(l.waiting) > 0 && len(batch) < maxLines {
 				batch = append(batch, <-l.waiting)
 			}
@@ -95,9 +95,9 @@ func (l *lobby) run(ctx context.Context) error {
 }
 
 // publish checks a batch, stores it if the database answers, and sends it to the lobby.
-func (l *lobby) publish(ctx context.Context, batch []spoken) {
+func (l *lobby) publish(ctx context.Context, batch []queuedMessage) {
 	var lines []game.Line
-	var from []spoken
+	var from []queuedMessage
 	var speakers []game.PlayerID
 	for _, b := range batch {
 		speakers = append(speakers, b.player)
@@ -140,7 +140,7 @@ func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 	if len(lines) == 0 {
 		return nil
 	}
-	if !l.away.Load() {
+	if !l.databaseDown.Load() {
 		ctx, cancel := context.WithTimeout(ctx, keepWithin)
 		defer cancel()
 		kept, err := l.s.cfg.Talks.Say(ctx, lines)
@@ -183,7 +183,7 @@ func (l *lobby) rememberLocked(line game.Line) {
 
 // lost records that the database is unreachable.
 func (l *lobby) lost(err error) {
-	if !l.away.Swap(true) {
+	if !l.databaseDown.Swap(true) {
 		l.s.cfg.Logger.Warn("cannot save lobby messages; chat continues without history", "error", err)
 	}
 }
@@ -203,7 +203,7 @@ func (l *lobby) watch(ctx context.Context) {
 			l.mu.Lock()
 			l.muted = muted
 			l.mu.Unlock()
-			if l.away.Swap(false) {
+			if l.databaseDown.Swap(false) {
 				l.s.cfg.Logger.Info("lobby messages are being saved again")
 			}
 			l.s.admission(ctx) // refreshes the limit
@@ -234,7 +234,7 @@ func (s *Service) Line(player game.PlayerID, text string, emote wirepb.ChatLine_
 	if silent {
 		return nil, muted()
 	}
-	if err := s.often(s.sitters, player, looksEvery, freeLooks); err != nil {
+	if err := s.checkRate(s.sitters, player, looksEvery, freeLooks); err != nil {
 		return nil, err
 	}
 	err = panics.Try(func() (err error) {
@@ -258,7 +258,7 @@ func (l *lobby) read(ctx context.Context, limit int) ([]game.Line, uint64, error
 // enter answers chat.enter. When the gateway sees the reply, it subscribes the session to the lobby topic.
 func (s *Service) enter(_ string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	want := new(wirepb.EnterChatRequest)
-	if s.lobby.away.Load() && req.Player != 0 && proto.Unmarshal(req.Payload, want) == nil {
+	if s.lobby.databaseDown.Load() && req.Player != 0 && proto.Unmarshal(req.Payload, want) == nil {
 		limit, err := limitOf(want.Limit)
 		if err != nil {
 			refuse(reply, err)

@@ -52,7 +52,7 @@ func (s *Service) muteEnd(ctx context.Context, player game.PlayerID) (int64, err
 
 // mutedUntil is the refusal for a muted player, with the mute's end if the database answers.
 func (s *Service) mutedUntil(ctx context.Context, player game.PlayerID) error {
-	if s.lobby.away.Load() {
+	if s.lobby.databaseDown.Load() {
 		return muted()
 	}
 	ctx, cancel := context.WithTimeout(ctx, keepWithin)
@@ -73,7 +73,7 @@ func (s *Service) mutedUntil(ctx context.Context, player game.PlayerID) error {
 func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(game.PlayerID) error {
 	limit, checked := game.ChatLimit(s.limit.Load()), false
 	var admitted []game.PlayerID
-	if s.cfg.Restrictions != nil && !s.lobby.away.Load() {
+	if s.cfg.Restrictions != nil && !s.lobby.databaseDown.Load() {
 		ctx, cancel := context.WithTimeout(ctx, keepWithin)
 		defer cancel()
 		if stored, found, err := s.cfg.Restrictions.ChatLimit(ctx, players...); err != nil {

@@ -24,7 +24,7 @@ func (s *Service) ReportNearby(req *linkpb.Request, table game.TableID, room uin
 		if s.cfg.ComplainNearby == nil {
 			return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "this server does not take reports")
 		}
-		if err := s.often(s.speakers, player, linesEvery, freeLines); err != nil {
+		if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {
 			return nil, err
 		}
 		c := game.NearbyComplaint{By: player, Table: table, Room: room, Number: want.Report, Text: want.Reason, At: s.cfg.Now()}

@@ -14,8 +14,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// lasts returns how long, in ms, the tokens of a family revoked now could still be valid. The state has no wall clock of its own.
-func lasts(f *linkpb.Family, now time.Time) uint64 {
+// tokenLifetimeMs returns how long, in ms, the tokens of a family revoked now could still be valid. The state has no wall clock of its own.
+func tokenLifetimeMs(f *linkpb.Family, now time.Time) uint64 {
 	left := token.GuestAbsence
 	if f.GetEndsUnix() != 0 {
 		left = min(time.Unix(f.GetEndsUnix(), 0).Sub(now), token.AccountLifetime)

@@ -121,7 +121,7 @@ func (s *stepped) wants(req *linkpb.Request, want wirepb.Code, reply proto.Messa
 func TestAccountsEndByThemselves(t *testing.T) {
 	now := time.Unix(1_000_000, 0)
 	for ends, want := range map[time.Duration]time.Duration{time.Hour: time.Hour, -time.Hour: 0, 1000 * time.Hour * 24: token.AccountLifetime} {
-		if got := lasts(&linkpb.Family{EndsUnix: now.Add(ends).Unix()}, now); got != uint64(want.Milliseconds()) {
+		if got := tokenLifetimeMs(&linkpb.Family{EndsUnix: now.Add(ends).Unix()}, now); got != uint64(want.Milliseconds()) {
 			t.Errorf("an account that ends in %v is remembered for %d ms", ends, got)
 		}
 	}

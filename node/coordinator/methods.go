@@ -137,7 +137,7 @@ func (c call) submit(m method) error {
 	r := c.request(command, m.encode)
 	r.family, r.checkedTo = c.req.GetFamily(), c.checkedTo(c.req, command)
 	if revoke := command.GetRevoke(); revoke != nil {
-		revoke.LastsMs = lasts(c.req.GetFamily(), c.cfg.Now())
+		revoke.LastsMs = tokenLifetimeMs(c.req.GetFamily(), c.cfg.Now())
 		r.reply = c.saving(revoke, c.req.GetMethod() == link.MethodLeave, c.reply)
 	}
 	switch room := command.GetRoom(); {

@@ -63,7 +63,7 @@ func (p *livePairing) pair([]request) []*coordpb.Command {
 // pushProgress tells waiting players how far their tickets have come. It needs no timer, because the loop ticks while tickets wait.
 func (p *livePairing) pushProgress() {
 	if p.agenda.Waiting && p.progress.Due(p.Now()) {
-		pushes := p.progress.Tell(p.c.shown(p.Now()).Overview, p.Now())
+		pushes := p.progress.Tell(p.c.currentOverview(p.Now()).Overview, p.Now())
 		p.c.told.Add(uint64(len(pushes)))
 		p.c.push(pushes)
 	}

@@ -21,12 +21,12 @@ type cached struct {
 }
 
 func newCached(n *node) (*cached, error) {
-	known, err := cache.New(cache.Config{Source: n.store, Tell: n.tellStale})
+	known, err := cache.New(cache.Config{Source: n.store, Tell: n.invalidatePlayers})
 	return &cached{n.store, known}, err
 }
 
-// tellStale invalidates players in the other nodes' caches. A node that misses this catches up after cache.Config.Lifetime.
-func (n *node) tellStale(players []game.PlayerID) {
+// invalidatePlayers invalidates players in the other nodes' caches. A node that misses this catches up after cache.Config.Lifetime.
+func (n *node) invalidatePlayers(players []game.PlayerID) {
 	m := new(linkpb.Stale)
 	for _, p := range players {
 		if p != 0 {

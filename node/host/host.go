@@ -119,7 +119,7 @@ type node struct {
 	roster    *roster.Roster
 	admin     *admin.Service
 	services  *service.Set[Status]
-	page      page
+	page      statusEndpoint
 
 	member    *membership.Node
 	proposals func() signed.Stats // the registry's health and its ignored entries

@@ -17,14 +17,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// mostTold is the most tables per shard that live returns, whatever the request asks for.
-const mostTold = 100
+// maxLiveTables is the most tables per shard that live returns, whatever the request asks for.
+const maxLiveTables = 100
 
 // live reports this node's state to a gateway's dashboard. Each gateway with an open dashboard asks at most once a second.
 func (n *node) live(c service.Call[linkpb.Live]) {
 	n.clients.set(c.From, c.Body.Clients, n.in.Gateways())
 	err := n.lookup.Answer(c.Reply, func(reply func(*linkpb.Response)) {
-		reply(service.OK(n.lively(min(int(c.Body.Tables), mostTold))))
+		reply(service.OK(n.lively(min(int(c.Body.Tables), maxLiveTables))))
 	})
 	if err != nil {
 		c.Reply(service.Refuse(wirepb.Code_BUSY, "too many lookups in progress: retry shortly"))

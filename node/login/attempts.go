@@ -38,18 +38,18 @@ type Buckets interface {
 	Take(ctx context.Context, key string, burst int, interval time.Duration) (ok bool, err error)
 }
 
-// who is the key of a rate limit. An account has separate limits for each address that it knows, for its logged-in player, and for
+// limitKey is the key of a rate limit. An account has separate limits for each address that it knows, for its logged-in player, and for
 // all other clients together.
-type who struct {
+type limitKey struct {
 	key string // the key of the account's name; "" = the limit of an address
 	one uint64 // an address or a player id; 0 = all other clients
 }
 
 // address returns the key for all attempts from one address, under any name.
-func address(origin uint64) who { return who{"", origin} }
+func address(origin uint64) limitKey { return limitKey{"", origin} }
 
 // limits returns the burst and the refill interval.
-func (w who) limits() (free int, every time.Duration) {
+func (w limitKey) limits() (free int, every time.Duration) {
 	if w.key == "" {
 		return freeHashes, hashesEvery
 	}
@@ -57,7 +57,7 @@ func (w who) limits() (free int, every time.Duration) {
 }
 
 // name returns the key for Tries. It is a hash, because names are personal data and may be long.
-func (w who) name() string {
+func (w limitKey) name() string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d %s", w.one, w.key))
 	return base64.RawURLEncoding.EncodeToString(sum[:18])
 }
@@ -65,16 +65,16 @@ func (w who) name() string {
 // attempts applies the rate limits.
 type attempts struct {
 	all      Tries // nil = there is no shared count
-	failures *memo.Cache[who, *rate.Limiter]
+	failures *memo.Cache[limitKey, *rate.Limiter]
 }
 
 func newAttempts(all Tries) attempts {
-	return attempts{all, memo.New(memo.Options[who, *rate.Limiter]{MaximumSize: maxWatched})}
+	return attempts{all, memo.New(memo.Options[limitKey, *rate.Limiter]{MaximumSize: maxWatched})}
 }
 
 // take counts an attempt, and returns false if the limit is exceeded. It counts before the outcome is known, so that concurrent
 // attempts count too. It always counts locally as well, so that an outage of Tries does not reset the limit.
-func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
+func (a attempts) take(ctx context.Context, w limitKey, now time.Time) (ok bool) {
 	free, every := w.limits()
 	limit := a.failures.GetOrCreate(w, func() *rate.Limiter { return rate.NewLimiter(rate.Every(every), free) })
 	if !limit.AllowN(now, 1) {
@@ -94,7 +94,7 @@ func (a attempts) take(ctx context.Context, w who, now time.Time) (ok bool) {
 }
 
 // succeeded forgets the failures.
-func (a attempts) succeeded(ctx context.Context, w who) {
+func (a attempts) succeeded(ctx context.Context, w limitKey) {
 	a.failures.Invalidate(w)
 	if a.all != nil {
 		ctx, cancel := context.WithTimeout(ctx, triesWithin)

@@ -17,8 +17,8 @@ import (
 // newBots is the rate-limit key for the bots that an account creates. No name can collide with it, because of the control character.
 const newBots = "\x00new bots"
 
-// machine is the prefix of a bot's stored key. Keys are random, so a fast hash is enough, and bots use none of the hashing slots.
-const machine = "sha256:"
+// botKeyPrefix is the prefix of a bot's stored key. Keys are random, so a fast hash is enough, and bots use none of the hashing slots.
+const botKeyPrefix = "sha256:"
 
 // botName returns the name of a bot account. It starts with game.BotName, so that players can recognize bots.
 func botName(name string) (shown, key string, err error) {
@@ -33,7 +33,7 @@ func newBotKey() (key, stored string) {
 
 func keep(key string) string {
 	sum := sha256.Sum256([]byte(key))
-	return machine + hex.EncodeToString(sum[:])
+	return botKeyPrefix + hex.EncodeToString(sum[:])
 }
 
 // bot logs in a client that has a bot's key.
@@ -102,7 +102,7 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 		return nil, full
 	}
 	// Each bot is a new player, which may displace another from the coordinator's memory.
-	if !s.attempts.take(ctx, who{newBots, uint64(owner.Player)}, s.cfg.Now()) {
+	if !s.attempts.take(ctx, limitKey{newBots, uint64(owner.Player)}, s.cfg.Now()) {
 		return nil, game.Errorf(wirepb.Code_TOO_OFTEN, "too many new bots: wait a minute")
 	}
 	// The coordinator assigns a player id only with a login. This login's token is discarded.

@@ -221,7 +221,7 @@ func taken() error {
 // again handles the registration of a name that exists. With the right password it logs in, because the client may be retrying after
 // a lost reply.
 func (s *Service) again(ctx context.Context, v visit, name, password string) (*wirepb.LoginReply, error) {
-	a, err := s.prove(ctx, v, name, password)
+	a, err := s.verifyPassword(ctx, v, name, password)
 	switch {
 	case game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_LOGIN_WRONG:
 		return nil, taken()
@@ -245,15 +245,15 @@ func (s *Service) login(ctx context.Context, v visit, want *wirepb.LoginRequest)
 	if err != nil {
 		password = "" // matches no account, and takes as long as any other wrong password
 	}
-	a, err := s.prove(ctx, v, typed(want.Name), password)
+	a, err := s.verifyPassword(ctx, v, typed(want.Name), password)
 	if err != nil {
 		return nil, s.explainWrong(err)
 	}
 	return s.admit(ctx, v, a)
 }
 
-// prove returns the account if the password is right. An unknown name takes as long as a wrong password, and gives the same error.
-func (s *Service) prove(ctx context.Context, v visit, name, password string) (game.Account, error) {
+// verifyPassword returns the account if the password is right. An unknown name takes as long as a wrong password, and gives the same error.
+func (s *Service) verifyPassword(ctx context.Context, v visit, name, password string) (game.Account, error) {
 	a, err := s.named(ctx, name)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
 		return a, err
@@ -288,7 +288,7 @@ func (s *Service) prove(ctx context.Context, v visit, name, password string) (ga
 		return nil
 	})
 	if err == nil && a.Password != hash { // a concurrent change won, and may have set another password
-		return s.prove(ctx, v, name, password)
+		return s.verifyPassword(ctx, v, name, password)
 	}
 	return a, err
 }
@@ -298,15 +298,15 @@ func wrong() error {
 }
 
 // from returns the rate-limit key of an attempt: the logged-in player, an address that the account knows, or any other client.
-func from(v visit, key string, a game.Account) who {
+func from(v visit, key string, a game.Account) limitKey {
 	key = cmp.Or(a.Key, key) // an older account can be found by several keys
 	if v.Player != 0 && game.PlayerID(v.Player) == a.Player {
-		return who{key, v.Player}
+		return limitKey{key, v.Player}
 	}
 	if v.Origin != 0 && (slices.Contains(a.Origins, v.Origin) || slices.ContainsFunc(a.Logins, func(l game.Login) bool { return l.Origin == v.Origin })) {
-		return who{key, v.Origin}
+		return limitKey{key, v.Origin}
 	}
-	return who{key, 0}
+	return limitKey{key, 0}
 }
 
 // recover sets a new password and logs in with a recovery code. The code is consumed, and all other logins are revoked.

@@ -20,9 +20,9 @@ import (
 const (
 	// renewWithin limits how long a renewal waits for the database. After that, the token is renewed without rotation.
 	renewWithin = 500 * time.Millisecond
-	// together is how long a renewed token may be presented again: by a second tab, or by a client that has missed the reply. No other
+	// reuseGrace is how long a renewed token may be presented again: by a second tab, or by a client that has missed the reply. No other
 	// token is issued meanwhile, so a browser that was killed before it saved its last cookie is at most one generation behind.
-	together = time.Minute
+	reuseGrace = time.Minute
 )
 
 // Renew returns the handler of cluster.renew; sign signs the token for the request's family. An account's token is rotated: it gets
@@ -83,7 +83,7 @@ func (s *Service) next(req *linkpb.Request, deadline time.Time) (next *linkpb.Fa
 			i = len(a.Logins)
 			a.Logins = append(a.Logins, game.Login{Family: req.Family.Number, Since: began})
 		}
-		stolen = !turn(&a.Logins[i], req.Family.Turn, req.Family.Token, fresh, s.cfg.Now())
+		stolen = !rotateToken(&a.Logins[i], req.Family.Turn, req.Family.Token, fresh, s.cfg.Now())
 		next.Turn, next.Token = a.Logins[i].Turn+1, a.Logins[i].Next
 		return nil
 	})
@@ -114,11 +114,11 @@ func deviceOf(a game.Account, family uint64) string {
 	return ""
 }
 
-// turn records that a token was presented for renewal, and reports whether it is valid. The tokens of the next generation are valid
+// rotateToken records that a token was presented for renewal, and reports whether it is valid. The tokens of the next generation are valid
 // from then on, and presenting one of them invalidates all others. A client that has missed the reply presents the same token again
 // and gets another one, so the last token that it has received always works.
-func turn(l *game.Login, shown uint32, id, fresh uint64, now time.Time) (good bool) {
-	lately := now.Sub(l.Given) < together
+func rotateToken(l *game.Login, shown uint32, id, fresh uint64, now time.Time) (good bool) {
+	lately := now.Sub(l.Given) < reuseGrace
 	switch {
 	case lately && shown > l.Turn && id != l.Next: // another client has just presented the old token, long after its renewal: it gets no second grace period
 		l.Turn, l.Token, l.Before, l.Next, l.Given = shown, id, 0, fresh, time.Time{}

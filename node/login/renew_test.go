@@ -125,12 +125,12 @@ func TestTurns(t *testing.T) {
 		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{4, 6}, true, game.Login{Turn: 4, Token: 6, Before: 5, Next: 9, Given: now}},
 		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{3, 4}, false, game.Login{Turn: 3, Token: 5, Next: 6}},
 		{game.Login{Turn: 3, Token: 5, Next: 6}, shown{2, 5}, false, game.Login{Turn: 3, Token: 5, Next: 6}},
-		{game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-together + 1)}, shown{2, 1}, true, game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-together + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together + 1)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together + 1)}, shown{4, 6}, true, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together + 1)}},
-		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-together)}},
+		{game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, true, game.Login{Turn: 3, Token: 5, Before: 1, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}, shown{4, 6}, true, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace + 1)}},
+		{game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}, shown{2, 1}, false, game.Login{Turn: 3, Token: 5, Next: 6, Given: now.Add(-reuseGrace)}},
 	} {
-		if good := turn(&c.login, c.shown.turn, c.shown.id, 9, now); good != c.good || fmt.Sprint(c.login) != fmt.Sprint(c.after) {
+		if good := rotateToken(&c.login, c.shown.turn, c.shown.id, 9, now); good != c.good || fmt.Sprint(c.login) != fmt.Sprint(c.after) {
 			t.Errorf("case %d: %t, %+v; want %t, %+v", i, good, c.login, c.good, c.after)
 		}
 	}
@@ -162,7 +162,7 @@ func TestTriesOfAllNodes(t *testing.T) {
 	now := time.Unix(1_000_000, 0)
 	try := func() (granted int) {
 		for i := range 4 * freeAttempts {
-			if nodes[i%2].take(t.Context(), who{key: "ann"}, now) {
+			if nodes[i%2].take(t.Context(), limitKey{key: "ann"}, now) {
 				granted++
 			}
 		}
@@ -171,8 +171,8 @@ func TestTriesOfAllNodes(t *testing.T) {
 	if n := try(); n != freeAttempts {
 		t.Errorf("%d attempts", n)
 	}
-	nodes[0].succeeded(t.Context(), who{key: "ann"})
-	nodes[1].succeeded(t.Context(), who{key: "ann"})
+	nodes[0].succeeded(t.Context(), limitKey{key: "ann"})
+	nodes[1].succeeded(t.Context(), limitKey{key: "ann"})
 	if all.away = true; len(all.n) != 0 {
 		t.Errorf("left: %v", all.n)
 	}

@@ -52,9 +52,9 @@ func (s *Service) own(ctx context.Context, req *linkpb.Request) (game.Account, e
 	return a, err
 }
 
-// sure returns the caller's account if the password is right, so that an unattended session is not enough to take the account over.
+// reauthenticate returns the caller's account if the password is right, so that an unattended session is not enough to take the account over.
 // An account without a password needs a recent login instead.
-func (s *Service) sure(ctx context.Context, req *linkpb.Request, password string) (game.Account, error) {
+func (s *Service) reauthenticate(ctx context.Context, req *linkpb.Request, password string) (game.Account, error) {
 	a, err := s.own(ctx, req)
 	if err != nil {
 		return a, err
@@ -66,7 +66,7 @@ func (s *Service) sure(ctx context.Context, req *linkpb.Request, password string
 	if err != nil {
 		return a, wrong()
 	}
-	if _, err := s.prove(ctx, visit{Request: req}, a.Name, clean); err != nil {
+	if _, err := s.verifyPassword(ctx, visit{Request: req}, a.Name, clean); err != nil {
 		return a, err
 	}
 	return a, nil
@@ -95,7 +95,7 @@ func (s *Service) rename(ctx context.Context, req *linkpb.Request, want *wirepb.
 	if err != nil {
 		return nil, err
 	}
-	a, err := s.sure(ctx, req, want.Password)
+	a, err := s.reauthenticate(ctx, req, want.Password)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (s *Service) setName(ctx context.Context, player game.PlayerID, name string
 }
 
 func (s *Service) password(ctx context.Context, req *linkpb.Request, want *wirepb.PasswordRequest) (*wirepb.PasswordReply, error) {
-	a, err := s.sure(ctx, req, want.Password)
+	a, err := s.reauthenticate(ctx, req, want.Password)
 	if err != nil {
 		return nil, err
 	}
@@ -176,7 +176,7 @@ func (s *Service) signOut(ctx context.Context, req *linkpb.Request, want *wirepb
 }
 
 func (s *Service) codes(ctx context.Context, req *linkpb.Request, want *wirepb.CodesRequest) (*wirepb.CodesReply, error) {
-	a, err := s.sure(ctx, req, want.Password)
+	a, err := s.reauthenticate(ctx, req, want.Password)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +211,7 @@ func cleanCode(code string) string {
 }
 
 func (s *Service) delete(ctx context.Context, req *linkpb.Request, want *wirepb.DeleteRequest) (*wirepb.DeleteReply, error) {
-	a, err := s.sure(ctx, req, want.Password)
+	a, err := s.reauthenticate(ctx, req, want.Password)
 	if err != nil {
 		return nil, err
 	}

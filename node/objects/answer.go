@@ -114,8 +114,8 @@ func (s *Store) isBad(id blobstore.ID) bool {
 	return s.bad[id]
 }
 
-// mended stores a whole copy, and clears its damaged mark.
-func (s *Store) mended(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
+// storeCopy stores a whole copy, and clears its damaged mark.
+func (s *Store) storeCopy(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
 	if err := s.cfg.Disk.Put(ctx, id, size, content); err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (s *Store) take(ctx context.Context, id blobstore.ID, m *linkpb.Object) err
 		return errors.New("malformed object chunk")
 	}
 	if uint64(len(m.Data)) == m.Size {
-		return s.mended(ctx, id, int64(m.Size), bytes.NewReader(m.Data))
+		return s.storeCopy(ctx, id, int64(m.Size), bytes.NewReader(m.Data))
 	}
 	u, err := s.part(id, m)
 	if err != nil {
@@ -175,7 +175,7 @@ func (s *Store) part(id blobstore.ID, m *linkpb.Object) (*upload, error) {
 	})
 	s.uploads[m.Upload] = u
 	go func() { // ends with the last chunk, or at the idle timeout
-		err := s.mended(context.Background(), id, int64(m.Size), from)
+		err := s.storeCopy(context.Background(), id, int64(m.Size), from)
 		from.CloseWithError(errors.Join(err, io.ErrClosedPipe))
 		u.done <- err
 	}()

@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/ring"
 )
 
-// most is the replication factor, in a cluster with enough nodes.
-const most = 3
+// replicationFactor is the replication factor, in a cluster with enough nodes.
+const replicationFactor = 3
 
 // layout assigns objects to nodes, for one member list. It is immutable.
 type layout struct {
@@ -39,7 +39,9 @@ func newLayout(m *linkpb.Members) (*layout, error) {
 func key(id blobstore.ID) uint64 { return binary.BigEndian.Uint64(id[:]) }
 
 // holders returns the members that should store an object, in different zones if possible.
-func (l *layout) holders(id blobstore.ID) []string { return l.ring.Successors(key(id), most) }
+func (l *layout) holders(id blobstore.ID) []string {
+	return l.ring.Successors(key(id), replicationFactor)
+}
 
 // order lists all members: the holders first, then their substitutes in order.
 func (l *layout) order(id blobstore.ID) []string {
@@ -55,14 +57,14 @@ func (l *layout) order(id blobstore.ID) []string {
 // actingHolders are an object's holders once the replaced members are skipped.
 func (l *layout) actingHolders(id blobstore.ID, replaced func(string) bool) []string {
 	order := slices.DeleteFunc(l.ring.Successors(key(id), l.ring.Len()), replaced)
-	return order[:min(most, len(order))]
+	return order[:min(replicationFactor, len(order))]
 }
 
 // enough is how many copies must be on disk before a write succeeds: a majority of the holders.
 func (l *layout) enough() int { return l.copies()/2 + 1 }
 
 // copies is the wanted number of copies of each object.
-func (l *layout) copies() int { return max(1, min(most, l.ring.Len())) }
+func (l *layout) copies() int { return max(1, min(replicationFactor, l.ring.Len())) }
 
 // action is what a node does about one object.
 type action int

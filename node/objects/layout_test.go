@@ -100,7 +100,7 @@ func TestNobodyDropsTheLast(t *testing.T) {
 				}
 				m.has[i] = false
 			}
-			if n := count(m.has); n < most {
+			if n := count(m.has); n < replicationFactor {
 				t.Fatalf("seed %d: %d copies are left, lists %v", seed, n, m.goes)
 			}
 		}

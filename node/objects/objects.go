@@ -35,8 +35,8 @@ const (
 	// chunk limits the bytes of an object in one message. Each chunk costs a round trip, so small ones are slow, but large ones delay
 	// other traffic on the links between nodes.
 	chunk = 1 << 20
-	// patience is the timeout for each message to another node.
-	patience = 10 * time.Second
+	// messageTimeout is the timeout for each message to another node.
+	messageTimeout = 10 * time.Second
 )
 
 type Config struct {
@@ -170,7 +170,7 @@ func (s *Store) ask(ctx context.Context, node string, m *linkpb.Object) (*linkpb
 	if node == s.cfg.Self && s.cfg.Disk != nil {
 		return s.Answer(ctx, m), nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, messageTimeout)
 	defer cancel()
 	return s.cfg.Ask(ctx, node, m)
 }

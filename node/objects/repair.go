@@ -144,7 +144,7 @@ func (s *Store) repair(ctx context.Context) error {
 				}
 			}
 			if len(from) > 0 {
-				s.bring(ctx, from, o)
+				s.fetchCopy(ctx, from, o)
 			}
 		case drop:
 			if here || s.isBad(o.ID) {
@@ -181,13 +181,13 @@ func (s *Store) Settled(members uint64) bool {
 	return s.settled >= members
 }
 
-// bring fetches a copy of an object to this node.
-func (s *Store) bring(ctx context.Context, from []string, o blobstore.Info) {
+// fetchCopy fetches a copy of an object to this node.
+func (s *Store) fetchCopy(ctx context.Context, from []string, o blobstore.Info) {
 	err := s.cfg.Disk.Room(o.Size)
 	if err == nil {
 		var r io.ReadCloser
 		if r, err = s.get(ctx, from, o.ID, 0, -1); err == nil {
-			err = errors.Join(s.mended(ctx, o.ID, o.Size, &slow{s, ctx, r}), r.Close())
+			err = errors.Join(s.storeCopy(ctx, o.ID, o.Size, &slow{s, ctx, r}), r.Close())
 		}
 	}
 	if err != nil {

@@ -19,7 +19,7 @@ func (s *Shard) SessionClosed(c *linkpb.SessionClosed) {
 	id := game.TableID(c.GetTable())
 	// The function runs once the waiting requests are applied: the session's attach may be among them. A replica that does not lead
 	// drops it, because the next leader watches all attachments.
-	_ = s.put(item{after: func(l *reign) {
+	_ = s.put(item{after: func(l *leadership) {
 		l.awaitReturn([]game.TableID{id}, closed, func(a table.Attachment) bool {
 			return uint64(a.Player) == c.GetPlayer() && a.Epoch == c.GetEpoch() && a.Session == c.GetSession()
 		})
@@ -29,7 +29,7 @@ func (s *Shard) SessionClosed(c *linkpb.SessionClosed) {
 // GatewayDown handles the loss of the link to a gateway, as SessionClosed for all of its sessions.
 func (s *Shard) GatewayDown(gateway string) {
 	// A barrier, because attaches on the gateway's next link must not match.
-	_ = s.put(item{barrier: true, after: func(l *reign) {
+	_ = s.put(item{barrier: true, after: func(l *leadership) {
 		l.seats.breaks++
 		l.awaitReturn(append(l.tableIDs(), l.awakeMatches()...), l.seats.breaks, func(a table.Attachment) bool { return a.Gateway == gateway })
 	}})
@@ -44,10 +44,10 @@ func (s *Shard) handleReattach(gateway string, req *linkpb.Request, reply func(*
 	}
 	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after: func(l *reign) {
+		after: func(l *leadership) {
 			payload, err := proto.Marshal(&linkpb.ReattachReply{NextEvents: l.keep(gateway, m.GetSessions())})
 			if err != nil {
-				end(game.Errorf(wirepb.Code_INTERNAL, "%v", err), reply)
+				replyIfError(game.Errorf(wirepb.Code_INTERNAL, "%v", err), reply)
 				return
 			}
 			reply(&linkpb.Response{Payload: payload})
@@ -83,7 +83,7 @@ func (n *seatNotes) of(id game.TableID, seat int) *seatNote {
 }
 
 // keep confirms the sessions' attachments and returns ReattachReply.next_events.
-func (l *reign) keep(gateway string, sessions []*linkpb.Reattach_Session) []uint64 {
+func (l *leadership) keep(gateway string, sessions []*linkpb.Reattach_Session) []uint64 {
 	next := make([]uint64, len(sessions))
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
@@ -111,14 +111,14 @@ type watched struct {
 }
 
 // tableIDs lists the shard's live tables in order.
-func (l *reign) tableIDs() []game.TableID {
+func (l *leadership) tableIDs() []game.TableID {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	return l.s.state.Live()
 }
 
 // awakeMatches lists the correspondence matches that may have an attachment or work for the leader.
-func (l *reign) awakeMatches() []game.TableID {
+func (l *leadership) awakeMatches() []game.TableID {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	return l.s.state.Awake()
@@ -126,7 +126,7 @@ func (l *reign) awakeMatches() []game.TableID {
 
 // awaitReturn detaches the matching attachments of some tables after DetachAfter. It spares those that have been replaced by then, and those
 // confirmed after the given number of link breaks.
-func (l *reign) awaitReturn(ids []game.TableID, breaks uint64, match func(table.Attachment) bool) {
+func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(table.Attachment) bool) {
 	var list []watched
 	l.s.mu.Lock()
 	for _, id := range ids {
@@ -152,7 +152,7 @@ func (l *reign) awaitReturn(ids []game.TableID, breaks uint64, match func(table.
 	l.timers.Add(l.detachAt, func() { l.detach(list, breaks) })
 }
 
-func (l *reign) detach(list []watched, breaks uint64) {
+func (l *leadership) detach(list []watched, breaks uint64) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	for _, w := range list {

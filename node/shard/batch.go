@@ -18,7 +18,7 @@ type item struct {
 	command []byte
 	source  uint64             // the table of a command that may wait for the commit tick; 0 = urgent
 	answer  func(*table.Reply) // nil = no caller waits; called at most once
-	after   func(*reign)       // called on the loop
+	after   func(*leadership)  // called on the loop
 	barrier bool               // only without a command: after must also run before any later command is applied
 	span    *tracing.Span      // the current tracing step; nil = not traced
 }
@@ -143,7 +143,7 @@ func fitting(commands []item, n, size int) int {
 // and at most size bytes of items, though one item always fits into an empty batch. due are
 // functions to call now, because no command before them is waiting or in flight. Other functions wait for the next batch;
 // only a barrier makes the commands behind it wait too. left takes the place of waiting.
-func takeBatch(waiting, own []item, n, size int) (batch []item, due []func(*reign), left []item) {
+func takeBatch(waiting, own []item, n, size int) (batch []item, due []func(*leadership), left []item) {
 	batch = own
 	taken, kept := 0, 0
 	for _, it := range waiting {

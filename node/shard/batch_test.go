@@ -26,7 +26,7 @@ func TestBatchesKeepTheirBounds(t *testing.T) {
 			m := mark{rapid.SampledFrom([]int{-1, 1, 2, 5, 9, 40}).Draw(t, "size"), byte(i)}
 			it := item{}
 			if m.size < 0 {
-				it.barrier, it.after = true, func(*reign) { out = append(out, m) }
+				it.barrier, it.after = true, func(*leadership) { out = append(out, m) }
 			} else {
 				it.command = make([]byte, m.size)
 				it.command[0] = m.n
@@ -106,7 +106,7 @@ func TestMailboxBound(t *testing.T) {
 		put(request, wirepb.Code_OK)
 	}
 	put(request, wirepb.Code_BUSY)
-	put(item{after: func(*reign) {}}, wirepb.Code_OK)
+	put(item{after: func(*leadership) {}}, wirepb.Code_OK)
 	s.proposed.add([]item{request, request})
 	if st := s.Status(); st.Busy != 1 || st.Waiting != 6 {
 		t.Errorf("%d busy, %d wait", st.Busy, st.Waiting)
@@ -122,7 +122,7 @@ func TestFunctionsCutNoBatch(t *testing.T) {
 	var waiting []item
 	var called []int
 	for i := range 200 {
-		waiting = append(waiting, item{command: []byte{byte(i)}}, item{after: func(*reign) { called = append(called, i) }})
+		waiting = append(waiting, item{command: []byte{byte(i)}}, item{after: func(*leadership) { called = append(called, i) }})
 	}
 	for number, want := range [][2]int{{150, 0}, {50, 150}, {0, 200}} {
 		commands, due, left := takeBatch(waiting, nil, 150, 1000)

@@ -26,7 +26,7 @@ type botTurn struct {
 }
 
 // think lets a bot answer its prompt. If the bot fails, the prompt's deadline answers.
-func (l *reign) think(th botTurn) {
+func (l *leadership) think(th botTurn) {
 	if _, is := th.game.(*script.Game); is {
 		l.thinkScripted(th)
 		return

@@ -16,7 +16,7 @@ func (c *Config) maxMove() int {
 }
 
 // budgetOldTables puts the tables from below level 11 under the limits, once per term.
-func (l *reign) budgetOldTables() {
+func (l *leadership) budgetOldTables() {
 	if l.budgeted || !l.tookOver || l.takeover.running() || !l.s.cfg.allows(versions.Budgets) {
 		return
 	}

@@ -62,7 +62,7 @@ func (s *Shard) handleConfirm(req *linkpb.Request, reply func(*linkpb.Response))
 
 // announceCommit proposes a command without an effect. Followers apply an entry only once the next one tells them that it is
 // committed, and an idle leader would send none for hundreds of milliseconds.
-func (l *reign) announceCommit(id game.TableID) {
+func (l *leadership) announceCommit(id game.TableID) {
 	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, nil)
 	l.commands[len(l.commands)-1].source = uint64(id) // it may wait for the commit tick
 }
@@ -128,7 +128,7 @@ func askVoter(ctx context.Context, ask Voter, key jobKey) error {
 
 // dropUnconfirmed handles a job whose hand was not confirmed, and reports whether the job is over: the table is to be voided, or
 // no longer has the hand.
-func (l *reign) dropUnconfirmed(one *job, err error) bool {
+func (l *leadership) dropUnconfirmed(one *job, err error) bool {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	if t := l.s.state.Table(one.key.table); t != nil && slices.Contains(t.PendingHands(), one.key.hand) {

@@ -14,7 +14,7 @@ import (
 func (s *Shard) handleDetach(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after: func(l *reign) {
+		after: func(l *leadership) {
 			l.challenge(game.TableID(req.GetTable()), func(a table.Attachment) bool {
 				return uint64(a.Player) == req.GetPlayer() && a.Epoch == req.GetEpoch() && a.Session == req.GetSession()
 			})
@@ -24,7 +24,7 @@ func (s *Shard) handleDetach(req *linkpb.Request, reply func(*linkpb.Response)) 
 }
 
 // challenge sends a Detached notice to the matching attachments of a table, and detaches those that are not renewed in time.
-func (l *reign) challenge(id game.TableID, match func(table.Attachment) bool) {
+func (l *leadership) challenge(id game.TableID, match func(table.Attachment) bool) {
 	notice, _ := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Detached{Detached: &wirepb.Detached{Table: uint64(id)}}}) // cannot fail: it has no strings
 	l.awaitReturn([]game.TableID{id}, closed, func(a table.Attachment) bool {
 		if !match(a) {

@@ -26,7 +26,7 @@
 //	seat notes (soft)  the tables       whether a gateway has confirmed each attachment; dropped with the table or the leadership
 //	shows (soft)       spectators       maxShows tables, each with one hand and the recordings yet to be shown; dropped after
 //	                                    20 s without a request
-//	habits (soft)      a queue          the last 512 response times of two kinds; 64 queues, and one shared key for the rest
+//	response times     a queue          soft state: the last 512 of two kinds; 64 queues, and one shared key for the rest
 //
 // A caller without a seat at a table adds nothing to the state or the log. A request that no later entry could make valid is refused
 // at once (known.go). Requests for open tables and for unknown ones share one entry, at most ten times a second. The requests that wait

@@ -14,7 +14,7 @@ const (
 )
 
 // doze returns the longest wait between two turns while log time must pass.
-func (l *reign) doze() time.Duration {
+func (l *leadership) doze() time.Duration {
 	if !l.tookOver || l.s.tables.Load() > 0 || l.s.matches.Load() == 0 {
 		return leader.TickEvery
 	}

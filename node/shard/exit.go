@@ -31,13 +31,13 @@ func (s *Shard) recordExit(ctx context.Context, e *game.MatchExit) error {
 // forfeitUnlessInTime calls forfeit if a banned player's deadline can pass before the ban ends, and otherwise answers that the
 // match is kept. It decides on the loop, which knows the current log time.
 func (s *Shard) forfeitUnlessInTime(id game.TableID, m *linkpb.Forfeit, forfeit func() error, reply func(*linkpb.Response)) error {
-	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(l *reign) {
+	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(l *leadership) {
 		s.mu.Lock()
 		t := s.state.Outline(id)
 		late := t != nil && t.MayMiss(game.PlayerID(m.GetPlayer()), time.UnixMilli(m.GetBanEndsUnixMs()), l.moment())
 		s.mu.Unlock()
 		if late {
-			end(forfeit(), reply)
+			replyIfError(forfeit(), reply)
 			return
 		}
 		payload, _ := proto.Marshal(&linkpb.ForfeitReply{Kept: true}) // cannot fail: it has no strings

@@ -39,7 +39,7 @@ func (s *Shard) reportFaultsLocked() {
 		}
 		if s.pushing != 0 {
 			s.touched = append(s.touched, f.Table)
-			_ = s.put(item{after: func(*reign) {}}) // wakes the loop; the next leader finds the table by itself
+			_ = s.put(item{after: func(*leadership) {}}) // wakes the loop; the next leader finds the table by itself
 		}
 	}
 }
@@ -105,14 +105,14 @@ type supervision struct {
 }
 
 // supervise notes what a touched table needs, and reports whether the table is running. The caller holds Shard.mu.
-func (l *reign) supervise(t *table.Table) (running bool) {
+func (l *leadership) supervise(t *table.Table) (running bool) {
 	id, v := t.ID(), &l.supervision
 	switch {
 	case t.Quarantined() && v.voiding[id]:
 	case t.Stalled(): // a stalled match is not voided; see pauseUnplayable
 	case t.Correspondence() && t.Scripted() && !t.Quarantined(): // a match whose script is missing is paused, not withdrawn
 	case !v.voiding[id] && lacks(l.s.cfg.Games, state.FactsOf(t)) && (t.Pinned() || l.s.cfg.allows(versions.Budgets)):
-		l.withdraw(t)
+		l.voidUnplayable(t)
 	case t.Quarantined() && !l.s.cfg.allows(versions.OpenGames):
 		v.voiding[id] = true
 		l.after(time.Second, func() {
@@ -123,7 +123,7 @@ func (l *reign) supervise(t *table.Table) (running bool) {
 		})
 	case t.Quarantined():
 		v.voiding[id] = true
-		l.command(t.Voiding(), func(*reign) { delete(v.voiding, id) })
+		l.command(t.Voiding(), func(*leadership) { delete(v.voiding, id) })
 	case t.Changed():
 		v.changed[id] = true
 		if !v.armed {
@@ -136,7 +136,7 @@ func (l *reign) supervise(t *table.Table) (running bool) {
 
 // queueChecks puts the checks that are due in front of the leader's other commands: a checksum holds only until the
 // table's next command. The caller holds Shard.mu.
-func (l *reign) queueChecks() {
+func (l *leadership) queueChecks() {
 	v := &l.supervision
 	due := v.due
 	if v.due = false; len(v.changed) == 0 {
@@ -151,9 +151,9 @@ func (l *reign) queueChecks() {
 		}
 		delete(v.changed, id)
 		if t != nil && t.Changed() {
-			var applied func(*reign)
+			var applied func(*leadership)
 			if t.Unconfirmed() {
-				applied = func(l *reign) { l.announceCommit(id) }
+				applied = func(l *leadership) { l.announceCommit(id) }
 			}
 			_ = l.s.inspectLocked(t, func() error { l.command(l.checking(t), applied); return nil }) // a failure quarantines the table
 		}
@@ -162,7 +162,7 @@ func (l *reign) queueChecks() {
 }
 
 // checking returns a table's Check in the format of the cluster level.
-func (l *reign) checking(t *table.Table) *tablepb.Command {
+func (l *leadership) checking(t *table.Table) *tablepb.Command {
 	c := t.Checking()
 	if check := c.GetCheck(); !t.Pinned() && !l.s.cfg.allows(versions.Budgets) {
 		check.Outcome, check.Build, check.Inherited = 0, 0, false

@@ -24,11 +24,11 @@ func (s *Shard) mayMove(req *linkpb.Request) bool {
 func (s *Shard) handleMovable(m method, from string, req *linkpb.Request, reply func(*linkpb.Response), until time.Time) {
 	wait := func() {
 		if !s.cfg.Now().Before(until) {
-			end(game.Errorf(wirepb.Code_BUSY, "the match is not available at the moment: retry"), reply)
+			replyIfError(game.Errorf(wirepb.Code_BUSY, "the match is not available at the moment: retry"), reply)
 			return
 		}
 		again := func() { s.handleMovable(m, from, req, reply, until) }
-		end(s.look(again, func(r *table.Reply) { reply(response(r)) }), reply)
+		replyIfError(s.look(again, func(r *table.Reply) { reply(response(r)) }), reply)
 	}
 	if s.transfersNow().Awaits(game.TableID(req.GetTable())) {
 		wait()
@@ -41,5 +41,5 @@ func (s *Shard) handleMovable(m method, from string, req *linkpb.Request, reply 
 		}
 		reply(r)
 	}
-	end(s.handle(m, from, req, answered), answered)
+	replyIfError(s.handle(m, from, req, answered), answered)
 }

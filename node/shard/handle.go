@@ -20,8 +20,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// end replies with err, unless that is nil.
-func end(err error, reply func(*linkpb.Response)) {
+// replyIfError replies with err, unless that is nil.
+func replyIfError(err error, reply func(*linkpb.Response)) {
 	if err != nil {
 		reply(response(&table.Reply{Code: game.CodeOf(err, wirepb.Code_INTERNAL), Detail: err.Error()}))
 	}
@@ -159,7 +159,7 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 		s.creating.Add(-1)
 		reply(r)
 	}
-	end(s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, answer), answer)
+	replyIfError(s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, answer), answer)
 	return nil
 }
 

@@ -19,16 +19,16 @@ func (s *Shard) handleHints(req *linkpb.Request, reply func(*linkpb.Response)) e
 	}
 	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after: func(l *reign) {
+		after: func(l *leadership) {
 			if err := l.advise(game.TableID(req.GetTable()), req, m.GetPrompt(), reply); err != nil {
-				end(err, reply)
+				replyIfError(err, reply)
 			}
 		},
 	}))
 }
 
 // advise computes a hint in the pool, like a bot's move. If it returns an error, reply has not been called and will not be.
-func (l *reign) advise(id game.TableID, req *linkpb.Request, prompt uint64, reply func(*linkpb.Response)) error {
+func (l *leadership) advise(id game.TableID, req *linkpb.Request, prompt uint64, reply func(*linkpb.Response)) error {
 	l.s.mu.Lock()
 	t := l.s.state.Table(id)
 	if t == nil {

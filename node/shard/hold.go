@@ -10,7 +10,7 @@ import (
 
 // holding reports whether the next entry waits for the node's commit tick. It does so only while the node is busy and the batch is
 // not full. An urgent item ends the wait if the Pacer allows it.
-func (l *reign) holding() bool {
+func (l *leadership) holding() bool {
 	group, full := raftgroup.GroupID(l.s.cfg.Group), 0
 	if l.tookOver && !l.takeover.due {
 		full = l.s.cfg.Pacer.Batch(group, l.Now())
@@ -38,7 +38,7 @@ func (l *reign) holding() bool {
 }
 
 // noteLoad tells the Pacer which live tables a batch comes from.
-func (l *reign) noteLoad(batch []item) {
+func (l *leadership) noteLoad(batch []item) {
 	matches := l.s.matches.Load() > 0
 	for _, it := range batch {
 		if it.source != 0 && !(matches && l.s.known.isMatch(game.TableID(it.source))) {

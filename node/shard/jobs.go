@@ -66,7 +66,7 @@ type job struct {
 	transcribed []byte    // the archive to store; nil = the result's own
 }
 
-func (l *reign) newJobs() jobs {
+func (l *leadership) newJobs() jobs {
 	pause := func(one *job, failures int) time.Duration {
 		if one.conflict { // only an operator can correct the database
 			return l.s.cfg.ConflictPause
@@ -89,7 +89,7 @@ func (c *Config) retryPause(failures int) time.Duration {
 }
 
 // findJobs queues the jobs of table t that are not known yet. The caller holds Shard.mu.
-func (l *reign) findJobs(t *table.Table) {
+func (l *leadership) findJobs(t *table.Table) {
 	j, cluster := &l.jobs, l.s.cfg.Cluster
 	if t.Unsettled() > 0 {
 		for _, hand := range t.PendingHands() {
@@ -150,12 +150,12 @@ func (j *jobs) add(t *table.Table, one *job) {
 }
 
 // startJobs keeps a limited number of jobs running. They end with the leadership term.
-func (l *reign) startJobs() {
+func (l *leadership) startJobs() {
 	l.startLine(l.jobs.live, l.s.cfg.SettleAtOnce)
 	l.startLine(l.jobs.matches, max(l.s.cfg.SettleAtOnce/2, 1))
 }
 
-func (l *reign) startLine(line *jobLine, atOnce int) {
+func (l *leadership) startLine(line *jobLine, atOnce int) {
 	for l.ctx.Err() == nil && line.sender.Open() < atOnce && len(line.queue) > 0 {
 		one := line.queue[0]
 		line.queue[0] = nil
@@ -166,7 +166,7 @@ func (l *reign) startLine(line *jobLine, atOnce int) {
 }
 
 // inPool adapts blocking work for duty.Sender by running it in the pool. If the work panics or the pool is full, the call fails.
-func (l *reign) inPool(work func(context.Context) error) func(context.Context, func(error)) {
+func (l *leadership) inPool(work func(context.Context) error) func(context.Context, func(error)) {
 	return func(ctx context.Context, done func(error)) {
 		err := l.pooled(func() { done(panics.Try(func() error { return work(ctx) })) })
 		if err != nil {
@@ -210,7 +210,7 @@ func (s *Shard) do(ctx context.Context, one *job) error {
 }
 
 // finishJob handles a job's outcome, on the loop.
-func (l *reign) finishJob(one *job, err error) (again bool) {
+func (l *leadership) finishJob(one *job, err error) (again bool) {
 	id := one.key.table
 	outage := &l.jobs.settling
 	if one.ended != nil {
@@ -253,7 +253,7 @@ func (l *reign) finishJob(one *job, err error) (again bool) {
 		for player, r := range one.results {
 			l.s.cfg.Tell(player, &wirepb.Notice{Body: &wirepb.Notice_RoundResult{RoundResult: r}})
 		}
-		l.command(one.done(), func(l *reign) { delete(l.jobs.known, one.key) })
+		l.command(one.done(), func(l *leadership) { delete(l.jobs.known, one.key) })
 	}
 	return false
 }
@@ -275,7 +275,7 @@ func (one *job) done() *tablepb.Command {
 }
 
 // pooled runs f in the pool; Run waits for f before it returns.
-func (l *reign) pooled(f func()) error {
+func (l *leadership) pooled(f func()) error {
 	l.s.workers.Add(1)
 	err := l.s.cfg.Pool.Go(func() {
 		defer l.s.workers.Done()

@@ -211,7 +211,7 @@ type lookup struct {
 
 // look makes a request wait until an entry has been applied, and then calls again, which must reply.
 func (s *Shard) look(again func(), answer func(*table.Reply)) error {
-	return refused(s.put(item{answer: answer, after: func(l *reign) {
+	return refused(s.put(item{answer: answer, after: func(l *leadership) {
 		if len(l.lookups) >= l.s.cfg.Mailbox {
 			answer(&table.Reply{Code: wirepb.Code_BUSY, Detail: "too many requests are waiting"})
 			return
@@ -225,8 +225,8 @@ func (s *Shard) look(again func(), answer func(*table.Reply)) error {
 }
 
 // proposeLookup proposes a no-op command, and retries the waiting lookups once it is applied.
-func (l *reign) proposeLookup() {
-	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, func(l *reign) {
+func (l *leadership) proposeLookup() {
+	l.command(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}, func(l *leadership) {
 		all := l.lookups
 		l.lookups, l.looking, l.looked = nil, false, l.Now()
 		for _, k := range all {

@@ -98,8 +98,8 @@ func TestWhichPositionsAreCheckedAndInWhatOrder(t *testing.T) {
 	add(5, state.Facts{Match: true, Scripted: true, Over: true}, passed)
 	add(6, state.Facts{Scripted: true}, passed)
 	add(7, state.Facts{Match: true}, passed)
-	k.distrust(1)
-	k.distrustAll()
+	k.markUnchecked(1)
+	k.markAllUnchecked()
 	if !s.Checking() {
 		t.Error("the node is ready before any check")
 	}

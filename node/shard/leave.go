@@ -32,11 +32,11 @@ func (s *Shard) handleLeave(req *linkpb.Request, reply func(*linkpb.Response)) e
 			answer(r)
 			return
 		}
-		end(refused(s.put(item{answer: answer, after: func(l *reign) { l.holdLeave(held) }})), reply)
+		replyIfError(refused(s.put(item{answer: answer, after: func(l *leadership) { l.holdLeave(held) }})), reply)
 	})
 }
 
-func (l *reign) holdLeave(held heldLeave) {
+func (l *leadership) holdLeave(held heldLeave) {
 	if len(l.leaves) < l.s.cfg.Mailbox { // at the limit, until stays 0, so the leave is overdue at once
 		held.until = l.now() + uint64(leaveWait.Milliseconds())
 		l.after(leaveWait, l.answerLeaves)
@@ -46,7 +46,7 @@ func (l *reign) holdLeave(held heldLeave) {
 }
 
 // answerLeaves answers the held leaves whose players are free, and those that are overdue.
-func (l *reign) answerLeaves() {
+func (l *leadership) answerLeaves() {
 	l.leaves = slices.DeleteFunc(l.leaves, func(held heldLeave) bool {
 		l.s.mu.Lock()
 		t := l.s.state.Decoded(held.table) // a match with such a player is awake

@@ -10,7 +10,7 @@ import (
 )
 
 // moment returns the present in match time and on the wall clock. The caller holds Shard.mu.
-func (l *reign) moment() table.Moment {
+func (l *leadership) moment() table.Moment {
 	return table.Moment{LogMS: l.now() - l.matchesBehind(), Wall: l.Now()}
 }
 
@@ -22,7 +22,7 @@ func (s *Shard) handleReadMatches(req *linkpb.Request, reply func(*linkpb.Respon
 		return err
 	}
 	answer := func(r *table.Reply) { reply(response(r)) }
-	return refused(s.put(item{answer: answer, after: func(l *reign) {
+	return refused(s.put(item{answer: answer, after: func(l *leadership) {
 		out := new(linkpb.ReadMatchesReply)
 		if m.GetAudience() && len(m.GetTables()) == 1 { // after a failure, the listing tells whether the player has a seat
 			out.Audience, _ = s.audience(game.TableID(m.GetTables()[0]), game.PlayerID(m.GetPlayer()), anyEpoch)
@@ -47,7 +47,7 @@ func (s *Shard) handleReadMatches(req *linkpb.Request, reply func(*linkpb.Respon
 
 // announceTurns notifies the players of the turns and draw offers that began after a change and are still open.
 // The caller holds Shard.mu.
-func (l *reign) announceTurns(t *table.Table, after uint64) {
+func (l *leadership) announceTurns(t *table.Table, after uint64) {
 	var told [game.MaxSeats]bool
 	for _, turn := range t.UnsavedTurns(after, l.moment()) {
 		switch m := t.Listing(turn.Player, l.moment()); {
@@ -64,7 +64,7 @@ func (l *reign) announceTurns(t *table.Table, after uint64) {
 }
 
 // announceResult notifies the players of a finished match.
-func (l *reign) announceResult(r *game.MatchResult) {
+func (l *leadership) announceResult(r *game.MatchResult) {
 	for _, player := range r.Players {
 		if player != 0 {
 			l.s.cfg.Notify(player, &wirepb.MatchChanged{Kind: wirepb.MatchChanged_FINISHED, Id: uint64(r.Match)})

@@ -52,7 +52,7 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 			s.deliver(t, c, out, reply)
 		})
 		if !ours && c.GetOutcome() != nil && s.matches.Load() > 0 {
-			s.known.distrust(game.TableID(c.GetTable()))
+			s.known.markUnchecked(game.TableID(c.GetTable()))
 		}
 		switch took := c.GetTookOver(); {
 		case took == nil || !ours:
@@ -151,7 +151,7 @@ func (s *Shard) Restore(r io.Reader) error {
 	s.unsettled.restore(restored, s.cfg.Now)
 	s.unsaved.restore(restored, s.cfg.Now)
 	s.state, s.pushing, s.touched = restored, 0, nil
-	s.known.distrustAll()
+	s.known.markAllUnchecked()
 	s.learn()
 	return nil
 }

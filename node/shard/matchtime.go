@@ -39,7 +39,7 @@ func (m *matchTime) take(advanceMS uint64) uint64 {
 }
 
 // keepMatchTime accounts for the log time since the last turn.
-func (l *reign) keepMatchTime(passed time.Duration) {
+func (l *leadership) keepMatchTime(passed time.Duration) {
 	m, wasStopped := &l.matchTime, l.matchTime.stopped
 	if l.Now().Sub(m.looked) >= lookEvery {
 		m.looked, m.stopped = l.Now(), l.lookAtCluster(passed)
@@ -50,7 +50,7 @@ func (l *reign) keepMatchTime(passed time.Duration) {
 }
 
 // lookAtCluster reports whether match time is to stand still. It proposes orders that the shard has missed, and ends an outage.
-func (l *reign) lookAtCluster(passed time.Duration) (stop bool) {
+func (l *leadership) lookAtCluster(passed time.Duration) (stop bool) {
 	cfg, m := &l.s.cfg, &l.matchTime
 	if cfg.Site == nil || !cfg.allows(versions.MatchTime) {
 		return false
@@ -75,7 +75,7 @@ func (l *reign) lookAtCluster(passed time.Duration) (stop bool) {
 }
 
 // endOutage tells the players who have stayed attached their remaining times.
-func (l *reign) endOutage() {
+func (l *leadership) endOutage() {
 	lasted := l.matchTime.outage
 	l.matchTime.outage = 0
 	if lasted < noticeable {
@@ -95,7 +95,7 @@ func clocksCommand(id game.TableID, c *tablepb.Clocks) *tablepb.Command {
 }
 
 // behind returns how far a table's time is behind the leader's log time. The caller holds Shard.mu.
-func (l *reign) behind(t *table.Table) uint64 {
+func (l *leadership) behind(t *table.Table) uint64 {
 	if !t.Correspondence() {
 		return 0
 	}
@@ -103,7 +103,7 @@ func (l *reign) behind(t *table.Table) uint64 {
 }
 
 // matchesBehind is behind for any correspondence match.
-func (l *reign) matchesBehind() uint64 {
+func (l *leadership) matchesBehind() uint64 {
 	logged, _ := l.s.state.MatchClocks()
 	return min(logged+uint64(l.matchTime.pending.Milliseconds()), l.now())
 }
@@ -123,6 +123,6 @@ func (s *Shard) handleAdoptClocks(req *linkpb.Request, reply func(*linkpb.Respon
 			reply(r)
 			return
 		}
-		end(s.look(func() { reply(r) }, func(refusal *table.Reply) { reply(response(refusal)) }), reply)
+		replyIfError(s.look(func() { reply(r) }, func(refusal *table.Reply) { reply(response(refusal)) }), reply)
 	})
 }

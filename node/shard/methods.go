@@ -32,7 +32,7 @@ var methods = map[string]method{
 	wirepb.MethodTableTalk:   {handle: anyPeer((*Shard).handleTalk), seated: true},
 	wirepb.MethodTableReport: {handle: anyPeer((*Shard).handleReport), seated: true},
 	wirepb.MethodTableLeave:  {handle: anyPeer((*Shard).handleLeave), seated: true},
-	wirepb.MethodTableCheer:  {handle: anyPeer((*Shard).handleCheer)},
+	wirepb.MethodTableCheer:  {handle: anyPeer((*Shard).handleSpectatorChat)},
 
 	link.MethodAbort:       {handle: anyPeer((*Shard).handleAbort)},
 	link.MethodForfeit:     {handle: anyPeer((*Shard).handleForfeit)},
@@ -67,11 +67,11 @@ func Methods() []string { return slices.Sorted(maps.Keys(methods)) }
 func (s *Shard) Handle(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
 	switch m, known := methods[req.GetMethod()]; {
 	case !known:
-		end(game.Errorf(wirepb.Code_UNKNOWN_METHOD, "%q is not a method of a table", req.GetMethod()), reply)
+		replyIfError(game.Errorf(wirepb.Code_UNKNOWN_METHOD, "%q is not a method of a table", req.GetMethod()), reply)
 	case !m.duringTransfer && s.mayMove(req):
 		s.handleMovable(m, from, req, reply, s.cfg.Now().Add(frozenWait))
 	default:
-		end(s.handle(m, from, req, reply), reply)
+		replyIfError(s.handle(m, from, req, reply), reply)
 	}
 }
 
@@ -100,7 +100,7 @@ func (s *Shard) handleSeated(next handler, from string, req *linkpb.Request, rep
 		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table is not here yet")
 	case !there:
 		return s.look(
-			func() { end(s.handleSeated(next, from, req, reply, true), reply) },
+			func() { replyIfError(s.handleSeated(next, from, req, reply, true), reply) },
 			func(r *table.Reply) { reply(response(r)) },
 		)
 	case s.known.isStalled(id):

@@ -27,7 +27,7 @@ type ordering struct {
 }
 
 // passOrders returns the batch with the Clocks commands that its commands, the due deadlines and the sweep's next step need.
-func (l *reign) passOrders(batch []item, deadlines [][]byte) []item {
+func (l *leadership) passOrders(batch []item, deadlines [][]byte) []item {
 	o, orders := &l.ordering, l.s.orders.Load()
 	done := orders == o.orders && len(o.rest) == 0
 	if done || !l.tookOver {

@@ -61,7 +61,7 @@ func (c *Config) worker(v gameVersion) script.Worker {
 }
 
 // tendScripts schedules the next step while the shard has scripted or paused matches.
-func (l *reign) tendScripts(after time.Duration) {
+func (l *leadership) tendScripts(after time.Duration) {
 	l.warnStranded()
 	if l.tookOver && !l.tending.armed && l.s.matches.Load() > 0 && l.s.known.hasTended() {
 		l.tending.armed = true
@@ -70,7 +70,7 @@ func (l *reign) tendScripts(after time.Duration) {
 }
 
 // tend pauses the matches whose script has had no worker for versionGrace, and resumes or probes the paused matches of the others.
-func (l *reign) tend() {
+func (l *leadership) tend() {
 	l.s.mu.Lock() // the only writer of known.tended holds it too
 	defer l.s.mu.Unlock()
 	commands := l.pauseUnplayable()
@@ -98,13 +98,13 @@ func (l *reign) tend() {
 		if i < len(commands)-1 {
 			l.command(c, nil)
 		} else {
-			l.command(c, func(l *reign) { l.tending.armed = false; l.tendScripts(tendPause) })
+			l.command(c, func(l *leadership) { l.tending.armed = false; l.tendScripts(tendPause) })
 		}
 	}
 }
 
 // some returns up to tendAtOnce tables that match. The caller holds Shard.mu.
-func (l *reign) some(ids map[game.TableID]bool, match func(*table.Table) bool) (found []game.TableID) {
+func (l *leadership) some(ids map[game.TableID]bool, match func(*table.Table) bool) (found []game.TableID) {
 	for id := range ids {
 		if l.s.state.Transfers().Frozen(id) {
 			continue
@@ -120,7 +120,7 @@ func (l *reign) some(ids map[game.TableID]bool, match func(*table.Table) bool) (
 }
 
 // recover returns the commands that resume matches which have only lacked a worker, and starts probing the others. The caller holds Shard.mu.
-func (l *reign) recover(h *scriptHealth, w script.Worker, paused map[game.TableID]bool) (commands []*tablepb.Command) {
+func (l *leadership) recover(h *scriptHealth, w script.Worker, paused map[game.TableID]bool) (commands []*tablepb.Command) {
 	for _, id := range l.some(paused, func(t *table.Table) bool { return t.Probe() == nil }) {
 		commands = append(commands, pausing(id, &tablepb.Pause{Over: true}))
 	}
@@ -144,7 +144,7 @@ func (l *reign) recover(h *scriptHealth, w script.Worker, paused map[game.TableI
 
 // probe repeats the failed calls of paused matches, and resumes each match whose call works. It stops at the first that does not, and
 // returns it; 0 = there is none. So a broken script gets one call per wait, however many matches it has. worked runs on the loop.
-func (l *reign) probe(w script.Worker, ids []game.TableID, worked func()) (failed game.TableID) {
+func (l *leadership) probe(w script.Worker, ids []game.TableID, worked func()) (failed game.TableID) {
 	for _, id := range ids {
 		task := l.scripts.task(id, (*table.Table).Probe)
 		if task == nil {

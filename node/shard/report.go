@@ -39,11 +39,11 @@ func (s *Shard) handleReport(req *linkpb.Request, reply func(*linkpb.Response)) 
 		}
 		s.mu.Unlock()
 		if t == nil {
-			end(game.Errorf(wirepb.Code_TABLE_GONE, "the table is over"), reply)
+			replyIfError(game.Errorf(wirepb.Code_TABLE_GONE, "the table is over"), reply)
 			return
 		}
 		if r.About == 0 || r.About == r.By {
-			end(game.Errorf(wirepb.Code_BAD_REQUEST, "seat %d is not another human player, or the hand is too old", m.GetSeat()), reply)
+			replyIfError(game.Errorf(wirepb.Code_BAD_REQUEST, "seat %d is not another human player, or the hand is too old", m.GetSeat()), reply)
 			return
 		}
 		if err := panics.Try(func() error { return s.cfg.Reports.Report(ctx, r) }); err != nil {

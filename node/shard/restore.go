@@ -40,7 +40,7 @@ func (s *Shard) inOrder(blocks bool, create func() error, reply func(*linkpb.Res
 	before := len(q.waiting)
 	queued := (blocks || before > 0) && before < maxQueuedCreations
 	if queued {
-		q.waiting = append(q.waiting, func() { end(panics.Try(create), reply) })
+		q.waiting = append(q.waiting, func() { replyIfError(panics.Try(create), reply) })
 	}
 	q.mu.Unlock()
 	switch {
@@ -102,7 +102,7 @@ func (s *Shard) restore(spec *linkpb.CreateTable, arrived time.Time, req *linkpb
 func (s *Shard) await(c *tablepb.Command, req *linkpb.Request) *linkpb.Response {
 	answers := make(chan *linkpb.Response, 1)
 	answer := func(r *linkpb.Response) { answers <- r }
-	end(s.propose(c, req, answer), answer)
+	replyIfError(s.propose(c, req, answer), answer)
 	select {
 	case r := <-answers:
 		return r

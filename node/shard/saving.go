@@ -42,7 +42,7 @@ type saving struct {
 	superseded bool   // the database has the match from another table
 }
 
-func (l *reign) newSaver() saver {
+func (l *leadership) newSaver() saver {
 	pause := func(_ struct{}, failures int) time.Duration { return l.s.cfg.retryPause(failures) }
 	return saver{
 		matches: make(map[game.TableID]*saving), size: saveAtOnce, outage: outage{what: "saving correspondence matches"},
@@ -61,7 +61,7 @@ func (sv *saver) stored(t *table.Table, hand uint32) bool {
 }
 
 // queueSave queues a touched table if it is unsaved, and announces its new turns. The caller holds Shard.mu.
-func (l *reign) queueSave(t *table.Table) {
+func (l *leadership) queueSave(t *table.Table) {
 	if !t.Unsaved() {
 		return
 	}
@@ -84,7 +84,7 @@ func (l *reign) queueSave(t *table.Table) {
 }
 
 // startSave starts the next transaction if it is due.
-func (l *reign) startSave() {
+func (l *leadership) startSave() {
 	sv := &l.saver
 	if !sv.due || !sv.sender.Ready(struct{}{}, 1) || l.ctx.Err() != nil {
 		return
@@ -160,7 +160,7 @@ func (s *Shard) checkpoint(id game.TableID, now table.Moment) (encode func() gam
 }
 
 // finishSave handles the outcome of a transaction, on the loop.
-func (l *reign) finishSave(w *write, err error) {
+func (l *leadership) finishSave(w *write, err error) {
 	sv, cfg := &l.saver, &l.s.cfg
 	if err != nil {
 		sv.outage.failed(cfg, jobKey{table: w.tables[0]}, err)
@@ -192,7 +192,7 @@ func (l *reign) finishSave(w *write, err error) {
 				touched = append(touched, id)
 			}
 			saved := &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Saved{Saved: &tablepb.Saved{Changes: c.changes}}}
-			l.command(saved, func(l *reign) { l.revisit(id) })
+			l.command(saved, func(l *leadership) { l.revisit(id) })
 		}
 	}
 	l.s.mu.Lock()
@@ -201,7 +201,7 @@ func (l *reign) finishSave(w *write, err error) {
 }
 
 // revisit lets a match be queued again after its checkpoint, and looks for the jobs that have waited for it.
-func (l *reign) revisit(id game.TableID) {
+func (l *leadership) revisit(id game.TableID) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	l.saver.matches[id].queued = false
@@ -212,7 +212,7 @@ func (l *reign) revisit(id game.TableID) {
 }
 
 // resumeSaving queues what the last leader has left unsaved.
-func (l *reign) resumeSaving() {
+func (l *leadership) resumeSaving() {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	l.s.touched = append(l.s.touched, l.s.unsaved.ids()...)

@@ -323,7 +323,7 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 }
 
 // thinkScripted queues a bot's move. If the script fails, the prompt's deadline answers.
-func (l *reign) thinkScripted(th botTurn) {
+func (l *leadership) thinkScripted(th botTurn) {
 	retry := func() { l.after(workerRetry, func() { l.thinkScripted(th) }) }
 	c := &tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number}}}
 	code := l.scripts.add(c, item{answer: func(r *table.Reply) {

@@ -95,23 +95,23 @@ func (k *known) firstVerdict(id game.TableID, f state.Facts) verdict {
 	return queued
 }
 
-// distrust notes that another process has computed a table's position. The caller holds Shard.mu.
-func (k *known) distrust(id game.TableID) {
+// markUnchecked notes that another process has computed a table's position. The caller holds Shard.mu.
+func (k *known) markUnchecked(id game.TableID) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.distrustLocked(id)
+	k.markUncheckedLocked(id)
 }
 
-// distrustAll is distrust for all tables.
-func (k *known) distrustAll() {
+// markAllUnchecked is markUnchecked for all tables.
+func (k *known) markAllUnchecked() {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, id := range slices.Collect(maps.Keys(k.tables)) {
-		k.distrustLocked(id)
+		k.markUncheckedLocked(id)
 	}
 }
 
-func (k *known) distrustLocked(id game.TableID) {
+func (k *known) markUncheckedLocked(id game.TableID) {
 	t, is := k.tables[id]
 	trusted := t.checked == passed || t.checked == uncheckable || t.checked == running
 	if is && trusted && t.facts.Value().Match && t.facts.Value().Scripted {
@@ -286,6 +286,6 @@ func (s *Shard) judge(id game.TableID, err error) {
 	k.checks.done++
 	k.put(id, t)
 	if f.Paused || !playable {
-		_ = s.put(item{after: func(*reign) {}}) // wakes the leader's loop, which pauses or resumes the match
+		_ = s.put(item{after: func(*leadership) {}}) // wakes the leader's loop, which pauses or resumes the match
 	}
 }

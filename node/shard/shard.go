@@ -34,12 +34,12 @@ type Shard struct {
 	applied uint64 // index of the last entry
 	// pushing is the term in which this replica sends the entries' pushes to gateways: the term of its own applied
 	// TookOver command, or 0 if there is none.
-	pushing uint64
-	output  []outgoing // replies and pushes of the entry that is being applied
-	habits  habits
-	said    chat.Circles[game.TableID]
-	cheers  chat.Circles[game.TableID] // spectator chat
-	touched []game.TableID             // tables that may have work for the leader; only while pushing
+	pushing       uint64
+	output        []outgoing // replies and pushes of the entry that is being applied
+	habits        responseTimes
+	said          chat.Circles[game.TableID]
+	spectatorChat chat.Circles[game.TableID] // spectator chat
+	touched       []game.TableID             // tables that may have work for the leader; only while pushing
 
 	creations creationQueue
 	faultLog  faultLog
@@ -94,7 +94,7 @@ func New(cfg Config) (*Shard, error) {
 	if _, err := rand.Read(origin[:]); err != nil {
 		return nil, err
 	}
-	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: cfg.newState(), habits: make(habits)}
+	s := &Shard{cfg: cfg, origin: binary.BigEndian.Uint64(origin[:]), state: cfg.newState(), habits: make(responseTimes)}
 	s.started = cfg.Now()
 	s.known.init(cfg.Games)
 	if slices.ContainsFunc(slices.Collect(maps.Values(cfg.Games)), guard.Wrapped) {

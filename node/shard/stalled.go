@@ -27,7 +27,7 @@ var (
 )
 
 // pauseUnplayable returns the next commands that pause the matches which this leader cannot play. The caller holds Shard.mu.
-func (l *reign) pauseUnplayable() (commands []*tablepb.Command) {
+func (l *leadership) pauseUnplayable() (commands []*tablepb.Command) {
 	since := &l.supervision.unplayableSince
 	switch {
 	case len(l.s.known.unpaused) == 0:
@@ -49,7 +49,7 @@ func (l *reign) pauseUnplayable() (commands []*tablepb.Command) {
 }
 
 // warnStranded logs each game whose paused matches this leader cannot play, once per leadership.
-func (l *reign) warnStranded() {
+func (l *leadership) warnStranded() {
 	k, warned := &l.s.known, &l.supervision.warned
 	k.mu.RLock()
 	defer k.mu.RUnlock()
@@ -83,16 +83,16 @@ func (s *Shard) handleStalled(gateway string, req *linkpb.Request, reply func(*l
 		payload, _ := proto.Marshal(v) // cannot fail: the table has encoded the same strings before
 		s.cfg.Push(gateway, &linkpb.Push{Session: req.GetSession(), Epoch: req.GetEpoch(), Kind: wirepb.Push_SNAPSHOT, Table: req.GetTable(), Payload: payload})
 	}
-	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(*reign) {
+	return refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: func(*leadership) {
 		switch v, err := s.suspendedView(req); {
 		case err != nil:
-			end(err, reply)
+			replyIfError(err, reply)
 		case req.GetMethod() == wirepb.MethodTableAttach:
 			show(attachedStalled(v, attach.GetLastEvent()), v)
 		case move.GetResign() && s.cfg.allows(versions.Stalls):
-			end(s.resignStalled(req, &move, v, show, reply), reply)
+			replyIfError(s.resignStalled(req, &move, v, show, reply), reply)
 		default:
-			end(errSuspended, reply)
+			replyIfError(errSuspended, reply)
 		}
 	}}))
 }

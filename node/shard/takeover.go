@@ -33,7 +33,7 @@ func (o *takeover) running() bool { return o.reached != nil }
 func anyAttachment(table.Attachment) bool { return true }
 
 // beginTakeover queues the first command of the leadership term.
-func (l *reign) beginTakeover() {
+func (l *leadership) beginTakeover() {
 	cfg := &l.s.cfg
 	l.takeover.deferred = cfg.allows(versions.Budgets) && int(l.s.tables.Load()) > cfg.TakeAtOnce
 	l.command(&tablepb.Command{Body: &tablepb.Command_TookOver{
@@ -42,7 +42,7 @@ func (l *reign) beginTakeover() {
 }
 
 // continueTakeover runs once that command is applied. Correspondence matches need no TookOver, and the sleeping ones are not visited.
-func (l *reign) continueTakeover() {
+func (l *leadership) continueTakeover() {
 	awake := l.awakeMatches()
 	l.awaitReturn(awake, 0, anyAttachment)
 	l.s.mu.Lock()
@@ -62,7 +62,7 @@ func (l *reign) continueTakeover() {
 
 // takeTablesOver returns the batch with a TookOver in front for each table that needs one: the tables of its commands and of the due
 // deadlines, and those of the sweep's next step.
-func (l *reign) takeTablesOver(batch []item, deadlines [][]byte) []item {
+func (l *leadership) takeTablesOver(batch []item, deadlines [][]byte) []item {
 	o := &l.takeover
 	if !o.running() {
 		return batch

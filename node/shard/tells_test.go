@@ -64,8 +64,8 @@ type told struct {
 	median float64 // of the hands, in milliseconds
 }
 
-// observe plays rounds with the same deals and the same people for each concealment; none = as without the setting.
-func observe(t testing.TB, rounds uint64, rules string, slow [4]float64, bots int, conceal *concealment) told {
+// observe plays rounds with the same deals and the same people for each set of padding parameters; none = as without the setting.
+func observe(t testing.TB, rounds uint64, rules string, slow [4]float64, bots int, conceal *paddingParams) told {
 	t.Helper()
 	var plain, all sample
 	var lasted []uint64
@@ -73,7 +73,7 @@ func observe(t testing.TB, rounds uint64, rules string, slow [4]float64, bots in
 	for seed := range rounds {
 		timing := &tablepb.Timing{AttachMs: 10_000, IntermissionMs: 3000, AutoMs: 500, Clock: &tablepb.Clock{ReserveMs: 20_000}}
 		if conceal != nil {
-			timing.Cover = make(habits).cover("", *conceal)
+			timing.Cover = make(responseTimes).cover("", *conceal)
 		}
 		p := gather(t, seed, rules, timing, bots)
 		p.slow = slow
@@ -143,11 +143,11 @@ func BenchmarkTimeTells(b *testing.B) {
 		{"slow people", peoplesRules, [4]float64{1.5, 1.5, 1.5, 1.5}},
 	} {
 		var off told
-		for _, p := range []concealment{{}, {0.5, 0.1, 10}, {0.7, 0.1, 10}, {0.8, 0.1, 10}, usual(), {1, 1, 0}, {0.9, 0.1, 0}, {0.9, 0.1, 50}} {
+		for _, p := range []paddingParams{{}, {0.5, 0.1, 10}, {0.7, 0.1, 10}, {0.8, 0.1, 10}, usual(), {1, 1, 0}, {0.9, 0.1, 0}, {0.9, 0.1, 50}} {
 			b.Run(fmt.Sprintf("%s/%v", c.name, p), func(b *testing.B) {
 				var got told
 				for b.Loop() {
-					if p == (concealment{}) {
+					if p == (paddingParams{}) {
 						off = observe(b, 100, c.rules, c.slow, 0, nil)
 						got = off
 					} else {

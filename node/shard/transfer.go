@@ -63,7 +63,7 @@ func (s *Shard) handleTransfer(req *linkpb.Request, reply func(*linkpb.Response)
 	answer := func(r *table.Reply) { reply(response(r)) }
 	switch step := m.GetStep().(type) {
 	case *linkpb.Transfer_Offer:
-		return refused(s.put(item{answer: answer, after: func(l *reign) {
+		return refused(s.put(item{answer: answer, after: func(l *leadership) {
 			offered := l.offer(int(step.Offer))
 			if len(offered) == 0 {
 				l.probeAttachments()
@@ -71,19 +71,21 @@ func (s *Shard) handleTransfer(req *linkpb.Request, reply func(*linkpb.Response)
 			reply(transferReply(offered, nil))
 		}}))
 	case *linkpb.Transfer_Freeze:
-		return refused(s.put(item{answer: answer, after: func(l *reign) { l.requestFreeze(&freezeRequest{m.GetNumber(), int(step.Freeze), answer}) }}))
+		return refused(s.put(item{answer: answer, after: func(l *leadership) { l.requestFreeze(&freezeRequest{m.GetNumber(), int(step.Freeze), answer}) }}))
 	case *linkpb.Transfer_Read:
-		if s.cfg.Pool.Go(func() { end(panics.Try(func() error { return s.readCargo(m.GetNumber(), step.Read, reply) }), reply) }) != nil {
+		if s.cfg.Pool.Go(func() {
+			replyIfError(panics.Try(func() error { return s.readCargo(m.GetNumber(), step.Read, reply) }), reply)
+		}) != nil {
 			return refused(wirepb.Code_BUSY)
 		}
 		return nil
 	case *linkpb.Transfer_Load:
 		c := &tablepb.Transfer{Number: m.GetNumber(), Step: &tablepb.Transfer_Load{Load: step.Load}}
-		return s.proposeTransfer(c, reply, func(l *reign) { reply(transferReply(l.arrivals(m.GetNumber()), nil)) })
+		return s.proposeTransfer(c, reply, func(l *leadership) { reply(transferReply(l.arrivals(m.GetNumber()), nil)) })
 	case *linkpb.Transfer_Finish:
 		c := &tablepb.Transfer{Number: m.GetNumber(), Step: &tablepb.Transfer_Finish{Finish: &tablepb.Transfer_Tables{Tables: step.Finish.GetTables()}}}
 		frozen := s.transfersNow().GetOpen().GetFrozen()
-		return s.proposeTransfer(c, reply, func(l *reign) {
+		return s.proposeTransfer(c, reply, func(l *leadership) {
 			l.afterTransfer(frozen)
 			reply(transferReply(nil, nil))
 		})
@@ -107,13 +109,13 @@ func transferReply(tables []uint64, part *linkpb.Cargo) *linkpb.Response {
 }
 
 // proposeTransfer logs a step. If it succeeds, applied runs on the loop and must reply.
-func (s *Shard) proposeTransfer(c *tablepb.Transfer, reply func(*linkpb.Response), applied func(*reign)) error {
+func (s *Shard) proposeTransfer(c *tablepb.Transfer, reply func(*linkpb.Response), applied func(*leadership)) error {
 	return s.propose(transferCommand(c), nil, func(r *linkpb.Response) {
 		if r.GetCode() != wirepb.Code_OK {
 			reply(r)
 			return
 		}
-		end(refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: applied})), reply)
+		replyIfError(refused(s.put(item{answer: func(r *table.Reply) { reply(response(r)) }, after: applied})), reply)
 	})
 }
 
@@ -130,7 +132,7 @@ func (s *Shard) learnTransfers() {
 }
 
 // movable reports whether a table is a sleeping match that the database has. The caller holds Shard.mu.
-func (l *reign) movable(id game.TableID) bool {
+func (l *leadership) movable(id game.TableID) bool {
 	if t := l.s.state.Decoded(id); t != nil {
 		return t.Asleep() && !t.Unsaved()
 	}
@@ -139,7 +141,7 @@ func (l *reign) movable(id game.TableID) bool {
 
 // offer chooses up to n matches for the next transfer. It takes the newest first, which will live longest. It passes through all
 // tables in turn, so that a match that no target accepts does not hold up the others.
-func (l *reign) offer(n int) (ids []uint64) {
+func (l *leadership) offer(n int) (ids []uint64) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	d := &l.departures
@@ -161,7 +163,7 @@ func (l *reign) offer(n int) (ids []uint64) {
 
 // probeAttachments ends the attachments to matches that no gateway renews. One that took effect after its session had ended would
 // otherwise keep its match awake until the next leader.
-func (l *reign) probeAttachments() {
+func (l *leadership) probeAttachments() {
 	if l.Now().Sub(l.departures.probed) < probeEvery {
 		return
 	}
@@ -172,7 +174,7 @@ func (l *reign) probeAttachments() {
 }
 
 // requestFreeze has the next entry freeze the offered matches.
-func (l *reign) requestFreeze(r *freezeRequest) {
+func (l *leadership) requestFreeze(r *freezeRequest) {
 	if l.departures.freeze != nil {
 		r.answer(&table.Reply{Code: wirepb.Code_BUSY, Detail: "another freeze is waiting"})
 		return
@@ -182,7 +184,7 @@ func (l *reign) requestFreeze(r *freezeRequest) {
 }
 
 // queueFreeze puts a requested freeze first in the next entry, so that no command can wake a match after it was found asleep.
-func (l *reign) queueFreeze() {
+func (l *leadership) queueFreeze() {
 	d := &l.departures
 	if d.freeze == nil {
 		return
@@ -201,7 +203,7 @@ func (l *reign) queueFreeze() {
 }
 
 // endDepartures answers a freeze that was never proposed.
-func (l *reign) endDepartures() {
+func (l *leadership) endDepartures() {
 	if r := l.departures.freeze; r != nil {
 		refuse(item{answer: r.answer})
 	}
@@ -258,7 +260,7 @@ func (s *Shard) export(id game.TableID) *tablepb.Table {
 }
 
 // arrivals returns the new table of each match of the cargo, or 0 for one that this leader cannot play.
-func (l *reign) arrivals(number uint64) (ids []uint64) {
+func (l *leadership) arrivals(number uint64) (ids []uint64) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	open := l.s.state.Transfers().GetOpen()
@@ -275,7 +277,7 @@ func (l *reign) arrivals(number uint64) (ids []uint64) {
 }
 
 // afterTransfer resumes the leader's work for the frozen matches that have stayed. The spectators of the others get TABLE_GONE.
-func (l *reign) afterTransfer(frozen []uint64) {
+func (l *leadership) afterTransfer(frozen []uint64) {
 	for _, n := range frozen {
 		id := game.TableID(n)
 		if stays, _ := l.s.known.has(id); !stays && l.shows[id] != nil {

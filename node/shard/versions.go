@@ -51,21 +51,21 @@ func lacks(games map[string]game.Game, f state.Facts) bool {
 	return missing && !f.Over
 }
 
-// withdraw voids a table that this leader cannot play, after the grace period. The caller holds Shard.mu.
-func (l *reign) withdraw(t *table.Table) {
+// voidUnplayable voids a table that this leader cannot play, after the grace period. The caller holds Shard.mu.
+func (l *leadership) voidUnplayable(t *table.Table) {
 	id, grace := t.ID(), versionGrace
 	if l.s.cfg.Games[t.Game().Name()] == nil {
 		grace = gameGrace
 	}
 	l.supervision.voiding[id] = true
-	done := func(l *reign) { delete(l.supervision.voiding, id) }
+	done := func(l *leadership) { delete(l.supervision.voiding, id) }
 	l.after(grace, func() {
 		l.s.mu.Lock()
 		defer l.s.mu.Unlock()
 		if t := l.s.state.Table(id); t != nil && t.Quarantined() {
 			l.command(t.Voiding(), done)
 		} else {
-			l.command(ending(id, table.Withdrawn), done)
+			l.command(endCommand(id, table.Withdrawn), done)
 		}
 	})
 }

@@ -58,17 +58,17 @@ func (s *Shard) handleWatch(req *linkpb.Request, reply func(*linkpb.Response), l
 		return game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table is not here yet")
 	default:
 		return s.look(
-			func() { end(s.handleWatch(req, reply, true), reply) },
+			func() { replyIfError(s.handleWatch(req, reply, true), reply) },
 			func(r *table.Reply) { reply(response(r)) },
 		)
 	}
 	return refused(s.put(item{
 		answer: func(r *table.Reply) { reply(response(r)) },
-		after:  func(l *reign) { end(l.watch(id, ask, reply), reply) },
+		after:  func(l *leadership) { replyIfError(l.watch(id, ask, reply), reply) },
 	}))
 }
 
-func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Response)) error {
+func (l *leadership) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Response)) error {
 	sh := l.shows[id]
 	if sh == nil {
 		if len(l.shows) >= maxShows {
@@ -102,7 +102,7 @@ func (l *reign) watch(id game.TableID, ask *linkpb.Watch, reply func(*linkpb.Res
 
 // playOn fetches the table's recordings and has a worker replay the part that is older than the delay. It reschedules itself until
 // the show has had no request for unwatchedFor.
-func (l *reign) playOn(id game.TableID, sh *show) {
+func (l *leadership) playOn(id game.TableID, sh *show) {
 	now := l.now()
 	if now-sh.asked > uint64(unwatchedFor/time.Millisecond) {
 		l.endShow(id, sh, game.Errorf(wirepb.Code_UNAVAILABLE, "the table has no spectators"))
@@ -148,11 +148,11 @@ func (l *reign) playOn(id game.TableID, sh *show) {
 }
 
 // tellWatchers answers the long polls that have new items or messages, or have timed out.
-func (l *reign) tellWatchers(id game.TableID, sh *show) {
+func (l *leadership) tellWatchers(id game.TableID, sh *show) {
 	waiting := sh.asks[:0]
 	for _, a := range sh.asks {
 		m := sh.show.After(a.ask.GetHand(), a.ask.GetFrom())
-		m.Said = l.s.cheersAfter(id, a.ask.GetSaid())
+		m.Said = l.s.spectatorChatAfter(id, a.ask.GetSaid())
 		if len(m.Items) == 0 && len(m.Said) == 0 && !m.Over && l.now() < a.until {
 			waiting = append(waiting, a)
 			continue
@@ -161,7 +161,7 @@ func (l *reign) tellWatchers(id game.TableID, sh *show) {
 		m = link.ThinWatched(m, sh.show.After(m.Hand, 0).Items)
 		payload, err := proto.Marshal(&wirepb.WatchReply{Watched: m, DelayMs: uint32(sh.delay / time.Millisecond)})
 		if err != nil {
-			end(err, a.reply)
+			replyIfError(err, a.reply)
 			continue
 		}
 		a.reply(&linkpb.Response{Payload: payload})
@@ -170,9 +170,9 @@ func (l *reign) tellWatchers(id game.TableID, sh *show) {
 	sh.asks = waiting
 }
 
-func (l *reign) endShow(id game.TableID, sh *show, why error) {
+func (l *leadership) endShow(id game.TableID, sh *show, why error) {
 	for _, a := range sh.asks {
-		end(why, a.reply)
+		replyIfError(why, a.reply)
 	}
 	sh.asks = nil
 	delete(l.shows, id)
@@ -183,7 +183,7 @@ func (l *reign) endShow(id game.TableID, sh *show, why error) {
 }
 
 // endShows ends all shows when the leadership ends. Gateways then ask the next leader.
-func (l *reign) endShows() {
+func (l *leadership) endShows() {
 	for id, sh := range l.shows {
 		l.endShow(id, sh, refused(wirepb.Code_NOT_LEADER))
 	}

@@ -124,7 +124,7 @@ func TestNobodyWatches(t *testing.T) {
 		c.create(createTable(1, "bench", slowly, 2, 0, 0, 0, 0), false)
 		shows := func() (n int) {
 			done := make(chan struct{})
-			c.shards[0].put(item{after: func(l *reign) { n = len(l.shows); close(done) }})
+			c.shards[0].put(item{after: func(l *leadership) { n = len(l.shows); close(done) }})
 			<-done
 			return n
 		}

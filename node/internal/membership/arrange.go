@@ -136,7 +136,7 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 		n.log.Info("members changed", "group", id, "change", change)
 	}
 	if change.Kind == raftgroup.MoveLeader {
-		return &linkpb.AlignReply{Waiting: n.handOn(ctx, group, want)}, nil
+		return &linkpb.AlignReply{Waiting: n.transferToRemaining(ctx, group, want)}, nil
 	}
 	reply := &linkpb.AlignReply{Done: change.Kind == raftgroup.NoChange, Waiting: change.Why}
 	if r != nil {
@@ -146,13 +146,13 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 	return reply, nil
 }
 
-// handOn transfers the leadership of a group that this node is leaving to a replica that stays, and describes the outcome.
-func (n *Node) handOn(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
+// transferToRemaining transfers the leadership of a group that this node is leaving to a replica that stays, and describes the outcome.
+func (n *Node) transferToRemaining(ctx context.Context, group *raftgroup.Group, want []raftgroup.Member) string {
 	for _, t := range n.targets(ctx, group, nil) {
 		if !slices.Contains(want, raftgroup.Member{ID: t.server, Voter: true}) || !t.ready {
 			continue
 		}
-		if n.give(ctx, group, t) {
+		if n.transferLeadership(ctx, group, t) {
 			return "the leadership has moved to " + t.name
 		}
 	}

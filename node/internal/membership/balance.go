@@ -92,12 +92,12 @@ func (n *Node) stepAside(ctx context.Context, group *raftgroup.Group) {
 		return
 	}
 	if targets := n.targets(ctx, group, nil); len(targets) > 0 && (targets[0].ready || targets[0].lacksGame && targets[0].preferred) {
-		n.give(ctx, group, targets[0])
+		n.transferLeadership(ctx, group, targets[0])
 	}
 }
 
-// level reports whether a replica is up to date: it has applied nearly all entries.
-func level(st raftgroup.Status) bool {
+// upToDate reports whether a replica is up to date: it has applied nearly all entries.
+func upToDate(st raftgroup.Status) bool {
 	return st.Commit > 0 && st.Commit+maxLag >= st.LastIndex && st.Applied+maxLag >= st.Commit
 }
 
@@ -106,9 +106,9 @@ func Votes(st raftgroup.Status, server raftgroup.ServerID) bool {
 	return slices.Contains(st.Members, raftgroup.Member{ID: server, Voter: true})
 }
 
-// yield transfers a leadership to the node that asks for it, if that is ready and the preferred leader, or reaches more gateways.
+// handleTransferRequest transfers a leadership to the node that asks for it, if that is ready and the preferred leader, or reaches more gateways.
 // Preference does not count for a node on probation.
-func (n *Node) yield(c service.Call[linkpb.Yield]) {
+func (n *Node) handleTransferRequest(c service.Call[linkpb.Yield]) {
 	m, reply := c.Body, c.Reply
 	from := c.From
 	group := game.GroupID(c.Request.Group)

@@ -41,7 +41,7 @@ type standing struct {
 
 // keepsUp reports whether a replica has applied nearly all entries, including all that were committed a whole interval ago.
 func (p progress) keepsUp(st raftgroup.Status) bool {
-	return level(st) && CaughtUp(st) && max(st.Applied, st.Config) >= p.due
+	return upToDate(st) && CaughtUp(st) && max(st.Applied, st.Config) >= p.due
 }
 
 func (c *catchUp) keepsUp(st raftgroup.Status) bool {
@@ -65,7 +65,7 @@ func (c *catchUp) check(replicas []standing, starting bool) (ready []raftgroup.G
 		if follows && p.keepsUp(r.Status) {
 			p.keptUpFor = before[r.ID].keptUpFor + 1
 		}
-		if follows && r.wanted && level(r.Status) {
+		if follows && r.wanted && upToDate(r.Status) {
 			p.wantedFor = before[r.ID].wantedFor + 1
 		}
 		switch {

@@ -77,7 +77,7 @@ func (n *Node) giveToOneOf(ctx context.Context, group *raftgroup.Group, names []
 	for _, t := range n.targets(ctx, group, nil) {
 		if t.ready && slices.Contains(names, t.name) {
 			n.log.Warn("no contact with the coordinator's leader; transferring a shard's leadership", "group", group.ID(), "to", t.name)
-			n.give(ctx, group, t)
+			n.transferLeadership(ctx, group, t)
 			return
 		}
 	}

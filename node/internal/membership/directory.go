@@ -13,8 +13,8 @@ import (
 const (
 	metaZone  = "zone"  // failure domain
 	metaLevel = "level" // the highest cluster level that the binary supports
-	// metaUnborn is set only by nodes that are waiting to bootstrap the cluster.
-	metaUnborn = "unborn"
+	// metaBootstrapping is set only by nodes that are waiting to bootstrap the cluster.
+	metaBootstrapping = "unborn"
 )
 
 // directory remembers the nodes' last known addresses. An instance that disappears from the registry stays

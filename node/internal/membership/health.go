@@ -120,8 +120,8 @@ func (h *health) lookAtMembers(c *placement.Cluster, st raftgroup.Status, member
 	return h.seen.Lost(now, after), knows
 }
 
-// unled returns how long a shard has had no leader.
-func (h *health) unled(id game.GroupID) time.Duration {
+// leaderlessFor returns how long a shard has had no leader.
+func (h *health) leaderlessFor(id game.GroupID) time.Duration {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.led.Gone(time.Now(), fmt.Sprint(id))

@@ -55,7 +55,7 @@ func (n *Node) leave() {
 	for range leaveRounds {
 		if shards, coordinator := n.led(); len(shards)+len(coordinator) == 0 {
 			break
-		} else if n.giveAll(ctx, shards, given)+n.giveAll(ctx, coordinator, given) == 0 {
+		} else if n.transferAll(ctx, shards, given)+n.transferAll(ctx, coordinator, given) == 0 {
 			break
 		}
 	}
@@ -84,9 +84,9 @@ func (n *Node) led() (shards, coordinator []*raftgroup.Group) {
 	return shards, coordinator
 }
 
-// giveAll transfers the leaderships of groups and returns how many it has transferred; given counts the
+// transferAll transfers the leaderships of groups and returns how many it has transferred; given counts the
 // leaderships that each node has received.
-func (n *Node) giveAll(ctx context.Context, groups []*raftgroup.Group, given map[string]int) (count int) {
+func (n *Node) transferAll(ctx context.Context, groups []*raftgroup.Group, given map[string]int) (count int) {
 	var mu sync.Mutex // guards given and count
 	var running sync.WaitGroup
 	for _, group := range groups {
@@ -100,7 +100,7 @@ func (n *Node) giveAll(ctx context.Context, groups []*raftgroup.Group, given map
 				if !t.ready {
 					n.log.Info("leadership transfer declined", "group", group.ID(), "node", t.name, "error", t.declined)
 				}
-				if n.give(ctx, group, t) {
+				if n.transferLeadership(ctx, group, t) {
 					mu.Lock()
 					given[t.name]++
 					count++
@@ -257,9 +257,9 @@ func (n *Node) offered(req *linkpb.Request) *linkpb.Response {
 	return &linkpb.Response{}
 }
 
-// give transfers the leadership of a group to a node and waits until the node serves. It reports whether this
+// transferLeadership transfers the leadership of a group to a node and waits until the node serves. It reports whether this
 // node no longer leads the group, even if another node than the target leads it.
-func (n *Node) give(ctx context.Context, group *raftgroup.Group, to target) bool {
+func (n *Node) transferLeadership(ctx context.Context, group *raftgroup.Group, to target) bool {
 	st := group.State()
 	if !st.Leading {
 		return true // another node has been elected meanwhile

@@ -32,7 +32,7 @@ const (
 
 // refuseLost returns why a shard cannot be abandoned, or "". Its replicas may still come back with all acknowledged writes.
 func (n *Node) refuseLost(id game.GroupID) string {
-	leader, gone := n.peers.Leader(id), n.health.unled(id)
+	leader, gone := n.peers.Leader(id), n.health.leaderlessFor(id)
 	switch {
 	case !slices.ContainsFunc(n.coord.View().Shards, func(s coordinator.Shard) bool { return s.ID == id }):
 		return "" // already abandoned
@@ -44,15 +44,15 @@ func (n *Node) refuseLost(id game.GroupID) string {
 	return ""
 }
 
-// lose abandons a shard whose disks are gone, in a background job. done is called when that finishes, or after begunAfter.
-func (n *Node) lose(id game.GroupID, done func(*linkpb.Response)) {
+// startAbandon abandons a shard whose disks are gone, in a background job. done is called when that finishes, or after begunAfter.
+func (n *Node) startAbandon(id game.GroupID, done func(*linkpb.Response)) {
 	var once sync.Once
 	answer := func(r *linkpb.Response) { once.Do(func() { done(r) }) }
 	err := n.pool.Submit(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), loseWithin)
 		defer cancel()
 		defer time.AfterFunc(begunAfter, func() { answer(&linkpb.Response{}) }).Stop()
-		if err := panics.Try(func() error { return n.giveUp(ctx, id) }); err != nil {
+		if err := panics.Try(func() error { return n.abandonShard(ctx, id) }); err != nil {
 			n.log.Error("cannot abandon a shard yet; repeat admin lost", "shard", id, "error", err)
 			answer(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: fmt.Sprintf("shard %d is not abandoned yet: %v", id, err)})
 			return
@@ -84,10 +84,10 @@ func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*
 	}
 }
 
-// giveUp voids a shard's live tables, leaves its correspondence matches to the restore, and closes the shard. Each step is derived
+// abandonShard voids a shard's live tables, leaves its correspondence matches to the restore, and closes the shard. Each step is derived
 // from the log, so the next leader can continue. If ctx ends, the error says what is left. The database is written first, so that
 // returning replicas cannot settle a hand of a voided table.
-func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
+func (n *Node) abandonShard(ctx context.Context, id game.GroupID) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
 	for {
@@ -97,7 +97,7 @@ func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 			return nil
 		}
 		tables := n.coord.Tables(id)
-		err := n.giveUpMore(ctx, v, v.Shards[i], tables)
+		err := n.abandonStep(ctx, v, v.Shards[i], tables)
 		if err != nil {
 			select {
 			case <-tick.C:
@@ -110,8 +110,8 @@ func (n *Node) giveUp(ctx context.Context, id game.GroupID) error {
 	}
 }
 
-// giveUpMore takes the next step of giveUp.
-func (n *Node) giveUpMore(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
+// abandonStep takes the next step of abandonShard.
+func (n *Node) abandonStep(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
 	plan, members := n.coord.Planned()
 	open := slices.ContainsFunc(plan.Shards, func(p placement.Shard) bool { return p.ID == uint32(s.ID) && !p.Retiring })
 	switch {

@@ -100,7 +100,7 @@ type Node struct {
 	restorer     *restore.Restorer
 
 	keeping    sync.Mutex // held while a replica of a shard is started or deleted
-	asking     sync.Map   // ids of groups whose leadership is being requested, see unled
+	asking     sync.Map   // ids of groups whose leadership is being requested, see handleLeaderless
 	dialing    sync.Mutex // held while the directory changes and the links follow it
 	directory  *directory
 	health     health
@@ -170,11 +170,11 @@ func (n *Node) Methods() service.Methods {
 		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },
 		link.MethodReplicas: service.Typed(n.surveyed),
 		link.MethodAlign:    service.Typed(n.alignShard),
-		link.MethodYield:    service.Typed(n.yield),
-		link.MethodUnled:    service.Typed(n.unled),
-		link.MethodSpare:    service.Typed(n.spare),
+		link.MethodYield:    service.Typed(n.handleTransferRequest),
+		link.MethodUnled:    service.Typed(n.handleLeaderless),
+		link.MethodSpare:    service.Typed(n.safeToStop),
 		link.MethodLevel:    service.Typed(n.level),
 		link.MethodNodes:    service.Typed(n.nodes),
-		link.MethodDistrust: service.Typed(n.distrust),
+		link.MethodDistrust: service.Typed(n.revokeCertificate),
 	}
 }

@@ -35,7 +35,7 @@ func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
 	silent, _ := unanswered(n.answering(group), v.Members) // members that are only briefly unresponsive are ignored: they may have just joined
 	code, why := n.refuseNodes(m, v.Members, silent)
 	if code == wirepb.Code_OK {
-		code, why = n.refuseWish(m, v.Members)
+		code, why = n.refuseOverride(m, v.Members)
 	}
 	if code != wirepb.Code_OK {
 		refuse(code, why)
@@ -80,7 +80,7 @@ func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 		step, members := n.move(m.Move)
 		n.coord.Arrange(step, members, done)
 	case m.Lost != 0:
-		n.lose(game.GroupID(m.Lost), done)
+		n.startAbandon(game.GroupID(m.Lost), done)
 	case m.Transfer != 0:
 		step, members := n.lead(m)
 		if step.Empty() { // the node is already the preferred leader

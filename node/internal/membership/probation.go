@@ -83,7 +83,7 @@ func (n *Node) shedLeadership(ctx context.Context) error {
 		given := make(map[string]int)
 		for _, group := range append(shards, coordinator...) {
 			targets := n.targets(ctx, group, given)
-			if len(targets) > 0 && targets[0].ready && !targets[0].onProbation && n.give(ctx, group, targets[0]) {
+			if len(targets) > 0 && targets[0].ready && !targets[0].onProbation && n.transferLeadership(ctx, group, targets[0]) {
 				given[targets[0].name]++
 			}
 		}

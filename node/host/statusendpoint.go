@@ -12,9 +12,9 @@ import (
 	"teahouse/pkg/status"
 )
 
-// page is the node's status endpoint. It answers as soon as its port is open: a node may wait a long time for its database or for
+// statusEndpoint is the node's status endpoint. It answers as soon as its port is open: a node may wait a long time for its database or for
 // other nodes, and an unanswered liveness probe would get it killed.
-type page struct {
+type statusEndpoint struct {
 	*status.Page
 	waitsFor atomic.Value // a string that says what the startup waits for; "" = the node has started
 	failed   chan error   // capacity 1
@@ -22,7 +22,7 @@ type page struct {
 }
 
 // serve serves requests until stop is called. stop waits for the requests in progress.
-func (p *page) serve(ctx context.Context, s status.Source, explain func(...string) []string) (stop func()) {
+func (p *statusEndpoint) serve(ctx context.Context, s status.Source, explain func(...string) []string) (stop func()) {
 	p.failed = make(chan error, 1)
 	p.waits("opening its stores")
 	s.Starting = func() string { return strings.Join(explain(p.waitsFor.Load().(string)), "; ") }
@@ -36,13 +36,13 @@ func (p *page) serve(ctx context.Context, s status.Source, explain func(...strin
 }
 
 // waits sets what the endpoint reports the startup to be waiting for.
-func (p *page) waits(what string) { p.waitsFor.Store(what) }
+func (p *statusEndpoint) waits(what string) { p.waitsFor.Store(what) }
 
 // started makes the endpoint serve the full status.
-func (p *page) started() { p.waits("") }
+func (p *statusEndpoint) started() { p.waits("") }
 
 // watch returns the listener's error, or nil when ctx ends. It then stops the endpoint, in parallel with the node's other parts.
-func (p *page) watch(ctx context.Context) error {
+func (p *statusEndpoint) watch(ctx context.Context) error {
 	defer p.end()
 	select {
 	case <-ctx.Done():

@@ -19,19 +19,19 @@ import (
 // overviews caches the latest overview, and lets one goroutine at a time compute the next.
 type overviews struct {
 	mu     sync.Mutex
-	latest atomic.Pointer[shown]
+	latest atomic.Pointer[cachedOverview]
 	made   atomic.Uint64
 }
 
-// shown is an overview with its queue list, which is encoded once for all callers.
-type shown struct {
+// cachedOverview is an overview with its queue list, which is encoded once for all callers.
+type cachedOverview struct {
 	*state.Overview
 	list func() ([]byte, error)
 }
 
-// shown returns an overview of the queues that is at most a second old.
-func (c *Coordinator) shown(now time.Time) *shown {
-	fresh := func() *shown {
+// currentOverview returns an overview of the queues that is at most a second old.
+func (c *Coordinator) currentOverview(now time.Time) *cachedOverview {
+	fresh := func() *cachedOverview {
 		if o := c.seen.latest.Load(); o != nil && o.Fresh(now) {
 			return o
 		}
@@ -46,7 +46,7 @@ func (c *Coordinator) shown(now time.Time) *shown {
 		return o
 	}
 	c.mu.Lock()
-	o := &shown{Overview: c.state.Overview(c.cfg.Queues, now, now.Sub(cmp.Or(c.applied, now)))}
+	o := &cachedOverview{Overview: c.state.Overview(c.cfg.Queues, now, now.Sub(cmp.Or(c.applied, now)))}
 	c.mu.Unlock()
 	o.Count()
 	o.list = sync.OnceValues(func() ([]byte, error) {
@@ -89,13 +89,13 @@ func (c *Coordinator) progress(ticket uint64, now time.Time) *wirepb.Progress {
 	if ticket == 0 {
 		return nil
 	}
-	return c.shown(now).Progress(ticket, now)
+	return c.currentOverview(now).Progress(ticket, now)
 }
 
 // list shows the queues. Its counts may be a second old, because one reply is encoded for all callers within that second.
 func (c call) list(*wirepb.ListRequest) *linkpb.Response {
 	c.lists.Add(1)
-	payload, err := c.shown(c.cfg.Now()).list()
+	payload, err := c.currentOverview(c.cfg.Now()).list()
 	if err != nil { // a name that is not UTF-8
 		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
 	}

@@ -6,8 +6,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// distrust revokes a certificate across the cluster.
-func (n *Node) distrust(c service.Call[linkpb.Distrust]) {
+// revokeCertificate revokes a certificate across the cluster.
+func (n *Node) revokeCertificate(c service.Call[linkpb.Distrust]) {
 	m, reply := c.Body, c.Reply
 	if !n.ServesCoordinator() {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})

@@ -44,7 +44,7 @@ func snapshot(names ...string) registry.Snapshot {
 	var s registry.Snapshot
 	for _, n := range names {
 		s.Instances = append(s.Instances, registry.Instance{
-			Name: n, LinkAddr: n + ":1", Server: n + "-disk", Meta: map[string]string{metaUnborn: "1"},
+			Name: n, LinkAddr: n + ":1", Server: n + "-disk", Meta: map[string]string{metaBootstrapping: "1"},
 		})
 	}
 	return s
@@ -60,7 +60,7 @@ func TestOneBirth(t *testing.T) {
 			nodes <- snapshot(seen[:1]...) // first too few
 			nodes <- snapshot(seen...)
 			go func() {
-				birth, err := awaitBirth(t.Context(), store, nodes, "k", 3, slog.New(slog.DiscardHandler))
+				birth, err := awaitBootstrap(t.Context(), store, nodes, "k", 3, slog.New(slog.DiscardHandler))
 				if err != nil {
 					t.Error(err)
 				}
@@ -84,16 +84,16 @@ func TestOneBirth(t *testing.T) {
 func TestBirthSeenInTheStore(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := new(births)
-		ctx, cancel := context.WithTimeout(t.Context(), 10*bornEvery)
+		ctx, cancel := context.WithTimeout(t.Context(), 10*bootstrapPoll)
 		defer cancel()
-		if _, err := awaitBirth(ctx, store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
+		if _, err := awaitBootstrap(ctx, store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler)); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatalf("alone: %v", err)
 		}
-		if _, err := awaitBirth(t.Context(), store, make(chan registry.Snapshot), "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
+		if _, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "k", 0, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), "--expect") {
 			t.Errorf("a node that starts no cluster, and there is none: %v", err)
 		}
-		time.AfterFunc(3*bornEvery, func() { store.Bear(t.Context(), game.Birth{Cluster: "theirs"}) })
-		birth, err := awaitBirth(t.Context(), store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler))
+		time.AfterFunc(3*bootstrapPoll, func() { store.Bear(t.Context(), game.Birth{Cluster: "theirs"}) })
+		birth, err := awaitBootstrap(t.Context(), store, make(chan registry.Snapshot), "k", 3, slog.New(slog.DiscardHandler))
 		if err != nil || birth.Cluster != "theirs" {
 			t.Fatalf("%+v, %v", birth, err)
 		}
@@ -106,14 +106,14 @@ func TestFormerNodes(t *testing.T) {
 		store, nodes := new(births), make(chan registry.Snapshot)
 		born := make(chan game.Birth, 1)
 		go func() {
-			birth, err := awaitBirth(t.Context(), store, nodes, "k", 2, slog.New(slog.DiscardHandler))
+			birth, err := awaitBootstrap(t.Context(), store, nodes, "k", 2, slog.New(slog.DiscardHandler))
 			if err != nil {
 				t.Error(err)
 			}
 			born <- birth
 		}()
 		seen := snapshot("a", "b", "c")
-		delete(seen.Instances[1].Meta, metaUnborn) // of before
+		delete(seen.Instances[1].Meta, metaBootstrapping) // of before
 		nodes <- seen
 		synctest.Wait()
 		if _, err := store.Born(t.Context()); err == nil {
@@ -166,7 +166,7 @@ func TestBirthLevel(t *testing.T) {
 // A certificate of one cluster and the database of another: the node names both, and goes no further.
 func TestForeignDatabase(t *testing.T) {
 	birth := game.Birth{Cluster: "theirs", Voters: []game.Server{{Name: "a", ID: "a-1"}}}
-	err := checkBirth(birth, "ours")
+	err := checkBootstrap(birth, "ours")
 	if err == nil || !strings.Contains(err.Error(), "theirs") || !strings.Contains(err.Error(), "ours,") && !strings.HasSuffix(err.Error(), "ours") {
 		t.Error(err)
 	}
@@ -215,7 +215,7 @@ func TestLevel(t *testing.T) {
 		{"far ahead of what is committed", 100, 100, 5000, false},
 	} {
 		st := raftgroup.Status{Commit: test.commit, Applied: test.applied, LastIndex: test.last}
-		if got := level(st); got != test.want {
+		if got := upToDate(st); got != test.want {
 			t.Errorf("%s: %v", test.name, got)
 		}
 	}

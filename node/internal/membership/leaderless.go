@@ -10,9 +10,9 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// unled handles a gateway's report of groups whose leader it does not know. Usually an election is under way. But if a group has a
+// handleLeaderless handles a gateway's report of groups whose leader it does not know. Usually an election is under way. But if a group has a
 // leader that only this gateway cannot reach, its players would stall for as long as that lasts. So this node requests the leadership.
-func (n *Node) unled(c service.Call[linkpb.Unled]) {
+func (n *Node) handleLeaderless(c service.Call[linkpb.Unled]) {
 	m, reply := c.Body, c.Reply
 	reply(&linkpb.Response{})
 	for _, id := range m.Groups {
@@ -36,7 +36,7 @@ func (n *Node) unled(c service.Call[linkpb.Unled]) {
 	}
 }
 
-// ask requests a group's leadership from its leader, and reports whether the leader agreed. See yield.
+// ask requests a group's leadership from its leader, and reports whether the leader agreed. See handleTransferRequest.
 func (n *Node) ask(ctx context.Context, group game.GroupID) bool {
 	ctx, cancel := context.WithTimeout(ctx, yieldTimeout)
 	defer cancel()

@@ -18,13 +18,13 @@ import (
 	"teahouse/registry"
 )
 
-// bornEvery is how often a waiting node checks whether another one has bootstrapped the cluster.
-const bornEvery = 500 * time.Millisecond
+// bootstrapPoll is how often a waiting node checks whether another one has bootstrapped the cluster.
+const bootstrapPoll = 500 * time.Millisecond
 
-// awaitBirth returns the cluster's bootstrap record. If there is none yet, it waits for expect nodes in the registry and proposes
+// awaitBootstrap returns the cluster's bootstrap record. If there is none yet, it waits for expect nodes in the registry and proposes
 // them as the first members. The first proposal of any node becomes the record.
-func awaitBirth(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
-	tick := time.NewTicker(bornEvery)
+func awaitBootstrap(ctx context.Context, births game.Births, nodes <-chan registry.Snapshot, cluster string, expect int, log *slog.Logger) (game.Birth, error) {
+	tick := time.NewTicker(bootstrapPoll)
 	defer tick.Stop()
 	for former := ""; ; {
 		birth, err := births.Born(ctx)
@@ -62,7 +62,7 @@ func candidates(s registry.Snapshot, expect int) (_ []game.Server, former string
 	var servers []game.Server
 	for _, i := range s.Instances {
 		if i.Server != "" {
-			if i.Meta[metaUnborn] == "" {
+			if i.Meta[metaBootstrapping] == "" {
 				return nil, i.Name
 			}
 			level, _ := strconv.ParseUint(i.Meta[metaLevel], 10, 32) // 0 if not reported, which means the first level
@@ -90,9 +90,9 @@ func BirthLevel(birth game.Birth) uint32 {
 	return max(versions.FirstLevel, level)
 }
 
-// checkBirth returns an error if the bootstrap record belongs to another cluster than this node. It does not check membership:
+// checkBootstrap returns an error if the bootstrap record belongs to another cluster than this node. It does not check membership:
 // the current members are in the coordinator's log.
-func checkBirth(birth game.Birth, cluster string) error {
+func checkBootstrap(birth game.Birth, cluster string) error {
 	if birth.Cluster != cluster {
 		return fmt.Errorf("host: the database belongs to cluster %s, this node's certificate to cluster %s", birth.Cluster, cluster)
 	}
@@ -138,12 +138,12 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		}
 		waiting := self
 		waiting.Meta = maps.Clone(self.Meta)
-		waiting.Meta[metaUnborn] = "1"
+		waiting.Meta[metaBootstrapping] = "1"
 		if err := n.registered.begin(ctx, reg, waiting); err != nil {
 			return birth, err
 		}
 		n.log.Info("waiting for the nodes that start the cluster", "expect", n.cfg.Expect)
-		if birth, err = awaitBirth(ctx, births, nodes, cluster, n.cfg.Expect, n.log); err != nil {
+		if birth, err = awaitBootstrap(ctx, births, nodes, cluster, n.cfg.Expect, n.log); err != nil {
 			return birth, err
 		}
 		if err := n.registered.begin(ctx, reg, self); err != nil { // at once, so that a later bootstrap does not count this node if it dies now
@@ -151,7 +151,7 @@ func (n *Node) AwaitBirthRecord(ctx context.Context, births game.Births, reg reg
 		}
 	}
 	n.log.Info("cluster", "id", birth.Cluster, "server", n.server)
-	if err := checkBirth(birth, cluster); err != nil {
+	if err := checkBootstrap(birth, cluster); err != nil {
 		return birth, err
 	}
 	if n.disk.Cluster() != "" && (n.used || n.disk.Begun() == birth.Log) {

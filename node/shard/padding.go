@@ -7,17 +7,17 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// concealment describes how holds (a game's pauses for secret prompts) are padded. The padding is derived from the times that
+// paddingParams describes how holds (a game's pauses for secret prompts) are padded. The padding is derived from the times that
 // players take to decline a secret prompt. Hiding the longest times as well as the others would cost the most, so long paddings
 // are made rare. They still occur, so that a long hold does not prove that a seat was prompted.
-type concealment struct {
+type paddingParams struct {
 	below float64 // a quantile of the times; paddings above it are rare
 	rest  float64 // the frequency of those paddings, relative to how often players take that long
 	asked uint32  // percentage of the holds with a secret prompt that are padded too
 }
 
 // usual returns the parameters for queues with Conceal. TestTimeTells has the trade-off curve that they were chosen from.
-func usual() concealment { return concealment{below: 0.90, rest: 0.10, asked: 10} }
+func usual() paddingParams { return paddingParams{below: 0.90, rest: 0.10, asked: 10} }
 
 const (
 	coverSteps = 32 // intervals between the quantiles that a table is given
@@ -38,14 +38,14 @@ var typical = [...]uint32{
 
 const typicalOpen = 3400
 
-// habits holds the recent response times of each queue's players. They come from the entries that this replica applies, and are
+// responseTimes holds the recent response times of each queue's players. They come from the entries that this replica applies, and are
 // neither in snapshots nor used when applying commands: the leader writes the resulting distribution into each table that it creates.
-type habits map[string]*queueHabits
+type responseTimes map[string]*queueResponseTimes
 
-type queueHabits struct{ declined, open times }
+type queueResponseTimes struct{ declined, open times }
 
 // note records the time of an answer.
-func (h habits) note(queue string, a table.Answer) {
+func (h responseTimes) note(queue string, a table.Answer) {
 	if a.MS == 0 || a.Secret && !a.Declined {
 		return
 	}
@@ -55,7 +55,7 @@ func (h habits) note(queue string, a table.Answer) {
 			queue = ""
 		}
 		if q = h[queue]; q == nil {
-			q = new(queueHabits)
+			q = new(queueResponseTimes)
 			h[queue] = q
 		}
 	}
@@ -67,10 +67,10 @@ func (h habits) note(queue string, a table.Answer) {
 }
 
 // cover returns the distribution from which a new table of the queue draws its padding.
-func (h habits) cover(queue string, p concealment) *tablepb.Cover {
+func (h responseTimes) cover(queue string, p paddingParams) *tablepb.Cover {
 	q := h[queue]
 	if q == nil {
-		q = new(queueHabits)
+		q = new(queueResponseTimes)
 	}
 	declined := slices.Sorted(slices.Values(q.declined.last))
 	c := &tablepb.Cover{AskedPercent: p.asked, OpenMs: typicalOpen}

@@ -11,9 +11,9 @@ import (
 // watchers is the audience of spectator chat: player 0 stands for all spectators.
 var watchers = []game.PlayerID{0}
 
-// handleCheer posts to a table's spectator chat. Gateways fetch the messages for their spectators, so none reaches a seat. They last
+// handleSpectatorChat posts to a table's spectator chat. Gateways fetch the messages for their spectators, so none reaches a seat. They last
 // until the table changes leader.
-func (s *Shard) handleCheer(req *linkpb.Request, reply func(*linkpb.Response)) error {
+func (s *Shard) handleSpectatorChat(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	var m wirepb.TalkRequest
 	if err := decode(req, &m); err != nil {
 		return err
@@ -25,8 +25,8 @@ func (s *Shard) handleCheer(req *linkpb.Request, reply func(*linkpb.Response)) e
 	}
 	post := func(name string) {
 		line.Player, line.Name, line.Key, line.TimeMs = uint64(player), name, m.Key, s.cfg.Now().UnixMilli()
-		payload, err := s.cheer(id, player, line, func(known *wirepb.ChatLine) ([]byte, error) { return proto.Marshal(&wirepb.TalkReply{Line: known}) })
-		if end(err, reply); err == nil {
+		payload, err := s.postSpectatorChat(id, player, line, func(known *wirepb.ChatLine) ([]byte, error) { return proto.Marshal(&wirepb.TalkReply{Line: known}) })
+		if replyIfError(err, reply); err == nil {
 			reply(&linkpb.Response{Payload: payload})
 		}
 	}
@@ -35,7 +35,7 @@ func (s *Shard) handleCheer(req *linkpb.Request, reply func(*linkpb.Response)) e
 		return nil
 	}
 	s.cfg.MayCheer(player, func(err error) {
-		if end(err, reply); err == nil {
+		if replyIfError(err, reply); err == nil {
 			s.cfg.Name(player, post)
 		}
 	})
@@ -47,10 +47,10 @@ func (s *Shard) RemoveMessages(player game.PlayerID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.said.Remove(player)
-	s.cheers.Remove(player)
+	s.spectatorChat.Remove(player)
 }
 
-func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLine, encode func(*wirepb.ChatLine) ([]byte, error)) ([]byte, error) {
+func (s *Shard) postSpectatorChat(id game.TableID, player game.PlayerID, line *wirepb.ChatLine, encode func(*wirepb.ChatLine) ([]byte, error)) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t := s.state.Table(id)
@@ -63,17 +63,17 @@ func (s *Shard) cheer(id game.TableID, player game.PlayerID, line *wirepb.ChatLi
 	if t.Holds(player) {
 		return nil, game.Errorf(wirepb.Code_AT_TABLE, "players cannot post to spectator chat")
 	}
-	s.cheers.Keep(s.state.Counts().Tables+s.state.Counts().Matches, s.state.Has)
-	known, _, err := s.cheers.Say(id, line, watchers, s.state.Now(), s.cfg.Now())
+	s.spectatorChat.Keep(s.state.Counts().Tables+s.state.Counts().Matches, s.state.Has)
+	known, _, err := s.spectatorChat.Say(id, line, watchers, s.state.Now(), s.cfg.Now())
 	if err != nil {
 		return nil, err
 	}
 	return encode(known)
 }
 
-// cheersAfter returns the messages of a table's spectator chat after the given number.
-func (s *Shard) cheersAfter(id game.TableID, number uint64) []*wirepb.ChatLine {
+// spectatorChatAfter returns the messages of a table's spectator chat after the given number.
+func (s *Shard) spectatorChatAfter(id game.TableID, number uint64) []*wirepb.ChatLine {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.cheers.After(id, watchers[0], number)
+	return s.spectatorChat.After(id, watchers[0], number)
 }

@@ -38,7 +38,7 @@ func (s *Shard) aborting(id game.TableID, reason string) *tablepb.Command {
 			return c
 		}
 	}
-	return ending(id, reason)
+	return endCommand(id, reason)
 }
 
 // handlePeek answers with a table's public summary, as the leader has it.
@@ -64,6 +64,6 @@ func (s *Shard) handlePeek(req *linkpb.Request, reply func(*linkpb.Response)) (e
 	return err
 }
 
-func ending(id game.TableID, reason string) *tablepb.Command {
+func endCommand(id game.TableID, reason string) *tablepb.Command {
 	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_End{End: &tablepb.End{Reason: reason}}}
 }

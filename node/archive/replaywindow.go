@@ -19,9 +19,9 @@ const windowBytes = budget.Record
 
 var errReplaying = game.Errorf(wirepb.Code_BUSY, "the hand is being replayed; retry in a second")
 
-// retelling is the replay of a hand in bounded memory. A first pass finds the result and counts the events. If they do
+// replayWindow is the replay of a hand in bounded memory. A first pass finds the result and counts the events. If they do
 // not all fit the window, a second pass follows the reader. Either continues where an earlier call ran out of time.
-type retelling struct {
+type replayWindow struct {
 	open   func() (*table.Teller, error) // nil once the window holds the whole hand
 	deltas bool
 	filter *seatFilter   // nil = all seats
@@ -39,7 +39,7 @@ type retelling struct {
 }
 
 // read returns the hand, the number of its events, and some of them from an index on.
-func (r *retelling) read(ctx context.Context, from int) (hand *table.Told, total int, err error) {
+func (r *replayWindow) read(ctx context.Context, from int) (hand *table.Told, total int, err error) {
 	select {
 	case r.turn <- struct{}{}:
 		defer func() { <-r.turn }()
@@ -71,7 +71,7 @@ func (r *retelling) read(ctx context.Context, from int) (hand *table.Told, total
 }
 
 // step replays one entry, and adds its events to the window if they belong there.
-func (r *retelling) step(ctx context.Context) (err error) {
+func (r *replayWindow) step(ctx context.Context) (err error) {
 	if ctx.Err() != nil {
 		return errReplaying
 	}
@@ -120,7 +120,7 @@ func (r *retelling) step(ctx context.Context) (err error) {
 }
 
 // compress replaces large payloads with deltas, as SeatsTold.delta describes.
-func (r *retelling) compress(e *wirepb.HandEvent) {
+func (r *replayWindow) compress(e *wirepb.HandEvent) {
 	const worthwhile = 1 << 10 // bytes
 	for _, t := range e.Told {
 		base := r.views[0]

@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refuseWish validates an operator's placement override, against node/placement and the cluster level (state.LevelWishes).
-func (n *Node) refuseWish(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
+// refuseOverride validates an operator's placement override, against node/placement and the cluster level (state.LevelWishes).
+func (n *Node) refuseOverride(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
 	if m.Move != nil {
 		if step, _ := n.move(m.Move); step.Empty() {
 			return wirepb.Code_UNAVAILABLE, step.Why

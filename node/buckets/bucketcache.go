@@ -14,8 +14,8 @@ import (
 // after this time, so by then it applies on every node.
 const fresh = time.Second
 
-// book caches all buckets and access keys, so that the number of queries does not depend on the number of requests.
-type book struct {
+// bucketCache caches all buckets and access keys, so that the number of queries does not depend on the number of requests.
+type bucketCache struct {
 	fresh time.Duration // immutable
 
 	mu      sync.Mutex
@@ -41,7 +41,7 @@ func (s *Server) look(ctx context.Context, access, bucket string) (key game.Buck
 		stale := b.began.Before(oldest)
 		if stale && b.reading == nil {
 			b.reading = make(chan struct{})
-			go s.readBook() // ends with the query
+			go s.readBucketCache() // ends with the query
 		}
 		if b.failed == nil && !stale || b.failed != nil && known {
 			return key, isKey, in, isBucket, nil
@@ -60,7 +60,7 @@ func (s *Server) look(ctx context.Context, access, bucket string) (key game.Buck
 	return key, false, in, false, errors.Join(errUnavailable, b.failed, ctx.Err())
 }
 
-func (s *Server) readBook() {
+func (s *Server) readBucketCache() {
 	ctx, began := context.Background(), time.Now() // the store limits the time
 	keys, err := s.cfg.Names.BucketKeys(ctx)
 	var buckets []game.Bucket

@@ -11,9 +11,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// spare is the safe-to-stop check: it reports whether a group that this node leads would continue at once without a given node, which
+// safeToStop is the safe-to-stop check: it reports whether a group that this node leads would continue at once without a given node, which
 // may be this one.
-func (n *Node) spare(c service.Call[linkpb.Spare]) {
+func (n *Node) safeToStop(c service.Call[linkpb.Spare]) {
 	m, reply := c.Body, c.Reply
 	group, ok := n.raft.Group(raftgroup.GroupID(c.Request.Group))
 	if !ok || !n.Serves(group) {

@@ -30,9 +30,9 @@ const (
 	deadlinesAtOnce = 512
 )
 
-// reign is the leader's work and unreplicated state for one leadership term. Only the runtime's goroutine uses it; workers reach it
+// leadership is the leader's work and unreplicated state for one leadership term. Only the runtime's goroutine uses it; workers reach it
 // through Post.
-type reign struct {
+type leadership struct {
 	*leader.Reign
 	s   *Shard
 	ctx context.Context // for its jobs; ends with the leadership term
@@ -71,7 +71,7 @@ type reign struct {
 }
 
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
-	l := &reign{
+	l := &leadership{
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
@@ -84,7 +84,7 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 }
 
 // End implements leader.Work.
-func (l *reign) End() {
+func (l *leadership) End() {
 	for _, k := range l.lookups {
 		refuse(item{answer: k.answer})
 	}
@@ -97,10 +97,10 @@ func (l *reign) End() {
 }
 
 // now returns the log time as it will be once the next batch is applied.
-func (l *reign) now() uint64 { return l.base + uint64(l.Passed().Milliseconds()) }
+func (l *leadership) now() uint64 { return l.base + uint64(l.Passed().Milliseconds()) }
 
 // Turn implements leader.Work.
-func (l *reign) Turn(passed time.Duration) {
+func (l *leadership) Turn(passed time.Duration) {
 	l.keepMatchTime(passed)
 	if l.tookOver {
 		l.scripts.synchronize(l.Now(), l.now())
@@ -109,12 +109,12 @@ func (l *reign) Turn(passed time.Duration) {
 }
 
 // after calls f on the loop once d has passed in log time.
-func (l *reign) after(d time.Duration, f func()) {
+func (l *leadership) after(d time.Duration, f func()) {
 	l.timers.Add(l.now()+uint64(d/time.Millisecond), f)
 }
 
 // Wait implements leader.Work. It ticks only while something depends on time.
-func (l *reign) Wait() time.Duration {
+func (l *leadership) Wait() time.Duration {
 	if l.Proposing() {
 		return leader.TickEvery
 	}
@@ -145,7 +145,7 @@ func (l *reign) Wait() time.Duration {
 }
 
 // command queues one of the leader's own commands; done is called once it is applied.
-func (l *reign) command(c *tablepb.Command, done func(*reign)) {
+func (l *leadership) command(c *tablepb.Command, done func(*leadership)) {
 	raw, err := proto.Marshal(c)
 	if err != nil {
 		l.s.cfg.Logger.Error("command cannot be encoded", "error", err)
@@ -155,7 +155,7 @@ func (l *reign) command(c *tablepb.Command, done func(*reign)) {
 }
 
 // Next implements leader.Work: the waiting commands are one entry.
-func (l *reign) Next() *leader.Entry {
+func (l *leadership) Next() *leader.Entry {
 	l.budgetOldTables()
 	l.tendScripts(tendEvery)
 	l.findWork()
@@ -171,7 +171,7 @@ func (l *reign) Next() *leader.Entry {
 	}
 	batch := own
 	if l.tookOver {
-		var due []func(*reign)
+		var due []func(*leadership)
 		l.s.runtime.Take(func(waiting []item) (left []item) {
 			batch, due, left = takeBatch(waiting, own, l.s.cfg.BatchItems, l.s.cfg.BatchBytes)
 			return left
@@ -206,7 +206,7 @@ func (l *reign) Next() *leader.Entry {
 	data, _ := proto.Marshal(b) // cannot fail: it has no strings
 	return &leader.Entry{Data: data, Done: func(o leader.Outcome) {
 		if o.Code != wirepb.Code_OK {
-			l.s.giveUp(number, o.Code)
+			l.s.failBatch(number, o.Code)
 		} else if o.Reigns {
 			l.applied(own)
 		}
@@ -214,7 +214,7 @@ func (l *reign) Next() *leader.Entry {
 }
 
 // dueCommands returns commands for the deadlines that will be due when the batch is applied.
-func (l *reign) dueCommands() [][]byte {
+func (l *leadership) dueCommands() [][]byte {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
 	now := l.now()
@@ -250,7 +250,7 @@ func (l *reign) dueCommands() [][]byte {
 }
 
 // applied runs after a batch has been applied. Apply has already answered its requests.
-func (l *reign) applied(own []item) {
+func (l *leadership) applied(own []item) {
 	l.s.mu.Lock()
 	l.base = l.s.state.Now()
 	tookOver := l.s.pushing == l.Term
@@ -267,8 +267,8 @@ func (l *reign) applied(own []item) {
 	}
 }
 
-// giveUp answers the requests of a batch that failed.
-func (s *Shard) giveUp(number uint64, code game.Code) {
+// failBatch answers the requests of a batch that failed.
+func (s *Shard) failBatch(number uint64, code game.Code) {
 	r := table.Reply{Code: code, Detail: "the leadership ended"}
 	if planted.Is(planted.AnswerInDoubt) {
 		r.Code = wirepb.Code_OK
@@ -283,7 +283,7 @@ func (s *Shard) giveUp(number uint64, code game.Code) {
 
 // findWork looks through the touched tables for work of the leader: prompts for bots, matches to save,
 // hands to settle, bindings to free.
-func (l *reign) findWork() {
+func (l *leadership) findWork() {
 	if !l.tookOver {
 		return
 	}
@@ -324,7 +324,7 @@ func (l *reign) findWork() {
 }
 
 // appendBotTurns appends the prompts of t that no bot has been given yet. The caller holds Shard.mu.
-func (l *reign) appendBotTurns(turns []botTurn, t *table.Table) []botTurn {
+func (l *leadership) appendBotTurns(turns []botTurn, t *table.Table) []botTurn {
 	id := t.ID()
 	if !t.HasBots() {
 		return turns
