@@ -175,7 +175,7 @@ func (s *Server) routes() *http.ServeMux {
 		answer(w, json.RawMessage(file), err)
 	})
 	mux.HandleFunc("GET "+prefix+"bundle", func(w http.ResponseWriter, r *http.Request) {
-		http.NewResponseController(w).SetWriteDeadline(time.Now().Add(download))
+		http.NewResponseController(w).SetWriteDeadline(time.Now().Add(bundleTimeout))
 		w.Header().Set("Content-Type", "application/gzip")
 		w.Header().Set("Content-Disposition", `attachment; filename="teahouse.tar.gz"`)
 		if c.Bundle(r.Context(), w) != nil {
@@ -396,8 +396,8 @@ func page(q url.Values) (before uint64, limit int, err error) {
 	return before, limit, nil
 }
 
-// download is the write timeout of a support bundle. Each unreachable node delays it by operator.Timeout.
-const download = 5 * time.Minute
+// bundleTimeout is the write timeout of a support bundle. Each unreachable node delays it by operator.Timeout.
+const bundleTimeout = 5 * time.Minute
 
 const usualLimit, mostLimit = 100, 1000
 

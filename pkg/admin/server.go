@@ -144,7 +144,7 @@ func (s *Server) Run(ctx context.Context) error {
 			s.clip(w, r)
 			return
 		}
-		within := patience
+		within := requestTimeout
 		if r.URL.Path == prefix+restartPath {
 			within = restartWithin
 		}
@@ -153,8 +153,8 @@ func (s *Server) Run(ctx context.Context) error {
 	}))
 }
 
-// patience is the timeout of a request, covering the cluster's reply and the client's read of the response.
-const patience = 2 * operator.Timeout
+// requestTimeout is the timeout of a request, covering the cluster's reply and the client's read of the response.
+const requestTimeout = 2 * operator.Timeout
 
 // admit authorizes a request, and names its sender for the audit log. The problem is zero if the request may proceed.
 func (s *Server) admit(r *http.Request) (who holder, p problem) {

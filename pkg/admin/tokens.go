@@ -26,12 +26,12 @@ type holder struct {
 	backend string // owner of the tables that the request creates; admit sets it for scopeTables
 }
 
-// held maps the hash of each token to its holder.
-type held map[[sha256.Size]byte]holder
+// tokenHolders maps the hash of each token to its holder.
+type tokenHolders map[[sha256.Size]byte]holder
 
 // tokens reads a file whose lines are "[NAME] TOKEN [scope=SCOPE] [# comment]". It is read for each request, so
 // removing a line takes effect at once.
-func tokens(file string) (held, error) {
+func tokens(file string) (tokenHolders, error) {
 	all, _, err := readTokens(file)
 	return all, err
 }
@@ -42,7 +42,7 @@ func FirstToken(file string) (string, error) {
 	return first, err
 }
 
-func readTokens(file string) (all held, first string, err error) {
+func readTokens(file string) (all tokenHolders, first string, err error) {
 	text, err := keyfile.ReadPrivate(file, maxTokenFile)
 	if err == nil {
 		text, err = textfile.Decode(file, text)
@@ -50,7 +50,7 @@ func readTokens(file string) (all held, first string, err error) {
 	if err != nil {
 		return nil, "", fmt.Errorf("admin: tokens: %w", err)
 	}
-	all = make(held)
+	all = make(tokenHolders)
 	for i, line := range strings.Split(string(text), "\n") {
 		line, scope, badScope := cutScope(line)
 		name, token, err := tokenLine(line)
@@ -129,7 +129,7 @@ func tokenLine(line string) (name, token string, err error) {
 
 // owner finds the holder of the token in an Authorization header. It compares against every hash, so that timing reveals
 // neither a token's content nor its length.
-func (h held) owner(authorization string) (who holder, ok bool) {
+func (h tokenHolders) owner(authorization string) (who holder, ok bool) {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum := sha256.Sum256([]byte(token))
 	for known, owner := range h {

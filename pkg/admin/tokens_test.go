@@ -13,7 +13,7 @@ import (
 
 func TestTokenFileEncodings(t *testing.T) {
 	const file = "#alice ZZZZBBBBCCCCDDDD\n小明 AAAABBBBCCCCDDDD # night shift\n"
-	textfiletest.Check(t, file, held{sha256.Sum256([]byte("AAAABBBBCCCCDDDD")): {name: "小明"}}, tokens)
+	textfiletest.Check(t, file, tokenHolders{sha256.Sum256([]byte("AAAABBBBCCCCDDDD")): {name: "小明"}}, tokens)
 	textfiletest.Check(t, file, "AAAABBBBCCCCDDDD", FirstToken)
 }
 

@@ -13,9 +13,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// quietFor limits how long new calls are held back while earlier ones are unanswered. After that, the migration to
+// holdLimit limits how long new calls are held back while earlier ones are unanswered. After that, the migration to
 // another gateway is postponed.
-const quietFor = time.Second
+const holdLimit = time.Second
 
 // departure migrates the session from a gateway that has sent GoingAway to another one. It does so between two calls,
 // at a random moment before the announced end. The old connection is read until the new one has taken over, so no event
@@ -133,7 +133,7 @@ func (d *departure) hold(c *Client) error {
 	c.mu.Lock()
 	c.engine.Hold()
 	c.unlock()
-	ctx, cancel := context.WithTimeout(d.ctx, quietFor)
+	ctx, cancel := context.WithTimeout(d.ctx, holdLimit)
 	defer cancel()
 	err := c.await(ctx, c.engine.Quiet)
 	c.mu.Lock()

@@ -355,7 +355,7 @@ func TestAnUnansweredCallPutsTheChangeOff(t *testing.T) {
 		began := time.Now()
 		go c.Call(t.Context(), "archive.list", 0, &wirepb.ListRequest{}, nil)
 		(<-first.calls).answer(wirepb.Code_OK, nil)
-		if took := time.Since(began); took < quietFor-10*time.Millisecond || took > quietFor+10*time.Millisecond {
+		if took := time.Since(began); took < holdLimit-10*time.Millisecond || took > holdLimit+10*time.Millisecond {
 			t.Errorf("the other call waited for %v", took)
 		}
 		slow.answer(wirepb.Code_BUSY, nil)

@@ -91,7 +91,7 @@ func (s *Store) register(tx *gorm.DB, a game.Account) error {
 	if inserted.RowsAffected == 0 || erased > 0 {
 		return game.ErrHasAccount
 	}
-	return errors.Join(s.takeKeys(tx, a, row.CreatedMs), call(tx, row.Player, row.Name), dropGuest(tx, row.Player))
+	return errors.Join(s.takeKeys(tx, a, row.CreatedMs), renamePlayer(tx, row.Player, row.Name), dropGuest(tx, row.Player))
 }
 
 // roomForBot checks the owner's bot limit. It locks the owner's row to serialize the creation of bots.
@@ -192,13 +192,13 @@ func (s *Store) Change(ctx context.Context, player game.PlayerID, now time.Time,
 			}
 		}
 		row := accountOf(v)
-		return errors.Join(tx.Save(&row).Error, call(tx, a.Player, v.Name))
+		return errors.Join(tx.Save(&row).Error, renamePlayer(tx, a.Player, v.Name))
 	})
 	return v, accountError("change", player, err)
 }
 
-// call updates the name in a player's totals, which leaderboards show.
-func call(tx *gorm.DB, id int64, name string) error {
+// renamePlayer updates the name in a player's totals, which leaderboards show.
+func renamePlayer(tx *gorm.DB, id int64, name string) error {
 	return tx.Model(&player{}).Where("player = ? AND name <> ?", id, name).Update("name", name).Error
 }
 
@@ -223,7 +223,7 @@ func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) 
 			tx.Where("player = ?", a.Player).Delete(&externalLogin{}).Error,
 			tx.Where("player = ?", a.Player).Delete(&replacedName{}).Error,
 			erase(tx, a.Player, anonymous),
-			call(tx, a.Player, anonymous),
+			renamePlayer(tx, a.Player, anonymous),
 			renameInMatches(tx, a.Player, anonymous),
 			forget(tx, a.Player),
 			dropGuest(tx, a.Player), // a node of an earlier release may have registered the account

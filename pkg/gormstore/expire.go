@@ -25,15 +25,15 @@ func (retention) TableName() string { return "retention" }
 
 // Reign implements game.Retention.
 func (s *Store) Reign(ctx context.Context, term uint64) error {
-	err := s.write(ctx, func(tx *gorm.DB) error { return s.reign(tx, term) })
+	err := s.write(ctx, func(tx *gorm.DB) error { return s.fenceTerm(tx, term) })
 	if err != nil {
 		return fmt.Errorf("gormstore: retention: %w", err)
 	}
 	return nil
 }
 
-// reign fences out leaders of older terms. It locks the row until the transaction ends, so two processes never delete at once.
-func (s *Store) reign(tx *gorm.DB, term uint64) error {
+// fenceTerm fences out leaders of older terms. It locks the row until the transaction ends, so two processes never delete at once.
+func (s *Store) fenceTerm(tx *gorm.DB, term uint64) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&retention{1, int64(term)}).Error; err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		game.OldDays:          expireDays,
 		game.OldLogins:        s.expireLogins,
 		game.OldNames:         byTime(&name{}, "until_ms"),
-		game.OldDeeds:         byNumber("at_ms", "", nil, numbered{&deed{}, "id"}),
+		game.OldDeeds:         byNumber("at_ms", "", nil, numbered{&auditEntry{}, "id"}),
 		game.OldReports:       byTime(&report{}, "at_ms"),
 		game.OldLines:         byTime(&chatLine{}, "at_ms"),
 		game.OldTalks:         s.expireTalks,
@@ -85,7 +85,7 @@ func (s *Store) Expire(ctx context.Context, e game.Expiry) (out game.Expired, er
 		})
 	default:
 		err = s.write(ctx, func(tx *gorm.DB) error {
-			if err := s.reign(tx, e.Term); err != nil {
+			if err := s.fenceTerm(tx, e.Term); err != nil {
 				return err
 			}
 			out, err = find(tx, e)

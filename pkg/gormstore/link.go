@@ -34,7 +34,7 @@ func (nameless) TableName() string { return "nameless" }
 // Share implements game.Links.
 func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, had int, err error) {
 	err = s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.holdOld(tx); err != nil {
+		if err := s.lockRetention(tx); err != nil {
 			return err
 		}
 		if gone, err := s.anyDeleted(tx, l.Player); err != nil || gone {
@@ -70,8 +70,8 @@ func (s *Store) Share(ctx context.Context, l game.Link, most int) (_ game.Link, 
 	return l, had, nil
 }
 
-// holdOld locks the retention row until the transaction ends, so that a hand cannot expire while it is being linked.
-func (s *Store) holdOld(tx *gorm.DB) error {
+// lockRetention locks the retention row until the transaction ends, so that a hand cannot expire while it is being linked.
+func (s *Store) lockRetention(tx *gorm.DB) error {
 	if !s.dialect.rowLocks {
 		return nil
 	}

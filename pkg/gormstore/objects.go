@@ -298,7 +298,7 @@ func (s *Store) FinishPart(ctx context.Context, p game.Part, gone time.Time) err
 		var old []int64
 		err := tx.Model(&objectPart{}).Where("object = ? AND number = ? AND id <> ? AND sum <> ?", int64(p.Object), p.Number, int64(p.ID), []byte{}).Pluck("id", &old).Error
 		if err == nil {
-			err = leave(tx, int64(p.Object), old, gone)
+			err = discardParts(tx, int64(p.Object), old, gone)
 		}
 		if err != nil {
 			return err
@@ -311,8 +311,8 @@ func (s *Store) FinishPart(ctx context.Context, p game.Part, gone time.Time) err
 	return nil
 }
 
-// leave discards parts of an object by moving them to a new, deleted object that expires at gone.
-func leave(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
+// discardParts discards parts of an object by moving them to a new, deleted object that expires at gone.
+func discardParts(tx *gorm.DB, of int64, parts []int64, gone time.Time) error {
 	if len(parts) == 0 {
 		return nil
 	}
@@ -376,7 +376,7 @@ func (s *Store) publishObject(ctx context.Context, o game.Object, parts []uint64
 		if len(all)-len(left) != len(wanted) {
 			return game.ErrNotFound
 		}
-		if err := leave(tx, row.ID, left, gone); err != nil {
+		if err := discardParts(tx, row.ID, left, gone); err != nil {
 			return err
 		}
 		if previous != nil && *previous != 0 {

@@ -64,7 +64,7 @@ func (s *Store) Records(ctx context.Context, ids []uint64) (map[uint64][]byte, e
 // Packed implements game.Packs.
 func (s *Store) Packed(ctx context.Context, term uint64, p game.Pack, at []game.InPack) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.reign(tx, term); err != nil {
+		if err := s.fenceTerm(tx, term); err != nil {
 			return err
 		}
 		row := pack{Object: p.Object[:], Size: p.Size, Place: p.Place, MadeMs: p.Made.UnixMilli()}
@@ -125,7 +125,7 @@ func (s *Store) ArchivePlaces(ctx context.Context) (places []string, err error) 
 // Forget implements game.Packs.
 func (s *Store) Forget(ctx context.Context, term uint64, object [32]byte) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.reign(tx, term); err != nil {
+		if err := s.fenceTerm(tx, term); err != nil {
 			return err
 		}
 		var row pack

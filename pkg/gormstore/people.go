@@ -154,7 +154,7 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 				return err
 			}
 			if n >= int64(most) {
-				if err := giveWay(tx, player, now.UnixMilli()); err != nil {
+				if err := withdrawOldestRequest(tx, player, now.UnixMilli()); err != nil {
 					return err
 				}
 			}
@@ -187,9 +187,9 @@ func (s *Store) Ask(ctx context.Context, player, other game.PlayerID, most int, 
 	return state, fresh, nil
 }
 
-// giveWay withdraws a player's oldest unanswered request, because players cannot see their sent requests to withdraw one.
+// withdrawOldestRequest withdraws a player's oldest unanswered request, because players cannot see their sent requests to withdraw one.
 // It returns ErrFull if there is none.
-func giveWay(tx *gorm.DB, player game.PlayerID, now int64) error {
+func withdrawOldestRequest(tx *gorm.DB, player game.PlayerID, now int64) error {
 	var oldest []friend
 	err := tx.Where("player = ? AND state = ?", int64(player), game.AskedFriend).Order("at_ms, other").Limit(1).Find(&oldest).Error
 	if err != nil {

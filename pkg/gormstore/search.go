@@ -122,7 +122,7 @@ func (s *Store) Sanctions(ctx context.Context, cluster string, player game.Playe
 	for _, verb := range []string{"ban", "unban", "kick", "mute", "unmute", "reset", "remove-name", "remove-messages"} {
 		actions = append(actions, fmt.Sprint(verb, " ", uint64(player)))
 	}
-	var rows []deed
+	var rows []auditEntry
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("cluster = ? AND outcome = 'OK' AND (what IN ? OR what LIKE ? OR what LIKE ?)", cluster, actions,
 			fmt.Sprintf("mute %d --for %%", uint64(player)), fmt.Sprintf("ban %d --for %%", uint64(player))).

@@ -32,7 +32,7 @@ func (s *Store) ReplaceName(ctx context.Context, player game.PlayerID, withdrawn
 			tx.Model(&name{}).Where("player = ? AND name_key IN ?", id, keys).Update("until_ms", int64(withdrawnName)).Error,
 			tx.Model(&ban{}).Where("player = ?", id).Update("name", replacement).Error,
 			tx.Model(&guest{}).Where("player = ?", id).Update("name", replacement).Error,
-			call(tx, id, replacement),
+			renamePlayer(tx, id, replacement),
 			renameInMatches(tx, id, replacement),
 		)
 	})

@@ -37,7 +37,7 @@ func (s *Store) Upload(ctx context.Context, r game.HandResult, often, most int) 
 		return err
 	}
 	err = s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.holdOld(tx); err != nil {
+		if err := s.lockRetention(tx); err != nil {
 			return err
 		}
 		var hands []int64

@@ -98,11 +98,11 @@ func (q *queue) run() {
 				default:
 				}
 				q.earliest = time.Time{}
-				q.confess()
+				q.reportLost()
 				return
 			}
 		}
-		if pause := q.confess(); pause > 0 {
+		if pause := q.reportLost(); pause > 0 {
 			retry.Reset(pause)
 		}
 	}
@@ -115,9 +115,9 @@ func (q *queue) put(line []byte) {
 	q.bytes.Add(-int64(len(line)))
 }
 
-// confess logs the number of lines lost since the last report. It returns the delay before the
+// reportLost logs the number of lines lost since the last report. It returns the delay before the
 // next try, or 0 if nothing is left to report.
-func (q *queue) confess() time.Duration {
+func (q *queue) reportLost() time.Duration {
 	lost := q.lost.Load()
 	if lost == q.reported {
 		return 0

@@ -197,7 +197,7 @@ func (n *Nodes) Close() { n.http.CloseIdleConnections() }
 func (n *Nodes) RoundTrip(r *http.Request) (*http.Response, error) {
 	resp, err := n.ask(r, 0, "")
 	if err == nil && r.Method == http.MethodGet && resp.ContentLength > 0 && resp.StatusCode < 300 {
-		resp.Body = &answer{n: n, r: r, first: resp, body: resp.Body}
+		resp.Body = &resumingBody{n: n, r: r, first: resp, body: resp.Body}
 	}
 	return resp, err
 }
@@ -207,7 +207,7 @@ func (n *Nodes) ask(r *http.Request, skip int64, without string) (*http.Response
 	names := slices.Sorted(maps.Keys(n.addresses()))
 	rand.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(same(a, without), same(b, without)) })
-	body := &once{ReadCloser: r.Body}
+	body := &reusableBody{ReadCloser: r.Body}
 	if r.Body == nil || r.Body == http.NoBody { // wrapped, an empty body would be sent chunked, without a length
 		body = nil
 	} else {
@@ -250,28 +250,28 @@ func same(a, b string) int {
 	return 0
 }
 
-// once wraps a request body so that it survives attempts on several nodes. finish closes it unless a node has taken it.
-type once struct {
+// reusableBody wraps a request body so that it survives attempts on several nodes. finish closes it unless a node has taken it.
+type reusableBody struct {
 	io.ReadCloser
 	used atomic.Bool
 	keep bool
 }
 
-func (b *once) Read(p []byte) (int, error) {
+func (b *reusableBody) Read(p []byte) (int, error) {
 	b.used.Store(true)
 	return b.ReadCloser.Read(p)
 }
 
-func (b *once) Close() error { return nil }
+func (b *reusableBody) Close() error { return nil }
 
-func (b *once) finish() {
+func (b *reusableBody) finish() {
 	if !b.keep {
 		b.ReadCloser.Close()
 	}
 }
 
-// answer is a response body that resumes on another node if its node dies.
-type answer struct {
+// resumingBody is a response body that resumes on another node if its node dies.
+type resumingBody struct {
 	n     *Nodes
 	r     *http.Request
 	first *http.Response
@@ -283,7 +283,7 @@ type answer struct {
 // mostTries limits how often one response is resumed.
 const mostTries = 5
 
-func (a *answer) Read(p []byte) (int, error) {
+func (a *resumingBody) Read(p []byte) (int, error) {
 	for {
 		got, err := a.body.Read(p)
 		a.read += int64(got)
@@ -293,14 +293,14 @@ func (a *answer) Read(p []byte) (int, error) {
 		if got > 0 {
 			return got, nil
 		}
-		if a.tries++; a.tries > mostTries || !a.goOn() {
+		if a.tries++; a.tries > mostTries || !a.resume() {
 			return 0, err
 		}
 	}
 }
 
-// goOn requests the rest of the body, and reports whether it got it with the content unchanged.
-func (a *answer) goOn() bool {
+// resume requests the rest of the body, and reports whether it got it with the content unchanged.
+func (a *resumingBody) resume() bool {
 	resp, err := a.n.ask(a.r, a.read, a.first.Request.URL.Host)
 	if err != nil {
 		return false
@@ -322,4 +322,4 @@ func (a *answer) goOn() bool {
 	return true
 }
 
-func (a *answer) Close() error { return a.body.Close() }
+func (a *resumingBody) Close() error { return a.body.Close() }

@@ -14,7 +14,7 @@
 //
 // Everything after that belongs to the chosen protocol. All protocols of a process share one Port.
 //
-// Unauthenticated connections have their own limits (lobby.go). At most 128 may be in their handshake; a further one evicts
+// Unauthenticated connections have their own limits (pending.go). At most 128 may be in their handshake; a further one evicts
 // the oldest from the address that has the most. An address from which no peer has authenticated may open 20 per second.
 //
 // The package knows neither the member list nor the registry; see Config.Admit. Any package that talks to other processes of

@@ -33,7 +33,7 @@ type Port struct {
 	listeners map[string]*Listener // by protocol
 	added     chan struct{}        // closed and replaced whenever a listener is added
 
-	strangers         lobby
+	strangers         pendingHandshakes
 	accepted, refused atomic.Uint64
 }
 
@@ -46,7 +46,7 @@ type PortStats struct {
 
 // Port returns the Port on ln, which Run closes.
 func (t *Transport) Port(ln net.Listener) *Port {
-	return &Port{transport: t, ln: ln, ended: make(chan struct{}), listeners: make(map[string]*Listener), added: make(chan struct{}), strangers: newLobby()}
+	return &Port{transport: t, ln: ln, ended: make(chan struct{}), listeners: make(map[string]*Listener), added: make(chan struct{}), strangers: newPendingHandshakes()}
 }
 
 // Addr is the address that the Port listens on.

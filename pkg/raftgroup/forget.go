@@ -37,7 +37,7 @@ func (h *Host) Forget(id GroupID) error {
 
 // mayElect reports whether this replica may vote and campaign. One with a tombstone may not. Nor may one without a configuration:
 // it does not know the voters, and raft would vote for any candidate.
-func (g *Group) mayElect() bool { return g.buried.Load() == nil && len(g.members()) > 0 }
+func (g *Group) mayElect() bool { return g.tombstone.Load() == nil && len(g.members()) > 0 }
 
 // refuseElection returns the answer to a request that would make this replica take part in an election.
 func (g *Group) refuseElection(cmd any) (a raft.RPCResponse, refused bool) {
@@ -54,9 +54,9 @@ func (g *Group) refuseElection(cmd any) (a raft.RPCResponse, refused bool) {
 	return a, !g.mayElect()
 }
 
-// rise removes the tombstone once the log is as up to date as the deleted one was, so that the replica takes part in elections.
-func (g *Group) rise() error {
-	t := g.buried.Load()
+// clearTombstone removes the tombstone once the log is as up to date as the deleted one was, so that the replica takes part in elections.
+func (g *Group) clearTombstone() error {
+	t := g.tombstone.Load()
 	if t == nil || len(g.members()) == 0 {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (g *Group) rise() error {
 	}); err != nil {
 		return err
 	}
-	g.buried.Store(nil)
+	g.tombstone.Store(nil)
 	g.host.cfg.Logger.Info("replica has caught up with the replica previously deleted here", "group", g.id)
 	return nil
 }

@@ -67,7 +67,7 @@ type Group struct {
 
 	stepping atomic.Bool // Align is changing the members
 
-	buried atomic.Pointer[store.Tombstone] // set while the replica may not take part in elections, see forget.go
+	tombstone atomic.Pointer[store.Tombstone] // set while the replica may not take part in elections, see forget.go
 
 	beat      sync.RWMutex // held for reading while heartbeat runs
 	heartbeat func(raft.RPC)
@@ -126,7 +126,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	case err != nil:
 		return err
 	case found:
-		g.buried.Store(&t)
+		g.tombstone.Store(&t)
 		conf.HeartbeatTimeout, conf.ElectionTimeout = never, never
 	default:
 		if err := g.bootstrap(conf, snaps, bootstrap, after); err != nil {
@@ -139,7 +139,7 @@ func (g *Group) start(bootstrap []Member, after uint64) error {
 	}
 	g.lastAtStart = g.raft.LastIndex()
 	close(g.started)
-	if err := g.rise(); err != nil {
+	if err := g.clearTombstone(); err != nil {
 		return errors.Join(err, g.endRaft())
 	}
 	g.failover = g.host.detector.Watch(uint32(g.id), watched{g})

@@ -137,7 +137,7 @@ func (g *Group) serveLoop() {
 				continue
 			}
 			a := g.process(in)
-			if err := g.rise(); err != nil {
+			if err := g.clearTombstone(); err != nil {
 				g.host.cfg.Logger.Warn("removing a tombstone", "group", g.id, "error", err)
 			}
 			g.answer(in, a)

@@ -54,7 +54,7 @@ func (h *Host) tick(passed time.Duration) {
 // adapt sets Raft's timeouts from the round-trip times, and starts the snapshots that are due. It also keeps the voters connected, so
 // that round trips are measured and an election needs no handshake.
 func (g *Group) adapt() {
-	if g.buried.Load() != nil || g.halting.halted() {
+	if g.tombstone.Load() != nil || g.halting.halted() {
 		return
 	}
 	var farthest time.Duration

@@ -193,14 +193,14 @@ func (p *Page) handler(s Source) http.Handler {
 		closed.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		proven := p.token != nil && p.proves(r.Header.Get("Authorization"))
+		proven := p.token != nil && p.hasToken(r.Header.Get("Authorization"))
 		if !proven {
 			p.port.Stranger(r.Context())
 		}
 		switch _, probe := open.Handler(r); {
 		case probe != "":
 			open.ServeHTTP(w, r)
-		case proven, p.token == nil && here(r.Host):
+		case proven, p.token == nil && isLoopbackHost(r.Host):
 			closed.ServeHTTP(w, r)
 		case p.token == nil:
 			// Refuse other host names, to prevent DNS rebinding.
@@ -214,15 +214,15 @@ func (p *Page) handler(s Source) http.Handler {
 	})
 }
 
-// proves checks the bearer token. It compares hashes, so that timing reveals neither the token's content nor its length.
-func (p *Page) proves(authorization string) bool {
+// hasToken checks the bearer token. It compares hashes, so that timing reveals neither the token's content nor its length.
+func (p *Page) hasToken(authorization string) bool {
 	scheme, token, _ := strings.Cut(authorization, " ")
 	sum, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(p.token.Get()))
 	return subtle.ConstantTimeCompare(sum[:], want[:]) == 1 && strings.EqualFold(scheme, "Bearer")
 }
 
-// here reports whether a request's Host is localhost or a loopback address.
-func here(host string) bool {
+// isLoopbackHost reports whether a request's Host is localhost or a loopback address.
+func isLoopbackHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
 	}

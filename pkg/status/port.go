@@ -13,8 +13,8 @@ import (
 // maxConns is far above what health probes and an operator's tools need.
 const maxConns = 64
 
-// patience is how long a client may take to send a request or read a response.
-const patience = 5 * time.Second
+// clientTimeout is how long a client may take to send a request or read a response.
+const clientTimeout = 5 * time.Second
 
 // grace is how long responses in progress may take when Serve stops.
 const grace = time.Second
@@ -38,13 +38,13 @@ func (p *Port) Serve(ctx context.Context, l net.Listener, h http.Handler) error 
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if r.ContentLength != 0 {
 				// Otherwise a client that announces a body and never sends it would hold the connection forever.
-				http.NewResponseController(w).SetReadDeadline(time.Now().Add(patience))
+				http.NewResponseController(w).SetReadDeadline(time.Now().Add(clientTimeout))
 			}
 			h.ServeHTTP(w, r)
 		}),
 		ConnState: p.changed,
 		// No ReadTimeout: it would cancel the context of a long profile. Bodies get their own deadline above.
-		ReadHeaderTimeout: patience, WriteTimeout: patience, IdleTimeout: 2 * patience, MaxHeaderBytes: 8 << 10,
+		ReadHeaderTimeout: clientTimeout, WriteTimeout: clientTimeout, IdleTimeout: 2 * clientTimeout, MaxHeaderBytes: 8 << 10,
 		// net/http logs client errors here, which would let any client flood the log.
 		ErrorLog: log.New(io.Discard, "", 0),
 	}

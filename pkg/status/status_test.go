@@ -143,7 +143,7 @@ func TestForeignNames(t *testing.T) {
 		"localhost": true, "localhost:7800": true, "127.0.0.1:7800": true, "127.9.9.9": true, "[::1]:7800": true, "[::1]": true,
 		"": false, "evil.example": false, "evil.example:7800": false, "10.0.0.1:7800": false, "127.0.0.1.evil.example": false,
 	} {
-		if here(host) != ours {
+		if isLoopbackHost(host) != ours {
 			t.Errorf("%q is ours: %v", host, !ours)
 		}
 	}

@@ -19,7 +19,7 @@ func TestTokenIsReloaded(t *testing.T) {
 		for _, text := range []string{next, ""} { // an empty file changes nothing
 			err := os.WriteFile(file, []byte(text), 0o600)
 			time.Sleep(time.Second)
-			if err != nil || !p.proves("Bearer "+next) || p.proves("Bearer "+old) || p.proves("Bearer ") {
+			if err != nil || !p.hasToken("Bearer "+next) || p.hasToken("Bearer "+old) || p.hasToken("Bearer ") {
 				t.Errorf("with %q in the file, the new token is not the only valid one: %v", text, err)
 			}
 		}

@@ -17,7 +17,7 @@ func (s *Store) Adopt(ctx context.Context, dir string, move bool) (found int, er
 	other := &Store{cfg: Config{Dir: dir}}
 	var damaged error
 	for first := range 256 {
-		entries, err := os.ReadDir(other.room(byte(first)))
+		entries, err := os.ReadDir(other.subdir(byte(first)))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
@@ -40,7 +40,7 @@ func (s *Store) Adopt(ctx context.Context, dir string, move bool) (found int, er
 			}
 		}
 		if len(taken) > 0 {
-			if err := durable.SyncFile(s.room(byte(first))); err != nil {
+			if err := durable.SyncFile(s.subdir(byte(first))); err != nil {
 				return found, fmt.Errorf("folder: %w", err)
 			}
 		}
@@ -49,7 +49,7 @@ func (s *Store) Adopt(ctx context.Context, dir string, move bool) (found int, er
 			for _, name := range taken {
 				os.Remove(name) // anything left behind is adopted again next time
 			}
-			os.Remove(other.room(byte(first)))
+			os.Remove(other.subdir(byte(first)))
 		}
 	}
 	if move {

@@ -50,8 +50,8 @@ type Config struct {
 
 // Store is a blobstore.Store.
 type Store struct {
-	coming atomic.Int64 // bytes of Puts in progress, which already count against the limits
-	cfg    Config
+	inFlight atomic.Int64 // bytes of Puts in progress, which already count against the limits
+	cfg      Config
 
 	mu    sync.Mutex // held while a file is renamed into place or removed
 	usage Usage
@@ -75,7 +75,7 @@ func Open(cfg Config) (*Store, error) {
 		return nil, fmt.Errorf("folder: %w", err)
 	}
 	for i := range 256 {
-		dir := s.room(byte(i))
+		dir := s.subdir(byte(i))
 		if err := os.Mkdir(dir, 0o700); err == nil {
 			continue
 		} else if !errors.Is(err, fs.ErrExist) {
@@ -101,10 +101,12 @@ func Open(cfg Config) (*Store, error) {
 	return s, durable.SyncFile(cfg.Dir)
 }
 
-// room returns the subdirectory for IDs that start with the byte first. Subdirectories avoid one huge directory.
-func (s *Store) room(first byte) string { return filepath.Join(s.cfg.Dir, fmt.Sprintf("%02x", first)) }
+// subdir returns the subdirectory for IDs that start with the byte first. Subdirectories avoid one huge directory.
+func (s *Store) subdir(first byte) string {
+	return filepath.Join(s.cfg.Dir, fmt.Sprintf("%02x", first))
+}
 
-func (s *Store) name(id blobstore.ID) string { return filepath.Join(s.room(id[0]), id.String()) }
+func (s *Store) name(id blobstore.ID) string { return filepath.Join(s.subdir(id[0]), id.String()) }
 
 func (s *Store) free() (uint64, error) {
 	var f unix.Statfs_t
@@ -120,7 +122,7 @@ func (s *Store) Usage() Usage {
 }
 
 // Room returns ErrFull if size more bytes would exceed a limit.
-func (s *Store) Room(size int64) error { return s.fits(s.coming.Load() + size) }
+func (s *Store) Room(size int64) error { return s.fits(s.inFlight.Load() + size) }
 
 func (s *Store) fits(size int64) error {
 	free, err := s.cfg.Free()
@@ -139,9 +141,9 @@ func (s *Store) fits(size int64) error {
 // Put implements blobstore.Store.
 func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
 	whole := size + sum*blocks(size)
-	arrived := sync.OnceFunc(func() { s.coming.Add(-whole) })
+	arrived := sync.OnceFunc(func() { s.inFlight.Add(-whole) })
 	defer arrived()
-	if err := s.fits(s.coming.Add(whole)); err != nil {
+	if err := s.fits(s.inFlight.Add(whole)); err != nil {
 		return err
 	}
 	place := func(from, to string) error {
@@ -253,7 +255,7 @@ func (s *Store) Delete(_ context.Context, id blobstore.ID) error {
 // List implements blobstore.Store.
 func (s *Store) List(ctx context.Context, after blobstore.ID, limit int) (list []blobstore.Info, err error) {
 	for i := int(after[0]); i < 256; i++ {
-		entries, err := os.ReadDir(s.room(byte(i)))
+		entries, err := os.ReadDir(s.subdir(byte(i)))
 		if err = errors.Join(err, ctx.Err()); err != nil {
 			return nil, fmt.Errorf("folder: %w", err)
 		}

@@ -76,13 +76,13 @@ func Open(address, room string) (*Store, error) {
 	return s, nil
 }
 
-// heard records a reader's error, which the HTTP client would report only as text.
-type heard struct {
+// errorRecorder records a reader's error, which the HTTP client would report only as text.
+type errorRecorder struct {
 	io.Reader
 	err error
 }
 
-func (h *heard) Read(p []byte) (int, error) {
+func (h *errorRecorder) Read(p []byte) (int, error) {
 	n, err := h.Reader.Read(p)
 	if err != nil && err != io.EOF {
 		h.err = err
@@ -92,7 +92,7 @@ func (h *heard) Read(p []byte) (int, error) {
 
 // Put implements blobstore.Store. If the content does not match id, its last bytes are never sent, so the server stores nothing.
 func (s *Store) Put(ctx context.Context, id blobstore.ID, size int64, content io.Reader) error {
-	source := &heard{Reader: blobstore.Check(content, id, size)}
+	source := &errorRecorder{Reader: blobstore.Check(content, id, size)}
 	if size == 0 { // the client would not read an empty body, so verify it here
 		if _, err := source.Read(make([]byte, 1)); err != io.EOF {
 			return err

@@ -21,8 +21,8 @@ import (
 // protocol is the subprotocol in which a binary message is an Envelope.
 const protocol = "teahouse.v1"
 
-// parting is the time limit for Close to send its close frame.
-const parting = 50 * time.Millisecond
+// closeTimeout is the time limit for Close to send its close frame.
+const closeTimeout = 50 * time.Millisecond
 
 // upgrade performs the WebSocket handshake on conn.
 func upgrade(conn net.Conn, u *url.URL) (net.Conn, error) {
@@ -146,9 +146,9 @@ func (s *socket) header() error {
 func (s *socket) controlled() error {
 	switch s.frame.OpCode {
 	case ws.OpPing:
-		return s.say(ws.OpPong, s.control)
+		return s.writeControl(ws.OpPong, s.control)
 	case ws.OpClose:
-		s.say(ws.OpClose, s.control[:min(2, len(s.control))])
+		s.writeControl(ws.OpClose, s.control[:min(2, len(s.control))])
 		status, reason := ws.ParseCloseFrameData(s.control)
 		if status == ws.StatusNormalClosure || status.Empty() {
 			return io.EOF
@@ -202,13 +202,13 @@ func (s *socket) add(op ws.OpCode, payload []byte) {
 	ws.Cipher(s.out.Bytes()[s.out.Len()-len(payload):], h.Mask, 0)
 }
 
-func (s *socket) say(op ws.OpCode, payload []byte) error {
+func (s *socket) writeControl(op ws.OpCode, payload []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.sayLocked(op, payload)
+	return s.writeControlLocked(op, payload)
 }
 
-func (s *socket) sayLocked(op ws.OpCode, payload []byte) error {
+func (s *socket) writeControlLocked(op ws.OpCode, payload []byte) error {
 	s.out.Reset()
 	s.add(op, payload)
 	return s.flushLocked()
@@ -227,8 +227,8 @@ func (s *socket) flushLocked() error {
 func (s *socket) Close() error {
 	if s.mu.TryLock() {
 		if !s.broken {
-			s.Conn.SetWriteDeadline(time.Now().Add(parting))
-			s.sayLocked(ws.OpClose, ws.NewCloseFrameBody(ws.StatusNormalClosure, ""))
+			s.Conn.SetWriteDeadline(time.Now().Add(closeTimeout))
+			s.writeControlLocked(ws.OpClose, ws.NewCloseFrameBody(ws.StatusNormalClosure, ""))
 		}
 		s.broken = true
 		s.mu.Unlock()

@@ -146,7 +146,7 @@ func TestTooOften(t *testing.T) {
 	r.Repeat("queue.list", 0, nil, nil, func(error) {})
 	r.answer(r.sent("queue.list")[0], wirepb.Code_TOO_OFTEN, nil)
 	out := r.Take()
-	if len(out.Calls) != 0 || len(out.Timers) != 1 || out.Timers[0].After < oftenPause {
+	if len(out.Calls) != 0 || len(out.Timers) != 1 || out.Timers[0].After < rateLimitPause {
 		t.Fatalf("%+v", out)
 	}
 	out.Timers[0].Fire()

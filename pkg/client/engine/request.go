@@ -40,8 +40,8 @@ type Request struct {
 	withdrawn   bool // withdrawJoins has ended it, and it had no effect
 }
 
-// oftenPause is the minimum pause after the code TOO_OFTEN.
-const oftenPause = 250 * time.Millisecond
+// rateLimitPause is the minimum pause after the code TOO_OFTEN.
+const rateLimitPause = 250 * time.Millisecond
 
 // lane is a queue of requests, of which only the first may be in flight.
 type lane struct{ queue []*Request }
@@ -114,7 +114,7 @@ func (r *Request) answered(reply *wirepb.Reply, err error) {
 	pause := min(5*time.Millisecond<<min(r.try, 10), 500*time.Millisecond)
 	r.try++
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TOO_OFTEN {
-		pause = max(pause, oftenPause) // an immediate retry would be refused again
+		pause = max(pause, rateLimitPause) // an immediate retry would be refused again
 	} else if r.try == 1 {
 		r.advance() // at once: the broken connection has already cost time
 		return

@@ -64,7 +64,7 @@ func (w *walk) timeout(seat int) act {
 
 // checkClocks follows the phases of hands, and lets all awaited seats time out together.
 func checkClocks(s *suite) error {
-	return s.each(slowly(12, 300), func(n int) error {
+	return s.each(iterations(12, 300), func(n int) error {
 		var was game.Phase
 		var highest uint32
 		return s.play(n, 15, func(w *walk) error {

@@ -14,7 +14,7 @@ import (
 // checkBounds checks the sizes of everything that a hand outputs against Config.Bounds.
 func checkBounds(s *suite) error {
 	b := &s.cfg.Bounds
-	return s.each(slowly(16, 600), func(n int) error {
+	return s.each(iterations(16, 600), func(n int) error {
 		return s.play(n, 11, func(w *walk) error {
 			limits := []struct {
 				what  string
@@ -59,7 +59,7 @@ func checkBounds(s *suite) error {
 
 // checkEnds checks that timeouts alone, or auto-play alone, end a hand from any position.
 func checkEnds(s *suite) error {
-	return s.each(slowly(24, 800), func(n int) error {
+	return s.each(iterations(24, 800), func(n int) error {
 		rng := rand.New(rand.NewPCG(uint64(n), 12))
 		until := []int{0, rng.IntN(8), rng.IntN(200)}[n%3] // number of ordinary acts to play first
 		kind := byte('t')
@@ -107,7 +107,7 @@ func (s *suite) valid(r *game.Result) error {
 
 // checkResults plays hands to their end, and checks that nothing is accepted afterwards.
 func checkResults(s *suite) error {
-	return s.each(slowly(24, 800), func(n int) error {
+	return s.each(iterations(24, 800), func(n int) error {
 		return s.play(n, 13, func(w *walk) error {
 			r, over := w.h.Result()
 			if !over {
@@ -151,7 +151,7 @@ func checkIdle(s *suite) error {
 			idle = append(idle, o)
 		}
 	}
-	return each(len(idle)*slowly(3, 60), func(n int) error {
+	return each(len(idle)*iterations(3, 60), func(n int) error {
 		o := &idle[n%len(idle)]
 		rng := rand.New(rand.NewPCG(uint64(n), 14))
 		rules, other, err := s.idlePair(c, o, rng)

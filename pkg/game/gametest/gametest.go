@@ -138,8 +138,8 @@ func guarded(f func() error) (err error) {
 // caught turns a recovered panic into an error with its stack. Call it in the deferred function.
 func caught(value any) error { return fmt.Errorf("a panic: %v\n%s", value, debug.Stack()) }
 
-// slowly returns many if TEAHOUSE_SLOW is set, and otherwise few, or fewer under the race detector.
-func slowly(few, many int) int {
+// iterations returns many if TEAHOUSE_SLOW is set, and otherwise few, or fewer under the race detector.
+func iterations(few, many int) int {
 	if os.Getenv("TEAHOUSE_SLOW") != "" {
 		return many
 	}

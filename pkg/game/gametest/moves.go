@@ -20,7 +20,7 @@ func checkAnswers(s *suite) error {
 	if err != nil {
 		return err
 	}
-	return s.each(slowly(20, 400), func(n int) error {
+	return s.each(iterations(20, 400), func(n int) error {
 		open := make(map[int]game.Prompt) // by seat
 		var highest uint32
 		return s.play(n, 9, func(w *walk) error {
@@ -143,12 +143,12 @@ func (s *suite) answers(w *walk, seat int) error {
 		return err
 	}
 	w.rng.Shuffle(len(legal), func(i, j int) { legal[i], legal[j] = legal[j], legal[i] })
-	for _, move := range legal[:min(len(legal), slowly(6, 100))] {
+	for _, move := range legal[:min(len(legal), iterations(6, 100))] {
 		acts = append(acts, act{kind: 'm', seat: seat, move: move})
 	}
 	var middle []byte
 	for _, strength := range game.Strengths() {
-		if s.noBots() || strength == game.Strong && w.rng.IntN(slowly(8, 2)) > 0 {
+		if s.noBots() || strength == game.Strong && w.rng.IntN(iterations(8, 2)) > 0 {
 			continue // a strong bot may be slow
 		}
 		move, err := s.think(w, seat, strength)
@@ -172,7 +172,7 @@ func (s *suite) answers(w *walk, seat int) error {
 
 // checkRefusals tries acts that must or may be refused. A refused act must have no effect, now or later.
 func checkRefusals(s *suite) error {
-	return s.each(slowly(12, 300), func(n int) error {
+	return s.each(iterations(12, 300), func(n int) error {
 		var tried game.Hand // a copy of w.h that has also been given the refused acts
 		var old [][]byte    // moves that were made before
 		return s.play(n, 10, func(w *walk) (err error) {
@@ -260,7 +260,7 @@ func (s *suite) tries(w *walk, old [][]byte) (all []try, err error) {
 		moves = append(moves, randomBytes(w.rng.IntN(12), w.rng))
 	}
 	for range 8 {
-		moves = append(moves, spoilt(moves[w.rng.IntN(max(1, known))], w.rng))
+		moves = append(moves, corrupted(moves[w.rng.IntN(max(1, known))], w.rng))
 	}
 	for range min(3, len(old)) {
 		moves = append(moves, old[w.rng.IntN(len(old))])

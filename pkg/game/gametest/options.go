@@ -272,7 +272,7 @@ func (s *suite) values(f *found, c game.Catalogue, o *game.Option) {
 			s.refused(f, lacking, needs[i].key)
 		}
 	}
-	for _, v := range strangers(o) {
+	for _, v := range invalidValues(o) {
 		needs := s.needs(c, o, v)
 		s.refused(f, object(append(needs, field{o.Key, v})...), o.Key)
 	}
@@ -344,8 +344,8 @@ func samples(o *game.Option) (values []json.RawMessage) {
 	return values
 }
 
-// strangers returns invalid values for an option, including near misses.
-func strangers(o *game.Option) (values []json.RawMessage) {
+// invalidValues returns invalid values for an option, including near misses.
+func invalidValues(o *game.Option) (values []json.RawMessage) {
 	for _, text := range []string{`null`, `1.5`, `{}`, `""`, `"no such"`, `[]`, `[1.5]`} {
 		values = append(values, json.RawMessage(text))
 	}

@@ -19,9 +19,9 @@ func (s *suite) remembers() bool {
 
 // checkRounds plays rounds, in which each hand gets the totals and the carried value of those before.
 func checkRounds(s *suite) error {
-	return s.each(slowly(2, 40), func(n int) error {
+	return s.each(iterations(2, 40), func(n int) error {
 		var turns [game.MaxSeats]game.Prompt
-		return s.playRound(n, 16, slowly(8, 100), func(w *walk, round *gamecase.Round) error {
+		return s.playRound(n, 16, iterations(8, 100), func(w *walk, round *gamecase.Round) error {
 			if _, over := w.h.Result(); over || len(w.acts) == 0 {
 				if err := s.sound(w.h); err != nil {
 					return err

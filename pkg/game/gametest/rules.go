@@ -34,7 +34,7 @@ func checkRules(s *suite) error {
 		s.refused(&f, []byte(text), "")
 	}
 	c := s.g.Options()
-	for n := range slowly(200, 5000) {
+	for n := range iterations(200, 5000) {
 		rng := rand.New(rand.NewPCG(uint64(n), 1))
 		fields := draw(c, rng)
 		s.read(&f, c, fields, rng)

@@ -39,7 +39,7 @@ func checkDeal(s *suite) error {
 			return fmt.Errorf("dealt by the rules %s: %v", bad, err)
 		}
 	}
-	return s.each(slowly(60, 1000), func(n int) error {
+	return s.each(iterations(60, 1000), func(n int) error {
 		w, err := s.deal(n, 2, nil)
 		if err != nil {
 			return err
@@ -64,7 +64,7 @@ func checkDeal(s *suite) error {
 
 // checkDeterminism plays a hand, then replays its acts twice concurrently, and compares the results.
 func checkDeterminism(s *suite) error {
-	return s.each(slowly(12, 300), func(n int) error {
+	return s.each(iterations(12, 300), func(n int) error {
 		var tape [][]entry
 		var first *walk
 		err := s.play(n, 3, func(w *walk) error {
@@ -140,7 +140,7 @@ func (s *suite) think(w *walk, seat int, strength game.Strength) ([]byte, error)
 // checkSnapshots plays three copies of a hand in step and compares them. One is never restored, one is restored from its snapshot
 // after each act, and one now and then.
 func checkSnapshots(s *suite) error {
-	return s.each(slowly(12, 400), func(n int) error {
+	return s.each(iterations(12, 400), func(n int) error {
 		var always, sometimes game.Hand
 		var kept, before []byte
 		return s.play(n, 4, func(w *walk) (err error) {
@@ -189,17 +189,17 @@ func checkSnapshots(s *suite) error {
 // checkDamage restores random and corrupted snapshots.
 func checkDamage(s *suite) error {
 	rng := rand.New(rand.NewPCG(0, 5))
-	for range slowly(300, 20_000) {
+	for range iterations(300, 20_000) {
 		if err := s.damaged(nil, randomBytes(rng.IntN(300), rng), rng); err != nil {
 			return err
 		}
 	}
-	return s.each(slowly(8, 200), func(n int) error {
+	return s.each(iterations(8, 200), func(n int) error {
 		var last []byte
 		return s.play(n, 5, func(w *walk) error {
 			snapshot := w.h.Snapshot()
 			for range 16 {
-				if err := s.damaged(w, spoilt(snapshot, w.rng), w.rng); err != nil {
+				if err := s.damaged(w, corrupted(snapshot, w.rng), w.rng); err != nil {
 					return err
 				}
 			}

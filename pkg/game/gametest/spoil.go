@@ -8,8 +8,8 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// spoilt returns a corrupted copy of from, or random bytes.
-func spoilt(from []byte, rng *rand.Rand) []byte {
+// corrupted returns a corrupted copy of from, or random bytes.
+func corrupted(from []byte, rng *rand.Rand) []byte {
 	b := bytes.Clone(from)
 	switch rng.IntN(16) {
 	case 0:

@@ -75,14 +75,14 @@ func fill(c game.Catalogue, values map[string]json.RawMessage) {
 	for _, dependent := range []bool{false, true} {
 		for o := range options(c) {
 			if values[o.Key] == nil && dependent == (len(o.Defaults) > 0) {
-				values[o.Key] = standard(&o, values)
+				values[o.Key] = defaultOf(&o, values)
 			}
 		}
 	}
 }
 
-// standard returns the default of o, given the values of the other options.
-func standard(o *game.Option, values map[string]json.RawMessage) json.RawMessage {
+// defaultOf returns the default of o, given the values of the other options.
+func defaultOf(o *game.Option, values map[string]json.RawMessage) json.RawMessage {
 	for _, d := range o.Defaults {
 		if holds(&d.If, values) {
 			return d.Default

@@ -59,7 +59,7 @@ func Read(c game.Catalogue, rules []byte) (*Sheet, error) {
 		group := Group{Label: g.Label}
 		for _, o := range g.Options {
 			group.Lines = append(group.Lines, Line{
-				Option: o, Value: values[o.Key], Default: standard(&o, values), Idle: o.Only != nil && !holds(o.Only, values),
+				Option: o, Value: values[o.Key], Default: defaultOf(&o, values), Idle: o.Only != nil && !holds(o.Only, values),
 			})
 		}
 		s.Groups = append(s.Groups, group)

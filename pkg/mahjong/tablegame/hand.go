@@ -52,19 +52,19 @@ func (h *hand) Hold() time.Duration {
 	return 0
 }
 
-// rarely is the percentage of holds that are padded for a locked hand. Players almost never decline an offer
+// lockedPaddingPercent is the percentage of holds that are padded for a locked hand. Players almost never decline an offer
 // there, so a few padded holds are enough to keep a long hold from proving anything.
-const rarely = 5
+const lockedPaddingPercent = 5
 
 // Conceals implements game.Concealer.
 func (h *hand) Conceals(seat int) uint32 {
 	switch {
 	case h.played.Forced() == seat:
-		return rarely
+		return lockedPaddingPercent
 	case !h.played.MayClaim(seat):
 		return 0
 	case h.played.Locked(seat):
-		return rarely
+		return lockedPaddingPercent
 	}
 	return 100
 }

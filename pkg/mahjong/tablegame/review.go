@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// warmth is the softmax temperature: the lead in points, at a base of 1, that gives an answer e times the share of another.
-const warmth = 0.5
+// temperature is the softmax temperature: the lead in points, at a base of 1, that gives an answer e times the share of another.
+const temperature = 0.5
 
 // Review implements game.Reviewer. The payload is a mahjongpb.Review.
 func (g *sichuan) Review(rules, view, prompt, move []byte) (game.Review, error) {
@@ -53,7 +53,7 @@ func (g *sichuan) Review(rules, view, prompt, move []byte) (game.Review, error) 
 func shares(options []bot.Option) []float64 {
 	all, sum := make([]float64, len(options)), 0.0
 	for i, o := range options {
-		all[i] = math.Exp((o.Value - options[0].Value) / warmth)
+		all[i] = math.Exp((o.Value - options[0].Value) / temperature)
 		sum += all[i]
 	}
 	for i := range all {

@@ -289,7 +289,7 @@ func (p *Peer) dial(done chan struct{}) {
 
 // dial opens an authenticated connection to a server.
 func (n *Transport) dial(id ServerID, protocol peer.Protocol) (*conn, error) {
-	nc, err := n.lines.Dial(n.ctx, id, protocol)
+	nc, err := n.dialer.Dial(n.ctx, id, protocol)
 	if err != nil {
 		return nil, fmt.Errorf("raftgroup: connect to %s: %w", id, err)
 	}
@@ -324,7 +324,7 @@ func (p *Peer) Gone() bool {
 		}
 	}
 	for range knocks {
-		if p.net.lines.Refuses(p.net.ctx, p.id) {
+		if p.net.dialer.Refuses(p.net.ctx, p.id) {
 			return true
 		}
 	}

@@ -31,7 +31,7 @@ type Handler struct {
 
 // Transport holds a server's listeners and its outgoing and incoming connections. Its methods are safe for concurrent use.
 type Transport struct {
-	lines     Peers
+	dialer    Peers
 	protocol  peer.Protocol
 	control   peer.Protocol       // the protocol of control links
 	listeners map[string]Listener // by protocol
@@ -80,7 +80,7 @@ func New(cfg Config) *Transport {
 	protocol := peer.Protocol{Name: "raft", Versions: cfg.Versions}
 	control := peer.Protocol{Name: "raft-control", Versions: cfg.Versions}
 	n := &Transport{
-		lines:     cfg.Peers,
+		dialer:    cfg.Peers,
 		protocol:  protocol,
 		control:   control,
 		listeners: map[string]Listener{protocol.Name: cfg.Peers.Listen(protocol), control.Name: cfg.Peers.Listen(control)},
@@ -102,7 +102,7 @@ func (n *Transport) Start() {
 }
 
 // Self returns this server's id.
-func (n *Transport) Self() ServerID { return n.lines.Self() }
+func (n *Transport) Self() ServerID { return n.dialer.Self() }
 
 // Done is closed when Close begins.
 func (n *Transport) Done() <-chan struct{} { return n.ctx.Done() }

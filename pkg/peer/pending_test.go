@@ -22,7 +22,7 @@ func (c *caller) Close() error { c.closed = true; return nil }
 
 // TestLobbyMakesRoom lets the busiest address pay for a newcomer's place, whoever he is.
 func TestLobbyMakesRoom(t *testing.T) {
-	l, now := newLobby(), time.Unix(1000, 0)
+	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	known := func(addr string) {
 		leave, ok := l.enter(&caller{from: addr}, now)
 		if !ok {
@@ -59,7 +59,7 @@ func TestLobbyMakesRoom(t *testing.T) {
 
 // TestLobbyCountsStrangers bounds what they may start in a second, apart from known addresses.
 func TestLobbyCountsStrangers(t *testing.T) {
-	l, now := newLobby(), time.Unix(1000, 0)
+	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	try := func(addr string, times int) (in int) {
 		for range times {
 			if leave, ok := l.enter(&caller{from: addr}, now); ok {
@@ -111,7 +111,7 @@ func TestLobbyCountsStrangers(t *testing.T) {
 
 // TestLobbyForgetsTheOldest keeps the addresses that were proven last.
 func TestLobbyForgetsTheOldest(t *testing.T) {
-	l, now := newLobby(), time.Unix(1000, 0)
+	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	addr := func(i int) string { return fmt.Sprintf("10.1.%d.%d", i/256, i%256) }
 	for i := range maxProven + 2 {
 		now = now.Add(time.Second)

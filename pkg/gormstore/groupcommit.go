@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/panics"
 )
 
-// maxTogether limits the hands in one transaction, and so how long it holds its locks.
-const maxTogether = 32
+// maxBatch limits the hands in one transaction, and so how long it holds its locks.
+const maxBatch = 32
 
 // unsettled is a hand that is to be settled.
 type unsettled struct {
@@ -48,7 +48,7 @@ func (q *queue) add(hands ...*unsettled) {
 func (q *queue) take() []*unsettled {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	n := min(len(q.hands), maxTogether)
+	n := min(len(q.hands), maxBatch)
 	taken := slices.Clone(q.hands[:n])
 	q.hands = slices.Delete(q.hands, 0, n)
 	return taken

@@ -18,7 +18,7 @@ func checkViews(s *suite) error {
 			return fmt.Errorf("there is no seat %d, and Follow keeps its view", seat)
 		}
 	}
-	return s.each(slowly(24, 600), func(n int) error {
+	return s.each(iterations(24, 600), func(n int) error {
 		var all history
 		var followers [][2]game.Follower // by seat, with the public last; [0] starts at the deal, and [1] at a later view
 		return s.play(n, 6, func(w *walk) (err error) {
@@ -51,7 +51,7 @@ func checkViews(s *suite) error {
 					}
 				}
 			}
-			return s.toldNonsense(w, &all)
+			return s.feedCorruptEvents(w, &all)
 		})
 	})
 }
@@ -106,9 +106,9 @@ type sight struct {
 	view   []byte
 }
 
-// toldNonsense feeds corrupted and misplaced events to a follower, once per act and 200 times at the end of the hand. The follower
+// feedCorruptEvents feeds corrupted and misplaced events to a follower, once per act and 200 times at the end of the hand. The follower
 // may accept or refuse them, but must not panic.
-func (s *suite) toldNonsense(w *walk, h *history) error {
+func (s *suite) feedCorruptEvents(w *walk, h *history) error {
 	for i := range s.g.Seats() + 1 {
 		viewer := s.viewer(i)
 		h.views = append(h.views, sight{viewer, w.h.View(viewer)})
@@ -128,13 +128,13 @@ func (s *suite) toldNonsense(w *walk, h *history) error {
 		for range 3 {
 			event := h.events[len(h.events)-1-w.rng.IntN(min(len(h.events), 1<<w.rng.IntN(10)))] // mostly one of the last
 			if w.rng.IntN(4) > 0 {
-				event = spoilt(event, w.rng)
+				event = corrupted(event, w.rng)
 			}
 			told = append(told, event)
 		}
 		switch w.rng.IntN(8) {
 		case 0:
-			at.view = spoilt(at.view, w.rng)
+			at.view = corrupted(at.view, w.rng)
 		case 1:
 			at.view = nil
 		}
@@ -176,7 +176,7 @@ func checkSecrets(s *suite) error {
 
 // checkPublic compares twins for the public, which must not learn what any one seat may not know.
 func checkPublic(s *suite) error {
-	err := s.each(slowly(8, 200), func(n int) error {
+	err := s.each(iterations(8, 200), func(n int) error {
 		return s.play(n, 8, func(w *walk) error {
 			if err := s.shape(w.events); err != nil {
 				return err
@@ -205,7 +205,7 @@ func (s *suite) twins(salt uint64, viewers func(*Twins) []int) error {
 	case s.cfg.Open:
 		return s.open(salt)
 	}
-	pairs := slowly(100, 5000)
+	pairs := iterations(100, 5000)
 	different, steps := make([]bool, pairs), make([]int, pairs)
 	err := each(pairs, func(n int) error {
 		rng := rand.New(rand.NewPCG(uint64(n), salt))
@@ -314,7 +314,7 @@ func (s *suite) unheld(h game.Hand) bool {
 
 // open checks that nothing is hidden: all viewers get the same events and views.
 func (s *suite) open(salt uint64) error {
-	return s.each(slowly(8, 200), func(n int) error {
+	return s.each(iterations(8, 200), func(n int) error {
 		return s.play(n, salt, func(w *walk) error {
 			for i := range w.events {
 				for seat := range s.g.Seats() {

@@ -20,9 +20,9 @@ const (
 	maxProven                         = 4096 // remembered addresses of authenticated peers
 )
 
-// lobby limits the connections that are in their handshake, so that neither idle connections nor floods lock peers out. When it
+// pendingHandshakes limits the connections that are in their handshake, so that neither idle connections nor floods lock peers out. When it
 // is full, it closes the oldest connection from the address that has the most.
-type lobby struct {
+type pendingHandshakes struct {
 	crowded *atomic.Uint64 // connections that were closed for lack of room
 
 	mu       sync.Mutex
@@ -38,12 +38,12 @@ type visitor struct {
 	conn io.Closer
 }
 
-func newLobby() lobby {
-	return lobby{crowded: new(atomic.Uint64), proven: make(map[netip.Addr]time.Time), fresh: make(map[netip.Addr]int)}
+func newPendingHandshakes() pendingHandshakes {
+	return pendingHandshakes{crowded: new(atomic.Uint64), proven: make(map[netip.Addr]time.Time), fresh: make(map[netip.Addr]int)}
 }
 
 // enter admits a new connection, or returns false if the caller must close it. After a success, call leave once.
-func (l *lobby) enter(nc net.Conn, now time.Time) (leave func(proven bool), welcome bool) {
+func (l *pendingHandshakes) enter(nc net.Conn, now time.Time) (leave func(proven bool), welcome bool) {
 	v := &visitor{addr: origin(nc.RemoteAddr()), conn: nc}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -71,7 +71,7 @@ func origin(a net.Addr) netip.Addr {
 }
 
 // freshLocked counts a connection from an unknown address, or returns false if there were too many in this second.
-func (l *lobby) freshLocked(addr netip.Addr, now time.Time) bool {
+func (l *pendingHandshakes) freshLocked(addr netip.Addr, now time.Time) bool {
 	if now.Sub(l.second) >= time.Second {
 		l.second, l.freshAll = now, 0
 		clear(l.fresh)
@@ -85,7 +85,7 @@ func (l *lobby) freshLocked(addr netip.Addr, now time.Time) bool {
 }
 
 // busiestLocked is the index of the oldest connection from the address with the most of them.
-func (l *lobby) busiestLocked() int {
+func (l *pendingHandshakes) busiestLocked() int {
 	count := make(map[netip.Addr]int)
 	most := 0
 	for _, v := range l.waiting {
@@ -100,13 +100,13 @@ func (l *lobby) busiestLocked() int {
 	return 0
 }
 
-func (l *lobby) removeLocked(i int) *visitor {
+func (l *pendingHandshakes) removeLocked(i int) *visitor {
 	v := l.waiting[i]
 	l.waiting = append(l.waiting[:i], l.waiting[i+1:]...)
 	return v
 }
 
-func (l *lobby) leave(v *visitor, proven bool, now time.Time) {
+func (l *pendingHandshakes) leave(v *visitor, proven bool, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for i, w := range l.waiting {

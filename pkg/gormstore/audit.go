@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// deed is an audit log entry.
-type deed struct {
+// auditEntry is an audit log entry.
+type auditEntry struct {
 	ID      int64 `gorm:"primaryKey"`
 	Cluster string
 	AtMs    int64
@@ -25,8 +25,10 @@ type deed struct {
 	Detail  string
 }
 
-// maxDeedText limits each text of an entry, in characters, to match the table's columns.
-const maxDeedText = 250
+func (auditEntry) TableName() string { return "deeds" }
+
+// maxAuditText limits each text of an entry, in characters, to match the table's columns.
+const maxAuditText = 250
 
 // A process trims an audit log after every keep/trimShare entries rather than on every write,
 // because finding the oldest entry to keep reads all newer ones.
@@ -53,15 +55,15 @@ func (s *Store) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error 
 	first := deeds[0]
 	trim := s.trimDue(first.Cluster, len(deeds), keep)
 	err := s.write(ctx, func(tx *gorm.DB) error {
-		if err := insertDeeds(tx, deeds); err != nil || !trim {
+		if err := insertAuditEntries(tx, deeds); err != nil || !trim {
 			return err
 		}
 		var old []int64
-		err := tx.Model(&deed{}).Where("cluster = ?", first.Cluster).Order("id DESC").Offset(keep).Limit(1).Pluck("id", &old).Error
+		err := tx.Model(&auditEntry{}).Where("cluster = ?", first.Cluster).Order("id DESC").Offset(keep).Limit(1).Pluck("id", &old).Error
 		if err != nil || len(old) == 0 {
 			return err
 		}
-		return tx.Where("cluster = ? AND id <= ?", first.Cluster, old[0]).Delete(&deed{}).Error
+		return tx.Where("cluster = ? AND id <= ?", first.Cluster, old[0]).Delete(&auditEntry{}).Error
 	})
 	if err != nil {
 		return fmt.Errorf("gormstore: audit log entry of %s: %w", first.Who, err)
@@ -69,8 +71,8 @@ func (s *Store) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error 
 	return nil
 }
 
-// insertDeeds writes its own statement, because gorm's would return the new ids, which costs SQLite as much as the insert.
-func insertDeeds(tx *gorm.DB, deeds []game.Deed) error {
+// insertAuditEntries writes its own statement, because gorm's would return the new ids, which costs SQLite as much as the insert.
+func insertAuditEntries(tx *gorm.DB, deeds []game.Deed) error {
 	const row = "(?, ?, ?, ?, ?, ?, ?)"
 	var values []any
 	for _, d := range deeds {
@@ -81,8 +83,8 @@ func insertDeeds(tx *gorm.DB, deeds []game.Deed) error {
 }
 
 func cut(text string) string {
-	if runes := []rune(text); len(runes) > maxDeedText {
-		return string(runes[:maxDeedText-1]) + "…"
+	if runes := []rune(text); len(runes) > maxAuditText {
+		return string(runes[:maxAuditText-1]) + "…"
 	}
 	return text
 }
@@ -92,7 +94,7 @@ func (s *Store) Noted(ctx context.Context, cluster string, before uint64, limit 
 	if before == 0 || before > math.MaxInt64 {
 		before = math.MaxInt64
 	}
-	var rows []deed
+	var rows []auditEntry
 	err = s.read(ctx, func(db *gorm.DB) error {
 		return db.Where("cluster = ? AND id < ?", cluster, int64(before)).Order("id DESC").Limit(limit).Find(&rows).Error
 	})
