@@ -87,7 +87,7 @@ type Board struct {
 	last    Own // the counters at the newest sample
 	at      time.Time
 	seen    time.Time // time of the last dashboard request
-	nodes   map[string]*heard
+	nodes   map[string]*nodeState
 	others  map[string]time.Time // gateways, and when a node last had a link to each
 	placed  *linkpb.NodesReply   // the latest placement from the coordinator's leader
 	waiting int
@@ -100,14 +100,14 @@ type Board struct {
 	placedAt time.Time // when placed arrived
 }
 
-// heard holds a node's latest replies.
-type heard struct {
+// nodeState holds a node's latest replies.
+type nodeState struct {
 	name        string // never changed
 	asking      bool
 	asked, at   time.Time // times of the last request and the last reply
 	said, older *linkpb.LiveReply
 	between     time.Duration // time between the previous reply (older) and the latest one (said)
-	fails       string        // why the last request failed; "" = it succeeded
+	lastError   string        // why the last request failed; "" = it succeeded
 }
 
 // Sample is the cluster at one moment. Rates cover the preceding second.
@@ -128,7 +128,7 @@ type Sample struct {
 
 // New returns an empty Board.
 func New(cfg Config) *Board {
-	return &Board{cfg: cfg, run: rand.Text()[:8], nodes: make(map[string]*heard), others: make(map[string]time.Time), streams: make(map[chan struct{}]struct{})}
+	return &Board{cfg: cfg, run: rand.Text()[:8], nodes: make(map[string]*nodeState), others: make(map[string]time.Time), streams: make(map[chan struct{}]struct{})}
 }
 
 // Run collects until ctx ends; then all streams end.
@@ -215,7 +215,7 @@ func (b *Board) ask() {
 }
 
 // due returns the nodes to poll now, least recently polled first, and whether to request the queue list.
-func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list bool) {
+func (b *Board) due(contacts []link.Contact) (due []*nodeState, clients uint32, list bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
@@ -224,20 +224,20 @@ func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list
 	if !looked {
 		pause = idle - every/2
 	}
-	maps.DeleteFunc(b.nodes, func(name string, _ *heard) bool {
+	maps.DeleteFunc(b.nodes, func(name string, _ *nodeState) bool {
 		return !slices.ContainsFunc(contacts, func(c link.Contact) bool { return c.Name == name })
 	})
 	for _, c := range contacts {
 		h := b.nodes[c.Name]
 		if h == nil {
-			h = &heard{name: c.Name}
+			h = &nodeState{name: c.Name}
 			b.nodes[c.Name] = h
 		}
 		if c.Linked && !h.asking && now.Sub(h.asked) > pause {
 			due = append(due, h)
 		}
 	}
-	slices.SortFunc(due, func(a, c *heard) int { return cmp.Or(a.asked.Compare(c.asked), cmp.Compare(a.name, c.name)) })
+	slices.SortFunc(due, func(a, c *nodeState) int { return cmp.Or(a.asked.Compare(c.asked), cmp.Compare(a.name, c.name)) })
 	due = due[:min(len(due), load)]
 	for _, h := range due {
 		h.asking, h.asked = true, now
@@ -248,7 +248,7 @@ func (b *Board) due(contacts []link.Contact) (due []*heard, clients uint32, list
 }
 
 // answered records a node's reply or the failure of the request.
-func (b *Board) answered(h *heard, r *linkpb.Response, err error) {
+func (b *Board) answered(h *nodeState, r *linkpb.Response, err error) {
 	said := new(linkpb.LiveReply)
 	fails := ""
 	switch {
@@ -266,7 +266,7 @@ func (b *Board) answered(h *heard, r *linkpb.Response, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	h.asking = false
-	if h.fails = fails; fails != "" {
+	if h.lastError = fails; fails != "" {
 		return
 	}
 	now := time.Now()

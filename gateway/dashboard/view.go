@@ -189,7 +189,7 @@ func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 func byName(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
 // reply is what a node has said last; nil = nothing, or there is no such node.
-func (h *heard) reply() *linkpb.LiveReply {
+func (h *nodeState) reply() *linkpb.LiveReply {
 	if h == nil {
 		return nil
 	}
@@ -235,7 +235,7 @@ func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 			n.addCalls(b.placed.GetTraffic())
 		}
 		if h != nil {
-			n.Why = h.fails
+			n.Why = h.lastError
 		}
 		if said := h.reply(); said != nil {
 			n.OldMS = time.Since(h.at).Milliseconds()

@@ -30,7 +30,7 @@ func (turnedAway) Error() string { return "turned away" }
 
 // receive detects a client's protocol and passes the connection to its server. A silent or unsupported client gets an error.
 func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
-	speaks, conn, err := d.meet(ctx, raw, visit, d.cfg.Handshake)
+	speaks, conn, err := d.detectWithin(ctx, raw, visit, d.cfg.Handshake)
 	if err == nil && speaks == isHTTP {
 		d.cfg.HTTP(conn, visit)
 		return
@@ -38,7 +38,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	if proxy, ok := visit.Proxy(); err == nil && ok { // frames carry no client address, so apply the limits to the proxy's own
 		if bye := visit.Assign(proxy, visit.secure, true); bye != nil {
 			defer visit.Leave()
-			d.refuse(ctx, raw, visit, access.OfBye(bye), func(context.Context) { tell(conn, speaks, bye) })
+			d.refuse(ctx, raw, visit, access.OfBye(bye), func(context.Context) { sendBye(conn, speaks, bye) })
 			return
 		}
 	}
@@ -59,7 +59,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 		if why.counter != nil {
 			d.count(why.counter)
 		}
-		tell(conn, speaks, why.bye)
+		sendBye(conn, speaks, why.bye)
 	case errors.As(err, &away):
 		d.dismiss(ctx, raw, conn, visit, limit.Refusal(away))
 	default:
@@ -68,8 +68,8 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	}
 }
 
-// meet runs identify with a timeout. It is also interrupted when ctx ends.
-func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time.Duration) (speaks protocol, conn net.Conn, err error) {
+// detectWithin runs identify with a timeout. It is also interrupted when ctx ends.
+func (d *Door) detectWithin(ctx context.Context, raw net.Conn, visit *Visit, within time.Duration) (speaks protocol, conn net.Conn, err error) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	over := make(chan struct{})
@@ -95,10 +95,10 @@ func (d *Door) meet(ctx context.Context, raw net.Conn, visit *Visit, within time
 // identify handles an optional PROXY header and TLS handshake, and returns the client's protocol and connection. On an error
 // it returns the connection on which to send the refusal.
 func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks protocol, conn net.Conn, err error) {
-	speaks, conn, err = hear(raw)
+	speaks, conn, err = detect(raw)
 	if err == nil && visit.proxy {
 		if speaks, conn, err = d.unwrap(speaks, conn, visit); err == nil {
-			speaks, conn, err = hear(conn)
+			speaks, conn, err = detect(conn)
 		}
 	}
 	if err != nil {
@@ -116,7 +116,7 @@ func (d *Door) identify(ctx context.Context, raw net.Conn, visit *Visit) (speaks
 		case alpnHTTP:
 			speaks = isHTTP
 		default:
-			if speaks, conn, err = hear(s); err != nil {
+			if speaks, conn, err = detect(s); err != nil {
 				return speaks, conn, err
 			}
 			s.first, conn = conn.(*ahead).first, s // TLS cannot be peeked, so s keeps the bytes read

@@ -125,7 +125,7 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 			t.Fatal(err)
 		}
 		visit, _ := d.enter(&net.TCPAddr{})
-		free := d.places.free
+		free := d.cpuSlots.free
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		for _, stops := range []string{"reading", "writing"} {
@@ -136,7 +136,7 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 				shaking.Go(func() { tls.Client(deaf{ours}, client).Handshake() })
 			}
 			synctest.Wait()
-			if d.places.free != free {
+			if d.cpuSlots.free != free {
 				t.Error("who stops", stops, "holds a place")
 			}
 			ours.Close()

@@ -8,7 +8,7 @@ const (
 	// usual is the default limit on clients. It also limits their memory.
 	usual = 50_000
 	// minRoom is the fewest descriptors that a gateway needs: its own, those of refused connections, and a few for clients.
-	minRoom = inner + maxTold + 16
+	minRoom = inner + maxRefusals + 16
 )
 
 // Room holds the limit on open files, and the number of clients that it allows.
@@ -36,5 +36,5 @@ func room(limit uint64, wanted int) (Room, error) {
 	if wanted <= 0 {
 		wanted = usual
 	}
-	return Room{descriptors, min(wanted, descriptors-inner-maxTold)}, nil
+	return Room{descriptors, min(wanted, descriptors-inner-maxRefusals)}, nil
 }

@@ -21,8 +21,8 @@ import (
 )
 
 const (
-	// maxTold limits the refused connections that are open for a response; see Door.refuse.
-	maxTold = 256
+	// maxRefusals limits the refused connections that are open for a response; see Door.refuse.
+	maxRefusals = 256
 	// acceptPause is the delay after a failed accept.
 	acceptPause = 20 * time.Millisecond
 )
@@ -79,10 +79,10 @@ type Config struct {
 type Door struct {
 	// immutable
 	cfg Config
-	// places limits concurrent TLS handshake work to half of the cores, so that games keep running.
-	places places
-	window chan struct{}  // semaphore for TLS handshakes that started recently and are unfinished; see begin
-	inside sync.WaitGroup // counts open visits and the Door's goroutines
+	// cpuSlots limits concurrent TLS handshake work to half of the cores, so that games keep running.
+	cpuSlots cpuSlots
+	window   chan struct{}  // semaphore for TLS handshakes that started recently and are unfinished; see begin
+	inside   sync.WaitGroup // counts open visits and the Door's goroutines
 
 	refusals refusals
 	reserve  reserve
@@ -158,7 +158,7 @@ func New(cfg Config) (*Door, error) {
 		return nil, errors.New("front: Listener, Serve and MaxConns are required, and no limit may be negative")
 	}
 	return &Door{
-		cfg: cfg, reserve: reserve{log: cfg.Logger}, places: places{free: max(1, runtime.GOMAXPROCS(0)/2)},
+		cfg: cfg, reserve: reserve{log: cfg.Logger}, cpuSlots: cpuSlots{free: max(1, runtime.GOMAXPROCS(0)/2)},
 		window:    make(chan struct{}, max(minWindow, cfg.Memory/2/handshakeMemory)),
 		addresses: limit.NewAddresses(cfg.Limits, cfg.MaxConns, cfg.Memory), trust: cfg.Trust, chosenLogins: chosen,
 	}, nil

@@ -201,8 +201,8 @@ func TestRoom(t *testing.T) {
 		wanted  int
 		clients int // 0 = too few files
 	}{
-		{1 << 63, 0, usual}, {1 << 63, 200_000, 200_000}, {20_000, 0, 20_000 - inner - maxTold},
-		{20_000, 100, 100}, {1024, 0, 1024 - inner - maxTold}, {500, 0, 0},
+		{1 << 63, 0, usual}, {1 << 63, 200_000, 200_000}, {20_000, 0, 20_000 - inner - maxRefusals},
+		{20_000, 100, 100}, {1024, 0, 1024 - inner - maxRefusals}, {500, 0, 0},
 	} {
 		r, err := room(c.limit, c.wanted)
 		if (err != nil) != (c.clients == 0) || r.Clients != c.clients {

@@ -63,7 +63,7 @@ func (v *Visit) AnswerCheck(conn net.Conn) bool {
 	if v.door.cfg.Availability == nil {
 		return false
 	}
-	conn.SetDeadline(time.Now().Add(telling))
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
 	check, method, ok := availability.ReadRequest(conn)
 	if !ok {
 		return false

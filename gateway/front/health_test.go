@@ -57,7 +57,7 @@ func expectStatus(t *testing.T, conn net.Conn, status string) {
 func TestChecksPassACrowdOfRefusedClients(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, connect := pipeDoor(t, Config{MaxConns: 1})
-		for range 1 + maxTold {
+		for range 1 + maxRefusals {
 			connect("")
 		}
 		for path, status := range map[string]string{"/livez": "200", "/readyz": "200", "/servez": "200", "/acceptz": "404", "/ws": "503"} {

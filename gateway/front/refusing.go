@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// refusals holds the refused connections that stay open only to receive a response. There are at most maxTold.
+// refusals holds the refused connections that stay open only to receive a response. There are at most maxRefusals.
 type refusals struct {
 	mu   sync.Mutex
 	open list.List // of *pendingRefusal, oldest first
@@ -28,7 +28,7 @@ type pendingRefusal struct {
 func (r *refusals) add(p *pendingRefusal) *list.Element {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.open.Len() >= maxTold {
+	if r.open.Len() >= maxRefusals {
 		return nil
 	}
 	return r.open.PushBack(p)
@@ -108,7 +108,7 @@ func (d *Door) drop(p *pendingRefusal) {
 // protocol. conn is raw itself, or its wrapper after a PROXY header has been read.
 func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, why limit.Refusal) {
 	d.refuse(ctx, raw, visit, d.limitCause(why), func(ctx context.Context) {
-		speaks, conn, _ := d.meet(ctx, conn, visit, telling)
+		speaks, conn, _ := d.detectWithin(ctx, conn, visit, refusalTimeout)
 		if speaks == isHTTP && visit.AnswerCheck(conn) {
 			return
 		}
@@ -116,7 +116,7 @@ func (d *Door) dismiss(ctx context.Context, raw, conn net.Conn, visit *Visit, wh
 		if why == limit.Full && d.cfg.RoomElsewhere() {
 			bye = later(wirepb.Code_SERVER_FULL, "try another gateway", retryElsewhere)
 		}
-		tell(conn, speaks, bye)
+		sendBye(conn, speaks, bye)
 	})
 }
 

@@ -66,9 +66,9 @@ type below struct {
 	records records // owned by the reader
 	flooded func()  // counts a connection that exceeds the limit of records
 
-	// These belong to the handshake. It holds a CPU slot (a place) only while it computes, so a client that stalls delays
+	// These belong to the handshake. It holds a CPU slot only while it computes, so a client that stalls delays
 	// no other. places is nil once the handshake is over.
-	places *places
+	places *cpuSlots
 	stage  stage
 	late   [fresh]<-chan struct{} // by stage: closed when the handshake can no longer finish in time
 	placed bool
@@ -156,7 +156,7 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 		return nil, &refusal{bye: later(wirepb.Code_SERVER_FULL, "too many TLS handshakes at once", time.Second), counter: shed}
 	}
 	defer end()
-	b := &below{Conn: conn, places: &d.places, stage: greeting, placed: true}
+	b := &below{Conn: conn, places: &d.cpuSlots, stage: greeting, placed: true}
 	b.late[greeting], b.late[signed] = signBy.Done(), ctx.Done()
 	defer b.give()
 	if !visit.Hold(handshakeMemory) {
@@ -190,7 +190,7 @@ func (d *Door) begin(ctx context.Context) (end func(), ok bool) {
 		return nil, false
 	}
 	leave := sync.OnceFunc(func() { <-d.window })
-	if !d.places.take(fresh, ctx.Done()) {
+	if !d.cpuSlots.take(fresh, ctx.Done()) {
 		leave()
 		return nil, false
 	}

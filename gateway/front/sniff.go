@@ -51,9 +51,9 @@ func sniff(first []byte) protocol {
 	return isNonsense
 }
 
-// hear waits for a connection's first bytes. It returns their protocol, and a connection from which they can still be read.
+// detect waits for a connection's first bytes. It returns their protocol, and a connection from which they can still be read.
 // Usually that is conn itself, because the bytes were only peeked, so a session can wait on it without a buffer.
-func hear(conn net.Conn) (protocol, net.Conn, error) {
+func detect(conn net.Conn) (protocol, net.Conn, error) {
 	first := make([]byte, decisive)
 	n, err := peek(conn, first)
 	switch {

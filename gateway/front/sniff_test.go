@@ -96,7 +96,7 @@ func TestNoByteIsLost(t *testing.T) {
 					}
 				})
 				server.SetDeadline(time.Now().Add(time.Minute))
-				speaks, conn, err := hear(server)
+				speaks, conn, err := detect(server)
 				want := unclear
 				for at := range len(text) + 1 {
 					if want == unclear {
@@ -129,7 +129,7 @@ func (r readFrom) Read(b []byte) (int, error) { return r.Reader.Read(b) }
 func TestTheEndComesWithTheLastBytes(t *testing.T) {
 	text := "GET / HTTP/1.0\n\n"
 	for _, r := range []io.Reader{iotest.DataErrReader(strings.NewReader(text)), iotest.DataErrReader(iotest.OneByteReader(strings.NewReader(text)))} {
-		speaks, conn, err := hear(readFrom{nil, r})
+		speaks, conn, err := detect(readFrom{nil, r})
 		if err != nil || speaks != isHTTP {
 			t.Fatal(speaks, err)
 		}
@@ -145,7 +145,7 @@ func TestPlainConnectionsStayThemselves(t *testing.T) {
 	defer client.Close()
 	defer server.Close()
 	client.Write([]byte{0})
-	if _, conn, err := hear(server); err != nil || conn != server {
+	if _, conn, err := detect(server); err != nil || conn != server {
 		t.Errorf("%T, %v", conn, err)
 	}
 }
@@ -250,7 +250,7 @@ func FuzzHear(f *testing.F) {
 	f.Add([]byte(proxySignature), 5)
 	f.Fuzz(func(t *testing.T, text []byte, cut int) {
 		cut = min(max(cut, 0), len(text))
-		speaks, conn, err := hear(readFrom{nil, io.MultiReader(bytes.NewReader(text[:cut]), bytes.NewReader(text[cut:]))})
+		speaks, conn, err := detect(readFrom{nil, io.MultiReader(bytes.NewReader(text[:cut]), bytes.NewReader(text[cut:]))})
 		if err != nil {
 			if !errors.Is(err, io.EOF) || sniff(text) != unclear {
 				t.Fatal(speaks, err)

@@ -37,7 +37,7 @@ func storm(t *testing.T, delay time.Duration) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.places.free = 1
+		d.cpuSlots.free = 1
 		ctx, cancel := context.WithTimeout(t.Context(), d.cfg.Handshake)
 		defer cancel()
 		var all sync.WaitGroup
@@ -57,8 +57,8 @@ func storm(t *testing.T, delay time.Duration) {
 		if done := d.Stats().Handshakes; done < 15 || 10*done < 9*signed.Load() {
 			t.Errorf("%d handshakes were signed and %d completed", signed.Load(), done)
 		}
-		if d.places.free != 1 || len(d.window) != 0 {
-			t.Errorf("%d places are free and %d tokens of the window are taken", d.places.free, len(d.window))
+		if d.cpuSlots.free != 1 || len(d.window) != 0 {
+			t.Errorf("%d places are free and %d tokens of the window are taken", d.cpuSlots.free, len(d.window))
 		}
 	})
 }
@@ -79,7 +79,7 @@ func TestHandshakeWindow(t *testing.T) {
 				t.Fatalf("handshake %d: started %v after %v, want %v", i, ok, time.Since(began), want)
 			}
 			defer end()
-			d.places.give()
+			d.cpuSlots.give()
 		}
 	})
 }

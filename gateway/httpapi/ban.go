@@ -36,7 +36,7 @@ func (s *Server) confirm(a *ask, claims token.Claims) (refusal *linkpb.Response)
 
 // ban describes the ban of the player whose token comes with the request; "" = none is known.
 func (s *Server) ban(a *ask) string {
-	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
+	claims, refusal := s.verifyToken(a, s.cfg.Verifier.VerifyLate)
 	if refusal == nil {
 		refusal = s.confirm(a, claims)
 	}

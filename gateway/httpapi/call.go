@@ -31,7 +31,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 		req := &linkpb.Request{Method: m.Name, Session: a.from.id}
 		most := int64(maxBody)
 		if large { // authenticate before reading, and allow only a few at once
-			if !s.known(a, m, req) {
+			if !s.authenticate(a, m, req) {
 				a.last()
 				return
 			}
@@ -87,7 +87,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 			s.login(a, m, payload, oidc.GetLink() || m.Name == wirepb.MethodAuthRegister && a.shown() != "")
 			return
 		}
-		if !m.HTTP.Anybody && !large && !s.known(a, m, req) {
+		if !m.HTTP.Anybody && !large && !s.authenticate(a, m, req) {
 			return
 		}
 		if slices.Contains(m.Handling.GetAttach(), wirepb.Handling_ORIGIN) && !a.from.from.Trusted() {
@@ -106,13 +106,13 @@ func (s *Server) method(m wire.Method) func(*ask) {
 	}
 }
 
-// known authenticates the request and adds the player to req. Otherwise it sends the refusal and returns false.
-func (s *Server) known(a *ask, m wire.Method, req *linkpb.Request) bool {
+// authenticate authenticates the request and adds the player to req. Otherwise it sends the refusal and returns false.
+func (s *Server) authenticate(a *ask, m wire.Method, req *linkpb.Request) bool {
 	verify := s.reader
 	if m.HTTP.Verb != http.MethodGet {
 		verify = s.cfg.Verifier.Verify
 	}
-	claims, refusal := s.judge(a, verify)
+	claims, refusal := s.verifyToken(a, verify)
 	if refusal != nil {
 		a.refuse(refusal.Code, refusal.Detail)
 		return false

@@ -22,7 +22,7 @@ func (s *Server) clip(a *ask) {
 	if a.r.Method == http.MethodGet || a.r.Method == http.MethodHead {
 		verify = s.reader
 	}
-	claims, refusal := s.judge(a, verify)
+	claims, refusal := s.verifyToken(a, verify)
 	switch {
 	case refusal != nil:
 		refuse(refusal.Code, refusal.Detail)

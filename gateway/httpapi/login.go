@@ -89,8 +89,8 @@ func (s *Server) keep(a *ask, text string) (guest bool) {
 	return guest
 }
 
-// judge verifies the request's token and returns its claims, or a refusal.
-func (s *Server) judge(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
+// verifyToken verifies the request's token and returns its claims, or a refusal.
+func (s *Server) verifyToken(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
 	text := a.shown()
 	if text == "" && !a.fromPage() { // pages use the cookie, so any other bearer token is a proxy's
 		text = a.bearer("") // verify it anyway, so that the error is TOKEN_INVALID rather than NOT_LOGGED_IN
@@ -143,7 +143,7 @@ func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 	}
 	req := &linkpb.Request{Method: m.Name, Session: a.from.id, Payload: payload}
 	if convert {
-		claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
+		claims, refusal := s.verifyToken(a, s.cfg.Verifier.VerifyLate)
 		if refusal != nil {
 			s.end(a, refusal)
 			return
@@ -172,14 +172,14 @@ func (s *Server) resume(a *ask) {
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 		return
 	}
-	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
+	claims, refusal := s.verifyToken(a, s.cfg.Verifier.VerifyLate)
 	if good := refusal == nil; !good || !a.from.resumed { // a valid resume refunds a connection to the rate limit only once
 		visit.Resumed(good)
 		a.from.resumed = a.from.resumed || good
 	}
 	req, scope := &linkpb.Request{Method: link.MethodRenew, Player: claims.Player, Session: a.from.id, Family: session.FamilyOf(claims)}, wirepb.Scope_SESSION
 	if refusal.GetCode() == wirepb.Code_TOKEN_EXPIRED {
-		claims, _ = s.judge(a, func(text string, _ time.Time) (token.Claims, error) {
+		claims, _ = s.verifyToken(a, func(text string, _ time.Time) (token.Claims, error) {
 			return s.cfg.Verifier.VerifyLate(text, time.Time{})
 		})
 		if lapsed := session.LapsedFamily(claims); lapsed != nil {
@@ -205,7 +205,7 @@ func (s *Server) resume(a *ask) {
 
 // logout revokes the login, on all of its connections.
 func (s *Server) logout(a *ask) {
-	claims, refusal := s.judge(a, s.cfg.Verifier.VerifyLate)
+	claims, refusal := s.verifyToken(a, s.cfg.Verifier.VerifyLate)
 	if refusal != nil {
 		s.end(a, refusal)
 		return

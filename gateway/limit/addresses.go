@@ -57,7 +57,7 @@ const maxResting = 1 << 16
 // forgotten once its rate limits have refilled. Beyond 65,536 such addresses, the one that left first is forgotten early.
 type Addresses struct {
 	limits  Limits
-	seats   int // connection slots, in total
+	slots   int // connection slots, in total
 	memory  int // bytes, in total
 	used    int
 	held    int
@@ -69,7 +69,7 @@ type Addresses struct {
 
 // address holds the usage of one address, or of a wider IPv6 network.
 type address struct {
-	home
+	prefix
 	conns, held          int
 	new, logins, resumes Bucket
 	requests             Bucket
@@ -78,7 +78,7 @@ type address struct {
 
 // NewAddresses returns an empty Addresses with this many connection slots and bytes of memory. l must come from WithDefaults.
 func NewAddresses(l Limits, seats, memory int) *Addresses {
-	return &Addresses{limits: l, seats: seats, memory: memory, known: map[netip.Prefix]*address{}}
+	return &Addresses{limits: l, slots: seats, memory: memory, known: map[netip.Prefix]*address{}}
 }
 
 // SetLimits changes the limits. Existing connections stay even if they exceed them. l must come from WithDefaults.
@@ -91,18 +91,18 @@ type Visit struct {
 	held int
 }
 
-// home is a prefix to which limits apply: one address, or a network that gets the limits of times addresses.
-type home struct {
+// prefix is a prefix to which limits apply: one address, or a network that gets the limits of times addresses.
+type prefix struct {
 	name  netip.Prefix
 	times int
 }
 
-func homes(addr netip.Addr) []home {
+func prefixes(addr netip.Addr) []prefix {
 	addr = addr.Unmap().WithZone("")
 	if !addr.Is6() {
-		return []home{{netip.PrefixFrom(addr, 32), 1}}
+		return []prefix{{netip.PrefixFrom(addr, 32), 1}}
 	}
-	all := []home{{times: 1}, {times: 16}, {times: 256}}
+	all := []prefix{{times: 1}, {times: 16}, {times: 256}}
 	for i, bits := range []int{64, 48, 32} {
 		all[i].name, _ = addr.Prefix(bits)
 	}
@@ -112,11 +112,11 @@ func homes(addr netip.Addr) []home {
 // Enter admits a connection, or returns the reason for refusing it. A refusal consumes nothing.
 func (a *Addresses) Enter(addr netip.Addr, now time.Time) (*Visit, Refusal) {
 	a.forget(now)
-	all := homes(addr)
-	if why := a.judge(all, true, a.seats-a.used, now); why != Welcome {
+	all := prefixes(addr)
+	if why := a.judge(all, true, a.slots-a.used, now); why != Welcome {
 		return nil, why
 	}
-	if a.used >= a.seats {
+	if a.used >= a.slots {
 		return nil, Full
 	}
 	v := a.seat(all)
@@ -136,8 +136,8 @@ func (v *Visit) connect(now time.Time) {
 func (v *Visit) Assign(addr netip.Addr, isNew bool, now time.Time) Refusal {
 	a := v.all
 	a.forget(now)
-	all := homes(addr)
-	if why := a.judge(all, isNew, a.seats-a.used+1, now); why != Welcome { // the visit's own slot counts as free
+	all := prefixes(addr)
+	if why := a.judge(all, isNew, a.slots-a.used+1, now); why != Welcome { // the visit's own slot counts as free
 		return why
 	}
 	v.bind(all)
@@ -160,7 +160,7 @@ func (v *Visit) Release(now time.Time) {
 }
 
 // Readmit admits a connection that is inherited in a hot restart, regardless of any limit.
-func (a *Addresses) Readmit(addr netip.Addr) *Visit { return a.seat(homes(addr)) }
+func (a *Addresses) Readmit(addr netip.Addr) *Visit { return a.seat(prefixes(addr)) }
 
 // Home returns the address whose limits apply to the visit (for IPv6, the start of its /64), or the zero Addr if none do.
 func (v *Visit) Home() netip.Addr {
@@ -170,20 +170,20 @@ func (v *Visit) Home() netip.Addr {
 	return v.from[0].name.Addr()
 }
 
-func (a *Addresses) seat(all []home) *Visit {
+func (a *Addresses) seat(all []prefix) *Visit {
 	v := a.ReadmitTrusted()
 	v.bind(all)
 	return v
 }
 
-func (v *Visit) bind(all []home) {
+func (v *Visit) bind(all []prefix) {
 	a := v.all
 	v.from = make([]*address, len(all))
 	for i, h := range all {
 		from := a.known[h.name]
 		switch {
 		case from == nil:
-			from = &address{home: h}
+			from = &address{prefix: h}
 			a.known[h.name] = from
 		case from.rest != nil:
 			a.resting.Remove(from.rest)
@@ -195,7 +195,7 @@ func (v *Visit) bind(all []home) {
 	}
 }
 
-func (a *Addresses) judge(all []home, isNew bool, seatsLeft int, now time.Time) Refusal {
+func (a *Addresses) judge(all []prefix, isNew bool, seatsLeft int, now time.Time) Refusal {
 	for _, h := range all {
 		switch from := a.known[h.name]; {
 		case from == nil:
@@ -221,7 +221,7 @@ func (f *address) share(left int) int {
 
 // EnterTrusted admits a connection without per-address limits. It needs only a free slot.
 func (a *Addresses) EnterTrusted() (*Visit, Refusal) {
-	if a.used >= a.seats {
+	if a.used >= a.slots {
 		return nil, Full
 	}
 	return a.ReadmitTrusted(), Welcome

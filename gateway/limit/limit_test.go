@@ -52,7 +52,7 @@ func TestRateIsAFlag(t *testing.T) {
 func address6(n uint64) netip.Addr {
 	b := [16]byte{0x20, 0x01, 0x0d, 0xb8} // one /32
 	binary.BigEndian.PutUint32(b[4:], uint32(n))
-	b[15] = byte(n >> 32) // within the same home
+	b[15] = byte(n >> 32) // within the same prefix
 	return netip.AddrFrom16(b)
 }
 
@@ -84,7 +84,7 @@ func TestAddresses(t *testing.T) {
 				if rapid.Bool().Draw(t, "six") {
 					from = address6(rapid.Uint64Range(0, 1<<33).Draw(t, "six"))
 				}
-				free, home := seats-a.used, homes(from)[0].name
+				free, home := seats-a.used, prefixes(from)[0].name
 				v, why := a.Enter(from, now)
 				switch {
 				case why == Welcome:
@@ -172,7 +172,7 @@ func TestAFewLeaveSomethingToAll(t *testing.T) {
 	}
 }
 
-// Who owns a network of any number of homes neither takes all seats nor fills the memory of those at rest.
+// Who owns a network of any number of prefixes neither takes all seats nor fills the memory of those at rest.
 func TestNetworkOfHomes(t *testing.T) {
 	const seats = 1000
 	a := newAddresses(t, Limits{}, seats, 1<<20)

@@ -112,7 +112,7 @@ func (s *session) replyLocked(id uint64, r *linkpb.Response, now time.Time) {
 		r = refuse(wirepb.Code_INTERNAL, "the answer is too long")
 	}
 	s.out.admit(len(r.Payload))
-	s.sayLocked(now, func(buf []byte) ([]byte, error) {
+	s.enqueueLocked(now, func(buf []byte) ([]byte, error) {
 		return s.framer.AppendReply(buf, wire.Reply{ID: id, Code: r.Code, Detail: r.Detail, Payload: r.Payload})
 	})
 }
@@ -128,7 +128,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 		older, r = s.loggedIn(r, now)
 	case login:
 		s.mu.Lock()
-		s.strangerLocked(now)
+		s.loginRefusedLocked(now)
 		s.mu.Unlock()
 	}
 	s.mu.Lock()

@@ -220,7 +220,7 @@ type Hub struct {
 	sent        atomic.Int64            // how many clients Drain or Divert may have disconnected; sets the spread of their reconnect delays
 	diverting   atomic.Bool             // new clients are refused; see Divert
 	leavers     atomic.Pointer[Leavers] // nil = no handover is in progress
-	stands      stands
+	spectators  spectators
 	started     witness.Journal
 
 	nonces sync.Mutex
@@ -269,7 +269,7 @@ func NewHub(cfg Config, up Upstream) (*Hub, error) {
 	}
 	h.rates.Store(&rates{cfg.Calls, cfg.Frames})
 	h.topics = newTopics(func() uint64 { return h.unguessable() })
-	h.stands = newStands()
+	h.spectators = newSpectators()
 	h.inbounds.New = func() any { return &inbound{buffers: &h.input} }
 	h.input.New = func() any { b := make([]byte, readBuffer); return &b }
 	h.output.New = func() any { b := make([]byte, 0, readBuffer); return &b }
@@ -512,7 +512,7 @@ func returnsOver(clients int64) time.Duration {
 	return max(500*time.Millisecond, time.Duration(clients)*200*time.Microsecond)
 }
 
-// smear picks a random delay, so that returning clients do not all arrive at once.
-func smear(base, spread time.Duration) uint32 {
+// jitter picks a random delay, so that returning clients do not all arrive at once.
+func jitter(base, spread time.Duration) uint32 {
 	return uint32((base + mathrand.N(spread)) / time.Millisecond)
 }

@@ -539,9 +539,9 @@ func TestWatcherLeavesWhileHeMoves(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.reply(wirepb.Code_OK)
-	next.hub.stands.mu.Lock()
-	defer next.hub.stands.mu.Unlock()
-	if n := len(next.hub.stands.tables); n > 0 {
+	next.hub.spectators.mu.Lock()
+	defer next.hub.spectators.mu.Unlock()
+	if n := len(next.hub.spectators.tables); n > 0 {
 		t.Errorf("%d tables are watched by nobody, for ever", n)
 	}
 }

@@ -209,8 +209,8 @@ func (s *session) moveStream(name, from, to game.TableID) {
 
 // follow moves spectators to the new table of their match. A restored table may be behind what they have seen, so they are then
 // told to discard the hand.
-func (h *Hub) follow(st *stand, at whereabouts) {
-	w := &h.stands
+func (h *Hub) follow(st *watchedTable, at whereabouts) {
+	w := &h.spectators
 	w.mu.Lock()
 	st.table, st.asking = at.table, false
 	if st.seen != nil && !at.resumable {

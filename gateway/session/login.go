@@ -108,8 +108,8 @@ func (s *session) register(req *linkpb.Request, now time.Time) (refusal *linkpb.
 	return nil
 }
 
-// strangerLocked resets the session after a refused login. The time spent on it does not count toward the login deadline.
-func (s *session) strangerLocked(now time.Time) {
+// loginRefusedLocked resets the session after a refused login. The time spent on it does not count toward the login deadline.
+func (s *session) loginRefusedLocked(now time.Time) {
 	s.state = greeted
 	s.came += s.hub.moment(now) - s.asked
 }
@@ -126,7 +126,7 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 	}
 	if err != nil || login.Player == 0 || login.Epoch == 0 {
 		s.mu.Lock()
-		s.strangerLocked(now)
+		s.loginRefusedLocked(now)
 		s.mu.Unlock()
 		return nil, &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: "the node sent a malformed login reply"}
 	}

@@ -18,9 +18,9 @@ const (
 	linger = time.Second
 )
 
-// line is a session's view of its connection, whichever driver serves it. Its methods are called under the session's lock.
+// driver is a session's view of its connection, whichever driver serves it. Its methods are called under the session's lock.
 // They must not block, because the work that they trigger needs that lock.
-type line interface {
+type driver interface {
 	// Wake signals that there is output, or that the session is closing; see nextLocked.
 	Wake()
 	// Linger closes the connection after the duration.
@@ -61,8 +61,8 @@ func (o *outbound) admit(bytes int) {
 	}
 }
 
-// sayLocked queues the bytes that more appends. If that would exceed the client's output limit, it sends Bye TOO_SLOW instead.
-func (s *session) sayLocked(now time.Time, more func([]byte) ([]byte, error)) {
+// enqueueLocked queues the bytes that more appends. If that would exceed the client's output limit, it sends Bye TOO_SLOW instead.
+func (s *session) enqueueLocked(now time.Time, more func([]byte) ([]byte, error)) {
 	most := s.hub.cfg.MaxOutbound
 	if s.out.extra > 0 {
 		most += int(s.out.extra) + 2*budget.Frame // room for the backlog, and for one more frame that base64 has enlarged

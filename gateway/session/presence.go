@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxTold limits the sessions in each list of one presence report.
-const maxTold = 1000
+// maxPresenceReport limits the sessions in each list of one presence report.
+const maxPresenceReport = 1000
 
 // holder is a session whose client holds a ticket, or is in a room.
 type holder struct {
@@ -44,9 +44,9 @@ func (h *Hub) tellPresent(here []holder) {
 	h.gone = nil
 	h.mu.Unlock()
 	for len(here)+len(gone) > 0 {
-		m := &linkpb.Present{Gone: gone[:min(len(gone), maxTold)]}
+		m := &linkpb.Present{Gone: gone[:min(len(gone), maxPresenceReport)]}
 		gone = gone[len(m.Gone):]
-		told := here[:min(len(here), maxTold)]
+		told := here[:min(len(here), maxPresenceReport)]
 		here = here[len(told):]
 		for _, t := range told {
 			m.Here = append(m.Here, t.message())
@@ -58,12 +58,12 @@ func (h *Hub) tellPresent(here []holder) {
 		}
 		h.stats.presences.Add(1)
 		h.up.Call(&linkpb.Request{Method: link.MethodPresent, Payload: payload}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
-			h.presenceTold(told, r)
+			h.presenceReported(told, r)
 		})
 	}
 }
 
-func (h *Hub) presenceTold(told []holder, r *linkpb.Response) {
+func (h *Hub) presenceReported(told []holder, r *linkpb.Response) {
 	reply := &linkpb.PresentReply{}
 	unknown := r.Code == wirepb.Code_UNKNOWN_METHOD // an older node, which infers presence from binding reads
 	failed := r.Code != wirepb.Code_OK || proto.Unmarshal(r.Payload, reply) != nil

@@ -124,7 +124,7 @@ func TestAPlannedDepartureIsNoAbsence(t *testing.T) {
 
 func TestManyAreToldInParts(t *testing.T) {
 	w := newWaiting(t)
-	const n = maxTold + 1
+	const n = maxPresenceReport + 1
 	var all []*Steps
 	for i := range uint64(n) {
 		all = append(all, w.client(i+1, i+1, i+1))

@@ -9,7 +9,7 @@ import (
 )
 
 // applyRemoval drops a player's messages from the cached spectator chat, if the encoded notice says that they were removed.
-func (w *stands) applyRemoval(notice []byte) {
+func (w *spectators) applyRemoval(notice []byte) {
 	var n wirepb.Notice
 	if proto.Unmarshal(notice, &n) != nil || n.GetRemoved().GetPlayer() == 0 {
 		return

@@ -31,7 +31,7 @@ const (
 type session struct {
 	// immutable
 	hub        *Hub
-	line       line
+	line       driver
 	framer     wire.Framer
 	from       Visitor
 	record     *access.Conn  // the access record of from; nil = it has none
@@ -46,7 +46,7 @@ type session struct {
 	tableMoves bool          // Hello.table_moves, or the client has asked to change tables; guarded by mu
 	bucket     atomic.Int64  // its bucket in the schedule; 0 = none
 
-	watches atomic.Uint64 // the table that the client watches as a spectator; 0 = none. Changed under Hub.stands.mu
+	watches atomic.Uint64 // the table that the client watches as a spectator; 0 = none. Changed under Hub.spectators.mu
 
 	in     *inbound     // owned by the reader; nil = no buffered input
 	frames limit.Bucket // owned by the reader
@@ -139,7 +139,7 @@ func (s *session) frame(f wire.Frame) {
 		s.heard = s.hub.moment(now) // before Hello, control frames must not extend the deadline
 	}
 	if f.Body != nil {
-		s.sayLocked(now, func(buf []byte) ([]byte, error) { return append(buf, f.Body...), nil })
+		s.enqueueLocked(now, func(buf []byte) ([]byte, error) { return append(buf, f.Body...), nil })
 	}
 	if f.Kind == wire.Last {
 		s.recordEndLocked(access.Cause{Reason: access.Closed, ByPeer: true, Detail: "WebSocket close frame"}, now)
@@ -291,7 +291,7 @@ func (s *session) send(e *wirepb.Envelope, now time.Time) {
 }
 
 func (s *session) sendLocked(e *wirepb.Envelope, now time.Time) {
-	s.sayLocked(now, func(buf []byte) ([]byte, error) { return s.framer.Append(buf, e) })
+	s.enqueueLocked(now, func(buf []byte) ([]byte, error) { return s.framer.Append(buf, e) })
 }
 
 func (s *session) pushLocked(p wire.Push, now time.Time) {
@@ -299,7 +299,7 @@ func (s *session) pushLocked(p wire.Push, now time.Time) {
 		p = s.alias.rename(p)
 	}
 	s.out.admit(len(p.Payload))
-	s.sayLocked(now, func(buf []byte) ([]byte, error) { return s.framer.AppendPush(buf, p) })
+	s.enqueueLocked(now, func(buf []byte) ([]byte, error) { return s.framer.AppendPush(buf, p) })
 }
 
 // ago returns the Unix time in ms that lies age ms before now.
@@ -325,9 +325,9 @@ func (s *session) byeLocked(code wirepb.Code, detail string, now time.Time) {
 	case wirepb.Code_HANDSHAKE_TIMEOUT, wirepb.Code_IDLE_TIMEOUT, wirepb.Code_TOO_SLOW, wirepb.Code_SESSION_FORGOTTEN:
 		bye.Reconnect = true
 	case wirepb.Code_SHUTTING_DOWN, wirepb.Code_UNAVAILABLE:
-		bye.Reconnect, bye.AfterMs = true, smear(0, returnsOver(s.hub.sent.Load()))
+		bye.Reconnect, bye.AfterMs = true, jitter(0, returnsOver(s.hub.sent.Load()))
 	case wirepb.Code_SERVER_FULL, wirepb.Code_TOO_OFTEN:
-		bye.Reconnect, bye.AfterMs = true, smear(time.Second, 4*time.Second)
+		bye.Reconnect, bye.AfterMs = true, jitter(time.Second, 4*time.Second)
 	}
 	s.recordEndLocked(access.OfBye(bye), now)
 	s.endLocked(bye, code == wirepb.Code_TOO_SLOW, now)

@@ -244,7 +244,7 @@ func (h *Hub) tell(all []*linkpb.Told) {
 	public := make(map[string][][]byte)
 	for _, m := range all {
 		if m.Topic == topicNews {
-			h.stands.applyRemoval(m.Notice)
+			h.spectators.applyRemoval(m.Notice)
 		}
 		if m.Topic != "" {
 			public[m.Topic] = append(public[m.Topic], m.Notice)

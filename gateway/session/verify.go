@@ -78,7 +78,7 @@ func (v verification) reject(refusal *linkpb.Response, now time.Time) {
 	s.mu.Lock()
 	defer s.unlock()
 	s.calls--
-	s.strangerLocked(now)
+	s.loginRefusedLocked(now)
 	s.replyLocked(v.call.Id, refusal, now)
 	if s.leaves && !s.busyLocked() {
 		s.line.(engine.Conn).Turn()

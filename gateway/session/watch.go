@@ -17,16 +17,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// stands holds the spectators of all tables. The gateway polls each table once for all of its spectators, and serves later
+// spectators holds the spectators of all tables. The gateway polls each table once for all of its spectators, and serves later
 // arrivals from the cached hand.
-type stands struct {
+type spectators struct {
 	mu     sync.Mutex // sessions' locks are taken under it
-	tables map[game.TableID]*stand
+	tables map[game.TableID]*watchedTable
 	heard  []watched // answers that Hub.show has not processed yet, one per table
 	more   chan struct{}
 }
 
-type stand struct {
+type watchedTable struct {
 	id      game.TableID       // the table id that the clients use
 	table   game.TableID       // the table to poll; differs from id if a correspondence match has moved
 	seen    *wirepb.WatchReply // the whole latest hand; nil = no answer yet
@@ -44,18 +44,18 @@ type waiter struct {
 
 // watched is a node's answer.
 type watched struct {
-	stand *stand
+	stand *watchedTable
 	whereabouts
 }
 
-func newStands() stands {
-	return stands{tables: make(map[game.TableID]*stand), more: make(chan struct{}, 1)}
+func newSpectators() spectators {
+	return spectators{tables: make(map[game.TableID]*watchedTable), more: make(chan struct{}, 1)}
 }
 
 // watch answers table.watch and table.unwatch.
 func (h *Hub) watch(s *session, c *wirepb.Call) {
 	id := game.TableID(c.Table)
-	w := &h.stands
+	w := &h.spectators
 	w.mu.Lock()
 	w.leaveLocked(s)
 	if c.Method == wirepb.MethodTableUnwatch {
@@ -63,7 +63,7 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 		s.answered(c, 0, &linkpb.Response{})
 		return
 	}
-	st := w.standLocked(id)
+	st := w.watchedTableLocked(id)
 	st.clients[s] = true
 	s.watches.Store(uint64(id))
 	if st.seen == nil {
@@ -76,8 +76,8 @@ func (h *Hub) watch(s *session, c *wirepb.Call) {
 }
 
 // answerWatch replies with the first page of the hand, and sends the other pages as notices. The caller holds the
-// stands' lock, so later updates follow them.
-func (h *Hub) answerWatch(st *stand, to waiter) {
+// spectators' lock, so later updates follow them.
+func (h *Hub) answerWatch(st *watchedTable, to waiter) {
 	all := pages(st.seen.Watched)
 	payload, err := proto.Marshal(&wirepb.WatchReply{Watched: all[0], DelayMs: st.seen.DelayMs})
 	if err != nil {
@@ -99,10 +99,10 @@ func (h *Hub) watching(s *session) *imagepb.Watching {
 	if id == 0 {
 		return nil
 	}
-	h.stands.mu.Lock()
-	defer h.stands.mu.Unlock()
+	h.spectators.mu.Lock()
+	defer h.spectators.mu.Unlock()
 	m := &imagepb.Watching{Table: id}
-	if st := h.stands.tables[game.TableID(id)]; st != nil && st.seen != nil {
+	if st := h.spectators.tables[game.TableID(id)]; st != nil && st.seen != nil {
 		m.Hand, m.Items = st.seen.Watched.Hand, uint32(len(st.seen.Watched.Items))
 	}
 	return m
@@ -110,9 +110,9 @@ func (h *Hub) watching(s *session) *imagepb.Watching {
 
 // watchOn resumes the updates for a spectator that was adopted in a hot restart.
 func (h *Hub) watchOn(v viewer) {
-	w := &h.stands
+	w := &h.spectators
 	w.mu.Lock()
-	st := w.standLocked(game.TableID(v.seen.Table))
+	st := w.watchedTableLocked(game.TableID(v.seen.Table))
 	st.clients[v.s] = true
 	v.s.watches.Store(v.seen.Table)
 	if st.seen == nil {
@@ -126,7 +126,7 @@ func (h *Hub) watchOn(v viewer) {
 
 // returned applies the table's first answer to its adopted spectators. After any other error than TABLE_GONE they keep
 // waiting, and the next sweep polls again.
-func (h *Hub) returned(st *stand, code wirepb.Code) {
+func (h *Hub) returned(st *watchedTable, code wirepb.Code) {
 	if code != wirepb.Code_OK && code != wirepb.Code_TABLE_GONE {
 		return
 	}
@@ -136,15 +136,15 @@ func (h *Hub) returned(st *stand, code wirepb.Code) {
 		case st.seen != nil:
 			h.catchUp(st, v)
 		default: // the table is gone, and its last events were lost with a node
-			h.stands.leaveLocked(v.s)
+			h.spectators.leaveLocked(v.s)
 			h.tellWatchers([]*session{v.s}, &wirepb.Watched{Table: uint64(st.id), Hand: v.seen.Hand, From: v.seen.Items, Over: true})
 		}
 	}
 	st.back = nil
 }
 
-// catchUp sends a spectator the items that it has not seen. The caller holds the stands' lock, so later updates follow them.
-func (h *Hub) catchUp(st *stand, v viewer) {
+// catchUp sends a spectator the items that it has not seen. The caller holds the spectators' lock, so later updates follow them.
+func (h *Hub) catchUp(st *watchedTable, v viewer) {
 	all := st.seen.Watched
 	news := proto.CloneOf(all)
 	if all.Hand == v.seen.Hand {
@@ -156,10 +156,10 @@ func (h *Hub) catchUp(st *stand, v viewer) {
 	}
 }
 
-func (w *stands) standLocked(id game.TableID) *stand {
+func (w *spectators) watchedTableLocked(id game.TableID) *watchedTable {
 	st := w.tables[id]
 	if st == nil {
-		st = &stand{id: id, table: id, clients: make(map[*session]bool)}
+		st = &watchedTable{id: id, table: id, clients: make(map[*session]bool)}
 		w.tables[id] = st
 	}
 	return st
@@ -170,12 +170,12 @@ func (h *Hub) noWatcher(s *session) {
 	if s.watches.Load() == 0 {
 		return
 	}
-	h.stands.mu.Lock()
-	defer h.stands.mu.Unlock()
-	h.stands.leaveLocked(s)
+	h.spectators.mu.Lock()
+	defer h.spectators.mu.Unlock()
+	h.spectators.leaveLocked(s)
 }
 
-func (w *stands) leaveLocked(s *session) {
+func (w *spectators) leaveLocked(s *session) {
 	id := game.TableID(s.watches.Swap(0))
 	st := w.tables[id]
 	if st == nil {
@@ -189,17 +189,17 @@ func (w *stands) leaveLocked(s *session) {
 
 // askTables polls the tables that have no poll in flight because the last one failed.
 func (h *Hub) askTables() {
-	h.stands.mu.Lock()
-	all := slices.Collect(maps.Values(h.stands.tables))
-	h.stands.mu.Unlock()
+	h.spectators.mu.Lock()
+	all := slices.Collect(maps.Values(h.spectators.tables))
+	h.spectators.mu.Unlock()
 	for _, st := range all {
 		h.askTable(st)
 	}
 }
 
 // askTable polls for the table's next update, unless a poll is in flight.
-func (h *Hub) askTable(st *stand) {
-	w := &h.stands
+func (h *Hub) askTable(st *watchedTable) {
+	w := &h.spectators
 	w.mu.Lock()
 	if st.asking || w.tables[st.id] != st || st.seen.GetWatched().GetOver() {
 		w.mu.Unlock()
@@ -220,7 +220,7 @@ func (h *Hub) askTable(st *stand) {
 }
 
 // answered queues an answer for show. It runs on the goroutine that reads the link, where slow work would delay game traffic.
-func (w *stands) answered(a watched) {
+func (w *spectators) answered(a watched) {
 	w.mu.Lock()
 	w.heard = append(w.heard, a)
 	w.mu.Unlock()
@@ -232,7 +232,7 @@ func (w *stands) answered(a watched) {
 
 // show delivers the tables' updates to spectators until ctx ends.
 func (h *Hub) show(ctx context.Context) {
-	w := &h.stands
+	w := &h.spectators
 	for {
 		select {
 		case <-ctx.Done():
@@ -253,7 +253,7 @@ func (h *Hub) show(ctx context.Context) {
 	}
 }
 
-func (h *Hub) showOne(st *stand, r *linkpb.Response) {
+func (h *Hub) showOne(st *watchedTable, r *linkpb.Response) {
 	m := &wirepb.WatchReply{}
 	if r.Code == wirepb.Code_OK && (proto.Unmarshal(r.Payload, m) != nil || m.Watched == nil) {
 		r = refuse(wirepb.Code_INTERNAL, "the node sent a malformed view")
@@ -261,7 +261,7 @@ func (h *Hub) showOne(st *stand, r *linkpb.Response) {
 	if m.Watched != nil {
 		m.Watched.Table = uint64(st.id)
 	}
-	w := &h.stands
+	w := &h.spectators
 	w.mu.Lock()
 	st.asking = false
 	clients := slices.Collect(maps.Keys(st.clients))
@@ -298,7 +298,7 @@ func (h *Hub) showOne(st *stand, r *linkpb.Response) {
 }
 
 // learn applies an answer after the first to the cached hand, and returns the part that is new to the spectators.
-func (st *stand) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
+func (st *watchedTable) learn(code wirepb.Code, m *wirepb.WatchReply) *wirepb.Watched {
 	seen := st.seen.Watched
 	if code == wirepb.Code_OK {
 		m.Watched.Said = slices.DeleteFunc(m.Watched.Said, func(l *wirepb.ChatLine) bool { return l.Number <= lastSaid(seen) })

@@ -26,7 +26,7 @@ type Dispatcher struct {
 	open     *openCalls
 	finished []finished         // for Answer
 	backlogs map[string][]*call // by node
-	absences *absences
+	absences *leaderlessGroups
 	lists    lists
 	rooms    roomPages
 	replays  replays
@@ -59,7 +59,7 @@ type finished struct {
 // NewDispatcher makes a Dispatcher that knows no node. maxParked and timeout are as in Config.
 func NewDispatcher(links Links, maxParked int, timeout time.Duration) *Dispatcher {
 	return &Dispatcher{
-		links: links, timeout: timeout, snapshot: &route.Snapshot{}, open: newOpenCalls(maxParked), absences: newAbsences(),
+		links: links, timeout: timeout, snapshot: &route.Snapshot{}, open: newOpenCalls(maxParked), absences: newLeaderlessGroups(),
 		backlogs: make(map[string][]*call), meters: make(map[string]*meter),
 	}
 }
@@ -144,13 +144,13 @@ func (d *Dispatcher) Moving(node string, a *linkpb.Announce) bool {
 func (d *Dispatcher) Waiting(now time.Time) []game.GroupID {
 	news, ask := d.absences.sweep(now, d.snapshot)
 	if len(ask) > 0 {
-		d.unled(ask)
+		d.reportLeaderless(ask)
 	}
 	return news
 }
 
-// unled reports groups without a known leader to all linked nodes.
-func (d *Dispatcher) unled(groups []game.GroupID) {
+// reportLeaderless reports groups without a known leader to all linked nodes.
+func (d *Dispatcher) reportLeaderless(groups []game.GroupID) {
 	m := new(linkpb.Unled)
 	for _, group := range groups {
 		m.Groups = append(m.Groups, uint32(group))

@@ -14,17 +14,17 @@ const (
 	fresh                 // nothing has been read
 )
 
-// places is a semaphore that limits how many TLS handshakes use the CPU at once. A free slot (place) goes to the most advanced
+// cpuSlots is a semaphore that limits how many TLS handshakes use the CPU at once. A free slot goes to the most advanced
 // handshake. Otherwise an overloaded gateway would start every handshake and complete none in time. The number of waiters is
 // limited by the number of connections.
-type places struct {
+type cpuSlots struct {
 	mu      sync.Mutex
 	free    int
-	waiting [fresh + 1]list.List // of chan struct{}, closed to hand over a place; oldest first
+	waiting [fresh + 1]list.List // of chan struct{}, closed to hand over a slot; oldest first
 }
 
 // take waits for a CPU slot. If late is closed first, it returns false and holds no slot.
-func (p *places) take(at stage, late <-chan struct{}) bool {
+func (p *cpuSlots) take(at stage, late <-chan struct{}) bool {
 	p.mu.Lock()
 	if p.free > 0 {
 		p.free--
@@ -50,13 +50,13 @@ func (p *places) take(at stage, late <-chan struct{}) bool {
 	return false
 }
 
-func (p *places) give() {
+func (p *cpuSlots) give() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.giveLocked()
 }
 
-func (p *places) giveLocked() {
+func (p *cpuSlots) giveLocked() {
 	for at := range p.waiting {
 		queue := &p.waiting[at]
 		if first := queue.Front(); first != nil {

@@ -18,28 +18,28 @@ const (
 	longestSweep = 250 * time.Millisecond
 )
 
-// absences tracks which groups have no known leader, and what has been reported about them. It does no I/O.
-type absences struct {
-	groups map[game.GroupID]absence // the groups that had no leader at the last sweep
-	moved  map[game.GroupID]uint64  // the last term in which the leader announced a leadership transfer
-	swept  time.Time                // the last sweep
+// leaderlessGroups tracks which groups have no known leader, and what has been reported about them. It does no I/O.
+type leaderlessGroups struct {
+	groups map[game.GroupID]leaderlessGroup // the groups that had no leader at the last sweep
+	moved  map[game.GroupID]uint64          // the last term in which the leader announced a leadership transfer
+	swept  time.Time                        // the last sweep
 }
 
-type absence struct {
+type leaderlessGroup struct {
 	lasts time.Duration // time since the first sweep that found the group leaderless
 	told  bool          // players have been notified
 	next  time.Duration // the value of lasts at which to report to the nodes again
 }
 
-func newAbsences() *absences {
-	return &absences{groups: map[game.GroupID]absence{}, moved: map[game.GroupID]uint64{}}
+func newLeaderlessGroups() *leaderlessGroups {
+	return &leaderlessGroups{groups: map[game.GroupID]leaderlessGroup{}, moved: map[game.GroupID]uint64{}}
 }
 
 // led records that the group has a leader.
-func (a *absences) led(group game.GroupID) { delete(a.groups, group) }
+func (a *leaderlessGroups) led(group game.GroupID) { delete(a.groups, group) }
 
 // moving records that the leader of the term is transferring leadership. It returns true only the first time.
-func (a *absences) moving(group game.GroupID, term uint64) bool {
+func (a *leaderlessGroups) moving(group game.GroupID, term uint64) bool {
 	if a.moved[group] >= term {
 		return false
 	}
@@ -48,7 +48,7 @@ func (a *absences) moving(group game.GroupID, term uint64) bool {
 }
 
 // sweep returns the leaderless shards whose players must now be notified, and the leaderless groups to report to the nodes now.
-func (a *absences) sweep(now time.Time, s *route.Snapshot) (news, ask []game.GroupID) {
+func (a *leaderlessGroups) sweep(now time.Time, s *route.Snapshot) (news, ask []game.GroupID) {
 	step := min(now.Sub(a.swept), longestSweep)
 	a.swept = now
 	for group := game.Coordinator; group <= s.Shards(); group++ {

@@ -17,7 +17,7 @@ import (
 type landscape struct {
 	t    failer
 	s    *route.Snapshot
-	a    *absences
+	a    *leaderlessGroups
 	now  time.Time
 	term uint64
 }
@@ -36,7 +36,7 @@ func newLandscape(t failer, shards uint32) *landscape {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &landscape{t: t, s: s, a: newAbsences(), now: time.Unix(1000, 0)}
+	return &landscape{t: t, s: s, a: newLeaderlessGroups(), now: time.Unix(1000, 0)}
 }
 
 // leads gives a group a leader, or takes it away.
@@ -106,7 +106,7 @@ func TestAbsences(t *testing.T) {
 }
 
 func TestMovingIsNewsOncePerLeader(t *testing.T) {
-	a := newAbsences()
+	a := newLeaderlessGroups()
 	for i, step := range []struct {
 		group game.GroupID
 		term  uint64

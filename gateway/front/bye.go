@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// telling is the time limit for each step of refusing a connection: detecting its protocol, and sending the error.
-const telling = time.Second
+// refusalTimeout is the time limit for each step of refusing a connection: detecting its protocol, and sending the error.
+const refusalTimeout = time.Second
 
 // TLS alerts, for a permanent and for a temporary refusal.
 const (
@@ -26,9 +26,9 @@ const (
 	internalError    = 80
 )
 
-// parting encodes a Bye in the client's protocol. It returns nil if the protocol is unknown: browsers connect ahead of their
+// encodeBye encodes a Bye in the client's protocol. It returns nil if the protocol is unknown: browsers connect ahead of their
 // requests, and would take any bytes for the response to the next one.
-func parting(p protocol, bye *wirepb.Bye) []byte {
+func encodeBye(p protocol, bye *wirepb.Bye) []byte {
 	switch p {
 	case unclear:
 		return nil
@@ -63,12 +63,12 @@ func parting(p protocol, bye *wirepb.Bye) []byte {
 	return out
 }
 
-// tell sends the Bye, if there is one, and closes the connection.
-func tell(conn net.Conn, p protocol, bye *wirepb.Bye) {
-	conn.SetDeadline(time.Now().Add(telling))
+// sendBye sends the Bye, if there is one, and closes the connection.
+func sendBye(conn net.Conn, p protocol, bye *wirepb.Bye) {
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
 	var words []byte
 	if bye != nil {
-		words = parting(p, bye)
+		words = encodeBye(p, bye)
 	}
 	finish(conn, words)
 }
@@ -87,7 +87,7 @@ func finish(conn net.Conn, words []byte) {
 // answerClearText reads a request that reached a TLS-only listener in clear text. It answers health checks and ACME challenges, and
 // redirects other reads to HTTPS.
 func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
-	conn.SetDeadline(time.Now().Add(telling))
+	conn.SetDeadline(time.Now().Add(refusalTimeout))
 	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(conn, 8<<10)))
 	reads := err == nil && (r.Method == http.MethodGet || r.Method == http.MethodHead)
 	if reads && d.cfg.Availability != nil {
@@ -98,11 +98,11 @@ func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	}
 	d.count(func(s *Stats) *uint64 { return &s.NotUnderstood })
 	if !reads || r.Host == "" {
-		return parting(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https."))
+		return encodeBye(isHTTP, never(wirepb.Code_BAD_FRAME, "Use https."))
 	}
 	defer visit.record.End(access.Cause{Reason: access.HTTPDone})
 	challenge := d.cfg.Authority(r)
-	conn.SetDeadline(time.Now().Add(telling)) // renew the deadline, because Authority may have waited for the nodes
+	conn.SetDeadline(time.Now().Add(refusalTimeout)) // renew the deadline, because Authority may have waited for the nodes
 	if challenge != nil {
 		return plainText(r.Method, http.StatusOK, string(challenge))
 	}
