@@ -22,8 +22,8 @@ const (
 	diskFull  = "full"  // the disk is full, and the process exits
 )
 
-// errNotSpoilable explains how to build a cluster with disk fault injection.
-var errNotSpoilable = errors.New("this cluster cannot inject disk faults; build deploy/local with -tags faults")
+// errNoDiskFaults explains how to build a cluster with disk fault injection.
+var errNoDiskFaults = errors.New("this cluster cannot inject disk faults; build deploy/local with -tags faults")
 
 // parseDisk reads what follows "disk-": "error", "full" or "stall:DURATION".
 func parseDisk(s string) (Fault, error) {
@@ -46,8 +46,8 @@ func (f Fault) diskString() string {
 	return s
 }
 
-// spoilable returns an error unless all running nodes support disk fault injection.
-func spoilable(ctx context.Context, state cluster.State) error {
+// checkDiskFaultSupport returns an error unless all running nodes support disk fault injection.
+func checkDiskFaultSupport(ctx context.Context, state cluster.State) error {
 	for _, p := range state.Processes {
 		if p.Role == roleNode && p.Runs() {
 			if err := Spoil(ctx, state.Pages(), p, Fault{Disk: "none"}); err != nil {
@@ -60,7 +60,7 @@ func spoilable(ctx context.Context, state cluster.State) error {
 
 // Spoil injects a fault into a node's log store. A stall ends by itself.
 func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fault) error {
-	ctx, cancel := context.WithTimeout(ctx, spoilWithin)
+	ctx, cancel := context.WithTimeout(ctx, injectTimeout)
 	defer cancel()
 	form := url.Values{"kind": {fault.Disk}}
 	if fault.Stop > 0 {
@@ -68,7 +68,7 @@ func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fa
 	}
 	err := pages.Post(ctx, p.Addresses["status"], "/fault", form, nil)
 	if errors.Is(err, status.ErrNoSuch) {
-		return errNotSpoilable
+		return errNoDiskFaults
 	}
 	if err != nil {
 		return fmt.Errorf("fault of %s: %w", p.Name, err)
@@ -76,12 +76,12 @@ func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fa
 	return nil
 }
 
-// spoilWithin is the timeout of one fault injection request.
-const spoilWithin = 5 * time.Second
+// injectTimeout is the timeout of one fault injection request.
+const injectTimeout = 5 * time.Second
 
-// mend clears a disk fault. A node survives only a stall; after other faults, mend waits for the
+// clearDiskFault clears a disk fault. A node survives only a stall; after other faults, it waits for the
 // victim to exit and restarts it with a healthy disk.
-func (f *Failover) mend(ctx context.Context, v victim) error {
+func (f *Failover) clearDiskFault(ctx context.Context, v victim) error {
 	if f.cfg.Fault.Disk == diskStall {
 		return Spoil(ctx, f.pages, v.process, Fault{Disk: "none"})
 	}

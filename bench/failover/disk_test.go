@@ -47,7 +47,7 @@ func TestSpoil(t *testing.T) {
 	node := func(s *httptest.Server) cluster.Process {
 		return cluster.Process{Name: "node-1", Role: roleNode, PID: 1, Addresses: map[string]string{"status": s.Listener.Addr().String()}}
 	}
-	err := spoilable(t.Context(), cluster.State{Processes: []cluster.Process{node(product)}})
+	err := checkDiskFaultSupport(t.Context(), cluster.State{Processes: []cluster.Process{node(product)}})
 	if err == nil || !strings.Contains(err.Error(), "-tags faults") {
 		t.Errorf("without the tag: %v", err)
 	}

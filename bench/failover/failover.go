@@ -47,11 +47,11 @@ const (
 	All         Role = "all"         // every process at once; all clients must reconnect
 )
 
-// besides reports whether the role is an external service: the database or the registry.
-func (r Role) besides() bool { return r == Database || r == Registry }
+// isExternal reports whether the role is an external service: the database or the registry.
+func (r Role) isExternal() bool { return r == Database || r == Registry }
 
 // node reports whether the victim is a node.
-func (r Role) node() bool { return r != Gateway && r != All && !r.besides() }
+func (r Role) node() bool { return r != Gateway && r != All && !r.isExternal() }
 
 // Fault is what is done to the victim.
 type Fault struct {
@@ -310,14 +310,14 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	if n := len(running(state, roleGateway)); f.cfg.Role == Gateway && n < 2 {
 		return r, fmt.Errorf("gateway failover needs a second gateway, but %d is running: start the cluster with --gateways 2", n)
 	}
-	if f.cfg.Role.besides() && len(running(state, string(f.cfg.Role))) == 0 {
+	if f.cfg.Role.isExternal() && len(running(state, string(f.cfg.Role))) == 0 {
 		return r, fmt.Errorf("the cluster does not run its own %s: for a database start it with --db mariadb, for a registry without --registry or with --registry consul", f.cfg.Role)
 	}
 	if n := len(running(state, roleNode)); f.cfg.Role.node() && n < minNodes {
 		return r, fmt.Errorf("surviving the loss of a node requires %d nodes, and %d are running", minNodes, n)
 	}
 	if f.cfg.Fault.Disk != "" {
-		if err := spoilable(ctx, state); err != nil {
+		if err := checkDiskFaultSupport(ctx, state); err != nil {
 			return r, err
 		}
 	}

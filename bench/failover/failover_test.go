@@ -117,7 +117,7 @@ func TestFitting(t *testing.T) {
 		Any: {"node-1", "node-2", "node-3"}, Leader: {"node-2"}, Coordinator: {"node-1"}, Follower: {"node-3"}, Gateway: {"gateway-1"}, Registry: {"registry"}, Database: nil,
 	} {
 		f := &Failover{cfg: Config{Role: role}, rand: rand.New(rand.NewPCG(1, 0))}
-		if got := f.fitting(state, statuses); !slices.Equal(got, want) {
+		if got := f.eligible(state, statuses); !slices.Equal(got, want) {
 			t.Errorf("%s: %v, want %v", role, got, want)
 		}
 	}

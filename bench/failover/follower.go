@@ -30,7 +30,7 @@ func (f *Failover) demote(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if len(f.fitting(state, state.Statuses(ctx))) > 0 {
+		if len(f.eligible(state, state.Statuses(ctx))) > 0 {
 			return nil
 		}
 		nodes := running(state, roleNode)

@@ -200,7 +200,7 @@ func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 	deadline := time.Now().Add(f.cfg.Calm)
 	for {
 		n = busy()
-		waits := f.cfg.Fault.None || f.cfg.Role == Follower || f.cfg.Role.besides() || f.cfg.Role == Gateway && f.cfg.Fault.Term
+		waits := f.cfg.Fault.None || f.cfg.Role == Follower || f.cfg.Role.isExternal() || f.cfg.Role == Gateway && f.cfg.Fault.Term
 		if n > 0 || !waits || time.Now().After(deadline) {
 			return n
 		}
@@ -216,7 +216,7 @@ func (f *Failover) revive(ctx context.Context, v victim) error {
 	case f.cfg.Fault.None:
 		return nil
 	case f.cfg.Fault.Disk != "":
-		return f.mend(ctx, v)
+		return f.clearDiskFault(ctx, v)
 	case f.cfg.Fault.Stop > 0:
 		return f.client.Kill(ctx, v.name, syscall.SIGCONT)
 	}

@@ -49,9 +49,9 @@ func (f *Failover) choose(ctx context.Context) (victim, error) {
 			return victim{}, err
 		}
 		statuses := state.Statuses(ctx)
-		if fit := f.fitting(state, statuses); len(fit) > 0 {
+		if fit := f.eligible(state, statuses); len(fit) > 0 {
 			v := victim{name: fit[f.rand.IntN(len(fit))], role: roleNode, groups: make(map[uint32]bool), follows: make(map[uint32]bool)}
-			if f.cfg.Role == Gateway || f.cfg.Role.besides() {
+			if f.cfg.Role == Gateway || f.cfg.Role.isExternal() {
 				v.role = string(f.cfg.Role)
 			}
 			v.process = state.Processes[slices.IndexFunc(state.Processes, func(p cluster.Process) bool { return p.Name == v.name })]
@@ -72,9 +72,9 @@ func (f *Failover) choose(ctx context.Context) (victim, error) {
 // pollEvery is the interval between status requests during a wait.
 const pollEvery = 20 * time.Millisecond
 
-// fitting returns the names of the processes eligible as the victim.
-func (f *Failover) fitting(state cluster.State, statuses map[string]host.Status) []string {
-	if f.cfg.Role == Gateway || f.cfg.Role.besides() {
+// eligible returns the names of the processes eligible as the victim.
+func (f *Failover) eligible(state cluster.State, statuses map[string]host.Status) []string {
+	if f.cfg.Role == Gateway || f.cfg.Role.isExternal() {
 		return running(state, string(f.cfg.Role))
 	}
 	return slices.DeleteFunc(running(state, roleNode), func(name string) bool {

@@ -17,13 +17,13 @@ import (
 // acknowledgements are private. The other events, called beats, reach all seats in the same order.
 // Beats are numbered from the start of each hand, which makes the seats comparable.
 type Table struct {
-	seats []place
+	seats []seatPosition
 	beats []beat // those that some seat has not received, and the newest; oldest first
 	game  string
 }
 
-// place is a seat's position in the sequence of beats.
-type place struct {
+// seatPosition is a seat's position in the sequence of beats.
+type seatPosition struct {
 	player game.PlayerID
 	at     uint64    // its newest beat
 	heard  time.Time // time of its last push
@@ -46,13 +46,13 @@ const (
 func NewTable() *Table { return new(Table) }
 
 // seat returns the player's place, and adds it if it is new. The pointer is valid until the next one is added.
-func (t *Table) seat(player game.PlayerID) *place {
+func (t *Table) seat(player game.PlayerID) *seatPosition {
 	for i := range t.seats {
 		if t.seats[i].player == player {
 			return &t.seats[i]
 		}
 	}
-	t.seats = append(t.seats, place{player: player})
+	t.seats = append(t.seats, seatPosition{player: player})
 	return &t.seats[len(t.seats)-1]
 }
 
@@ -62,12 +62,12 @@ func (t *Table) Heard(player game.PlayerID, p *wirepb.Push, ours func(game.Playe
 	s := t.seat(player)
 	s.heard = now
 	if p.Kind == wirepb.Push_SNAPSHOT {
-		since, late = t.owed(s)
+		since, late = t.lag(s)
 		s.lost = true
 		s.at = max(s.at, t.newest())
 		return since, late
 	}
-	step, hand := t.weigh(p.Payload, ours)
+	step, hand := t.classify(p.Payload, ours)
 	s = t.seat(player) // Opened adds the others
 	switch {
 	case step == private || s.lost && hand == 0:
@@ -88,7 +88,7 @@ func (t *Table) Heard(player game.PlayerID, p *wirepb.Push, ours func(game.Playe
 
 // Left stops tracking the player, and returns the number of players that remain.
 func (t *Table) Left(player game.PlayerID) int {
-	t.seats = slices.DeleteFunc(t.seats, func(s place) bool { return s.player == player })
+	t.seats = slices.DeleteFunc(t.seats, func(s seatPosition) bool { return s.player == player })
 	t.trim()
 	return len(t.seats)
 }
@@ -96,14 +96,14 @@ func (t *Table) Left(player game.PlayerID) int {
 // Owed calls yield for each player that lags behind another seat, with the start of the lag.
 func (t *Table) Owed(yield func(game.PlayerID, time.Time)) {
 	for _, s := range t.seats {
-		if since, late := t.owed(&s); late {
+		if since, late := t.lag(&s); late {
 			yield(s.player, since)
 		}
 	}
 }
 
-// owed returns when another seat received the first beat that s lacks.
-func (t *Table) owed(s *place) (since time.Time, late bool) {
+// lag returns when another seat received the first beat that s lacks.
+func (t *Table) lag(s *seatPosition) (since time.Time, late bool) {
 	if s.lost { // its position is unknown, so only beats after its last push count
 		i := slices.IndexFunc(t.beats, func(b beat) bool { return b.number > s.at && b.first.After(s.heard) })
 		if i < 0 {
@@ -184,9 +184,9 @@ const (
 // fieldAnswered is the field of mahjongpb.Event that is sent only to the answering seat.
 const fieldAnswered = 2
 
-// weigh classifies an event with minimal decoding, because it runs for every push to every seat.
+// classify classifies an event with minimal decoding, because it runs for every push to every seat.
 // hand is the number of the hand that the event starts, or 0.
-func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, hand uint32) {
+func (t *Table) classify(payload []byte, ours func(game.PlayerID) bool) (s step, hand uint32) {
 	field, kind, n := protowire.ConsumeTag(payload)
 	if n < 0 || kind != protowire.BytesType {
 		return private, 0
@@ -199,7 +199,7 @@ func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, ha
 	case fieldHandEnded, fieldHandSettled, fieldRoundEnded, fieldReleased, fieldCommitted, fieldDelayed, fieldSeatChanged, fieldReady, fieldResigned:
 		return common, 0
 	case fieldGame:
-		return t.weighGame(body), 0
+		return t.classifyGame(body), 0
 	case fieldHandStarted:
 		var h wirepb.HandStarted
 		if proto.Unmarshal(body, &h) != nil {
@@ -220,7 +220,7 @@ func (t *Table) weigh(payload []byte, ours func(game.PlayerID) bool) (s step, ha
 	return private, 0
 }
 
-func (t *Table) weighGame(event []byte) step {
+func (t *Table) classifyGame(event []byte) step {
 	switch t.game {
 	case gomoku.Name:
 		return common

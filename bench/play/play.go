@@ -125,14 +125,14 @@ func Run(ctx context.Context, cfg Config) error {
 	}
 
 	ctx, cancel := context.WithCancel(ctx)
-	s := &session{addr: addr, games: games, log: cfg.Logger, file: cfg.Login, login: who, wishes: make(chan any)}
+	s := &session{addr: addr, games: games, log: cfg.Logger, file: cfg.Login, login: who, actions: make(chan any)}
 	var work sync.WaitGroup
 	m := &model{
 		screen: screen.New(screen.Config{Language: who.Language, Name: who.Name, Games: games}),
 		do:     func(wish any) { work.Go(func() { s.do(ctx, wish) }) },
 	}
 	p := tea.NewProgram(m, tea.WithContext(ctx), tea.WithoutSignalHandler())
-	s.tell = func(news any) { p.Send(news) }
+	s.notify = func(news any) { p.Send(news) }
 	work.Go(func() { s.run(ctx) })
 	_, err = p.Run()
 	cancel()

@@ -16,19 +16,19 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// session executes the player's actions (wishes) on the network and sends updates (news) to the screen.
+// session executes the player's actions on the network and sends updates (news) to the screen.
 type session struct {
-	addr  string
-	games func(string) game.Game
-	log   *slog.Logger
-	tell  func(news any) // sends an update to the screen; never waits for the session
-	file  string         // the login file
+	addr   string
+	games  func(string) game.Game
+	log    *slog.Logger
+	notify func(news any) // sends an update to the screen; never waits for the session
+	file   string         // the login file
 
 	mu    sync.Mutex
 	login login
 
-	wishes chan any                     // actions for the run loop
-	table  atomic.Pointer[client.Table] // the player's table; nil = not seated
+	actions chan any                     // actions for the run loop
+	table   atomic.Pointer[client.Table] // the player's table; nil = not seated
 }
 
 // do executes an action. It handles table actions and language changes itself, and passes the rest to the run loop.
@@ -53,7 +53,7 @@ func (s *session) do(ctx context.Context, wish any) {
 		}
 	default:
 		select {
-		case s.wishes <- wish:
+		case s.actions <- wish:
 		case <-ctx.Done():
 		}
 		return
@@ -63,7 +63,7 @@ func (s *session) do(ctx context.Context, wish any) {
 
 func (s *session) answered(ctx context.Context, err error) {
 	if ctx.Err() == nil {
-		s.tell(screen.Answered{Code: codeOf(err)})
+		s.notify(screen.Answered{Code: codeOf(err)})
 	}
 }
 
@@ -114,7 +114,7 @@ func (s *session) run(ctx context.Context) {
 			s.remember(func(l *login) { l.Token = "" })
 			continue
 		}
-		s.tell(screen.Over{Code: why})
+		s.notify(screen.Over{Code: why})
 		if !s.await(ctx, again) {
 			return
 		}
@@ -137,7 +137,7 @@ func (s *session) keep(c *client.Client) {
 func (s *session) await(ctx context.Context, meant func(wish any) bool) bool {
 	for {
 		select {
-		case w := <-s.wishes:
+		case w := <-s.actions:
 			if meant(w) {
 				return true
 			}
@@ -158,7 +158,7 @@ func (s *session) dial(ctx context.Context) *client.Client {
 	for {
 		who := s.known()
 		if who.Token == "" {
-			s.tell(screen.Door{Code: why})
+			s.notify(screen.Door{Code: why})
 			sat := s.await(ctx, func(w any) bool {
 				guest, ok := w.(screen.SitDown)
 				who.Name = guest.Name
@@ -172,11 +172,11 @@ func (s *session) dial(ctx context.Context) *client.Client {
 			Addr: s.addr, Name: who.Name, Token: who.Token, Program: "teahouse-play", Games: s.games, Logger: s.log,
 			BackoffMax: time.Second, // retry quickly: a person is waiting
 			Hooks: client.Hooks{
-				Disconnected: func(error) { s.tell(screen.Line{Up: false}) },
-				Resumed:      func() { s.tell(screen.Line{Up: true}) },
+				Disconnected: func(error) { s.notify(screen.Line{Up: false}) },
+				Resumed:      func() { s.notify(screen.Line{Up: true}) },
 				Noticed: func(n *wirepb.Notice) {
 					if w := n.GetWaiting(); w != nil {
-						s.tell(screen.Leader{Known: w.Over})
+						s.notify(screen.Leader{Known: w.Over})
 					}
 				},
 			},
@@ -192,7 +192,7 @@ func (s *session) dial(ctx context.Context) *client.Client {
 		if unknown(why) {
 			s.remember(func(l *login) { l.Token = "" })
 		} else if who.Token != "" { // the token is still valid
-			s.tell(screen.Over{Code: why})
+			s.notify(screen.Over{Code: why})
 			if !s.await(ctx, again) {
 				return nil
 			}
@@ -220,7 +220,7 @@ func (s *session) stay(ctx context.Context, c *client.Client) {
 			continue
 		}
 		if err := s.sit(ctx, c, at); err != nil {
-			s.tell(screen.In{})
+			s.notify(screen.In{})
 			s.answered(ctx, err)
 		}
 		s.table.Store(nil)
@@ -239,7 +239,7 @@ type found struct {
 
 // lobby shows the available games and handles queueing. It returns the matched table, or 0 if ctx is done.
 func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
-	s.tell(screen.In{})
+	s.notify(screen.In{})
 	s.standing(ctx, c)
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -264,7 +264,7 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 		if ticket.Load() == 0 {
 			list := &wirepb.ListReply{}
 			if err := c.Repeat(ctx, "queue.list", 0, &wirepb.ListRequest{}, list); err == nil {
-				s.tell(screen.Offers{Queues: list.Queues})
+				s.notify(screen.Offers{Queues: list.Queues})
 			}
 		}
 		select {
@@ -277,9 +277,9 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 			}
 			ticket.Store(0)
 			ended = nil
-			s.tell(screen.In{})
+			s.notify(screen.In{})
 			s.answered(ctx, f.err)
-		case w := <-s.wishes:
+		case w := <-s.actions:
 			switch w := w.(type) {
 			case screen.Join:
 				stop()
@@ -287,7 +287,7 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 				switch codeOf(err) {
 				case wirepb.Code_OK, wirepb.Code_ALREADY_QUEUED:
 					ticket.Store(id)
-					s.tell(screen.Waiting{})
+					s.notify(screen.Waiting{})
 					queue()
 				case wirepb.Code_AT_TABLE:
 					return c.Table()
@@ -302,7 +302,7 @@ func (s *session) lobby(ctx context.Context, c *client.Client) game.TableID {
 				stop()
 				ticket.Store(0)
 				ended = nil
-				s.tell(screen.In{})
+				s.notify(screen.In{})
 			}
 		}
 	}
@@ -313,7 +313,7 @@ func (s *session) queue(ctx context.Context, c *client.Client, ticket *atomic.Ui
 	p, err := c.WaitProgress(ctx, nil)
 	for ; p != nil; p, err = c.WaitProgress(ctx, p) {
 		ticket.Store(p.Ticket)
-		s.tell(screen.Waiting{Progress: p})
+		s.notify(screen.Waiting{Progress: p})
 	}
 	if err != nil || ticket.Load() == 0 {
 		return
@@ -332,7 +332,7 @@ func (s *session) standing(ctx context.Context, c *client.Client) {
 	if err == nil {
 		public := &wirepb.PersonReply{}
 		_ = c.Call(ctx, "player.profile", 0, &wirepb.PersonRequest{Player: uint64(c.Player())}, public) // a new guest has none yet
-		s.tell(screen.Standing{Profile: profile, Hands: hands.Hands, Ratings: public.Modes})
+		s.notify(screen.Standing{Profile: profile, Hands: hands.Hands, Ratings: public.Modes})
 	}
 }
 
@@ -343,7 +343,7 @@ func (s *session) sit(ctx context.Context, c *client.Client, id game.TableID) er
 		return err
 	}
 	s.table.Store(t)
-	s.tell(screen.Seated{Table: id, Own: t.Seat()})
+	s.notify(screen.Seated{Table: id, Own: t.Seat()})
 	witness := proof.NewWitness(id, t.Seat())
 	for {
 		e, err := t.Receive(ctx)
@@ -355,12 +355,12 @@ func (s *session) sit(ctx context.Context, c *client.Client, id game.TableID) er
 		} else {
 			witness.Told(e.Event)
 		}
-		s.tell(screen.Happened{Event: e, View: t.View().Game()})
+		s.notify(screen.Happened{Event: e, View: t.View().Game()})
 		if committed := e.Event.GetCommitted(); committed != nil {
 			s.contribute(ctx, t, witness, committed.Hand)
 		}
 		if e.Event.GetRoundEnded() != nil || e.View.GetRoundEnded() {
-			s.tell(s.check(witness))
+			s.notify(s.check(witness))
 		}
 		if e.Event.GetReleased() != nil || e.View.GetReleased() {
 			break

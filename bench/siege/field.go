@@ -18,7 +18,7 @@ import (
 
 // field holds the cluster's addresses and credentials. A door is a kind of listener (see table.go).
 type field struct {
-	places    map[string][]string // addresses by door
+	places    map[string][]string // addresses by listener
 	missing   map[string]string   // why a door has no address
 	pages     map[string][]string // status endpoints, by the door of their processes
 	token     string              // status token
@@ -133,7 +133,7 @@ func (f *field) counters(ctx context.Context, door string) map[string]float64 {
 	}
 	of := []string{door}
 	if door == page {
-		of = doors()
+		of = listeners()
 	}
 	for _, door := range of {
 		all, _ := f.read(ctx, door) // a process that fails now is read again later
@@ -160,7 +160,7 @@ func (f *field) facts(ctx context.Context) map[string]string {
 	facts := make(map[string]string)
 	var mute []string
 	said := make(map[string][]map[string]any)
-	for _, door := range doors() {
+	for _, door := range listeners() {
 		all, err := f.read(ctx, door)
 		if err != nil {
 			mute = append(mute, err.Error())

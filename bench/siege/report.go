@@ -14,7 +14,7 @@ import (
 
 // Result is the outcome of one attack.
 type Result struct {
-	Attack    string         `json:"attack"` // door/name
+	Attack    string         `json:"attack"` // listener/name
 	Does      string         `json:"does"`
 	Expected  string         `json:"expected"`
 	Refused   map[string]int `json:"refused"`   // expected rejections seen; status counters include all attacks on this door
@@ -26,7 +26,7 @@ type Result struct {
 // Report is the outcome of all attacks.
 type Report struct {
 	Attacks     []Result       `json:"attacks"`
-	NotAttacked []string       `json:"not_attacked"` // skipped doors, with the reason
+	NotAttacked []string       `json:"not_attacked"` // skipped listeners, with the reason
 	Calm        report.Summary `json:"calm"`         // the legitimate players without attacks
 	Attacked    report.Summary `json:"attacked"`     // the legitimate players under attack
 }

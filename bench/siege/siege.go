@@ -5,7 +5,7 @@
 //	r.Print(os.Stdout)
 //	r.Held()
 //
-// table.go lists the expected rejections of each attack, and the state that it must not change. The attacks on one listener (door)
+// table.go lists the expected rejections of each attack, and the state that it must not change. The attacks on one listener
 // run concurrently, each from its own address in 127.1.0.0/16, until the expected rejections are seen. The players come from
 // 127.2.0.0/16. The cluster must trust neither range, and the machine must have these addresses, as Linux does. Latencies are
 // reported but not checked, because they depend on the machine. Only loopback addresses are attacked. Only bench imports it.
@@ -101,7 +101,7 @@ func Run(ctx context.Context, cfg Config) (r Report, err error) {
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		for _, door := range doors() {
+		for _, door := range listeners() {
 			results, missing, err := f.storm(ctx, cfg, door, trials)
 			if err != nil {
 				return err
@@ -136,7 +136,7 @@ func players(cfg Config, lasts time.Duration) (*swarm.Swarm, error) {
 func (f *field) storm(ctx context.Context, cfg Config, door string, all []trial) (results []Result, missing string, err error) {
 	var trials []trial
 	for _, t := range all {
-		if t.door == door {
+		if t.listener == door {
 			trials = append(trials, t)
 		}
 	}
@@ -185,13 +185,13 @@ func (f *field) try(ctx context.Context, cfg Config, t trial, addr string, befor
 	var counted map[string]float64
 	met := func(s attack.Seen) bool {
 		if t.counted() && time.Since(looked) > time.Second {
-			counted, looked = f.counters(ctx, t.door), time.Now()
+			counted, looked = f.counters(ctx, t.listener), time.Now()
 		}
 		r.Refused = t.evidence(s, before, counted)
 		return len(r.Refused) == len(t.refusals)
 	}
 	target := attack.Target{Addr: addr, From: from, Size: cfg.Size, Authority: f.authority, Token: f.token, Expired: f.expired}
-	if t.door == admin {
+	if t.listener == admin {
 		target.Token = f.operators
 	}
 	target.Enough = func(s attack.Seen) bool { return time.Since(began) >= cfg.Least && met(s) }

@@ -20,7 +20,7 @@ const (
 	admin    = "admin" // the gateways' admin port
 )
 
-func doors() []string {
+func listeners() []string {
 	return []string{client, overHTTP, socket, player, inner, registry, page, admin}
 }
 
@@ -36,14 +36,14 @@ const (
 // trial is an attack and what is expected of it.
 type trial struct {
 	attack.Attack
-	door      string
+	listener  string
 	from      string   // its own source address, so that it does not hit another attack's rate limits
 	refusals  []string // all must be seen: response codes, "closed", or status counters (with a dot)
 	barred    bool     // none of its requests may succeed
 	unchanged []string
 }
 
-func (t trial) name() string { return t.door + "/" + t.Name }
+func (t trial) name() string { return t.listener + "/" + t.Name }
 
 // table returns all attacks with their expectations.
 func table() []trial {

@@ -49,9 +49,9 @@ func (w *world) reshape() {
 				stay++
 			}
 		}
-		if n.member && !n.gone && !w.bereft && stay > first {
+		if n.member && !n.gone && !w.hasLostNode && stay > first {
 			w.tracef("%s is lost", n.name)
-			w.bereft, n.lost = true, true
+			w.hasLostNode, n.lost = true, true
 			w.killNode(n)
 			if o := w.nodes[w.rand.IntN(len(w.nodes))]; o.up && w.chance(2) { // another node fails at the same time, temporarily
 				w.killNode(o)

@@ -28,7 +28,7 @@ type plan struct {
 	deserted  time.Duration // time without any player after which a table auto-plays; 0 = never
 	idle      int           // idle players that the coordinator keeps in memory
 	chaos     time.Duration // duration of the faults
-	every     time.Duration // mean interval between calls of disaster
+	every     time.Duration // mean interval between calls of injectFault
 
 	slow, drop, lag, busy, refuse, hint   int // frequencies of faults in messages, replicas, proposals, creations and notices
 	zombie, repeat                        int // requests read from a broken link; late copies
@@ -99,8 +99,8 @@ func pair(a, b string) [2]string {
 
 func (w *world) isCut(a, b string) bool { return w.cuts[pair(a, b)] }
 
-// disaster injects one random fault and schedules the next.
-func (w *world) disaster() {
+// injectFault injects one random fault and schedules the next.
+func (w *world) injectFault() {
 	if w.calm {
 		return
 	}
@@ -197,7 +197,7 @@ func (w *world) disaster() {
 			}
 		}
 	}
-	w.after(w.between(0, 2*w.plan.every), w.disaster)
+	w.after(w.between(0, 2*w.plan.every), w.injectFault)
 }
 
 // ban revokes a player's login, as an operator would.
@@ -311,10 +311,10 @@ func (w *world) bootGateway(g *gateway) {
 	}
 }
 
-// peace ends all faults.
-func (w *world) peace() {
+// endFaults ends all faults.
+func (w *world) endFaults() {
 	w.tracef("peace")
-	w.calm, w.peaceful = true, w.now
+	w.calm, w.faultsEndedAt = true, w.now
 	for _, n := range w.nodes {
 		n.wake()
 		w.bootNode(n)
@@ -326,7 +326,7 @@ func (w *world) peace() {
 		w.bootGateway(g)
 	}
 	clear(w.cuts)
-	if w.bereft {
+	if w.hasLostNode {
 		w.join() // a replacement for the lost node's replicas
 	}
 }

@@ -307,7 +307,7 @@ func (f *fleet) interrupt() {
 		}
 	}
 	f.pass(f.between(0, 20*time.Second))
-	f.peace()
+	f.endFaults()
 	if f.awaitReplicated(); f.view().Members.GetNumber() != before {
 		f.fail("a brief interruption has changed the placement")
 	}
@@ -322,5 +322,5 @@ func (f *fleet) partition() {
 		f.isolate(up[:1+f.rand.IntN(len(up)-1)])
 		f.pass(f.between(29*time.Second, 36*time.Second))
 	}
-	f.peace()
+	f.endFaults()
 }

@@ -48,17 +48,19 @@ func (r *replica) elects() bool {
 	return risen && len(r.log) > 0
 }
 
-// silence is the heartbeat timeout after which a leader considers a member dead.
-const silence = 500 * time.Millisecond
+// heartbeatTimeout is the heartbeat timeout after which a leader considers a member dead.
+const heartbeatTimeout = 500 * time.Millisecond
 
-// hears reports whether a member has answered this leader within the heartbeat timeout.
-func (r *replica) hears(o *replica) bool {
+// responsive reports whether a member has answered this leader within the heartbeat timeout.
+func (r *replica) responsive(o *replica) bool {
 	at, answered := r.heard[o]
-	return answered && r.g.w.now-at <= silence
+	return answered && r.g.w.now-at <= heartbeatTimeout
 }
 
 // misses reports whether a member had the time to answer this leader, and has not.
-func (r *replica) misses(o *replica) bool { return !r.hears(o) && r.g.w.now-r.elected > silence }
+func (r *replica) misses(o *replica) bool {
+	return !r.responsive(o) && r.g.w.now-r.elected > heartbeatTimeout
+}
 
 // replica returns a server's replica, or nil.
 func (g *group) replica(id raftgroup.ServerID) *replica {
@@ -108,7 +110,7 @@ func (r *replica) status() raftgroup.Status {
 		Matched: map[raftgroup.ServerID]uint64{}, Silent: map[raftgroup.ServerID]time.Duration{},
 	}
 	for _, o := range r.g.replicas {
-		if o != r && c.has(o.n.server()) && r.hears(o) {
+		if o != r && c.has(o.n.server()) && r.responsive(o) {
 			st.Matched[o.n.server()] = r.match[o]
 		}
 	}
@@ -133,7 +135,7 @@ func (r *replica) change(want []raftgroup.Member) (raftgroup.Change, error) {
 		members = append(members, raftgroup.Member{ID: c.Server, Voter: c.Kind == raftgroup.PromoteMember})
 	}
 	o := r.g.replica(c.Server)
-	if r.conf().votes(c.Server) && !r.hears(o) && !r.misses(o) {
+	if r.conf().votes(c.Server) && !r.responsive(o) && !r.misses(o) {
 		return raftgroup.Change{}, raftgroup.ErrBusy // it may be about to answer the new leader
 	}
 	if c.Kind == raftgroup.AddMember {

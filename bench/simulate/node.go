@@ -31,7 +31,7 @@ type node struct {
 	replicas []*replica // current and former replicas, the coordinator's first
 	coord    *coordinator.Coordinator
 	shards   map[game.GroupID]*shard.Shard // running shards
-	tended
+	membership
 	member    bool          // has joined
 	lost      bool          // died permanently, without notice
 	gone      bool          // removed from the cluster
@@ -69,7 +69,7 @@ func (n *node) boot() {
 	n.confirmed, n.asked = map[string]bool{}, map[string]bool{}
 	n.bootCoordinator()
 	n.shards = map[game.GroupID]*shard.Shard{}
-	n.tend()
+	n.startMembership()
 	if len(n.replicas[0].log) > 0 || !n.w.lists() {
 		n.replicas[0].restart()
 	}

@@ -26,9 +26,9 @@ const first = 3
 // giveUpAfter is how long a node must be down to be evicted. Some nodes return after that.
 const giveUpAfter = 1500 * time.Millisecond
 
-// tended is a node's membership work, modelled on node/host: it follows the coordinator's view and, as the coordinator's leader,
+// membership is a node's membership work, modelled on node/host: it follows the coordinator's view and, as the coordinator's leader,
 // executes the planner's steps. The decisions come from production code: the planner, the coordinator and raftgroup.NextChange.
-type tended struct {
+type membership struct {
 	view    coordinator.View // the view last acted on
 	newest  coordinator.View
 	behind  bool   // newest has not been acted on yet
@@ -67,9 +67,9 @@ func (n *node) keep(id game.GroupID) *replica {
 	return r
 }
 
-// tend starts the node's membership work.
-func (n *node) tend() {
-	n.tended = tended{roll: new(roster.Roll), known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
+// startMembership starts the node's membership work.
+func (n *node) startMembership() {
+	n.membership = membership{roll: new(roster.Roll), known: n.replicas[0].last(), surplus: map[raftgroup.GroupID]int{}, asking: map[game.GroupID]bool{}, aligning: map[game.GroupID]bool{}}
 	n.release()
 	n.arrange()
 	if !n.member {

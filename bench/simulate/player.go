@@ -169,7 +169,7 @@ func (d *device) read() {
 		if err != nil {
 			d.w.tracef("%s: table %v is over: %v", d.name, d.table.ID(), err)
 			if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_GONE {
-				if quiet := retention + 2*time.Second; d.w.calm && d.w.now-max(d.since, d.w.peaceful) > quiet {
+				if quiet := retention + 2*time.Second; d.w.calm && d.w.now-max(d.since, d.w.faultsEndedAt) > quiet {
 					d.w.book.violate("%s at table %v was never told its end", d.name, d.table.ID())
 				}
 				if t := d.seen.t; len(t.players) > 0 && !t.over { // otherwise the table was refused or is over

@@ -92,7 +92,7 @@ func Run(seed uint64, trace io.Writer) Result {
 	w := newWorld(seed, trace)
 	w.run(w.plan.chaos, nil)
 	if !w.book.broken() {
-		w.peace()
+		w.endFaults()
 		w.run(w.now+patience, w.settled)
 	}
 	r := Result{Seed: seed, Steps: w.steps, Time: w.now, Hands: len(w.db.hands), Landmarks: w.landmarks}
@@ -169,7 +169,7 @@ func newWorld(seed uint64, trace io.Writer) *world {
 	for range w.plan.changes {
 		w.after(w.between(0, w.plan.chaos), w.reshape)
 	}
-	w.after(w.between(50*time.Millisecond, 300*time.Millisecond), w.disaster)
+	w.after(w.between(50*time.Millisecond, 300*time.Millisecond), w.injectFault)
 	return w
 }
 

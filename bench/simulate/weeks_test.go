@@ -170,7 +170,7 @@ func (s *season) sleep(until time.Duration) {
 func (s *season) rest(casualty bool) {
 	s.calm = true
 	s.sleepless(time.Second + 10*time.Millisecond) // what has been killed restarts
-	s.peace()
+	s.endFaults()
 	s.await("all groups are in sync", s.inSync)
 	if casualty {
 		s.killNode(s.anyNode())

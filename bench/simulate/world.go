@@ -16,17 +16,17 @@ import (
 // world is one run: its clock, its random source and its scheduled events. The events run sequentially on one
 // goroutine, in an order that the seed determines.
 type world struct {
-	seed     uint64
-	rand     *rand.Rand
-	now      time.Duration // since the beginning
-	queue    events
-	steps    uint64
-	trace    io.Writer // nil = no trace
-	plan     plan
-	cuts     map[[2]string]bool // processes that cannot reach each other
-	calm     bool               // no more faults
-	peaceful time.Duration      // when the faults ended
-	bereft   bool               // a node has died permanently
+	seed          uint64
+	rand          *rand.Rand
+	now           time.Duration // since the beginning
+	queue         events
+	steps         uint64
+	trace         io.Writer // nil = no trace
+	plan          plan
+	cuts          map[[2]string]bool // processes that cannot reach each other
+	calm          bool               // no more faults
+	faultsEndedAt time.Duration      // when the faults ended
+	hasLostNode   bool               // a node has died permanently
 
 	giveUpAfter time.Duration // the nodes' --give-up-after
 	tendDelay   time.Duration // added to the intervals of the nodes' membership work

@@ -251,7 +251,7 @@ func (r *run) signal(signal syscall.Signal) error {
 		return os.ErrProcessDone
 	}
 	if err == nil && signal == syscall.SIGSTOP {
-		awaitStill(-to)
+		awaitPaused(-to)
 	}
 	return err
 }

@@ -53,7 +53,7 @@ func (p playground) Start(ctx context.Context, name string) error {
 	// A paused process counts as running but does not serve, so kill it first.
 	if state, err := client.State(ctx); err == nil {
 		for _, one := range state.Processes {
-			if one.Name == name && one.Runs() && !moves(one.PID) {
+			if one.Name == name && one.Runs() && !isRunning(one.PID) {
 				if err := client.Kill(ctx, name, syscall.SIGKILL); err != nil {
 					return err
 				}

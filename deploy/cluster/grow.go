@@ -32,7 +32,7 @@ func (s *Supervisor) Add(ctx context.Context, n int, zone string) (names []strin
 			starting.Go(func() { s.admit(asking, c.name) })
 			defer served()
 			if _, failed[i] = s.ensureServing(ctx, c); failed[i] != nil {
-				s.takeBack(ctx, c)
+				s.removeFailedNode(ctx, c)
 			}
 		})
 	}
@@ -85,8 +85,8 @@ func (s *Supervisor) enter(n int, zone string) (added []*child, err error) {
 	return added, nil
 }
 
-// takeBack removes a new node that failed to start. If it has already joined the cluster, it stays and can be started again.
-func (s *Supervisor) takeBack(ctx context.Context, c *child) {
+// removeFailedNode removes a new node that failed to start. If it has already joined the cluster, it stays and can be started again.
+func (s *Supervisor) removeFailedNode(ctx context.Context, c *child) {
 	s.mu.Lock()
 	c.respawning = false
 	var last *run

@@ -179,7 +179,7 @@ func (s *Supervisor) prepareKeys() (id string, err error) {
 	keys := Keys(s.data)
 	authority, err := peer.LoadAuthority(s.data)
 	if errors.Is(err, os.ErrNotExist) {
-		if id, err = s.bornAs(); err != nil {
+		if id, err = s.bootstrappedID(); err != nil {
 			return "", err
 		}
 		if authority, err = peer.NewAuthority(id); err == nil {
@@ -219,16 +219,16 @@ func (s *Supervisor) prepareKeys() (id string, err error) {
 	return authority.Cluster(), err
 }
 
-// bornTimeout limits the query for the cluster's bootstrap record.
-const bornTimeout = 5 * time.Second
+// bootstrapQueryTimeout limits the query for the cluster's bootstrap record.
+const bootstrapQueryTimeout = 5 * time.Second
 
-// bornAs returns the cluster ID for a directory without a CA: that of the cluster which an earlier build
+// bootstrappedID returns the cluster ID for a directory without a CA: that of the cluster which an earlier build
 // bootstrapped there, or else a new one.
-func (s *Supervisor) bornAs() (string, error) {
+func (s *Supervisor) bootstrappedID() (string, error) {
 	if used, err := filepath.Glob(filepath.Join(s.data, roleNode+"-*", "disk.json")); err != nil || len(used) == 0 {
 		return rand.Text(), err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), bornTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), bootstrapQueryTimeout)
 	defer cancel()
 	store, err := gormstore.Open(ctx, gormstore.Config{DSN: s.dsn(), Existing: true})
 	if err == nil {

@@ -25,15 +25,15 @@ func dead(pid int) bool {
 	return err == nil && info.Signo != 0
 }
 
-// awaitStill waits up to a second for SIGSTOP to take effect on a process group. On a busy machine, a process may keep
+// awaitPaused waits up to a second for SIGSTOP to take effect on a process group. On a busy machine, a process may keep
 // running for a moment after the signal.
-func awaitStill(group int) {
-	for start := time.Now(); moves(group) && time.Since(start) < time.Second; time.Sleep(time.Millisecond) {
+func awaitPaused(group int) {
+	for start := time.Now(); isRunning(group) && time.Since(start) < time.Second; time.Sleep(time.Millisecond) {
 	}
 }
 
-// moves reports whether a process of the group has not been stopped yet.
-func moves(group int) bool {
+// isRunning reports whether a process of the group has not been stopped yet.
+func isRunning(group int) bool {
 	stats, _ := filepath.Glob("/proc/[0-9]*/stat")
 	for _, file := range stats {
 		text, err := os.ReadFile(file)

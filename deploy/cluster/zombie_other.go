@@ -9,6 +9,6 @@ func awaitDeath(int) {}
 
 func dead(int) bool { return false }
 
-func awaitStill(int) {}
+func awaitPaused(int) {}
 
-func moves(int) bool { return true }
+func isRunning(int) bool { return true }

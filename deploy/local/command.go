@@ -18,8 +18,8 @@ import (
 	"teahouse/pkg/process"
 )
 
-// settle copies the node flags into the cluster's configuration, making their paths absolute.
-func settle(cfg *cluster.Config, node host.Config) error {
+// copyNodeFlags copies the node flags into the cluster's configuration, making their paths absolute.
+func copyNodeFlags(cfg *cluster.Config, node host.Config) error {
 	cfg.Sync, cfg.KeepLog, cfg.MinFree, cfg.Unsettled = node.Sync, node.KeepLog, node.MinFree, node.Unsettled
 	cfg.MaxTables, cfg.MaxShardTables, cfg.MatchLimits = node.MaxTables, node.MaxShardTables, node.MatchLimits
 	cfg.Commit = node.Commit
@@ -71,7 +71,7 @@ directory, unless --log-file is set.`,
 			if helpAll {
 				return cmd.Help()
 			}
-			if err := settle(&cfg, node); err != nil {
+			if err := copyNodeFlags(&cfg, node); err != nil {
 				return err
 			}
 			cfg.Log, cfg.Scripts.Watch = p.Log, true

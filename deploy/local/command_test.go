@@ -35,7 +35,7 @@ func TestNodesGetTheirFlags(t *testing.T) {
 		}
 	})
 	var cfg cluster.Config
-	if err := settle(&cfg, node); err != nil {
+	if err := copyNodeFlags(&cfg, node); err != nil {
 		t.Fatal(err)
 	}
 	was, is, got := reflect.ValueOf(usual), reflect.ValueOf(node), reflect.ValueOf(cfg)

@@ -55,7 +55,7 @@ func (d *document) parts(m protoreflect.Descriptor) []protoreflect.Descriptor {
 func (d *document) describe(t protoreflect.Descriptor) {
 	d.described[t.FullName()] = true
 	d.printf("%s %s\n\n", d.level, d.p.short(t))
-	if text := said(t); text != "" {
+	if text := commentOf(t); text != "" {
 		d.printf("%s\n\n", text)
 	}
 	switch t := t.(type) {
@@ -74,7 +74,7 @@ func (d *document) fields(m protoreflect.MessageDescriptor) {
 	d.printf("| # | Field | Type | Description |\n|--:|---|---|---|\n")
 	for i := range m.Fields().Len() {
 		f := m.Fields().Get(i)
-		d.printf("| %d | `%s` | %s | %s |\n", f.Number(), f.Name(), d.kind(f), cell(said(f)))
+		d.printf("| %d | `%s` | %s | %s |\n", f.Number(), f.Name(), d.kind(f), cell(commentOf(f)))
 	}
 	d.printf("\n")
 	for i := range m.Oneofs().Len() {
@@ -126,7 +126,7 @@ func (d *document) values(e protoreflect.EnumDescriptor) {
 	d.printf("| # | Value | Description |\n|--:|---|---|\n")
 	for i := range e.Values().Len() {
 		v := e.Values().Get(i)
-		d.printf("| %d | `%s` | %s |\n", v.Number(), v.Name(), cell(said(v)))
+		d.printf("| %d | `%s` | %s |\n", v.Number(), v.Name(), cell(commentOf(v)))
 	}
 	d.printf("\n")
 }
@@ -229,15 +229,15 @@ func (d *document) codes() {
 		return
 	}
 	d.described[e.FullName()] = true
-	d.printf("%s\n\n| # | Code | Description | Outcome | Where |\n|--:|---|---|---|---|\n", said(e))
+	d.printf("%s\n\n| # | Code | Description | Outcome | Where |\n|--:|---|---|---|---|\n", commentOf(e))
 	values := e.(protoreflect.EnumDescriptor).Values()
 	for i := range values.Len() {
 		v := values.Get(i)
-		if said(v) == "" {
+		if commentOf(v) == "" {
 			d.fail("%s has no comment", v.FullName())
 		}
 		code := wirepb.Code(v.Number())
-		d.printf("| %d | `%s` | %s | %s | %s |\n", v.Number(), v.Name(), cell(said(v)), d.outcome(code), cell(d.where(code)))
+		d.printf("| %d | `%s` | %s | %s | %s |\n", v.Number(), v.Name(), cell(commentOf(v)), d.outcome(code), cell(d.where(code)))
 	}
 	d.printf("\n")
 }
@@ -277,8 +277,8 @@ func (d *document) where(code wirepb.Code) string {
 	return strings.Join(all, ", ")
 }
 
-// again returns a sentence on whether the method is safe to retry, or "".
-func again(d protoreflect.MethodDescriptor) string {
+// retryNote returns a sentence on whether the method is safe to retry, or "".
+func retryNote(d protoreflect.MethodDescriptor) string {
 	switch d.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() {
 	case descriptorpb.MethodOptions_NO_SIDE_EFFECTS:
 		return "It has no side effects and is safe to retry."

@@ -26,7 +26,7 @@ func (d *document) methodList() (all []method) {
 			m := method{def: s.Methods().Get(i)}
 			name := proto.GetExtension(m.def.Options(), wirepb.E_Name).(string)
 			var ok bool
-			if m.Method, ok = known.Lookup(name); !ok || m.Limits == "" || said(m.def) == "" {
+			if m.Method, ok = known.Lookup(name); !ok || m.Limits == "" || commentOf(m.def) == "" {
 				d.fail("%s lacks limits or a comment, or this program was built from another definition", m.def.FullName())
 			}
 			all = append(all, m)
@@ -46,10 +46,10 @@ func (d *document) methodTable() {
 		d.fail("%w", err)
 		return
 	}
-	d.printf("\n%s\n\n", said(scope))
+	d.printf("\n%s\n\n", commentOf(scope))
 	values := scope.(protoreflect.EnumDescriptor).Values()
 	for i := 1; i < values.Len(); i++ {
-		d.printf("- **%s**: %s\n", values.Get(i).Name(), said(values.Get(i)))
+		d.printf("- **%s**: %s\n", values.Get(i).Name(), commentOf(values.Get(i)))
 	}
 	d.printf("\n")
 }
@@ -71,8 +71,8 @@ func (d *document) methods() {
 			return
 		}
 		d.page(areas[area])
-		d.printf("## %s\n\n%s", m.Name, said(m.def))
-		if text := again(m.def); text != "" {
+		d.printf("## %s\n\n%s", m.Name, commentOf(m.def))
+		if text := retryNote(m.def); text != "" {
 			d.printf(" %s", text)
 		}
 		d.printf("\n\n- scope: %s", m.Scope)
@@ -126,7 +126,7 @@ func (d *document) anyCall() {
 			who string
 		}{{wirepb.Where_IN_REPLY, ""}, {wirepb.Where_IN_LOGIN, " (logins only)"}, {wirepb.Where_IN_SESSION, " (not logins)"}} {
 			if slices.Contains(where, w.at) {
-				d.printf("- `%s`%s: %s\n", v.Name(), w.who, said(v))
+				d.printf("- `%s`%s: %s\n", v.Name(), w.who, commentOf(v))
 			}
 		}
 	}

@@ -65,8 +65,8 @@ type apiWriter struct {
 }
 
 func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) object {
-	text := said(def)
-	if twice := again(def); twice != "" {
+	text := commentOf(def)
+	if twice := retryNote(def); twice != "" {
 		text += " " + twice
 	}
 	op := object{"operationId": m.Name, "description": text + "\n\nLimits: " + m.Limits}
@@ -82,7 +82,7 @@ func (a *apiWriter) operation(m wire.Method, def protoreflect.MethodDescriptor) 
 			if f.IsList() || f.Kind() == protoreflect.MessageKind {
 				a.err = fmt.Errorf("%s cannot be a query parameter", f.FullName())
 			}
-			parameters = append(parameters, object{"name": f.JSONName(), "in": "query", "description": said(f), "schema": a.value(f)})
+			parameters = append(parameters, object{"name": f.JSONName(), "in": "query", "description": commentOf(f), "schema": a.value(f)})
 		}
 		op["parameters"] = parameters
 	} else if in.Len() > 0 {
@@ -150,8 +150,8 @@ func (a *apiWriter) ref(m protoreflect.MessageDescriptor, answer bool) object {
 	}
 	schema := object{"type": "object", "additionalProperties": false}
 	a.schemas[name] = schema // before its fields, which may refer to it
-	if d, err := a.p.message(name); err == nil && said(d) != "" {
-		schema["description"] = said(d)
+	if d, err := a.p.message(name); err == nil && commentOf(d) != "" {
+		schema["description"] = commentOf(d)
 	}
 	fields, required := object{}, []string{}
 	for i := range m.Fields().Len() {
@@ -160,7 +160,7 @@ func (a *apiWriter) ref(m protoreflect.MessageDescriptor, answer bool) object {
 		if f.IsList() {
 			value = object{"type": "array", "items": value}
 		}
-		if text := said(f); text != "" {
+		if text := commentOf(f); text != "" {
 			value["description"] = text
 		}
 		fields[f.JSONName()] = value

@@ -183,8 +183,8 @@ func (p *protocol) short(d protoreflect.Descriptor) string {
 	return strings.TrimPrefix(name, string(p.wire)+".")
 }
 
-// said returns d's trailing and leading comments as running text, keeping paragraph breaks.
-func said(d protoreflect.Descriptor) string {
+// commentOf returns d's trailing and leading comments as running text, keeping paragraph breaks.
+func commentOf(d protoreflect.Descriptor) string {
 	loc := d.ParentFile().SourceLocations().ByDescriptor(d)
 	behind, above := paragraphs(loc.TrailingComments), paragraphs(loc.LeadingComments)
 	if behind != "" && above != "" {

@@ -65,7 +65,7 @@ func (m *Model) stone(move *gomokupb.Move) []any {
 		return nil // a Move always encodes
 	}
 	m.play.sent = m.t.Question.Number
-	return m.wish(Move{m.t.Question.Number, payload})
+	return m.action(Move{m.t.Question.Number, payload})
 }
 
 // boardView draws the board: X is black, O is white, the newest stone is in parentheses and the cursor in brackets.

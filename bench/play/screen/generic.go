@@ -66,7 +66,7 @@ func (m *Model) pressTyping(k Key) []any {
 
 func (m *Model) send(move []byte) []any {
 	m.entry, m.play.sent = entry{}, m.t.Question.Number
-	return m.wish(Move{m.t.Question.Number, move})
+	return m.action(Move{m.t.Question.Number, move})
 }
 
 // genericView is the table of any JSON game: the seats, the view and the moves.

@@ -168,7 +168,7 @@ func (m *Model) pressTable(k Key) []any {
 		m.sheet, m.scroll = rules, 0
 		return nil
 	case k.Name == "a" && !m.busy:
-		return m.wish(AutoPlay{!own})
+		return m.action(AutoPlay{!own})
 	case t.JSON && m.scrolls(k):
 		return nil
 	case m.question() == nil || m.busy || m.now.Sub(m.play.since) < guard:
@@ -313,7 +313,7 @@ func (m *Model) answer(move *mahjongpb.Move) []any {
 	}
 	m.play.sent = m.t.Question.Number
 	m.play.picked = nil
-	return m.wish(Move{m.t.Question.Number, payload})
+	return m.action(Move{m.t.Question.Number, payload})
 }
 
 // suggest selects a bot's choice. It works for the swap and the void suit at any table, and for all prompts at an untimed one.

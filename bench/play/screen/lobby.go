@@ -54,11 +54,11 @@ func (m *Model) chosen(o offer) (stake, hands uint32) {
 	return of(o.queue.Stakes, m.stake), of(o.queue.Hands, max(0, slices.Index(o.queue.Hands, o.mode.Hands))+m.hands)
 }
 
-func (m *Model) pressDoor(k Key) []any {
+func (m *Model) pressLogin(k Key) []any {
 	switch {
 	case m.busy:
 	case k.Name == "enter":
-		return m.wish(SitDown{strings.TrimSpace(m.typed)})
+		return m.action(SitDown{strings.TrimSpace(m.typed)})
 	case k.Name == "backspace":
 		_, n := utf8.DecodeLastRuneInString(m.typed)
 		m.typed = m.typed[:len(m.typed)-n]
@@ -77,7 +77,7 @@ func (m *Model) pressDoor(k Key) []any {
 // maxName is the longest name that auth.guest accepts, in characters.
 const maxName = 32
 
-func (m *Model) doorView() string {
+func (m *Model) loginView() string {
 	lines := []string{
 		bold(m.say("Teahouse", "茶馆")),
 		m.say("Play against other players or bots.", "与真人或机器人对战。"),
@@ -119,7 +119,7 @@ func (m *Model) pressLobby(k Key) []any {
 		}
 		o := m.offers[m.at]
 		stake, hands := m.chosen(o)
-		return m.wish(Join{&wirepb.JoinRequest{Queue: o.queue.Name, Mode: o.mode.Name, Stake: stake, Hands: hands}})
+		return m.action(Join{&wirepb.JoinRequest{Queue: o.queue.Name, Mode: o.mode.Name, Stake: stake, Hands: hands}})
 	}
 	m.at = max(0, m.at)
 	return nil

@@ -104,7 +104,7 @@ type place int
 
 const (
 	arriving place = iota // logging in
-	door
+	login
 	lobby
 	queue
 	table
@@ -172,7 +172,7 @@ func (m *Model) Told(news any) {
 			m.notice = ""
 		}
 	case Door:
-		m.place, m.busy, m.sheet = door, false, none
+		m.place, m.busy, m.sheet = login, false, none
 		m.refused(n.Code)
 	case In:
 		m.busy, m.down = false, time.Time{}
@@ -245,8 +245,8 @@ func (m *Model) happened(h Happened) {
 	}
 }
 
-// wish returns w as the result of a key press, and marks the model busy until it is answered.
-func (m *Model) wish(w any) []any {
+// action returns w as the result of a key press, and marks the model busy until it is answered.
+func (m *Model) action(w any) []any {
 	m.busy = true
 	return []any{w}
 }
@@ -260,8 +260,8 @@ func (m *Model) Press(k Key) []any {
 	switch {
 	case m.sheet != none:
 		return m.pressSheet(k)
-	case m.place == door:
-		return m.pressDoor(k)
+	case m.place == login:
+		return m.pressLogin(k)
 	case m.place == table && m.entry.typing && !m.t.Between:
 		return m.pressTyping(k)
 	case k.Name == "?":
@@ -275,13 +275,13 @@ func (m *Model) Press(k Key) []any {
 		return m.pressLobby(k)
 	case queue:
 		if (k.Name == "esc" || k.Name == "c") && !m.busy {
-			return m.wish(Cancel{})
+			return m.action(Cancel{})
 		}
 	case table:
 		return m.pressTable(k)
 	case over:
 		if k.Name == "enter" && !m.busy {
-			return m.wish(TakeOver{})
+			return m.action(TakeOver{})
 		}
 	}
 	if k.Name == "q" {
@@ -358,8 +358,8 @@ func (m *Model) View() string {
 		return m.long(m.say("Your stats", "我的战绩"), m.recordLines())
 	}
 	switch m.place {
-	case door:
-		return m.doorView()
+	case login:
+		return m.loginView()
 	case lobby:
 		return m.lobbyView()
 	case queue:

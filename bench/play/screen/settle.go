@@ -23,11 +23,11 @@ func (m *Model) pressBetween(k Key) []any {
 		m.sheet = leave
 	case m.busy:
 	case k.Name == "a" && !t.Ended:
-		return m.wish(AutoPlay{!t.Seats[t.Own].Auto})
+		return m.action(AutoPlay{!t.Seats[t.Own].Auto})
 	case k.Name == "enter" && t.Released:
-		return m.wish(Lobby{})
+		return m.action(Lobby{})
 	case k.Name == "enter" && !t.Ended && !t.Seats[t.Own].Ready && t.Hand < t.Hands:
-		return m.wish(Ready{t.Hand + 1})
+		return m.action(Ready{t.Hand + 1})
 	}
 	return nil
 }
