@@ -19,7 +19,7 @@ const (
 	exampleFriend    = 43
 	exampleTicket    = 815
 	exampleToken     = "v4.public.eyJzdWIiOiI0MiJ9.c2lnbmF0dXJl"
-	exampleTime      = 1_795_824_000_000 // milliseconds
+	exampleTime      = 1_795_824_000_000 // Unix milliseconds
 	exampleRules     = `{"mode":"xuezhan"}`
 	exampleRoom      = 48213
 	exampleLink      = "Q7ZK2MVX4TFLW3RBH5NC6DJYSA"
@@ -33,9 +33,9 @@ var exampleTable = uint64(game.MakeTableID(1, 7))
 type exchange struct {
 	request, reply proto.Message
 	refused        wirepb.Code   // code of a refusal that has a payload
-	refusal        proto.Message // its payload
-	move           proto.Message // what MoveRequest.move holds
-	hint           proto.Message // what HintsReply.hint holds
+	refusal        proto.Message // the payload of that refusal
+	move           proto.Message // the game message encoded in MoveRequest.move
+	hint           proto.Message // the game message encoded in HintsReply.hint
 }
 
 // exchanges has an example of every method.
@@ -306,7 +306,7 @@ func screenExample() *wirepb.Screen {
 	return &wirepb.Screen{Link: exampleLink, Step: 48, Speed: 100, Player: examplePlayer}
 }
 
-// digest stands in for a commitment.
+// digest returns a hash to use as an example commitment.
 func digest(text string) []byte {
 	sum := sha256.Sum256([]byte(text))
 	return sum[:]
@@ -340,7 +340,7 @@ func connectionExamples() []*wirepb.Envelope {
 // told is a table event and the game message encoded in it.
 type told struct {
 	event *wirepb.TableEvent
-	game  proto.Message // of the body game, prompt or hand_ended
+	game  proto.Message // decoded payload of the event's body, if that is game, prompt or hand_ended
 }
 
 // eventExamples returns the events of a mahjong table in a plausible order, followed by those of other kinds of table.
@@ -404,7 +404,7 @@ func exampleOpened() *wirepb.Opened {
 	}
 }
 
-// viewExample is a snapshot, with the game's view.
+// viewExample returns a table snapshot and the game view that is encoded in it.
 func viewExample() (*wirepb.TableView, proto.Message) {
 	view := &mahjongpb.View{
 		Seat: proto.Uint32(2), Dealer: 1, Phase: mahjongpb.View_CLAIM, Turn: proto.Uint32(1), Open: proto.Uint32(0), Wall: 54,
@@ -463,7 +463,7 @@ func noticeExamples() []*wirepb.Notice {
 	}
 }
 
-// gameExamples are moves and events beside those above, by game.
+// gameExamples returns further example messages of each game, by the game's name.
 func gameExamples() map[string][]proto.Message {
 	return map[string][]proto.Message{
 		"mahjong": {

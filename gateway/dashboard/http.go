@@ -15,17 +15,17 @@ import (
 )
 
 const (
-	// mostStreams is how many pages may follow at once, well below the connections that the operators' address has.
+	// mostStreams limits the open dashboard streams. It is well below the connection limit of the admin listener.
 	mostStreams = 16
-	// reads is how long a page may take to read one message.
+	// reads is the write timeout for one message to a browser.
 	reads = 5 * time.Second
-	// audited is how much of the audit log a page shows.
+	// audited is the number of audit log entries that the dashboard shows.
 	audited = 100
-	// starts is how long a process may take to serve.
+	// starts is the write timeout for a demo request, which may wait for a process to start.
 	starts = time.Minute
 )
 
-// Routes adds what the board answers; paths begin with admin.Prefix.
+// Routes registers the dashboard's handlers. Their paths begin with admin.Prefix.
 func (b *Board) Routes(mux *http.ServeMux) {
 	const at = admin.Prefix + "dashboard/"
 	mux.HandleFunc("GET "+at+"stream", b.stream)
@@ -38,7 +38,7 @@ func (b *Board) Routes(mux *http.ServeMux) {
 		})
 		b.toy(toys, "kill", killed, func(ctx context.Context, name string) (string, error) {
 			own := b.cfg.Own()
-			b.note(func(s *story) { s.killing(time.Now(), name, own) }) // its link may be lost before Kill returns
+			b.note(func(s *story) { s.killing(time.Now(), name, own) }) // recorded first, because the link may be lost before Kill returns
 			at, err := demo.Kill(ctx, name)
 			b.note(func(s *story) { s.killedAt(at, name) })
 			return name, err
@@ -49,17 +49,18 @@ func (b *Board) Routes(mux *http.ServeMux) {
 	}
 }
 
-// process is the body of what is done with one.
+// process is the request and response body of a demo action. It names the affected process.
 type process struct {
 	Name string `json:"name"`
 }
 
-// toy adds one of the things that are done for show, and notes it. The audit log has it too, unless the cluster does it itself and so knows.
+// toy registers a demo action. A successful action goes into the event list and the audit log, except for a drain, which
+// the cluster records itself.
 func (b *Board) toy(mux *http.ServeMux, path, kind string, do func(context.Context, string) (string, error)) {
 	admin.Post(mux, "demo/"+path, func(ctx context.Context, p process) (any, error) {
 		began := time.Now()
 		name, err := do(ctx, p.Name)
-		if err == nil && kind != killed && kind != upstream.Draining { // a kill has noted itself, and a drain is in the member list
+		if err == nil && kind != killed && kind != upstream.Draining { // a kill is already recorded; a drain shows in the member list
 			b.note(func(s *story) {
 				s.add(time.Now(), Happening{Kind: kind, Node: name, TookUS: time.Since(began).Microseconds()})
 			})
@@ -78,7 +79,7 @@ func (b *Board) note(write func(*story)) {
 	b.wakeLocked()
 }
 
-// rows returns what a panel shows: a slice of structs; nil = there is no such panel.
+// rows returns a panel's rows as a slice of structs, or nil if there is no such panel.
 func (b *Board) rows(ctx context.Context, panel string) (rows any, err error) {
 	v := b.View()
 	switch panel {
@@ -122,7 +123,7 @@ func (b *Board) panel(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// after returns the samples with higher numbers.
+// after returns the samples whose number is above the given one.
 func (b *Board) after(number uint64) []Sample {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -139,13 +140,13 @@ func (b *Board) afterLocked(number uint64) []Sample {
 	return all
 }
 
-// message is what a stream sends.
+// message is one server-sent event of a stream.
 type message struct {
-	Samples []Sample `json:"samples"` // that the page has not had
+	Samples []Sample `json:"samples"` // the samples that the browser has not received yet
 	View    View     `json:"view"`
 }
 
-// stream sends messages until the page goes or does not read, or the board ends.
+// stream sends messages until the browser disconnects or stops reading, or the Board stops.
 func (b *Board) stream(w http.ResponseWriter, r *http.Request) {
 	wake, has, err := b.enter(r.Header.Get("Last-Event-ID"))
 	if err != nil {
@@ -183,7 +184,8 @@ func (b *Board) stream(w http.ResponseWriter, r *http.Request) {
 
 var errFull = errors.New("too many dashboards are open: close one")
 
-// enter adds a stream. has is the number of the last sample that its page has; 0 = none of this process.
+// enter registers a stream. last is the browser's Last-Event-ID. has is the number of the last sample that the browser has
+// received from this process, or 0.
 func (b *Board) enter(last string) (wake chan struct{}, has uint64, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -191,7 +193,7 @@ func (b *Board) enter(last string) (wake chan struct{}, has uint64, err error) {
 		return nil, 0, errFull
 	}
 	if run, number, ok := strings.Cut(last, "-"); ok && run == b.run {
-		has, _ = strconv.ParseUint(number, 10, 64) // else it gets everything
+		has, _ = strconv.ParseUint(number, 10, 64) // after a syntax error has is 0, so all samples are sent
 	}
 	wake = make(chan struct{}, 1)
 	b.streams[wake] = struct{}{}

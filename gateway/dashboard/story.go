@@ -10,9 +10,9 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Kinds of a Happening, beside those of upstream.Turn.
+// The kinds of Happening, in addition to the kinds of upstream.Turn.
 const (
-	killed    = "killed" // by an operator, as the next two
+	killed    = "killed" // killed, started and added are an operator's demo actions
 	started   = "started"
 	added     = "added"
 	stopped   = "stopped"   // the link has ended with a graceful shutdown
@@ -23,7 +23,7 @@ const (
 // removalLag is how much later than the end of its link the gateway may learn that a drained node has left.
 const removalLag = 2 * time.Second
 
-// Happening is a line of what happened.
+// Happening is one entry of the dashboard's event list.
 type Happening struct {
 	Number uint64       `json:"number"`
 	AtMS   int64        `json:"at_ms"` // Unix time
@@ -31,26 +31,29 @@ type Happening struct {
 	Node   string       `json:"node"`
 	Group  game.GroupID `json:"group"`
 	Term   uint64       `json:"term"`
-	Groups int          `json:"groups"` // without a leader, from now on
-	// TookUS is, for a lost link, how long after the kill it was found; for a new leader, for how long the group had none; when all is settled, the
-	// longest of these times, or the time since the kill if there was one; when a process was started or added, how long that took. 0 = not known.
+	Groups int          `json:"groups"` // number of groups that lost their leader in this event
+	// TookUS is a duration in microseconds, or 0 if unknown. Its meaning depends on Kind:
+	//  - lost link: the time from the kill until the gateway noticed;
+	//  - new leader: how long the group had no leader;
+	//  - settled: the longest time that a group had no leader, or the time since the kill if that is longer;
+	//  - started or added: how long the action took.
 	TookUS  int64  `json:"took_us"`
-	Resent  uint64 `json:"resent"`  // when all is settled: calls that were sent again since the fault began
-	Unknown uint64 `json:"unknown"` // the same, that nobody answered
+	Resent  uint64 `json:"resent"`  // for settled: calls resent since the fault began
+	Unknown uint64 `json:"unknown"` // for settled: calls that timed out since the fault began
 }
 
-// kept is how many lines are remembered, shown how many pages get.
+// kept is the number of events that are remembered, and shown the number that the dashboard displays.
 const kept, shown = 200, 50
 
-// story makes lines of turns. Its owner locks.
+// story builds the event list from the upstream's events (upstream.Turn). Its owner must hold a lock.
 type story struct {
-	read   uint64 // number of the last turn
+	read   uint64 // number of the last upstream.Turn processed
 	number uint64
 	lines  []Happening       // oldest first
-	kills  map[string]onset  // by node, until its link is found lost
+	kills  map[string]onset  // operator's kills by node, each kept until the node's link is lost
 	exits  map[string]string // by node: stopped or upstream.Left, until the node returns
 
-	// The fault that is not over yet.
+	// The current fault: its start, the groups that still lack a leader, and the longest leaderless time so far.
 	began   onset
 	without map[game.GroupID]bool
 	longest time.Duration
@@ -58,8 +61,8 @@ type story struct {
 
 // onset is the beginning of a fault.
 type onset struct {
-	killed          time.Time // zero = not by an operator, so nobody knows when
-	resent, unknown uint64    // until then
+	killed          time.Time // time of the operator's kill; zero = no kill, so the start is unknown
+	resent, unknown uint64    // counts of resent and timed-out calls at the start
 }
 
 func (s *story) add(at time.Time, h Happening) {
@@ -71,7 +74,7 @@ func (s *story) add(at time.Time, h Happening) {
 	s.lines = append(s.lines, h)
 }
 
-// killing remembers when an operator has killed a process.
+// killing records that an operator is killing a process.
 func (s *story) killing(at time.Time, name string, own Own) {
 	if s.kills == nil || len(s.kills) >= kept {
 		s.kills = make(map[string]onset)
@@ -80,7 +83,7 @@ func (s *story) killing(at time.Time, name string, own Own) {
 	s.add(at, Happening{Kind: killed, Node: name})
 }
 
-// killedAt knows the moment better, or that there was none.
+// killedAt corrects the time of a recorded kill. A zero time means that the kill did not happen, and removes the event.
 func (s *story) killedAt(at time.Time, name string) {
 	i := len(s.lines) - 1
 	for i >= 0 && (s.lines[i].Kind != killed || s.lines[i].Node != name) {
@@ -98,7 +101,7 @@ func (s *story) killedAt(at time.Time, name string) {
 	}
 }
 
-// closed forgets groups that nobody will ever lead again.
+// closed stops waiting for the leaders of groups that are no longer in leads, because those groups are closed.
 func (s *story) closed(leads []upstream.Lead) {
 	maps.DeleteFunc(s.without, func(group game.GroupID, _ bool) bool {
 		return !slices.ContainsFunc(leads, func(l upstream.Lead) bool { return l.Group == group })
@@ -109,7 +112,7 @@ func (s *story) follow(turns []upstream.Turn) {
 	for _, t := range turns {
 		s.read = t.Number
 		h := Happening{Kind: t.Kind, Node: t.Node, Group: t.Group, Term: t.Term, Groups: len(t.Without), TookUS: t.Gap.Microseconds()}
-		var ends bool // the fault, if no group is left without a leader
+		var ends bool // t ends the fault, provided that every group then has a leader
 		switch t.Kind {
 		case upstream.Joined:
 			delete(s.exits, t.Node)
@@ -131,7 +134,7 @@ func (s *story) follow(turns []upstream.Turn) {
 			}
 			began := onset{resent: t.Resent, unknown: t.Expired}
 			if kill, ok := s.kills[t.Node]; ok {
-				// A kill is told to its end even if no group is missed: a busy gateway reads of the successors first.
+				// A kill gets a settled event even if no group lost its leader: a busy gateway may learn of the new leaders first.
 				began, ends = kill, true
 				h.TookUS = max(t.At.Sub(kill.killed).Microseconds(), 1)
 				delete(s.kills, t.Node)
@@ -161,27 +164,28 @@ func (s *story) exit(node, kind string) {
 	s.exits[node] = kind
 }
 
-// left records that a node is no longer a member. A drained node stops by itself, which is no lost link in either order of the two turns.
+// left records that a node is no longer a member. A drained node stops by itself, so its lost link is not shown, whether the
+// gateway sees that before or after the removal.
 func (s *story) left(t upstream.Turn) {
 	s.exit(t.Node, upstream.Left)
 	s.lines = slices.DeleteFunc(s.lines, func(h Happening) bool {
-		harmless := h.Groups == 0 && h.TookUS == 0 // a kill has a time
+		harmless := h.Groups == 0 && h.TookUS == 0 // TookUS is set after a kill
 		return h.Kind == upstream.LinkLost && h.Node == t.Node && harmless && t.At.UnixMilli()-h.AtMS <= removalLag.Milliseconds()
 	})
 }
 
-// settle tells what the fault has cost that ends with t.
+// settle adds the settled event, with the duration and call counts of the fault that t ends.
 func (s *story) settle(t upstream.Turn) {
 	took := s.longest
-	if !s.began.killed.IsZero() { // players wait from then on, not from when the gateway has noticed
+	if !s.began.killed.IsZero() { // players have waited since the kill, not since the gateway noticed it
 		took = max(took, t.At.Sub(s.began.killed))
 	}
 	s.add(t.At, Happening{Kind: settled, TookUS: took.Microseconds(), Resent: t.Resent - s.began.resent, Unknown: t.Expired - s.began.unknown})
 }
 
-// newest returns the lines that pages show.
+// newest returns the events that the dashboard shows, newest first.
 func (s *story) newest() []Happening {
 	all := append([]Happening{}, s.lines[max(0, len(s.lines)-shown):]...)
-	slices.SortFunc(all, func(a, c Happening) int { return cmp.Or(cmp.Compare(c.AtMS, a.AtMS), cmp.Compare(c.Number, a.Number)) }) // turns are read a little later
+	slices.SortFunc(all, func(a, c Happening) int { return cmp.Or(cmp.Compare(c.AtMS, a.AtMS), cmp.Compare(c.Number, a.Number)) }) // upstream events are added with a delay
 	return all
 }

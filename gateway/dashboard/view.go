@@ -17,24 +17,24 @@ import (
 // far is how many entries a replica may lack before it is shown as behind.
 const far = 1000
 
-// What a node does with a group.
+// The states of a node's replica, for Group.Does.
 const (
 	leads   = "leads"
 	follows = "follows"
-	behind  = "behind" // by more than a thousand entries
+	behind  = "behind" // lags by more than far entries
 	joins   = "joins"  // does not vote yet
-	halted  = "halted" // its build does not know what is in the log
+	halted  = "halted" // the node's build cannot read an entry of the log
 	down    = "down"   // the node does not answer
 )
 
 // View is the cluster as this gateway knows it now.
 type View struct {
 	Gateway  string      `json:"gateway"`
-	Most     int         `json:"most"` // clients that it takes
+	Most     int         `json:"most"` // limit on this gateway's clients
 	Play     string      `json:"play,omitempty"`
-	Demo     bool        `json:"demo"` // processes may be killed for show
-	Hold     bool        `json:"hold"` // nothing is moved for now
-	Next     string      `json:"next"` // what is done next with the nodes, or waited for; "" = nothing
+	Demo     bool        `json:"demo"` // demo actions, such as killing a process, are enabled
+	Hold     bool        `json:"hold"` // rebalancing is paused
+	Next     string      `json:"next"` // the next placement step, or the condition it waits for; "" = none
 	Gateways []Gateway   `json:"gateways"`
 	Nodes    []Node      `json:"nodes"`
 	Queues   []Queue     `json:"queues"`
@@ -43,30 +43,30 @@ type View struct {
 	Events   []Happening `json:"events"`  // newest first
 }
 
-// Gateway is one that has links to the nodes.
+// Gateway describes one gateway of the cluster.
 type Gateway struct {
 	Name    string `json:"name"`
 	Clients int    `json:"clients"` // -1 = not known
-	Down    string `json:"down"`    // the nodes that it has no link to
-	// SilentMS is for how long no node has had a link to it: it hangs, or has ended. 0 = one has.
+	Down    string `json:"down"`    // names of the nodes that it has no link to, separated by spaces
+	// SilentMS is how long no node has had a link to the gateway, which has hung or stopped; 0 = a node has a link.
 	SilentMS int64 `json:"silent_ms"`
-	Drained  bool  `json:"drained"` // by an operator
+	Drained  bool  `json:"drained"` // an operator has drained it
 }
 
-// Node is a member, or was one a moment ago.
+// Node describes a current or recently removed member of the cluster.
 type Node struct {
 	Name     string  `json:"name"`
 	Zone     string  `json:"zone"`
-	Linked   bool    `json:"linked"`    // to this gateway
-	Draining bool    `json:"draining"`  // is being emptied, and then let go
-	SilentMS int64   `json:"silent_ms"` // since anything was heard of it; -1 = never
+	Linked   bool    `json:"linked"`    // it has a link to this gateway
+	Draining bool    `json:"draining"`  // its replicas are being moved away before its removal
+	SilentMS int64   `json:"silent_ms"` // time since the last message from it; -1 = never
 	OldMS    int64   `json:"old_ms"`    // age of the figures; -1 = there are none
-	Why      string  `json:"why"`       // it says nothing of itself; "" = it does
-	CPU      float64 `json:"cpu"`       // processors in use
+	Why      string  `json:"why"`       // why its figures could not be fetched; "" = no error
+	CPU      float64 `json:"cpu"`       // CPU cores in use
 	Heap     uint64  `json:"heap_bytes"`
 	Free     uint64  `json:"free_bytes"` // on its disk
-	SyncUS   uint64  `json:"sync_us"`    // what a write to the disk takes; 0 = there was none
-	Tables   int     `json:"tables"`     // of the shards that it leads
+	SyncUS   uint64  `json:"sync_us"`    // mean duration of a recent disk sync; 0 = there was none
+	Tables   int     `json:"tables"`     // tables in the shards that it leads
 	Groups   []Group `json:"groups"`
 	// DatabaseProblem and RedisProblem say why the node cannot use a store, such as "unreachable"; "" = it can.
 	DatabaseProblem string `json:"database_problem"`
@@ -82,27 +82,27 @@ type Node struct {
 	Stopped bool `json:"stopped"`
 }
 
-// Group is a node's part of a Raft group; group 0 is the coordinator.
+// Group describes a node's replica of a Raft group; group 0 is the coordinator.
 type Group struct {
 	Group  uint32 `json:"group"`
 	Does   string `json:"does"` // leads, follows, behind, joins, halted or down
 	Term   uint64 `json:"term"`
-	Behind uint64 `json:"behind"` // entries
+	Behind uint64 `json:"behind"` // log entries by which it lags behind the leader
 }
 
-// Queue is one way to play, as players see it.
+// Queue is one row of the queue list: a queue, a mode and a stake.
 type Queue struct {
 	Queue   string `json:"queue"`
 	Mode    string `json:"mode"`
-	Stake   uint32 `json:"stake"` // 0 = all of them
+	Stake   uint32 `json:"stake"` // 0 = the row covers all stakes
 	Waiting uint32 `json:"waiting"`
-	Playing uint32 `json:"playing"` // of the mode
-	WaitMS  uint32 `json:"wait_ms"` // that who joins now has before him; 0 = not known
+	Playing uint32 `json:"playing"` // players at tables of this mode, at any stake
+	WaitMS  uint32 `json:"wait_ms"` // expected wait of a player that joins now; 0 = unknown
 
 	Correspondence bool `json:"correspondence"` // it starts correspondence matches
 }
 
-// Table is what anybody may know of a table.
+// Table is the public information about a table.
 type Table struct {
 	ID    game.TableID `json:"id,string"`
 	Shard game.GroupID `json:"shard"`
@@ -115,16 +115,16 @@ type Table struct {
 	Seats []Seat       `json:"seats"`
 
 	Unwatched bool   `json:"unwatched"` // it admits no spectators
-	Version   uint32 `json:"version"`   // of the game
+	Version   uint32 `json:"version"`   // version of the game
 }
 
-// Seat is who sits there; player 0 is a bot.
+// Seat names the player in a seat; player 0 is a bot.
 type Seat struct {
 	Player game.PlayerID `json:"player,string"`
 	Name   string        `json:"name"`
 }
 
-// View may be called at any time.
+// View returns the current view of the cluster. It is safe for concurrent use.
 func (b *Board) View() View {
 	own, contacts := b.cfg.Own(), b.cfg.Nodes.Contacts()
 	b.mu.Lock()
@@ -140,7 +140,7 @@ func (b *Board) View() View {
 
 func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 	others := make(map[string]*Gateway)
-	linked := make(map[string][]string) // which nodes have a link to each
+	linked := make(map[string][]string) // by gateway: the nodes that have a link to it
 	told := false
 	var away []string
 	for _, c := range contacts {
@@ -185,10 +185,10 @@ func (b *Board) gatewaysLocked(contacts []link.Contact) []Gateway {
 	return all
 }
 
-// byName has node-9 before node-10.
+// byName orders names by length first, so that node-9 precedes node-10.
 func byName(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
-// reply is what a node has said last; nil = nothing, or there is no such node.
+// reply returns the node's latest report. It returns nil if there is none, or if h is nil.
 func (h *nodeState) reply() *linkpb.LiveReply {
 	if h == nil {
 		return nil
@@ -196,13 +196,14 @@ func (h *nodeState) reply() *linkpb.LiveReply {
 	return h.said
 }
 
-// leader is what the node says that leads a group.
+// leader is the node that leads a group, with its report about that group.
 type leader struct {
 	node  string
 	group *linkpb.LiveGroup
 }
 
-// leadersLocked returns the last one of each group that has said something: one that has died is still believed until its successor has.
+// leadersLocked returns, for each group, the serving leader with the highest reported term. A dead leader remains in the
+// result until its successor has reported.
 func (b *Board) leadersLocked() map[uint32]leader {
 	all := make(map[uint32]leader)
 	for name, h := range b.nodes {
@@ -217,7 +218,7 @@ func (b *Board) leadersLocked() map[uint32]leader {
 
 func (b *Board) nodesLocked(contacts []link.Contact) []Node {
 	leaders := b.leadersLocked()
-	led := make(map[uint32]upstream.Lead) // at this moment, as calls are sent
+	led := make(map[uint32]upstream.Lead) // the leaders to which the gateway routes calls now
 	for _, l := range b.cfg.Nodes.Leads() {
 		led[uint32(l.Group)] = l
 	}
@@ -266,7 +267,7 @@ func (n *Node) addCalls(traffic *linkpb.Traffic) {
 	}
 }
 
-// figures are what follows from a node's last two answers.
+// figures fills in the node's resource figures from its last two reports. between is the time between them.
 func (n *Node) figures(said, older *linkpb.LiveReply, between time.Duration) {
 	n.Heap, n.Free = said.HeapBytes, said.FreeBytes
 	n.DatabaseProblem, n.RedisProblem = said.Stores.GetDatabase(), said.Stores.GetRedis()
@@ -275,7 +276,7 @@ func (n *Node) figures(said, older *linkpb.LiveReply, between time.Duration) {
 			n.Tables += int(g.Tables)
 		}
 	}
-	if older == nil || said.CpuMs < older.CpuMs || said.Syncs < older.Syncs { // it has started anew
+	if older == nil || said.CpuMs < older.CpuMs || said.Syncs < older.Syncs { // no earlier report, or the node has restarted
 		return
 	}
 	n.CPU = float64(said.CpuMs-older.CpuMs) / float64(max(between.Milliseconds(), 1))
@@ -284,7 +285,8 @@ func (n *Node) figures(said, older *linkpb.LiveReply, between time.Duration) {
 	}
 }
 
-// group is one cell. leading is what the gateway knows, which is newer than what the node has said.
+// group describes one replica. leading comes from the gateway's routes, which are newer than the node's report. end is the
+// last index of the leader's log.
 func group(g *linkpb.LiveGroup, linked, leading bool, term, end uint64) Group {
 	out := Group{Group: g.Group, Does: follows, Term: term}
 	if end > g.Applied && !leading {

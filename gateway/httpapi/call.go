@@ -76,7 +76,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 		case wirepb.MethodAuthLogout:
 			s.logout(a)
 			return
-		case wirepb.MethodAuthExchange: // each one is a request to the identity provider
+		case wirepb.MethodAuthExchange: // each call causes a request to the identity provider
 			if !a.from.from.Login() {
 				a.refuse(wirepb.Code_TOO_OFTEN, "too many logins from this address: wait a moment")
 				return
@@ -106,7 +106,7 @@ func (s *Server) method(m wire.Method) func(*ask) {
 	}
 }
 
-// authenticate authenticates the request and adds the player to req. Otherwise it sends the refusal and returns false.
+// authenticate verifies the request's token and adds the player to req. On failure it sends the refusal and returns false.
 func (s *Server) authenticate(a *ask, m wire.Method, req *linkpb.Request) bool {
 	verify := s.reader
 	if m.HTTP.Verb != http.MethodGet {

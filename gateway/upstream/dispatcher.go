@@ -24,8 +24,8 @@ type Dispatcher struct {
 	timeout  time.Duration
 	snapshot *route.Snapshot // replaced, never edited
 	open     *openCalls
-	finished []finished         // for Answer
-	backlogs map[string][]*call // by node
+	finished []finished         // finished calls that wait for Answer
+	backlogs map[string][]*call // calls that wait for room on a link, by node
 	absences *leaderlessGroups
 	lists    lists
 	rooms    roomPages
@@ -42,7 +42,7 @@ type Links interface {
 	Conn(node string) Conn
 }
 
-// Conn is one link; *link.Conn is one.
+// Conn is a link to a node. *link.Conn implements it.
 type Conn interface {
 	// Go sends a request. done must not be called before Go returns.
 	Go(req *linkpb.Request, done func(*linkpb.Response, error)) (id uint64, err error)
@@ -93,7 +93,7 @@ func (d *Dispatcher) Call(now time.Time, req *linkpb.Request, scope wirepb.Scope
 // Leader returns the node that leads a table's shard, or "" if it is unknown.
 func (d *Dispatcher) Leader(table game.TableID) string { return d.snapshot.Leader(table.Shard()).Node }
 
-// Missing says which groups' leaders are not known or not linked.
+// Missing describes the groups whose leader is unknown or has no link.
 func (d *Dispatcher) Missing() []string {
 	return d.snapshot.Missing(func(node string) bool { return d.links.Conn(node) != nil })
 }
@@ -101,7 +101,7 @@ func (d *Dispatcher) Missing() []string {
 // MayBeMember reports whether a node is in the member list. It returns true while there is no list.
 func (d *Dispatcher) MayBeMember(node string) bool { return d.snapshot.MayBeMember(node) }
 
-// LinkUp is called for a new link.
+// LinkUp retries the parked calls for players' home nodes. Call it for each new link.
 func (d *Dispatcher) LinkUp() { d.resendParked() }
 
 // LinkDown clears the routes to the node, and sends parked calls for players' home nodes to the next node on the hash ring.
@@ -203,8 +203,8 @@ func (d *Dispatcher) End() {
 	}
 }
 
-// Answer returns a function that answers the finished calls; call it without a lock that the calls'
-// done functions take. They may use the Dispatcher.
+// Answer returns a function that runs the done callbacks of the finished calls. The callbacks may use the Dispatcher, so
+// call the function without holding a lock that they take.
 func (d *Dispatcher) Answer() func() {
 	done := d.finished
 	d.finished = nil
@@ -296,7 +296,7 @@ func (d *Dispatcher) resend(match func(*call) bool) {
 		if c.inFlight {
 			c.via.Forget(c.id)
 			c.inDoubt = true
-			d.endAttempt(c, false) // a planned transfer ends here too
+			d.endAttempt(c, false) // not counted as a failure, because the leadership transfer may be planned
 		}
 		d.send(c)
 	}
@@ -310,7 +310,7 @@ func (d *Dispatcher) answered(c *call, attempt uint32, r *linkpb.Response, err e
 	d.endAttempt(c, nodeFailed(r, err))
 	c.inDoubt = c.inDoubt || err != nil || wire.SendAgain(r.Code)
 	switch {
-	case err != nil && wire.IsApp(c.req.Method): // its handler need not be idempotent
+	case err != nil && wire.IsApp(c.req.Method): // a custom RPC is not resent: its handler need not be idempotent
 		d.stats.Broken++
 		d.giveUp(c, "the connection to the node was lost")
 	case err != nil:
@@ -330,7 +330,7 @@ func (d *Dispatcher) answered(c *call, attempt uint32, r *linkpb.Response, err e
 			d.park(c) // a newer member list is on its way
 		}
 	case r.Code == wirepb.Code_OUTCOME_UNKNOWN && c.scope != wirepb.Scope_SESSION && d.snapshot.Leader(c.group) != c.route:
-		d.send(c) // it stepped down; the next leader knows the outcome
+		d.send(c) // the leader stepped down; the next one knows the outcome
 	case r.Code == wirepb.Code_NOT_LEADER || r.Code == wirepb.Code_MOVED:
 		d.giveUp(c, "the node's reply is invalid for this method")
 	case c.inDoubt && wire.NoEffect(r.Code):

@@ -26,7 +26,7 @@ const (
 	Left      = "left"
 )
 
-// Turn is an event that changed what the gateway can reach: a lost or restored link, or a new leader.
+// Turn is an event in the gateway's view of the cluster: a lost or new link, a new leader, or a change of the member list.
 type Turn struct {
 	Number uint64 // sequence number, from 1
 	At     time.Time
@@ -41,9 +41,9 @@ type Turn struct {
 	Without []game.GroupID
 	// Planned means, with LinkLost, that the node had announced its shutdown.
 	Planned bool
-	// Restarted means, with LinkBack, that another process of the node had the last link.
+	// Restarted means, with LinkBack, that the node's previous link was to a different process.
 	Restarted bool
-	// Resent and Expired are those of Stats at that moment.
+	// Resent and Expired are the values of these Stats counters at the time of the event.
 	Resent, Expired uint64
 }
 
@@ -55,9 +55,9 @@ type journal struct {
 	mu     sync.Mutex
 	number uint64
 	turns  []Turn
-	since  map[game.GroupID]time.Time // when the leader was lost, of groups that have had none since
+	since  map[game.GroupID]time.Time // by leaderless group: when it lost its leader
 
-	members []*linkpb.Member  // of the last list
+	members []*linkpb.Member  // the last member list
 	runs    map[string]uint64 // by node: the process that had the last link
 }
 
@@ -82,7 +82,7 @@ func (j *journal) linkUp(now time.Time, node peer.Peer, s Stats) {
 	j.noteLocked(Turn{At: now, Kind: LinkBack, Node: node.Name, Restarted: known && before != node.Run}, s)
 }
 
-// linkDown notes the end of a link. routes are those from before.
+// linkDown records the end of a link. routes is the routing snapshot from before the loss.
 func (j *journal) linkDown(now time.Time, node string, planned bool, routes *route.Snapshot, s Stats) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -96,7 +96,7 @@ func (j *journal) linkDown(now time.Time, node string, planned bool, routes *rou
 	j.noteLocked(t, s)
 }
 
-// listed notes how a member list differs from the last one. The first list is no change.
+// listed records how a member list differs from the previous one. The first list produces no events.
 func (j *journal) listed(now time.Time, members []*linkpb.Member, s Stats) {
 	j.mu.Lock()
 	defer j.mu.Unlock()

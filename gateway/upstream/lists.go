@@ -9,18 +9,19 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// listEvery is how long a gateway reuses a list of queues or rooms. The coordinator makes each once a second.
+// listEvery is how long a gateway reuses a list of queues or rooms. The coordinator rebuilds each at most once a second.
 const listEvery = time.Second
 
-// lists lets all clients share the answers to one method, so that the coordinator is asked once a second, however many clients ask.
+// lists lets all clients share the answer to one list method. One call is in flight at a time, and its answer is reused for
+// listEvery. Most failures are not cached (see answered), so the next client's call then goes to the coordinator at once.
 type lists struct {
-	latest *linkpb.Response         // nil = none
-	asked  time.Time                // when the call for latest or open was made
+	latest *linkpb.Response         // the cached answer; nil = none
+	asked  time.Time                // start of the call that is in flight, or that produced latest
 	open   *call                    // the call in flight; nil = none
 	others []func(*linkpb.Response) // callers that wait for open's answer
 }
 
-// share answers a call from the answer to another one, or lets it wait for that. It reports false if the call must go on.
+// share answers a call from a cached answer, or makes it wait for a call in flight. It returns false if the call must be sent.
 func (d *Dispatcher) share(now time.Time, c *call) bool {
 	switch c.req.Method {
 	case wirepb.MethodQueueList:
@@ -58,7 +59,7 @@ func (d *Dispatcher) shareList(l *lists, now time.Time, c *call) bool {
 	return false
 }
 
-// answered returns the other calls that the answer to a call ends.
+// answered handles the response r to c. If c is the shared call, it returns the waiting calls, which get r too.
 func (l *lists) answered(c *call, r *linkpb.Response) (all []finished) {
 	if l.open != c {
 		return nil
@@ -68,7 +69,7 @@ func (l *lists) answered(c *call, r *linkpb.Response) (all []finished) {
 	}
 	l.open, l.others = nil, nil
 	switch r.Code {
-	case wirepb.Code_OK, wirepb.Code_UNKNOWN_METHOD, wirepb.Code_LEVEL_LOW: // only an operator can change the last two
+	case wirepb.Code_OK, wirepb.Code_UNKNOWN_METHOD, wirepb.Code_LEVEL_LOW: // the two errors last until an operator acts
 		l.latest = r
 	}
 	return all

@@ -25,7 +25,7 @@ import (
 type Config struct {
 	// Link is this gateway's end of the links. Required; the Role is set here.
 	Link link.Config
-	// Registry proposes the nodes. Required.
+	// Registry lists the nodes to connect to. Required.
 	Registry registry.Registry
 	// MaxParked limits the calls that wait for a node. Beyond it a call gets NOT_SENT, or OUTCOME_UNKNOWN if an earlier
 	// attempt may have had an effect. Calls to groups that no node has ever announced may use a tenth of it. Once half is
@@ -118,19 +118,19 @@ type Upstream struct {
 // Stats counts what happened to calls.
 type Stats struct {
 	Calls       uint64 // started
-	Shared      uint64 // queue.list and replay calls answered from the cache; not in Calls
+	Shared      uint64 // queue.list, room.list and replay calls handled by the shared cache; not in Calls
 	Sent        uint64 // attempts, including repeated ones
 	Resent      uint64 // attempts beyond a call's first
-	Open        int    // now
-	Parked      int    // now
+	Open        int    // calls that are open now
+	Parked      int    // calls that are waiting for a node now
 	EverParked  uint64
-	ParkRefused uint64 // no room to park
+	ParkRefused uint64 // calls that failed because too many were parked
 	Expired     uint64 // calls that were open for too long
 	NotLeader   uint64 // attempts answered with NOT_LEADER or MOVED
 	Broken      uint64 // attempts whose link broke
 	LinkFull    uint64 // calls that had to wait for room on a link
 	Leaders     uint64 // times that a group got a leader
-	Links       int    // working now
+	Links       int    // links that are up now
 	LinksLost   uint64 `help:"Links to nodes that have ended, for any reason."`
 	// Took is how long calls were open, waiting included.
 	Took latency.Snapshot
@@ -389,7 +389,7 @@ func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 		u.cfg.Link.Transport.Revoke(link.Revoked(list))
 		u.sink.Members()
 	}
-	for _, group := range ended { // a lost shard may have had tables; reattaching tells their clients that they are gone
+	for _, group := range ended { // a lost shard may have had tables; their clients reattach and learn that the tables are gone
 		u.sink.Led(group)
 	}
 }
@@ -420,7 +420,7 @@ func (u *Upstream) lock() {
 	u.dispatcher.now = time.Now()
 }
 
-// unlock releases mu and then answers what has finished, so that done may call back.
+// unlock releases mu and then runs the callbacks of the finished calls, so that they may call the Upstream.
 func (u *Upstream) unlock() {
 	u.dispatcher.Observe(&u.took, func() time.Time { return u.dispatcher.now })
 	answer := u.dispatcher.Answer()

@@ -14,13 +14,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The database has the blocks. The leader looks them up for each challenge, rematch and listed room, and learns of a new one by cluster.block.
+// Blocks between players are stored in the database. The leader looks them up for each challenge, rematch and listed room, and
+// learns of a new block through cluster.block.
 
 // maxRecentBlocks is far more than can arrive during one lookup.
 const maxRecentBlocks = 1024
 
-// recentBlocks closes the gap between a lookup and the log entry that depends on it: a block that arrives in between would be in
-// neither the lookup nor, being earlier, apply to the entry.
+// recentBlocks closes the gap between a database lookup and the log entry that depends on it. A block that arrives in between is
+// missing from the lookup, and precedes the entry in the log, so it would otherwise have no effect on that entry.
 type recentBlocks struct {
 	mu    sync.Mutex
 	count int
@@ -41,8 +42,8 @@ func (b *recentBlocks) mark() int {
 	return b.count
 }
 
-// putAfterLookup adds the blocks since a mark to the parties of a caller, and queues the request that build then makes. Any later
-// block follows it in the log.
+// putAfterLookup adds to parties the blocks between them and the caller that have arrived since mark. It then queues the request
+// that build returns. Any later block follows that request in the log.
 func (c call) putAfterLookup(mark int, parties []*coordpb.ChallengeParty, build func() request) {
 	b, caller := &c.blocks, c.req.GetPlayer()
 	b.mu.Lock()
@@ -73,7 +74,7 @@ func (c call) readBlock(m *linkpb.Block) (*coordpb.Command, error) {
 	return &coordpb.Command{Body: &coordpb.Command_Block{Block: block}}, nil
 }
 
-// putRematch queues room.rematch with the players that a block keeps apart from the caller.
+// putRematch queues room.rematch, and adds the last table's players that have blocked the caller or that the caller has blocked.
 func (c call) putRematch(r request) {
 	act := r.command.GetRoom()
 	c.mu.Lock()
@@ -85,11 +86,11 @@ func (c call) putRematch(r request) {
 	c.putWithAvoids(r, others)
 }
 
-// enterLookups is how often room.enter looks up blocks before the client has to retry.
+// enterLookups is the most block lookups for one room.enter. After that the client gets BUSY and has to retry.
 const enterLookups = 4
 
-// putEnter queues room.enter. For a listed room it adds the members that a block keeps apart from the caller. If another player
-// enters during the lookup, the state answers BUSY and the lookup is repeated.
+// putEnter queues room.enter. For a listed room it adds the members that have blocked the caller or that the caller has blocked.
+// If another player enters during the lookup, the state answers BUSY and the lookup is repeated.
 func (c call) putEnter(r request, lookups int) {
 	strangers := func() []game.PlayerID {
 		c.mu.Lock()
@@ -104,7 +105,7 @@ func (c call) putEnter(r request, lookups int) {
 	}
 	attempt.reply = func(answer *linkpb.Response) {
 		if answer.Code == wirepb.Code_BUSY && lookups > 1 && !slices.Equal(strangers(), others) {
-			r.span = nil // it has ended
+			r.span = nil // the first attempt has ended the span
 			c.putEnter(r, lookups-1)
 			return
 		}
@@ -113,8 +114,8 @@ func (c call) putEnter(r request, lookups int) {
 	c.putWithAvoids(attempt, others)
 }
 
-// putWithAvoids queues a room's command with those of the other players that a block keeps apart from the caller. Live play continues
-// during a database outage, so a lookup that fails finds no block.
+// putWithAvoids queues a room command, with Avoids set to those of others that have blocked the caller or that the caller has
+// blocked. Live play continues during a database outage, so a failed lookup counts as finding no block.
 func (c call) putWithAvoids(r request, others []game.PlayerID) {
 	act := r.command.GetRoom()
 	if len(others) == 0 || c.cfg.Challenges == nil || !c.allows(versions.Returns) || !c.leads() {
@@ -137,7 +138,7 @@ func (c call) putWithAvoids(r request, others []game.PlayerID) {
 	})
 }
 
-// declineRematch answers room.decline. Like a room's chat, it is in no log entry. A player that has blocked the caller gets no notice.
+// declineRematch answers room.decline without a log entry. A player that has blocked the caller gets no notice.
 func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
 	id, table := game.PlayerID(c.req.GetPlayer()), game.TableID(m.GetTable())
 	c.mu.Lock()
@@ -167,8 +168,8 @@ func (c call) declineRematch(m *wirepb.RoomDeclineRequest) error {
 	return nil
 }
 
-// showUnlessBlocked answers challenge.show for a link. A player that could not accept it because of another's block sees what
-// challenge.accept would say.
+// showUnlessBlocked answers challenge.show for a challenge shared by link. If one of its players has blocked the caller, the
+// caller gets the same refusal as from challenge.accept.
 func (c *challengeCall) showUnlessBlocked(shown *wirepb.Challenge) {
 	var others []game.PlayerID
 	for _, seat := range shown.Seats {
@@ -181,7 +182,7 @@ func (c *challengeCall) showUnlessBlocked(shown *wirepb.Challenge) {
 		c.reply(answer)
 		return
 	}
-	c.cfg.Challenges.Parties(c.player(), others, nil, func(parties []*coordpb.ChallengeParty, _ error) { // a link works during an outage
+	c.cfg.Challenges.Parties(c.player(), others, nil, func(parties []*coordpb.ChallengeParty, _ error) { // errors are ignored, so that links work during an outage
 		if slices.ContainsFunc(parties, (*coordpb.ChallengeParty).GetBlocks) {
 			c.refuse(errChallengeGone)
 		} else {

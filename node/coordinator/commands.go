@@ -13,7 +13,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The readers of logins, tickets and the calls of nodes. Each writes its command in the format of the cluster's level.
+// This file turns requests about logins and tickets, and the calls of nodes, into log commands. Each command has only the fields
+// that the cluster level allows.
 
 // Limits of a request's content. They do not depend on the state, so a request that exceeds them is refused without the log.
 const (
@@ -49,7 +50,7 @@ func cleanName(name string) (string, error) {
 		return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name of more than %d characters", maxName)
 	}
 	for _, r := range name {
-		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/login decides where a joiner may stand
+		if !unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r) { // node/login checks where zero-width joiners are allowed
 			return "", game.Errorf(wirepb.Code_BAD_REQUEST, "name with an unprintable character %U", r)
 		}
 	}
@@ -111,7 +112,7 @@ func (c call) readBinding() (*coordpb.Command, error) {
 	return &coordpb.Command{Body: &coordpb.Command_Binding{Binding: &coordpb.Binding{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}}}, nil
 }
 
-// readNodeJoin reads a node's request to be a member with its disk.
+// readNodeJoin reads a node's request to join the cluster, or to rejoin it with a new disk.
 func (c call) readNodeJoin(m *linkpb.Join) (*coordpb.Command, error) {
 	if len(m.GetName()) > state.MaxServer || len(m.GetServer()) > state.MaxServer || len(m.GetZone()) > state.MaxServer {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a name is too long")
@@ -137,12 +138,12 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 	}
 	if c.allows(versions.OpenTables) {
 		ended.Tickets, ended.Continues, ended.AbortedBy = m.Tickets[:min(len(m.Tickets), len(m.Players))], m.Continues, m.AbortedBy
-	} else if m.Continues || m.AbortedBy != 0 { // this replica is behind the shard
+	} else if m.Continues || m.AbortedBy != 0 { // the shard is already at a level that this replica has not reached
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.OpenTables)
 	}
 	if c.allows(versions.Returns) {
 		ended.Reasons = m.Reasons[:min(len(m.Reasons), len(m.Players))]
-		for _, at := range m.Aborters[:min(len(m.Aborters), len(m.Players))] { // a field that this binary does not know would halt the replicas
+		for _, at := range m.Aborters[:min(len(m.Aborters), len(m.Players))] { // copy known fields only: an unknown one would halt the replicas
 			ended.Aborters = append(ended.Aborters, &linkpb.Position{Player: at.Player, Seat: at.Seat, AfterDealer: at.AfterDealer})
 		}
 		if a := m.Attendance; a != nil {

@@ -21,7 +21,7 @@ type method struct {
 	// read checks what does not depend on the state, and returns the command. encode builds the reply from its result; nil = only a code.
 	read   reader
 	encode encoder
-	// handle either returns a refusal, or sees to it that the call is answered once.
+	// handle either returns an error, which becomes the refusal, or ensures that the call is answered exactly once.
 	handle func(call) error
 
 	player  bool // a call without a player is refused
@@ -128,7 +128,7 @@ func (c *Coordinator) Handle(from string, req *linkpb.Request, reply func(*linkp
 	}
 }
 
-// submit reads a call's command, completes it with what only the leader can find out, and queues it for the log.
+// submit reads a call's command, adds the data that only the leader can look up, and queues the command for the log.
 func (c call) submit(m method) error {
 	command, err := m.read(c)
 	if err != nil {
@@ -187,7 +187,7 @@ func typed[M any, P message[M]](handle func(call, P) error) func(call) error {
 	}
 }
 
-// atLeader is typed for a method that only the leader executes, and that does not go through the log.
+// atLeader is like typed, but returns NOT_LEADER on a follower. It is for methods that do not go through the log.
 func atLeader[M any, P message[M]](handle func(call, P) error) func(call) error {
 	return typed(func(c call, m P) error {
 		if !c.leads() {
@@ -218,7 +218,8 @@ func refusal(err error) *linkpb.Response {
 	return refusalOr(wirepb.Code_INTERNAL, err)
 }
 
-// refusalOr is refusal with another code for an error that has none. Clients print the code, so the detail does not repeat it.
+// refusalOr is like refusal, but uses fallback for an error without a code. Clients print the code, so the detail does not
+// repeat it.
 func refusalOr(fallback game.Code, err error) *linkpb.Response {
 	coded, ok := errors.AsType[*game.Error](err)
 	if !ok {

@@ -29,7 +29,7 @@ func (c *Coordinator) unencodable(err error) *linkpb.Response {
 	return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE}
 }
 
-// loginReply signs the session's token.
+// loginReply builds the reply to a login, with a newly signed token.
 func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 	if resume := to.command.GetResume(); resume != nil && r.Code == wirepb.Code_LOGGED_OUT {
 		return &linkpb.Response{Code: r.Code, Detail: c.RevocationReason(resume.GetPlayer(), resume.GetFamily())}
@@ -101,7 +101,7 @@ func (c *Coordinator) challengeReply(to request, r state.Result) *linkpb.Respons
 	return encoded(&wirepb.ChallengeReply{Challenge: shown})
 }
 
-// roomReply shows the player's room as it is now, also with a refusal.
+// roomReply returns the player's current room. Most refusals include it too.
 func (c *Coordinator) roomReply(to request, r state.Result) *linkpb.Response {
 	act := to.command.GetRoom() // nil in room.show
 	c.mu.Lock()

@@ -25,7 +25,7 @@ func inRoom(read reader) method {
 	return method{read: ifSupported, encode: (*Coordinator).roomReply, player: true, present: true}
 }
 
-// roomAct declares a numbered command about a room. fill says what the player does.
+// roomAct declares a room method whose request has a command number. fill copies the requested action into the command.
 func roomAct[M any, P interface {
 	message[M]
 	GetNumber() uint64
@@ -164,13 +164,14 @@ func (c *Coordinator) random() (uint64, error) {
 	return binary.BigEndian.Uint64(random[:]), nil
 }
 
-// putValidated is putWithPoints for a room's command. The game first validates any settings that have data, or that are about to be played.
+// putValidated queues a room command through putWithPoints. The game first validates new settings that have setup data, and
+// the settings of a round that is about to start.
 func (c *Coordinator) putValidated(r request) {
 	act := r.command.GetRoom()
 	var start state.Start
 	if play := cmp.Or(act.GetCreate(), act.GetChange()); len(play.GetData()) > 0 {
 		start = state.Start{Game: play.Game, Rules: play.Rules, Seats: int(play.Seats), Data: play.Data, Open: play.Open}
-	} else if act.GetStart() { // only now is it clear how many seats there are, and that no data will follow
+	} else if act.GetStart() { // the number of seats and the setup data are final only at the start
 		start = c.start(r.command)
 	}
 	if start.Seats == 0 || !c.leads() {
@@ -186,7 +187,8 @@ func (c *Coordinator) putValidated(r request) {
 	})
 }
 
-// levelLow is a final refusal, because a client that retried would be waiting for an operator. Only the leader gives it, as a follower may be behind.
+// levelLow returns LEVEL_LOW, which clients do not retry, because only an operator can raise the level. A follower returns
+// NOT_LEADER instead, because it may not know the current level.
 func (c *Coordinator) levelLow(what string, f versions.Feature) error {
 	if !c.leads() {
 		return game.Errorf(wirepb.Code_NOT_LEADER, "")
@@ -199,7 +201,7 @@ func roomDetail(a *coordpb.RoomAct, code game.Code, r *wirepb.Room) string {
 	switch {
 	case code == wirepb.Code_ROOM_GONE:
 		return "the room is no longer open: read the list again"
-	case code == wirepb.Code_RULES_INVALID: // the leader has checked the rules, so the state has no other reason
+	case code == wirepb.Code_RULES_INVALID: // the leader has validated the rules, so this is the only remaining cause
 		return "a listed room plays at a private table, not in a queue"
 	case a.GetSeat() != nil && code == wirepb.Code_ROOM_FULL:
 		return "another member has chosen this seat"

@@ -17,8 +17,8 @@ func (c call) talk(m *wirepb.TalkRequest) error {
 	return err
 }
 
-// say sends a player's message to the room, or returns the messages that the player may have missed. As at tables, messages are in no log
-// entry, and last as long as the coordinator has this leader.
+// say sends a player's message to the room, or returns the messages that the player may have missed. As at tables, messages are not
+// replicated, so they are lost when the coordinator's leader changes.
 func (c call) say(m *wirepb.TalkRequest) (*wirepb.TalkReply, error) {
 	id, answer := game.PlayerID(c.req.GetPlayer()), &wirepb.TalkReply{}
 	if m.Text != "" || m.Emote != 0 {

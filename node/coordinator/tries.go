@@ -12,13 +12,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Codes of rooms have six digits, so whoever may try many finds a room. A leader counts anew.
+// Room codes have only six digits, so attempts are rate-limited, per player and per address, to prevent guessing. The limits
+// are not replicated: each leader counts for itself.
 const (
 	triesAtOnce  = 10
 	triesEvery   = 10 * time.Second
 	originAtOnce = 60
 	originEvery  = 5 * time.Second
-	maxTried     = 20_000 // players and addresses; beyond it those who may try again freely are forgotten, and then any
+	maxTried     = 20_000 // limit on limiters; at the limit, unused ones are dropped first, then arbitrary ones
 )
 
 var errRoomTries = game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
@@ -30,11 +31,11 @@ type tries struct {
 }
 
 type tried struct {
-	addresses int // whose limits it has; 0 = it is a player
+	addresses int // number of addresses whose allowance it gets; 0 = id is a player
 	id        uint64
 }
 
-// mayTry takes one try from a player, from its address and from its networks.
+// mayTry charges one attempt to a player, its address and its networks, and reports whether all of them had one left.
 func (c *Coordinator) mayTry(player uint64) bool {
 	from := c.Who(game.PlayerID(player)).Origin
 	now := c.cfg.Now()
@@ -45,8 +46,8 @@ func (c *Coordinator) mayTry(player uint64) bool {
 	return !slices.ContainsFunc(payers, func(w tried) bool { return !c.tries.take(w, now, true) })
 }
 
-// mayAsk is mayTry for a caller without a player. A right code needs a try but does not use it, so an invitation followed by room.enter
-// costs one. All trusted addresses share one limit.
+// mayAsk is mayTry for a caller that is not logged in. A right code requires a remaining attempt but does not use it up, so an
+// invitation followed by room.enter costs one. All trusted addresses share one limit.
 func (c *Coordinator) mayAsk(from uint64, right bool) bool {
 	now := c.cfg.Now()
 	return !slices.ContainsFunc(addressPayers(from), func(w tried) bool { return !c.tries.take(w, now, !right) })

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// features are what Config.Disable can name.
+// features lists the names that Config.Disable accepts.
 var features = []string{"chat", "friends", "clips", "daily", "ladder", "buckets", "room-list", "mahjong", "gomoku"}
 
 func checkFeatures(names []string) error {
@@ -22,7 +22,7 @@ func checkFeatures(names []string) error {
 	return nil
 }
 
-// off reports whether a feature is switched off, or lacks what it needs.
+// off reports whether a feature is disabled, or unavailable because the game, queue or object store that it needs is missing.
 func (n *node) off(feature string) bool {
 	switch {
 	case slices.Contains(n.cfg.Disable, feature):
@@ -40,7 +40,7 @@ func (n *node) disabled() []string {
 	return slices.DeleteFunc(slices.Clone(features), func(name string) bool { return !n.off(name) })
 }
 
-// line checks a message for a table, a room or spectators.
+// line validates a chat message for a table, a room or spectators.
 func (n *node) line(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error) {
 	if n.off("chat") {
 		return nil, game.Errorf(wirepb.Code_UNKNOWN_METHOD, "chat is disabled on this server")

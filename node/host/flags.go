@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// AddFlags adds a node's command line; parsing it fills c.
+// AddFlags adds a node's flags to f. Parsing them fills c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Certs, "certs", "", "`DIRECTORY` with this node's certificate, which names the node and its cluster: tls.crt, tls.key, ca.crt (required)")
 	f.StringVar(&c.Zone, "zone", "", "failure domain; a shard's replicas are placed in different zones where possible")
@@ -63,7 +63,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.BotPace, "bot-pace", "human", "thinking time of the bots that play with people: human or none")
 }
 
-// OldFlags returns the present names of flags that earlier releases called differently.
+// OldFlags maps the flag names of earlier releases to their current names.
 func OldFlags() map[string]string {
 	return map[string]string{"secret": "certs", "secret-file": "certs", "name": "certs", "raft": "link", "token-key": "token-key-file"}
 }

@@ -91,7 +91,7 @@ type Status struct {
 type PoolStatus struct {
 	Name    string `json:"name" metric:"label=pool"`
 	Size    int    `json:"size"`
-	Workers int    `json:"workers"` // that have had a job within the last second or two
+	Workers int    `json:"workers"` // workers that have had a job within the last second or two
 	Jobs    uint64 `json:"jobs"`
 	Refused uint64 `json:"refused"`
 	Queued  int    `json:"queued" help:"Jobs waiting for a worker of the pool."`
@@ -170,7 +170,7 @@ type GroupStatus struct {
 	Term      uint64 `json:"term" metric:"gauge"`
 	Leader    string `json:"leader"` // server id, "" = unknown
 	Leading   bool   `json:"leading"`
-	Serving   bool   `json:"serving"` // leading, and TookOver is applied
+	Serving   bool   `json:"serving"` // it leads, and has applied its TookOver entry, the first of its term
 	Preferred bool   `json:"preferred"`
 	Applied   uint64 `json:"applied" metric:"gauge"`
 	Last      uint64 `json:"last" metric:"gauge"`

@@ -27,7 +27,7 @@ func (t *Table) attach(a *tablepb.Attach) {
 	// The record of the hand needs only what affects the game. A client that attaches repeatedly,
 	// with a new epoch or not, must not make it grow.
 	t.cmd.out.changed = !s.Attached && !t.policy.Sleeps && i != noSeat
-	returns := !s.Attached || a.GetEpoch() > s.epoch // a gateway also attaches again by itself, after a failover
+	returns := !s.Attached || a.GetEpoch() > s.epoch // false if a gateway only reattaches the session, as after a failover
 	s.Attached, s.left = true, false
 	s.attachment++
 	if r := t.roster; r != nil {
@@ -201,10 +201,10 @@ func (t *Table) view(i int, s *seat) *wirepb.TableView {
 func (t *Table) showHand(i int, s *seat, v *wirepb.TableView) {
 	v.Game = t.play.View(i)
 	if t.Over() && t.Budgeted() && len(v.Game) > budget.View {
-		v.Game = nil // the result stands
+		v.Game = nil // drop the oversized view instead of voiding a finished round
 	}
 	t.limit("a view", len(v.Game), budget.View)
-	if len(v.Game)+len(v.FinalView) > budget.View+budget.RawPrompt { // both would not fit a frame
+	if len(v.Game)+len(v.FinalView) > budget.View+budget.RawPrompt { // together they would not fit into a frame
 		v.FinalView = nil
 	}
 	if p := s.Prompt; p.Number != 0 {

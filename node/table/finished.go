@@ -119,8 +119,8 @@ func (t *Table) roundResult() *wirepb.RoundResult {
 	return r
 }
 
-// addAbsent adds the result of a live round for the players that may not have seen it end. Auto-play counts, because a dead
-// connection stays attached until its heartbeat times out.
+// addAbsent adds to e the players that may not have seen a live round end, and the round's result. Seats on auto-play count as
+// absent, because a dead connection stays attached until its heartbeat times out.
 func (t *Table) addAbsent(e *linkpb.TableEnded) {
 	if t.roster != nil || t.Correspondence() {
 		return

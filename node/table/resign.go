@@ -90,7 +90,7 @@ func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 		if !final {
 			t.switchTo(i, true, why)
 		}
-		if t.phase == tablepb.Phase_PLAYING && (!final || len(seats) == 1) { // the game would let the first of several lose
+		if t.phase == tablepb.Phase_PLAYING && (!final || len(seats) == 1) { // of several simultaneous resigners, the game would let only the first lose
 			t.reportExitToHand(i)
 		}
 	}

@@ -57,7 +57,7 @@ type Conn struct {
 	overdue  atomic.Bool          // see Overdue
 	stopping atomic.Bool          // see Stopping
 	level    atomic.Uint32        // see linkpb.Ping
-	window   atomic.Int64         // Config.FlushWindow, or the dialing end's
+	window   atomic.Int64         // Config.FlushWindow, or the value that the dialing end has sent
 	cpu      func() time.Duration // CPU time of this process
 
 	ending  sync.Once
@@ -70,7 +70,7 @@ type Conn struct {
 // Stats counts what happened on a link.
 type Stats struct {
 	Out     QueueStats
-	Reads   uint64 // system calls that returned data
+	Reads   uint64 // reads that returned data, plus writes that succeeded while reading was stalled
 	Ignored uint64 // frames that were dropped: no handler, unknown kind, late response
 }
 
@@ -123,7 +123,7 @@ func (c *Conn) pinged(p *linkpb.Ping) {
 	if p.Stopping {
 		c.stopping.Store(true)
 	}
-	if c.dialed { // only the dialing end chooses the rest
+	if c.dialed { // only the dialing end sets the level and the flush window
 		return
 	}
 	if p.Level != 0 {
@@ -329,7 +329,7 @@ func (c *Conn) hear(now time.Time, before uint64) uint64 {
 type quiet struct {
 	every, deadAfter time.Duration
 	last             time.Time // of the last tick
-	heard            uint64    // reads by then
+	heard            uint64    // value of Conn.received at the last tick
 	silence          time.Duration
 }
 

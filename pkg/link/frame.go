@@ -43,7 +43,7 @@ func (c *Conn) dispatch(body []byte) error {
 	case kindResponse:
 		return c.response(inner)
 	case kindRequest:
-		if !c.dialed { // only at one end, or both could wait for each other
+		if !c.dialed { // only the accepting end waits, or the two ends could deadlock
 			c.out.awaitRoom()
 		}
 		return handle(c, inner, new(linkpb.Request), c.request)

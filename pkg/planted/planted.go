@@ -41,15 +41,15 @@ const (
 	EndedResumes  // Sessions: a revoked login can still resume
 
 	ServesRetiring // Placement: a retiring shard gets new tables
-	TakesLateSteps // likewise: a planner step is applied although it was made for another member list
-	LeavesTooSoon  // likewise: a node deletes its replica while the group's membership is still changing
-	KeepsForEver   // likewise: a node does not delete its replica of a removed shard
+	TakesLateSteps // Placement: a planner step is applied although it was made for another member list
+	LeavesTooSoon  // Placement: a node deletes its replica while the group's membership is still changing
+	KeepsForEver   // Placement: a node does not delete its replica of a removed shard
 
 	// node/placement
-	VotesTooFew    // likewise: a leaving node gives up its coordinator vote before a replacement can take it
-	NeverRests     // likewise: a replica moves although that does not improve the balance
-	GivesUpOneMore // likewise: a node is evicted while a group may still need it
-	StaysUneven    // likewise: an overloaded node keeps its excess replicas
+	VotesTooFew    // Placement: a leaving node gives up its coordinator vote before a replacement can take it
+	NeverRests     // Placement: a replica moves although that does not improve the balance
+	GivesUpOneMore // Placement: a node is evicted while a group may still need it
+	StaysUneven    // Placement: an overloaded node keeps its excess replicas
 
 	// pkg/raftgroup
 	DropsFirst       // Disks: a responsive member is dropped before its successor can vote
@@ -70,18 +70,18 @@ const (
 	NoReattach     // guarantee 3: a session does not reattach to a new leader, and misses events that the old one did not push
 
 	// Each of these breaks a property in "What players get" of guarantees.md.
-	LonePlayersStay     // a table neither moves its lone player nor offers a move
-	MoveLosesTotal      // a queue moves a player who has a total
+	LonePlayersStay     // an open table neither moves its only player to another table nor offers to
+	MoveLosesTotal      // a queue moves a player to another table although the player has a score total
 	SitInKeepsChair     // sitting in restarts the idle time
 	AutoPlayStays       // a return does not end auto-play
 	ChoiceForgotten     // a return ends auto-play that the player chose
 	OutcomeVanishes     // an ended challenge is not listed
 	OfferUnmarked       // match.list does not show a draw offer
 	NoRemovalReason     // a login does not say why the player has lost a chair
-	BlockKeepsChallenge // a block leaves earlier challenges alone
+	BlockKeepsChallenge // a block does not end earlier challenges
 	RematchIgnoresBlock // a blocked player's rematch offer arrives
 	BlockDeclines       // a block declines the challenge, which reveals it
-	AbortPassesOn       // the rematch of an aborted round passes the first move on
+	AbortPassesOn       // the rematch of an aborted round gives the first move to the next player
 	AbortForgotten      // a queue seats a player at random after an abort
 	AbortCounts         // an aborted match uses up a rated challenge
 	CancelMissesJoin    // a cancel does not reach a join that has no answer yet
@@ -89,6 +89,6 @@ const (
 	NetworkUnlimited    // limits on challenges count only single addresses
 	RoomDiesWithHost    // a room closes when its disconnected host is removed
 	RemovedInRound      // a room removes absent members during its round
-	NoMissedResult      // a login does not bring the result of a missed round
+	NoMissedResult      // a login does not return the result of a missed round
 	ListOmitsRooms      // the list of open rooms stays empty
 )

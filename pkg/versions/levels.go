@@ -7,7 +7,7 @@ const FirstLevel = 1
 // earlier builds cannot read it. Its value is that level.
 type Feature uint32
 
-// Every cluster level, by what it allows.
+// The features, each with the cluster level that introduces it.
 const (
 	// Clocks are time banks, untimed tables, ready checks and the grace for a client's round trip.
 	Clocks Feature = 2
@@ -24,10 +24,10 @@ const (
 	// Scaling adds and removes nodes.
 	Scaling Feature = 4
 
-	// Accounts have their names in the coordinator's log.
+	// Accounts puts account names into the coordinator's log.
 	Accounts Feature = 5
 
-	// Rooms come with unrated tables, bot accounts and penalties for abandoning.
+	// Rooms adds rooms, unrated tables, bot accounts and penalties for abandoning a round.
 	Rooms Feature = 6
 
 	// Spectators are a room's spectator settings, and ratings shown at the table.
@@ -67,22 +67,23 @@ const (
 
 	// RefusedArrivals let a shard's leader refuse an arrival at an open table.
 	RefusedArrivals Feature = Continuity
-	// Stalls name the leader's executable in the log, and keep a correspondence match through any fault of its Go game.
+	// Stalls records the leader's executable in the log, and preserves a correspondence match through any fault of its Go game.
 	Stalls Feature = Continuity
 	// Continuity is every replicated format that release 0.5.0 cannot read.
 	Continuity Feature = 13
-	// Endings go through the rules, which can give the places of a round.
+	// Endings lets the game's rules handle the end of a round and assign its places.
 	Endings Feature = Continuity
-	// Returns are the rules for players that leave and return: idle chairs, moves between open tables, the end of auto-play and of
-	// draw offers, and aborts that gain nothing.
+	// Returns adds the rules for players that leave and return: idle chairs, moves between open tables, the end of auto-play and of
+	// draw offers, and aborts that give the aborting player no advantage.
 	Returns Feature = Continuity
 
 	// Resilience is every replicated format that release 0.6.0 cannot read.
 	Resilience Feature = 14
-	// FairResults rate the players that stay apart from those that resign, fine a resignation once, and name losses on time. They
-	// come with unrated queues and the declared strength of bots.
+	// FairResults rates the players that stay separately from those that resign, penalizes a resignation only once, and marks losses
+	// on time. It also adds unrated queues and the declared strength of bots.
 	FairResults Feature = Resilience
-	// OpenRooms can be listed, and are kept for an absent host. A player that returns learns of a removal and of a missed result.
+	// OpenRooms lets rooms be listed, and kept for an absent host. A returning player learns of a removal from a room and of a
+	// missed result.
 	OpenRooms Feature = Resilience
 )
 

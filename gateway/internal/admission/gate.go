@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// class is the lane in which a call waits.
+// class is a kind of call with its own limit and its own waiting queue (lane).
 type class int
 
 const (
@@ -26,8 +26,8 @@ const (
 const (
 	// maxBytes limits the memory of waiting calls, each of which counts as its payload plus callBytes.
 	maxBytes, callBytes = 32 << 20, 512
-	// A call waits for between once and one and a half times this long, so that a crowd is not rejected in one instant. Clients give up a
-	// login after 20 s, and browsers one over HTTP after 15 s.
+	// A call waits for a random time of 1 to 1.5 times its limit, so that a crowd is not rejected in one instant. Clients abandon a
+	// login after 20 s, and browsers abandon a login over HTTP after 15 s.
 	loginWait, joinWait = 8 * time.Second, 20 * time.Second
 
 	// tick is the time between two releases of waiting calls. The calls of a release share log entries and fsyncs.
@@ -36,7 +36,7 @@ const (
 	sampleEvery = time.Millisecond
 )
 
-// Upstream brings calls to the nodes. It calls done exactly once, perhaps before Call returns.
+// Upstream sends calls to the nodes. It calls done exactly once, perhaps before Call returns.
 type Upstream interface {
 	Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response))
 }
@@ -48,15 +48,15 @@ type Stats struct {
 	Rejected uint64 `help:"Logins and joins rejected because they waited too long for admission, or found no room to wait."`
 }
 
-// Gate is an Upstream that admits logins and joins to another. Its methods may be called from any goroutine. Its timers stop when no
-// call is waiting.
+// Gate is an Upstream that paces logins and joins, and forwards calls to another Upstream. Its methods may be called from any
+// goroutine. Its timers stop when no call is waiting.
 type Gate struct {
 	// immutable
 	up      Upstream
 	methods *wire.Methods
 	made    time.Time
 
-	nextSample atomic.Int64 // time since made
+	nextSample atomic.Int64 // when the next move is sampled, as a duration since made
 
 	mu      sync.Mutex // never held while calling up or a call's done
 	pace    pace
@@ -81,8 +81,8 @@ type call struct {
 	scope  wirepb.Scope
 	done   func(*linkpb.Response)
 	class  class
-	resume bool        // its player may be engaged
-	expiry *time.Timer // while it waits
+	resume bool        // the call is a resume, so it may be promoted to the engaged class
+	expiry *time.Timer // rejects the call if it waits too long
 }
 
 func (c *call) bytes() int { return callBytes + len(c.req.Payload) }
@@ -110,7 +110,7 @@ func (g *Gate) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.R
 	}
 }
 
-// timed wraps the done of a move so that the pace learns its latency, if a sample is due.
+// timed wraps a move's done callback to report the move's latency to the pace, if a sample is due.
 func (g *Gate) timed(shard game.GroupID, done func(*linkpb.Response)) func(*linkpb.Response) {
 	began := g.now()
 	if began < time.Duration(g.nextSample.Load()) {
@@ -286,7 +286,7 @@ func (g *Gate) release() {
 	}
 }
 
-// Stats may be called at any time.
+// Stats returns the gate's counters.
 func (g *Gate) Stats() Stats {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 const maxAsked = 1000
 
 // lookup holds the waiting resumes for which the coordinator must still say whether the player is engaged (has a table, a ticket
-// or a room). A token does not say so, and a client could lie.
+// or a room). The token does not contain this, and a client could lie.
 type lookup struct {
 	unasked []*place
 	asking  bool
@@ -40,7 +40,7 @@ func (l *lookup) next() (resumes []resume) {
 	return resumes
 }
 
-// ask asks the coordinator which players are engaged, and moves their resumes to the priority queue. If the call fails, as it
+// ask asks the coordinator which players are engaged, and moves their resumes to the engaged lane. If the call fails, as it
 // does with release 0.4.0, all count as engaged.
 func (g *Gate) ask(resumes []resume) {
 	if len(resumes) == 0 {

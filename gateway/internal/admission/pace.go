@@ -13,8 +13,8 @@ const (
 	period, backOff = 100 * time.Millisecond, 0.7
 	// maxLimit is as many calls as the coordinator puts into one log entry.
 	maxLimit = 1024
-	// Up to safeLimit, only moves hold a limit down. Calls may be slow or hang because of the database or an identity provider, and
-	// fewer of them would not help.
+	// A limit up to safeLimit is lowered only for slow moves, not for slow admitted calls. Those may be slow or hang because of the
+	// database or an identity provider, and admitting fewer would not help.
 	safeLimit = 256
 	// callTarget is the latency of admitted calls beyond which they only queue in the cluster.
 	callTarget = 500 * time.Millisecond
@@ -26,7 +26,7 @@ const (
 	minMoveTarget, maxMoveTarget = 22 * time.Millisecond, 300 * time.Millisecond
 	// A limit returns to its start after this long without a waiting call, so that the next crowd starts slowly too.
 	idle = time.Second
-	// deserted is the time without a move after which nobody counts as playing.
+	// deserted is the time without a move after which the gate assumes that no player is playing.
 	deserted = 10 * time.Second
 )
 
@@ -34,9 +34,9 @@ const (
 type load int
 
 const (
-	light load = iota // below a quarter
+	light load = iota // at most a quarter of the target
 	moderate
-	heavy // above it
+	heavy // above the target
 )
 
 func loadOf(latency, target time.Duration) load {
@@ -53,10 +53,10 @@ func loadOf(latency, target time.Duration) load {
 // with latency as the sign of congestion. Under light load a limit doubles (slow start). Under moderate load it rises by a step that
 // grows with the time since the last decrease, as in H-TCP, so that it is gentle near the capacity and still finds a large one.
 //
-// It is pure; times count from any fixed moment.
+// It reads no clock: callers pass times as durations since any fixed moment.
 type pace struct {
 	limits   [classes]limit
-	began    time.Duration                  // of this period
+	began    time.Duration                  // start of the current period
 	slowest  map[game.GroupID]time.Duration // each shard's slowest move in this period
 	lastMove time.Duration
 	usual    time.Duration // latency of moves without a crowd, which depends on the disks, the network and the games
@@ -69,7 +69,7 @@ type limit struct {
 	target       time.Duration // for the latency of its calls
 
 	size     float64
-	step     float64       // of the last increase
+	step     float64       // size of the last additive increase
 	open     int           // admitted and not answered
 	lastFull time.Duration // when a call last found no room
 	// fastest is the lowest latency of a successful call in this period; 0 = none. A queue in the cluster delays even that call,
@@ -103,7 +103,7 @@ func (p *pace) hasRoom(now time.Duration, of class) bool {
 
 func (p *pace) admitted(of class) { p.limits[of].open++ }
 
-// answered ends an admitted call. The latency of a failure says nothing about queues.
+// answered records the answer to an admitted call. It ignores the latency of a failure, which says nothing about queueing.
 func (p *pace) answered(now time.Duration, of class, took time.Duration, succeeded bool) {
 	p.adjust(now)
 	l := &p.limits[of]
@@ -121,7 +121,7 @@ func (p *pace) overflow(of class) { p.limits[of].overflowed = true }
 func (p *pace) moved(now time.Duration, shard game.GroupID, took time.Duration) {
 	p.adjust(now)
 	if now-p.lastMove >= deserted {
-		p.usual = maxMoveTarget // a crowd at an empty cluster has no earlier latency to keep
+		p.usual = maxMoveTarget // the cluster was idle, so there is no earlier latency to preserve
 	}
 	p.lastMove = now
 	p.slowest[shard] = max(p.slowest[shard], took)
@@ -133,14 +133,15 @@ func (p *pace) adjust(now time.Duration) {
 		return
 	}
 	moves := p.judgeMoves(now)
-	p.limits[engaged].adjust(p.began, now, light) // a player who is locked out loses more than one whose move is slow
+	p.limits[engaged].adjust(p.began, now, light) // ignores slow moves: a locked-out player is worse off than a delayed one
 	p.limits[login].adjust(p.began, now, moves)
 	p.limits[join].adjust(p.began, now, moves)
 	p.began = now
 	clear(p.slowest)
 }
 
-// judgeMoves disregards the slowest third of the shards, because a crowd slows all of them and a failure only some.
+// judgeMoves classifies this period's move latency. It disregards the slowest third of the shards, because a crowd slows all
+// shards and a failure only some.
 func (p *pace) judgeMoves(now time.Duration) load {
 	switch {
 	case now-p.lastMove >= deserted:
@@ -155,8 +156,8 @@ func (p *pace) judgeMoves(now time.Duration) load {
 	return loadOf(latency, min(max(target, minMoveTarget), maxMoveTarget))
 }
 
-// learn updates the usual latency, unless a crowd is passing a limit that could be much lower. It follows a fall in about a second
-// and a rise in about six, so that a slow disk becomes usual and a growing overload does not.
+// learn updates the usual latency, unless a limit above twice its minimum was reached recently: a crowd may then be the cause.
+// It follows a fall in about a second and a rise in about six, so that a slow disk becomes usual and a growing overload does not.
 func (p *pace) learn(now, latency time.Duration) {
 	for _, l := range p.limits {
 		if now-l.lastFull < idle && l.size > 2*l.least {
@@ -185,7 +186,7 @@ func (l *limit) adjust(began, now time.Duration, moves load) {
 		l.size, l.step = max(l.size*backOff, safeLimit), 0
 	case now-l.lastFull >= idle:
 		l.size, l.step = l.start, 0
-	case l.lastFull < began: // the limit was not reached, so a higher one is unproven
+	case l.lastFull < began: // the limit was not reached in this period, so do not raise it
 	case !answered && l.size >= safeLimit:
 	case answered && max(moves, calls) == light:
 		l.size = min(2*l.size, maxLimit)

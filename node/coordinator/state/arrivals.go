@@ -20,7 +20,8 @@ import (
 // An arrival brings the players of one ticket to a running open table: from a queue, a room or a backend. It is an item of the
 // shard's outbox, numbered like a creation, so the shard's log accepts or refuses it once.
 
-// openSeats returns the chairs of a new open table, whose queue is nil if it is private. With bots, it fills its hands up to so many seats.
+// openSeats returns the seating rules of a new open table. q is its queue, or nil for a private table. Bots in the result is the
+// number of seats up to which bots fill each hand.
 func openSeats(play *coordpb.RoomPlay, q *coordpb.Queue) *linkpb.OpenSeats {
 	seats := &linkpb.OpenSeats{Chairs: play.Seats, MinSeats: cmp.Or(play.MinSeats, play.Seats), CloseAfterMs: play.Timers.GetCloseAfterMs()}
 	switch {
@@ -33,8 +34,8 @@ func openSeats(play *coordpb.RoomPlay, q *coordpb.Queue) *linkpb.OpenSeats {
 	return seats
 }
 
-// beginStays returns the seats that have players, each with the id of a new stay. A ticket's id would not do, because a refused
-// ticket can return to the same table.
+// beginStays returns the seats that have players, each with the id of a new stay (a player's time at an open table). The ticket's
+// id would not be unique, because a refused ticket can return to the same table.
 func (s *State) beginStays(seats []*linkpb.Seat) []*linkpb.Seat {
 	seats = slices.DeleteFunc(seats, func(seat *linkpb.Seat) bool { return seat.Player == 0 })
 	for _, seat := range seats {
@@ -67,7 +68,8 @@ func (s *State) search(key queueconfig.Key, now uint64) tables.Search {
 	return tables.Search{Key: key, Now: now, Version: version, ShardRoom: shardRoom, ByChair: !s.env.Allows(versions.Returns)}
 }
 
-// refuseArrival says why one more player cannot come to an open table, which is nil if it has ended. After BUSY a retry may succeed.
+// refuseArrival returns why one more player cannot join an open table, or nil. t is nil if the table has ended. After BUSY a retry
+// may succeed.
 func (s *State) refuseArrival(t *tables.Table) error {
 	switch {
 	case t == nil || t.Over() || s.closing(t):
@@ -108,7 +110,7 @@ func (s *State) arrivalAnswered(item *outbox.Item, c *coordpb.Created, e *Effect
 		return
 	case t != nil:
 		s.tables.Refused(t, item.Tickets, s.now+uint64(s.config.Settings().GetPassOverMs()), c.GetPermanent())
-	case !c.GetRefused(): // the player has come and gone with the table
+	case !c.GetRefused(): // the shard accepted the arrival, but the table has ended since
 		s.receipts.Add(receiptOf(item, s.now))
 	}
 	code := wirepb.Code_TABLE_FULL
@@ -123,7 +125,7 @@ func (s *State) arrivalAnswered(item *outbox.Item, c *coordpb.Created, e *Effect
 			s.requeue(ticket, false, e)
 			continue
 		}
-		if r := s.players.Get(ticket.Players[0]).Room; r != nil { // the ticket is from sit
+		if r := s.players.Get(ticket.Players[0]).Room; r != nil { // the ticket was issued by State.sit
 			s.roomChanged(r, e)
 		}
 		s.endTicket(ticket, 0, code, e)

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// presentFor is how long a session counts as connected after its gateway has reported it, which that does every two seconds.
+	// presentFor is how long a session counts as connected after its gateway has reported it. Gateways report every two seconds.
 	presentFor = 3 * time.Second
 	// lookEvery is the pause between two checks of the sessions, and lookSoon the one after a session has come or gone.
 	lookEvery, lookSoon = time.Second, 250 * time.Millisecond
@@ -27,7 +27,7 @@ const (
 // Attendance is what this leader knows about the connections of players that wait or are in a room. It counts the log time of its
 // own term, so every absence starts again with a new leader. Its conclusions go into the log as coordpb.Presence.
 type Attendance struct {
-	RoomAbsence time.Duration // replaces the two minutes for which a member of a room may be disconnected, unless it is 0
+	RoomAbsence time.Duration // overrides stayAway, unless it is 0
 
 	now    time.Duration    // log time of this term
 	visits map[uint64]visit // by epoch; each check drops the sessions that have neither ticket nor room
@@ -37,7 +37,7 @@ type Attendance struct {
 
 // visit is the latest report about a session.
 type visit struct {
-	until time.Duration // it may have been connected until then
+	until time.Duration // the session counts as connected until this time
 	gone  bool          // its gateway has reported that it is gone
 }
 
@@ -46,13 +46,13 @@ func (a *Attendance) Begin() {
 	*a = Attendance{RoomAbsence: a.RoomAbsence, visits: make(map[uint64]visit)}
 }
 
-// Tick lets log time pass.
+// Tick advances the log time by d.
 func (a *Attendance) Tick(d time.Duration) { a.now += d }
 
 // Here records that a session is connected.
 func (a *Attendance) Here(epoch uint64) {
 	if a.visits == nil {
-		return // no leader yet
+		return // this replica has not been the leader yet
 	}
 	if before, known := a.visits[epoch]; known && a.isAway(before) {
 		a.news = true
@@ -76,11 +76,11 @@ func (a *Attendance) Heard(m *linkpb.Present) {
 	}
 }
 
-// Look compares the reports with the rooms and tickets, if it is time to. It returns the command to propose, or nil. absence is how
-// long a player may be away before a ticket ends.
+// Look compares the gateways' reports with the rooms and tickets, if a check is due. It returns the command to propose, or nil.
+// absence is how long a player may be disconnected before the player's ticket ends.
 //
-// It also pushes again the rooms whose ticket waits for a member. A player that a backend has placed learns of the room by a push
-// alone, and until then the gateway does not report that session.
+// It also returns pushes that resend each room whose ticket waits for a disconnected member. A player that a backend has placed
+// learns of the room only by a push, and until then the gateway does not report that session.
 func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, []Push) {
 	pause := lookEvery
 	if a.news {
@@ -140,12 +140,13 @@ func (a *Attendance) Look(s *State, absence time.Duration) (*coordpb.Presence, [
 // check is one run of Look.
 type check struct {
 	*Attendance
-	known    map[uint64]visit // the visits before it
+	known    map[uint64]visit // the visits from before this check
 	m        *coordpb.Presence
 	reported int
 }
 
-// session keeps a session's visit, and returns whether and for how long it has been away. wasAway is what the log says.
+// session carries a session's visit over to the next check, and returns whether and for how long the session has been
+// disconnected. wasAway is its status in the replicated state.
 func (c *check) session(epoch uint64, wasAway bool) (away bool, gone time.Duration) {
 	v, ok := c.known[epoch]
 	if !ok { // the ticket, the member or the term is new

@@ -21,8 +21,8 @@ func KeyHash(key string) []byte {
 	return hash[:]
 }
 
-// Owner returns the backend that created a table or correspondence match from level 11 on, or "", and whether players are still
-// bound to it.
+// Owner returns the backend that created a table or correspondence match, or "". Owners are recorded from level 11 on. running
+// reports whether players are still bound to the table or match.
 func (s *State) Owner(id game.TableID) (owner string, running bool) {
 	if m := s.matches.Get(id); m != nil {
 		return m.Owner(), true
@@ -44,7 +44,7 @@ func (s *State) BackendKey(id game.TableID) string {
 	return ""
 }
 
-// Receipt returns the table of an idempotency key, or nil, and whether its shard has confirmed it.
+// Receipt returns the receipt for an idempotency key, or nil, and whether the shard has confirmed the receipt's table.
 func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
 	if m := s.matches.ByKey(key); m != nil {
 		return m.Receipt(s.now), s.outboxes.Find(m.ID()) == nil
@@ -60,7 +60,7 @@ func (s *State) Receipt(key []byte) (r *coordpb.Receipt, confirmed bool) {
 	return nil, false
 }
 
-// receiptOf returns nil unless a backend has ordered the live table or arrival.
+// receiptOf returns the receipt for a live table or an arrival that a backend has ordered. For other items it returns nil.
 func receiptOf(item *outbox.Item, now uint64) *coordpb.Receipt {
 	if len(item.Tickets) == 0 || item.Tickets[0].Order() == nil {
 		return nil
@@ -79,7 +79,7 @@ func orderedName(o *coordpb.Order, seat int) string {
 
 var errMaintenance = game.Errorf(wirepb.Code_MAINTENANCE, "no new tables start during maintenance")
 
-// RefuseOrder says why an order for a live table cannot be seated now; nil = it can, if a shard has room.
+// RefuseOrder returns why a backend's order for a live table must be refused now. nil means that it only needs a shard with room.
 func (s *State) RefuseOrder(o *coordpb.Order) error {
 	return s.RefusePlay(&coordpb.RoomPlay{Order: o})
 }
@@ -117,7 +117,7 @@ func (s *State) RefusePlay(play *coordpb.RoomPlay) error {
 	return nil
 }
 
-// refuseLiveSeat says why a backend cannot seat a player at a live table. name is the one in its order.
+// refuseLiveSeat returns why a backend cannot seat a player at a live table, or nil. name is the player's name in the order.
 func (s *State) refuseLiveSeat(id game.PlayerID, name string) error {
 	switch p := s.players.Get(id); {
 	case p == nil && name == "":
@@ -211,7 +211,7 @@ func (s *State) order(m *coordpb.OpenTable, e *Effects) game.Code {
 	return wirepb.Code_OK
 }
 
-// orderMatch creates a backend's match, which RefusePlay has accepted. It counts against no address.
+// orderMatch creates a backend's match, which RefusePlay has accepted. The limit per client address does not apply.
 func (s *State) orderMatch(m *coordpb.OpenTable, e *Effects) game.Code {
 	t, order := tickets.Private(m.GetPlay()), m.GetPlay().GetOrder()
 	shard := s.capacity.PlaceMatch(s.env.NextID(s.lastID), s.now)
@@ -229,7 +229,8 @@ func (s *State) orderMatch(m *coordpb.OpenTable, e *Effects) game.Code {
 	return wirepb.Code_OK
 }
 
-// placeTogether puts players into a new room and starts it. It may close a room that waits for nothing and has no other member.
+// placeTogether puts players into a new room and starts it. A player's current room is closed if it has no ticket and all of its
+// members are being placed.
 func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 	placed := m.GetPlayers()
 	play, code := s.config.Complete(m.GetPlay())
@@ -243,7 +244,7 @@ func (s *State) placeTogether(m *coordpb.PlaceTogether, e *Effects) Result {
 	}
 	for i, name := range m.GetNames()[:min(len(m.GetNames()), len(placed))] {
 		if id := game.PlayerID(placed[i]); name != "" && s.players.Get(id) == nil {
-			s.players.Touch(s.players.Recall(id, name)) // idle, in case the placement fails
+			s.players.Touch(s.players.Recall(id, name)) // list the player as idle, in case the placement fails
 		}
 	}
 	mayClose := func(r *rooms.Room) bool {

@@ -25,8 +25,8 @@ type Result struct {
 	Floor  uint64 // with POINTS_LOW: the points that the stake needs; see also WaitMs
 	Points int64  // with POINTS_LOW: the player's points
 
-	Room   uint32 // code; with a login or a placement
-	Missed bool   // with a login: State.Missed has news
+	Room   uint32 // the room's code, after a login or a placement
+	Missed bool   // after a login: State.Missed has something to report
 
 	Detail string // why a call about a challenge is refused
 }
@@ -46,7 +46,7 @@ func resultOf(a players.Answer) Result {
 	return Result{Code: a.Code, Ticket: a.Ticket, Table: a.Table, Floor: cmp.Or(a.Floor, a.WaitMs), Points: a.Points}
 }
 
-// lost is a players.Lost and a players.Unseated in a Result.
+// lost holds a player's lost ticket (players.Lost) and lost seat at an open table (players.Unseated) for a Result.
 type lost struct {
 	ticket uint64
 	code   game.Code
@@ -61,7 +61,7 @@ func lostBy(p *players.Player) lost {
 	return l
 }
 
-// Unseated returns nil if no chair was lost.
+// Unseated returns the message about the lost seat, or nil if none was lost.
 func (l lost) Unseated() *wirepb.Unseated {
 	if l.chair.Table == 0 {
 		return nil
@@ -69,7 +69,7 @@ func (l lost) Unseated() *wirepb.Unseated {
 	return &wirepb.Unseated{Table: uint64(l.chair.Table), Reason: l.chair.Reason}
 }
 
-// Message returns nil if no ticket was lost.
+// Message returns the message about the lost ticket, or nil if none was lost.
 func (l lost) Message() *wirepb.Unqueued {
 	if l.ticket == 0 {
 		return nil
@@ -81,22 +81,22 @@ func (l lost) Message() *wirepb.Unqueued {
 type Effects struct {
 	Results []Result       // one for each command
 	Outbox  []game.GroupID // shards whose outbox has new items
-	Viewed  bool           // the view changed
+	Viewed  bool           // the cluster's topology view has changed
 
-	notices       []notice      // of live tickets that have a confirmed table
-	lost          []notice      // of live tickets that have ended
+	notices       []notice      // to players whose live ticket has a confirmed table
+	lost          []notice      // to players whose live ticket has ended without a table
 	out           []notice      // to players that have left a room
-	rooms         []*rooms.Room // that have changed; some may be gone
+	rooms         []*rooms.Room // rooms that have changed; some may have closed since
 	superseded    []superseded
 	matchNews     []news
 	challengeNews []news
 	offers        []offer
 
-	waits   []wait                // of the tickets that have got a table
+	waits   []wait                // waiting times of the tickets that got a table
 	started []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
 }
 
-// notice addresses a player's newest session. Its epoch is 0 if the player is forgotten or recalled.
+// notice addresses a player's newest session. Its epoch is 0 if the coordinator knows no session of the player.
 type notice struct {
 	player         game.PlayerID
 	gateway        string
@@ -106,7 +106,7 @@ type notice struct {
 	table    game.TableID
 	open     bool      // the table is open
 	code     game.Code // why the ticket has ended, or the player has left a room
-	revision uint64    // of the rooms, since which the player is in none
+	revision uint64    // the room revision at which the player left the room
 }
 
 func noticeTo(p *players.Player) notice {
@@ -144,10 +144,10 @@ type offer struct {
 type superseded struct {
 	gateway        string
 	session, epoch uint64
-	newer          uint64 // epoch of the new one
+	newer          uint64 // epoch of the newer session
 }
 
-// Waited is how long the tickets had waited that have got a table, in ms.
+// Waited returns the waiting time, in ms, of each ticket that got a table.
 func (e *Effects) Waited() (all []uint64) {
 	for _, w := range e.waits {
 		all = append(all, w.ms)
@@ -161,7 +161,8 @@ func (e *Effects) Unqueued() int { return len(e.lost) }
 // Started describes the correspondence matches that have begun. The caller must not change them.
 func (e *Effects) Started() []*linkpb.CreateTable { return e.started }
 
-// Unreached returns the notices of challenges and new tables for forgotten or recalled players. Those may still have a session.
+// Unreached yields the notices of challenges and new tables for players of whom the coordinator knows no session. Such a player
+// may still be connected.
 func (e *Effects) Unreached(yield func(game.PlayerID, *wirepb.Notice) bool) {
 	for _, n := range e.challengeNews {
 		if n.to.epoch == 0 && !yield(n.to.player, n.news) {

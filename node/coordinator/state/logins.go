@@ -12,16 +12,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// MaxUnsaved is the number of revocations that the database lacks at which further ones are refused.
+// MaxUnsaved limits the revocations that are not saved in the database yet. At the limit, further ones are refused.
 const MaxUnsaved = players.MaxUnsaved
 
 // CreatedBefore reports whether a player got its id before a log time.
 func CreatedBefore(id game.PlayerID, logMs uint64) bool { return uint64(id) < logMs*env.IDsPerMs }
 
-// FirstEpoch returns a number that separates the epochs of a cluster that began at a log time from those of its predecessors.
+// FirstEpoch returns the boundary between the epochs of a cluster that began at log time logMs and those of its predecessors.
 func FirstEpoch(logMs uint64) uint64 { return logMs * env.IDsPerMs }
 
-// FamilyOf returns a token's family; one that has none begins with this login.
+// FamilyOf returns a token's family. If the token has none, a new family begins, numbered by this login's epoch.
 func FamilyOf(family, epoch uint64) uint64 { return cmp.Or(family, epoch) }
 
 // login starts a player's next session, and returns what the player is bound to.
@@ -50,7 +50,7 @@ func (s *State) resume(m *coordpb.Resume, e *Effects) Result {
 	if p.Room != nil {
 		s.setAway(p, false, e)
 	}
-	if before.gateway != "" && before.gateway != p.Gateway() { // the same gateway sees the new session itself
+	if before.gateway != "" && before.gateway != p.Gateway() { // a gateway that has both sessions needs no notice
 		before.newer = p.Epoch()
 		e.superseded = append(e.superseded, before)
 	}
@@ -72,7 +72,8 @@ func (s *State) rename(m *coordpb.Rename, e *Effects) {
 	}
 }
 
-// revoke revokes logins or lifts a ban, so that no other player waits for one that will not come.
+// revoke revokes logins or lifts a ban. It takes a player that has lost its session out of its room or queue, so that others
+// do not wait in vain.
 func (s *State) revoke(m *coordpb.Revoke, e *Effects) game.Code {
 	id := game.PlayerID(m.GetPlayer())
 	loses, code := s.players.Revoke(m)
@@ -104,15 +105,15 @@ func (s *State) CheckSession(player game.PlayerID, epoch uint64) game.Code {
 	return code
 }
 
-// MayReturn reports whether a guest's family continues although the guest has been absent for too long: it is the player's latest,
-// was not revoked, and has a correspondence match, ticket or challenge to return to.
+// MayReturn reports whether a guest's token family stays valid despite a long absence. It does if it is the player's latest,
+// was not revoked, and the player has a correspondence match, ticket or challenge to return to.
 func (s *State) MayReturn(id game.PlayerID, family uint64) bool {
 	p := s.players.Get(id)
 	return p != nil && p.Held() > 0 && family != 0 && p.Family() == family && !p.Revoked()
 }
 
-// AwaitsReturn reports whether a player has a restored match, and has been neither logged in nor revoked since being recalled.
-// The player's family is then unknown.
+// AwaitsReturn reports whether a player has a restored match, and has been neither logged in nor revoked since the coordinator
+// recreated the player's record. The player's token family is then unknown.
 func (s *State) AwaitsReturn(id game.PlayerID) bool {
 	p := s.players.Get(id)
 	return p != nil && p.Epoch() == 0 && !p.Revoked() &&

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Push is a hint for a session of a gateway.
+// Push is a message for a session on a gateway. Its delivery is not guaranteed.
 type Push struct {
 	Gateway string
 	Push    *linkpb.Push
@@ -20,7 +20,7 @@ type Push struct {
 // pushes addresses a message to sessions.
 func pushes(m *wirepb.Notice, to ...notice) (all []Push) {
 	payload, err := proto.Marshal(m)
-	if err != nil { // a text that is not UTF-8, which no command could have brought
+	if err != nil { // only invalid UTF-8 fails, and no command can contain that
 		return nil
 	}
 	for _, n := range to {

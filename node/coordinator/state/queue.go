@@ -39,7 +39,7 @@ func (s *State) join(j *coordpb.Join) players.Answer {
 			return players.Answer{Code: wirepb.Code_VERSION_UNSUPPORTED}
 		case !s.admits(p.ID):
 			return players.Answer{Code: wirepb.Code_MAINTENANCE}
-		case s.now < p.BarredUntil() && !s.config.Queue(key.Queue).GetAlone(): // a player that is alone with bots lets no other down
+		case s.now < p.BarredUntil() && !s.config.Queue(key.Queue).GetAlone(): // the penalty does not apply to playing alone with bots
 			return players.Answer{Code: wirepb.Code_BARRED, WaitMs: p.BarredUntil() - s.now}
 		}
 		if floor, code := s.config.CheckPoints(key, j.Points); code == wirepb.Code_POINTS_LOW {
@@ -71,7 +71,7 @@ func (s *State) queuesFull(t *tickets.Ticket) bool {
 	return tooManyKinds || s.live.Waiting() >= int(limits.GetMaxTickets())
 }
 
-// issue numbers a new live ticket and gives it to its players. The caller lets it wait, or pairs it.
+// issue numbers a new live ticket and gives it to its players. The caller must then queue or pair it.
 func (s *State) issue(t *tickets.Ticket) {
 	t.ID, t.JoinedMs = s.nextID(), s.now
 	for _, id := range t.Players {
@@ -79,8 +79,8 @@ func (s *State) issue(t *tickets.Ticket) {
 	}
 }
 
-// showRatings records the ratings that others see of players that start together. From level 11 on, a rating that is not known
-// replaces that of the previous game.
+// showRatings records the ratings that are shown for players that start together. From level 11 on, an unknown rating is reset
+// to 0, so that the previous game's is not shown.
 func (s *State) showRatings(ids []game.PlayerID, purses []*coordpb.Purse) {
 	for _, purse := range purses {
 		if p := s.players.Get(game.PlayerID(purse.GetPlayer())); p != nil && s.env.Allows(versions.Spectators) {
@@ -127,8 +127,8 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) players.Answer {
 	})
 }
 
-// reasonFor returns the code that a player gets when a ticket ends. If the player by has caused that, the others get PARTY_ENDED.
-// OK means that the player has asked for it, and gets no notice.
+// reasonFor returns the code that player id gets when a ticket ends. by is the player that caused the end, or 0; the other members
+// of its party get PARTY_ENDED. OK means that the player has asked for it, and gets no notice.
 func reasonFor(id, by game.PlayerID, code game.Code) game.Code {
 	if by != 0 && by != id {
 		return wirepb.Code_PARTY_ENDED
@@ -189,7 +189,7 @@ func (s *State) presence(m *coordpb.Presence, e *Effects) {
 	s.players.Evict()
 }
 
-// ticketOfSession returns a live ticket and the one of its players whose newest epoch this is, or nil.
+// ticketOfSession returns a live ticket and its player whose newest session has this epoch. Without such a player it returns nil.
 func (s *State) ticketOfSession(ticket, epoch uint64) (*tickets.Ticket, game.PlayerID) {
 	if t := s.live.Get(ticket); t != nil {
 		for _, id := range t.Players {

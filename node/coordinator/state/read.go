@@ -13,22 +13,22 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// What the leader and other parts of a node read of the state. Nothing that they get changes with later entries.
+// This file has the queries for the leader and other parts of a node. Later log entries do not modify their results.
 
 // Now is the log time, in milliseconds.
 func (s *State) Now() uint64 { return s.now }
 
-// Holds is what a state holds.
+// Holds counts the contents of a State.
 type Holds struct {
 	NowMs   uint64 // log time
-	Players int    // remembered
-	Idle    int    // players among them without ticket or table
+	Players int    // players that the coordinator remembers
+	Idle    int    // those without a ticket, table, room, match or challenge
 	Waiting int    // tickets in a queue
-	Queues  int    // with a waiting ticket
+	Queues  int    // queues with a waiting ticket
 	Pending int    // tables not confirmed by their shard yet
 	Tables  int    // confirmed, not ended
 	Rooms   int
-	Revoked int // logins
+	Revoked int // revoked logins
 
 	EmptyRooms, ListedRooms int // among Rooms
 
@@ -50,15 +50,15 @@ func (s *State) Counts() Holds {
 	}
 }
 
-// Agenda is what a leader has to do without being asked.
+// Agenda is the background work that the leader has to do.
 type Agenda struct {
-	Waiting     bool                 // tickets wait
+	Waiting     bool                 // live tickets are waiting
 	Timed       bool                 // log time has to pass: for tickets, for rooms, or for a barred player
-	Maintenance *coordpb.Maintenance // that is planned and has not begun; nil = none
+	Maintenance *coordpb.Maintenance // planned maintenance that has not begun; nil = none
 
 	MatchTickets int      // waiting correspondence tickets, which need no log time
-	Revision     Revision // changes whenever TicketsDue may have
-	Forfeits     uint64   // changes whenever Forfeits may have more
+	Revision     Revision // changes whenever the result of TicketsDue may have changed
+	Forfeits     uint64   // changes whenever State.Forfeits may list more
 	Stranded     bool     // Forfeits may change at any time, because players wait at an open table
 
 	Challenges struct {
@@ -118,14 +118,14 @@ func (r Roll) Named(name string) (ids []game.PlayerID) {
 	return ids
 }
 
-// Named is Roll.Named for the present players.
+// Named is Roll.Named for the players that are remembered now.
 func (s *State) Named(name string) []game.PlayerID { return s.Roll().Named(name) }
 
-// Who is what others may know of a player.
+// Who is the information about a player that other services may use.
 type Who struct {
 	Name   string       // "" = the player is not remembered
 	Table  game.TableID // 0 = the player is at no live table
-	Origin uint64       // of the newest login; 0 = not counted
+	Origin uint64       // hash of the newest login's address; 0 = no limit per address applies
 
 	Unwatched bool // Table is for practice, or admits no spectators
 }
@@ -171,7 +171,7 @@ func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
 	return out
 }
 
-// News answers a gateway's report of its sessions with those whose ticket or room it knows in an outdated state.
+// News answers a gateway's report of its sessions. The reply lists the reported tickets and rooms that are out of date.
 func (s *State) News(m *linkpb.Present) *linkpb.PresentReply {
 	reply := &linkpb.PresentReply{}
 	for _, h := range m.GetHere() {

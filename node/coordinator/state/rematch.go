@@ -15,7 +15,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A rematch, like any further round of a private room, passes the first move on. The room holds the lineup of its next round.
+// In a rematch, as in any further round of a private room, the first move passes to the next player. The room holds the seating
+// (lineup) of its next round.
 
 // lineupOf returns the seating of a new table, or nil if no rematch can follow from it.
 func (s *State) lineupOf(item *outbox.Item) *coordpb.Lineup {
@@ -45,7 +46,7 @@ func (s *State) planNextRound(r *rooms.Room, last *coordpb.Lineup) {
 }
 
 // rematchPlay returns the settings of a rematch: those of the table's queue, without a stake. It returns nil if the table was not the
-// player's last, or is no longer offered.
+// player's last, if its mode is no longer offered, or if its queue seats players alone with bots.
 func (s *State) rematchPlay(p *players.Player, table game.TableID) *coordpb.RoomPlay {
 	play := s.config.Play(p.Played.Mode)
 	if table == 0 || p.Played.Table != table || play == nil || s.config.Queue(p.Played.Mode.Queue).GetAlone() {
@@ -89,13 +90,13 @@ func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []g
 	return others
 }
 
-// hasAvoided reports whether a block stands between the player that asks to enter and a player of a room, which may be nil.
+// hasAvoided reports whether the player that asks to enter has blocked a player of room r, or is blocked by one. r may be nil.
 func hasAvoided(r *rooms.Room, a *coordpb.RoomAct) bool {
 	return r != nil && slices.ContainsFunc(seatHolders(r), func(id game.PlayerID) bool { return slices.Contains(a.GetAvoids(), uint64(id)) })
 }
 
-// offerRematch notifies the other players of a player's last table, once, unless a block stands between them. Those that have come to
-// its rematch see the room instead. The player learns which of them have gone on to another table.
+// offerRematch notifies the other players of p's last table, once, except those separated from p by a block. Players that are already
+// in the rematch room see the room instead. p learns which players have gone on to another table.
 func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) {
 	last, r := p.Played, p.Room
 	if last.Lineup == nil || last.Offered {

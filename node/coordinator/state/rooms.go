@@ -36,7 +36,7 @@ func (s *State) roomAct(a *coordpb.RoomAct, e *Effects) players.Answer {
 	})
 }
 
-// fingerprint hashes what a client has asked for, without what the leader adds.
+// fingerprint hashes the client's request, without the fields that the leader adds. It identifies a repeated command.
 func fingerprint(a *coordpb.RoomAct) [32]byte {
 	play := a.GetCreate()
 	if play == nil {
@@ -50,7 +50,7 @@ func fingerprint(a *coordpb.RoomAct) [32]byte {
 		seats = fmt.Appendf(seats, "%d %d %d %v %q %v %d ",
 			t.GetTurnMs(), t.GetReserveMs(), t.GetIncrementMs(), play.GetUntimed(), play.GetData(), a.GetSeat() != nil, a.GetSeat().GetSeat())
 	}
-	if a.GetCorrespondence() || play.GetTimers().GetCorrespondence() { // the same
+	if a.GetCorrespondence() || play.GetTimers().GetCorrespondence() { // also from LevelPolicy on
 		seats = append(seats, "correspondence "...)
 	}
 	if a.GetSit() || play.GetOpen() { // from level 12 on
@@ -108,7 +108,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 			return wirepb.Code_NOT_FOUND
 		}
 		r = s.rooms.Rematch(rematch)
-		if excluded := hasAvoided(r, a) || r != nil && r.Kicked(p.ID); excluded { // the others still meet there, so this player gets an ordinary room
+		if excluded := hasAvoided(r, a) || r != nil && r.Kicked(p.ID); excluded { // the others keep the rematch room; this player gets an ordinary one
 			r, rematch = nil, 0
 		}
 	}
@@ -127,7 +127,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 			r.Rotate()
 			s.planNextRound(r, last)
 		}
-	case r.Ticket() != 0 && play.GetOpen() && play.GetQueue() == "": // its table is about to run
+	case r.Ticket() != 0 && play.GetOpen() && play.GetQueue() == "": // the room's open table is being created
 		return wirepb.Code_BUSY
 	case !r.HasSeatFor(p.ID) || r.Ticket() != 0:
 		return wirepb.Code_ROOM_FULL
@@ -315,8 +315,8 @@ func (s *State) seating(r *rooms.Room) bool {
 	return t != nil && !t.Waits()
 }
 
-// leaveRoom takes a player out of a room that is not seating, and ends the room's ticket. code is OK if the player has asked for it.
-// The caller calls Evict.
+// leaveRoom takes a player out of a room and ends the room's ticket, which must not be paired (see seating). code is OK if the
+// player has asked to leave. The caller calls Evict.
 func (s *State) leaveRoom(p *players.Player, code game.Code, e *Effects) {
 	r := p.Room
 	if t := s.live.Get(r.Ticket()); t != nil {

@@ -20,7 +20,7 @@ func (s *State) Room(id game.PlayerID) *wirepb.Room {
 // HasRoom reports whether a room has this Circle.Code.
 func (s *State) HasRoom(code uint32) bool { return s.rooms.Get(code) != nil }
 
-// roomMessage returns what all members of a room know of it.
+// roomMessage returns the view of a room that all its members share.
 func (s *State) roomMessage(r *rooms.Room) *wirepb.Room {
 	m := &wirepb.Room{
 		Code: r.Code(), Revision: r.Revision(), PlayRevision: r.PlayRevision(), Ticket: r.Ticket(), Table: uint64(r.Table()), Play: s.config.Show(r.Play()),
@@ -61,14 +61,14 @@ func (s *State) roomFor(m *wirepb.Room, p *players.Player) *wirepb.Room {
 
 // Circle is the audience of a room's chat.
 type Circle struct {
-	Code    uint32 // the room's first one, so that its chat outlasts a renewal
-	Room    any    // equal for the same room only: another one may get its code later
+	Code    uint32 // the room's first code, so that its chat survives a change of code
+	Room    any    // identifies the room, because a later room may reuse its code
 	Players []game.PlayerID
 
 	others []notice
 }
 
-// Circle returns that of a session. It fails if the player is in no room, or has a newer session.
+// Circle returns the chat audience of a session's room. It fails if the player is in no room, or has a newer session.
 func (s *State) Circle(id game.PlayerID, epoch uint64) (Circle, error) {
 	p := s.players.Get(id)
 	switch {
@@ -94,7 +94,7 @@ func (s *State) person(id game.PlayerID) *wirepb.Person {
 	return &wirepb.Person{Player: uint64(id), Name: s.Who(id).Name}
 }
 
-// Invitation says whose room has a code. It returns nil if none has.
+// Invitation returns the host and game of the room with this code, or nil if there is no such room.
 func (s *State) Invitation(code uint32) *wirepb.RoomInvitationReply {
 	r := s.rooms.Find(code)
 	if r == nil {

@@ -66,7 +66,7 @@ func (i *image) WriteTo(w io.Writer) (int64, error) {
 	return out.written, out.err
 }
 
-// Unknown is an error that says what in a snapshot this binary does not know.
+// Unknown is an error that names the part of a snapshot that this binary cannot read.
 type Unknown string
 
 func (u Unknown) Error() string { return string(u) }

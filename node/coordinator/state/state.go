@@ -27,14 +27,14 @@ import (
 // State is the replicated state. It is pure: it uses no clock and cannot read random bytes, and nothing depends on
 // the iteration order of a map.
 type State struct {
-	now uint64  // This is the log time in ms.
-	env env.Env // The parts read the log time, the level and the limits through it.
+	now uint64  // log time in ms
+	env env.Env // gives the parts below the log time, the cluster level and the limits
 
 	topology     *topology.Topology
 	config       *queueconfig.Config
 	players      *players.Registry
-	live         *tickets.Book // A paired ticket stays until its shard has answered.
-	matchTickets *tickets.Book // A paired ticket leaves at once, and returns if its shard refuses the match.
+	live         *tickets.Book // live tickets; a paired one stays until its shard has answered
+	matchTickets *tickets.Book // correspondence tickets; a paired one leaves at once, and returns if its shard refuses the match
 	rooms        *rooms.List
 	outboxes     *outbox.Set
 	tables       *tables.Directory
@@ -44,12 +44,12 @@ type State struct {
 	transfers    transfers.Log
 	capacity     capacity.Planner
 
-	lastID       uint64               // Tickets, challenges and stays take their ids from this one sequence.
-	maintenance  *coordpb.Maintenance // It is nil unless one is planned, and is never modified.
-	matchesFound bool                 // A renewed cluster has bound the players of all its checkpoints.
+	lastID       uint64               // last id of the sequence that tickets, challenges and stays share
+	maintenance  *coordpb.Maintenance // planned or running maintenance, or nil; never modified
+	matchesFound bool                 // a renewed cluster has bound the players of all its saved matches
 
 	// These are in no snapshot, and decide nothing that is replicated.
-	forfeitChanges uint64 // It rises whenever Forfeits may list more seats of matches.
+	forfeitChanges uint64 // rises whenever Forfeits may list more seats of matches
 	waits          waits
 }
 
@@ -67,7 +67,7 @@ func New() *State {
 	return s
 }
 
-// Read decodes an entry. unknown says what in it this binary does not know; then no part of it may take effect.
+// Read decodes a log entry. If unknown is not empty, it names a part that this binary cannot read, and the entry must not be applied.
 func Read(data []byte) (b *coordpb.Batch, unknown string) {
 	b = new(coordpb.Batch)
 	if err := proto.Unmarshal(data, b); err != nil {

@@ -151,7 +151,7 @@ func (s *State) release(t *tables.Table, id game.PlayerID, e *Effects) {
 	}
 }
 
-// Tables lists the live tables that a shard has or is to get, by id.
+// Tables lists a shard's live tables: the confirmed ones by id, followed by those that are still in its outbox.
 func (s *State) Tables(group game.GroupID) (ids []game.TableID) {
 	for id := range s.tables.IDs() {
 		if id.Shard() == group {

@@ -66,7 +66,7 @@ func (n *Node) leave() {
 		n.Announce(game.GroupID(group.ID()), st.Term, false)
 	}
 	n.log.Info("leaving", "given", given, "after", time.Since(began))
-	if !n.displaced.Load() { // otherwise the entry belongs to another process
+	if !n.displaced.Load() { // a displaced node's registry entry belongs to another process
 		n.registered.end()
 	}
 }
@@ -130,7 +130,7 @@ type target struct {
 	preferred bool   // it is the group's preferred leader
 	declined  error  // why it is not ready
 	given     int    // leaderships that it has received from this node
-	matched   uint64 // index up to which its log matches
+	matched   uint64 // index up to which its log matches this leader's
 
 	onProbation bool
 	// incompatible means that its replica is up to date, but that its build of a game has failed to continue a table of any shard.

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Room is the player's room, as the cluster said last; nil = he is in none. It is never modified.
+// Room returns the newest known state of the player's room, or nil if the player is in none. The message is never modified.
 func (e *Engine) Room() *wirepb.Room {
 	if e.room.GetCode() == 0 {
 		return nil
@@ -23,8 +23,8 @@ func (e *Engine) Missed() (*wirepb.RoomLeft, *wirepb.RoundResult) {
 	return e.login.GetLeftRoom(), e.login.GetMissedResult()
 }
 
-// RoomAsk does what a request of the service Rooms says, with a number of its own. done gets nil if it is done, and the
-// cluster's answer of what the room is then; see Room.
+// RoomAsk sends a request of the Rooms service, and fills in its command number. done gets nil on success. By then, Room
+// reflects the reply.
 func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 	request = proto.Clone(request)
 	method, repeated := roomMethod(request)
@@ -42,12 +42,12 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 	matched := e.queue.matched
 	return e.queueCommand(method, build, reply, func(doubt bool, err error) {
 		if method == "room.sit" && err == nil && e.queue.matched == matched {
-			e.queue.table = 0 // that of the earlier stay; Matched follows
+			e.queue.table = 0 // forget the table of the earlier stay; a Matched notice follows
 		}
 		if reply.Room != nil {
 			e.takeRoom(reply.Room)
 		}
-		// It was done under an earlier login, and the answer was lost.
+		// The refusal shows that an attempt under an earlier login succeeded, and that its reply was lost.
 		if doubt && repeated(game.CodeOf(err, wirepb.Code_OK), reply.GetRoom()) {
 			err = nil
 		}
@@ -58,7 +58,8 @@ func (e *Engine) RoomAsk(request proto.Message, done func(error)) *Request {
 	})
 }
 
-// roomMethod names the method of a request, and says by which refusals one that was lost has been done before.
+// roomMethod returns the method of a request, or "" if it is not a room command. repeated reports whether a refusal shows that
+// an earlier attempt, whose reply was lost, has succeeded.
 func roomMethod(request proto.Message) (method string, repeated func(wirepb.Code, *wirepb.Room) bool) {
 	by := func(codes ...wirepb.Code) func(wirepb.Code, *wirepb.Room) bool {
 		return func(got wirepb.Code, _ *wirepb.Room) bool {
@@ -97,7 +98,8 @@ func roomMethod(request proto.Message) (method string, repeated func(wirepb.Code
 	return "", nil
 }
 
-// takeRoom takes in a room, unless a newer one is known. It may bring a ticket, or a table, whose own notice was lost.
+// takeRoom stores a room's state, unless a newer revision is known. It also adopts the room's ticket or table, whose own notice
+// may have been lost.
 func (e *Engine) takeRoom(m *wirepb.Room) {
 	if m.GetRevision() < e.room.GetRevision() {
 		return

@@ -15,11 +15,11 @@ import (
 
 // The findings of a Trial that do not stop a match.
 var (
-	// ErrViewFieldMissing is the result of a wrong release, and also of rolling back a release that added the field.
+	// ErrViewFieldMissing results from an incompatible release, but also from rolling back a release that added the field.
 	ErrViewFieldMissing = errors.New("a view has lost a field")
 	// ErrViewVaries means that the views could not be compared: they differ between two calls or processes, or only in order.
 	ErrViewVaries = errors.New("a view does not follow from the state alone")
-	// ErrInconclusive means that a listed move fails, and that this is no sign of a wrong release.
+	// ErrInconclusive means that a listed move fails, but that this does not show the release to be incompatible.
 	ErrInconclusive = errors.New("a listed move fails, and may have failed before this release")
 )
 
@@ -42,10 +42,10 @@ type twinned interface{ CallTwins(*Request) []*Reply }
 // Checks reports whether the game's worker answers the request that Hand.Check needs.
 func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Checks }
 
-// Trial asks a worker whether its script continues a hand from a position that another release may have computed. The script must
-// prompt the same seats and reproduce the views. It must also accept a stored move of each prompted seat, which is tried with
-// tryMove, or if the release or the listed moves have changed. Unless it is Playable, the error wraps ErrUnavailable or ErrFailed.
-// It quotes no value.
+// Trial asks a worker whether its script can continue a hand from a position that another release may have computed. The script must
+// prompt the same seats and reproduce the views. It must also accept a stored move of each prompted seat; this is tested if tryMove
+// is set, or if the release or the listed moves have changed. An error for which Playable is false wraps ErrUnavailable or
+// ErrFailed. Errors contain no values from the game's state.
 type Trial func(ctx context.Context, w Worker, tryMove bool) error
 
 // Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
@@ -86,7 +86,7 @@ func (r *run) show() (turns.Frame, error) {
 	return r.referee.Settle(reply.frame(r.request.Seats), r.frame.Forfeits), nil
 }
 
-// sameRelease reports whether the release that has computed a frame is known to have written the stored one.
+// sameRelease reports whether the frame now and the stored frame are known to come from the same release of the script.
 func (r *run) sameRelease(now *turns.Frame) bool {
 	return now.Release != 0 && now.Release == r.frame.Release
 }
@@ -106,7 +106,7 @@ func (r *run) checkFrame(now *turns.Frame) error {
 	if r.sameRelease(now) {
 		return varies(cmp.Or(changed, missing))
 	}
-	time.Sleep(time.Millisecond) // so that a view with the time shows another one
+	time.Sleep(time.Millisecond) // so that a view that contains the current time differs
 	again, err := r.show()
 	if err != nil {
 		return err
@@ -124,7 +124,8 @@ func varies(field string) error {
 	return fmt.Errorf("%w: its field %.64q varies", ErrViewVaries, field)
 }
 
-// judgeChange fails views with a changed field, unless order and the choice of the process explain all changes.
+// judgeChange classifies views with a changed field. They fail the trial, unless all changes are differences in order or differences
+// between two processes of the script.
 func (r *run) judgeChange(now views, field string) error {
 	stored := viewsOf(&r.frame)
 	now = now.orderedLike(stored)
@@ -159,7 +160,7 @@ func (r *run) processFields() []string {
 }
 
 // checkMoves checks that a seat can still move. Its table offers only the stored list, whatever the script lists now.
-// The release that wrote the position never fails: its list may vary, and no rollback could satisfy the check.
+// The release that wrote the position never fails this check: its list may vary, and no rollback could satisfy the check.
 func (r *run) checkMoves(now *turns.Frame, seat int, always bool) error {
 	stored := r.frame.Seats[seat].Moves
 	sameList := sameMoves(stored, now.Seats[seat].Moves)

@@ -22,17 +22,17 @@ const maxFormer = 8
 type Directory struct {
 	all records.Map[game.TableID, Match, *Match]
 
-	byTable    map[game.TableID]game.TableID // Each match that has a table is here, and every other is in stranded.
-	byFormer   map[game.TableID]game.TableID // A match's first table is left out, because it is the match's id.
+	byTable    map[game.TableID]game.TableID // match ids by current table; a match without a table is in stranded
+	byFormer   map[game.TableID]game.TableID // match ids by earlier table, except the first, whose id is the match's
 	byKey      map[[16]byte]game.TableID
 	stranded   map[game.TableID]bool
-	forfeiting map[game.TableID]bool // These matches have a seat to resign.
+	forfeiting map[game.TableID]bool // matches with a seat that the leader must resign
 
-	onShard map[game.GroupID]int        // These count the matches, confirmed or not.
-	seated  map[queueconfig.ModeKey]int // These count the bound players.
-	origins map[uint64]int              // These count the seats by the address that has asked for them.
+	onShard map[game.GroupID]int        // number of matches by shard, confirmed or not
+	seated  map[queueconfig.ModeKey]int // number of bound players by mode
+	origins map[uint64]int              // number of seats by the client address that requested them
 
-	changes uint64 // It rises whenever a match leaves a shard or ends, and is in no snapshot.
+	changes uint64 // rises whenever a match leaves a shard or ends; not in snapshots
 }
 
 // NewDirectory returns a directory without matches.
@@ -50,7 +50,7 @@ func (d *Directory) Get(id game.TableID) *Match { return d.all.Get(id) }
 // At returns the match that is played at a table, or nil.
 func (d *Directory) At(table game.TableID) *Match { return d.Get(d.byTable[table]) }
 
-// ByKey returns the match of a receipts.Hash, or nil.
+// ByKey returns the match whose idempotency key has this receipts.Hash, or nil.
 func (d *Directory) ByKey(hash []byte) *Match {
 	if len(hash) != 16 {
 		return nil

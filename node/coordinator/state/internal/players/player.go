@@ -1,5 +1,5 @@
-// Package players owns the remembered players: their logins, their last answers, their conduct, the revoked logins, and the rules by
-// which idle players are forgotten. No other part imports it, so only package state can change a player.
+// Package players holds the players that the coordinator remembers: their logins, their last answers, their penalties, the revoked
+// logins, and the rules for forgetting idle players. No other part of the state imports it, so only package state can change a player.
 package players
 
 import (
@@ -20,39 +20,39 @@ type Player struct {
 	// Package state writes the following fields, in the same step as the part that they refer to. After a change of Busy or Held,
 	// it must call Registry.Touch. A login also sets Name and OpenTables.
 	Name         string
-	Rating       int64                   // Other players see it. It is from the last join, and 0 if unknown.
-	OpenTables   bool                    // The newest session's client understands open tables.
-	Ticket       uint64                  // This live ticket waits or is paired. A player never has both a ticket and a table.
-	Table        game.TableID            // This live table is confirmed.
-	Room         *rooms.Room             // The player is a member of this room, unless it is nil.
-	Lost         Lost                    // It is kept until the player's next ticket.
-	Unseated     Unseated                // It is kept until the player asks for the next ticket.
-	Removal      *coordpb.RoomRemoval    // It is kept until the player's next room or ticket.
-	MissedResult *wirepb.RoundResult     // It is kept until the player's next ticket. The players of a table share it.
-	Aborted      []*coordpb.AbortedRound // The player gets these positions again, oldest first.
-	Played       Played                  // It allows a rematch.
-	Matches      []game.TableID          // These are the sorted ids of the player's correspondence matches.
-	MatchTickets []uint64                // These sorted correspondence tickets wait.
-	Challenges   []uint64                // The player has sent or accepted these sorted challenges, and they wait.
+	Rating       int64                   // shown to other players; from the last join, 0 = unknown
+	OpenTables   bool                    // the newest session's client supports open tables
+	Ticket       uint64                  // live ticket, waiting or paired; a player never has both a ticket and a table
+	Table        game.TableID            // confirmed live table; 0 = none
+	Room         *rooms.Room             // the player's room; nil = none
+	Lost         Lost                    // kept until the player's next ticket
+	Unseated     Unseated                // kept until the player asks for the next ticket
+	Removal      *coordpb.RoomRemoval    // a removal from a room during an absence; kept until the next room or ticket
+	MissedResult *wirepb.RoundResult     // result of a missed round, shared by the table's players; kept until the next ticket
+	Aborted      []*coordpb.AbortedRound // positions in aborted rounds, which the player gets again; oldest first
+	Played       Played                  // the last live table, for a rematch
+	Matches      []game.TableID          // ids of the player's correspondence matches, sorted
+	MatchTickets []uint64                // ids of the waiting correspondence tickets, sorted
+	Challenges   []uint64                // ids of the waiting challenges that the player has sent or accepted, sorted
 
 	// The newest login or resume. The epoch is 0 if the player is remembered only for a table or match.
 	epoch, session uint64
-	gateway        string   // Pushes go there.
-	origin         uint64   // This hash of the client's address is 0 if no limit applies to it.
-	family         uint64   // This token family is 0 if unknown.
-	revoked        bool     // The family has been revoked.
-	device         uint64   // This client has resumed last. It is 0 if unknown.
-	attempt        uint64   // This is that client's latest attempt.
-	displaced      []uint64 // The sessions of these devices were superseded, newest first.
+	gateway        string   // the gateway that gets the player's pushes
+	origin         uint64   // hash of the client's address; 0 = no limit per address applies
+	family         uint64   // token family; 0 = unknown
+	revoked        bool     // the token family has been revoked
+	device         uint64   // the device that resumed last; 0 = unknown
+	attempt        uint64   // number of that device's latest resume attempt
+	displaced      []uint64 // devices whose sessions were superseded, newest first
 
-	last *decision           // It is nil until a queue or room command is decided in this epoch.
-	keys []*coordpb.MatchKey // These are of the latest correspondence joins and challenges, oldest first.
+	last *decision           // the last queue or room command decided in this epoch; nil = none
+	keys []*coordpb.MatchKey // idempotency keys of the latest correspondence joins and challenges, oldest first
 
-	abandoned   uint32 // The player has abandoned so many rounds in a row.
-	barredUntil uint64 // The player may not queue before this log time.
+	abandoned   uint32 // number of rounds abandoned in a row
+	barredUntil uint64 // log time before which the player may not queue
 
-	seen     uint64 // This is the log time of the last login, or 0 below level 3.
-	newcomer bool   // The player has finished no round, except for practice.
+	seen     uint64 // log time of the last login; 0 below level 3
+	newcomer bool   // the player has finished no round, except for practice
 	listing  listing
 }
 
@@ -62,7 +62,7 @@ type Lost struct {
 	Code   game.Code
 }
 
-// Unseated is an open table at which the player has lost the chair without leaving, with the reason of game.StayEvent.
+// Unseated names an open table that has removed the player. Reason is a game.StayEvent reason.
 type Unseated struct {
 	Table  game.TableID
 	Reason string
@@ -88,7 +88,7 @@ func (p *Player) Family() uint64      { return p.family }
 func (p *Player) Revoked() bool       { return p.revoked }
 func (p *Player) BarredUntil() uint64 { return p.barredUntil }
 
-// TakeTicket gives the player a live ticket, which outdates the news of earlier tickets, tables and rooms.
+// TakeTicket gives the player a live ticket, and clears the stored notices about earlier tickets, tables and rooms.
 func (p *Player) TakeTicket(id uint64) {
 	p.Ticket, p.Lost, p.Unseated, p.Removal, p.MissedResult = id, Lost{}, Unseated{}, nil, nil
 }

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Roll returns the players in constant time. Any goroutine may read it without a lock.
+// Roll returns a snapshot of the players in constant time. Any goroutine may read it without a lock.
 func (r *Registry) Roll() records.Frozen[Player] { return r.all.Freeze() }
 
 // Freeze writes the counters into a snapshot. The function that it returns may run on any goroutine: it adds the idle lists and the

@@ -14,7 +14,7 @@ import (
 const (
 	// Codes is the number of room codes, which count from 1.
 	Codes = 999_999
-	// rematchWithinMs is the log time in which the players of a table find the same room for a rematch.
+	// rematchWithinMs is how long, in log time, a rematch room waits for the other players of its table.
 	rematchWithinMs = 2 * 60_000
 )
 
@@ -22,9 +22,9 @@ const (
 type List struct {
 	env          *env.Env
 	byID         map[uint32]*Room
-	byRenewed    map[uint32]*Room       // No code here is also the id of a room.
-	rematches    map[game.TableID]*Room // Each of these rooms is in byID, and awaits the players of that table.
-	lastRevision uint64                 // No room has a higher one.
+	byRenewed    map[uint32]*Room       // rooms by their replacement code, which is never also a room's id
+	rematches    map[game.TableID]*Room // rematch rooms by the table whose players they wait for; each is also in byID
+	lastRevision uint64                 // the highest revision given out so far
 
 	listings
 	claims
@@ -65,7 +65,7 @@ func (l *List) Sorted() []*Room {
 	return slices.SortedFunc(maps.Values(l.byID), func(a, b *Room) int { return cmp.Compare(a.id, b.id) })
 }
 
-// Draft returns a room without members and with a free code, for Add.
+// Draft returns a new room with an unused code and no members. It is not in the list until Add is called.
 func (l *List) Draft(play *coordpb.RoomPlay, random uint64) *Room {
 	return &Room{id: l.freeCode(random), play: play}
 }
@@ -76,12 +76,13 @@ func (l *List) freeCode(random uint64) uint32 {
 		if l.byID[code] == nil && l.byRenewed[code] == nil {
 			return code
 		}
-		random = random*6364136223846793005 + 1442695040888963407 // the next of a sequence that visits all numbers
+		random = random*6364136223846793005 + 1442695040888963407 // the code is taken: try the next pseudo-random number
 		random ^= random >> 33
 	}
 }
 
-// Add adds a drafted room, and closes empty rooms that exceed the limit. The room awaits the players of the table rematch, unless that is 0.
+// Add adds a drafted room, and closes empty rooms to stay within the limit. If rematch is not 0, the room waits for the players
+// of that table.
 func (l *List) Add(r *Room, rematch game.TableID) {
 	for l.Len() >= l.limit() && l.emptyRooms > 0 {
 		l.Unclaim(l.evictable())
@@ -129,8 +130,8 @@ func (l *List) Enter(r *Room, id game.PlayerID) {
 	l.Unclaim(r)
 }
 
-// Leave removes a member. The room closes with its last one, unless it is claimed. Leave returns the revision since which the player
-// is in no room.
+// Leave removes a member, and returns the revision of the removal. The room closes when its last member leaves, unless it is
+// kept for an absent host (claimed).
 func (l *List) Leave(r *Room, id game.PlayerID) (revision uint64) {
 	i := r.find(id)
 	r.members = slices.Concat(r.members[:i], r.members[i+1:])

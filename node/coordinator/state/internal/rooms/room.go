@@ -1,5 +1,5 @@
-// Package rooms owns the rooms in which players meet: their members, settings and revisions, the seating of their next round,
-// their listings, and the claims of absent hosts. It knows players, tickets and tables only by id.
+// Package rooms holds the rooms in which players meet: their members, settings and revisions, the seating of their next round,
+// their public listings, and the claims that keep a room for an absent host. It knows players, tickets and tables only by id.
 package rooms
 
 import (
@@ -21,33 +21,33 @@ const maxRemembered = 16
 
 // Room is one room. Its lists and messages are replaced and never modified, because snapshots share them.
 type Room struct {
-	id       uint32   // It is the room's first code, by which tickets, tables and lineups name the room.
-	renewed  uint32   // This code has replaced the first one. It is 0 if none has.
-	revision uint64   // Revisions are numbered across all rooms, so they never go back for a player that changes rooms.
-	members  []Member // They are in order of arrival, and the first is the host. Only a claimed room can have none.
+	id       uint32   // the room's first code, by which tickets, tables and lineups refer to it
+	renewed  uint32   // the code that has replaced the first one; 0 = none
+	revision uint64   // numbered across all rooms, so that it never falls for a player that changes rooms
+	members  []Member // in order of arrival, the host first; empty only in a room kept for an absent host
 	kicked   []game.PlayerID
-	absent   []game.PlayerID // These players were removed for absence, and are told the code when they return.
+	absent   []game.PlayerID // players removed for absence, who get the room's code when they return
 
-	listing *coordpb.RoomListing // It is nil if the room is private.
-	claim   *coordpb.RoomClaim   // It is nil unless the room is kept for an absent host.
+	listing *coordpb.RoomListing // nil = the room is not listed
+	claim   *coordpb.RoomClaim   // nil unless the room is kept for an absent host
 
 	play         *coordpb.RoomPlay
-	playRevision uint64 // The settings have been the same since this revision. A member names it to get ready.
+	playRevision uint64 // revision of the last change of play; a member must send it to become ready
 
-	ticket uint64       // All members share this ticket until its table is confirmed. It is 0 if there is none.
-	table  game.TableID // The last ticket has led here. It is kept while a member sits there, or it is the room's open table.
+	ticket uint64       // the members' shared ticket, until its table is confirmed; 0 = none
+	table  game.TableID // the last ticket's table; kept while a member sits there, or it is the room's open table
 
-	rematch      game.TableID // The players of this table may come until the log time rematchUntil.
+	rematch      game.TableID // the table whose players may join for a rematch until the log time rematchUntil
 	rematchUntil uint64
-	next         *coordpb.Lineup // This is the seating of the next round. Its table is that of the last one.
-	rotates      bool            // The members' seats follow next, and are not their own choice.
+	next         *coordpb.Lineup // seating of the next round; its Table field names the previous round's table
+	rotates      bool            // the members' seats follow next instead of their own choice
 }
 
 // Member is a player in a room.
 type Member struct {
 	Player      game.PlayerID
 	Ready, Away bool
-	Seat        uint32 // chosen, from 1; 0 = any
+	Seat        uint32 // the chosen seat, from 1; 0 = any
 }
 
 // ID returns the number that names the room inside the state, or 0 for nil. It never changes.
@@ -134,7 +134,7 @@ func remember(ids []game.PlayerID, id game.PlayerID) []game.PlayerID {
 // SetReady records whether a member agrees to start.
 func (r *Room) SetReady(id game.PlayerID, ready bool) { r.edit(id).Ready = ready }
 
-// SetAway records whether a member is disconnected, and reports whether that is news.
+// SetAway records whether a member is disconnected, and reports whether that has changed.
 func (r *Room) SetAway(id game.PlayerID, away bool) (changed bool) {
 	if r.Away(id) == away {
 		return false
@@ -165,7 +165,8 @@ func (r *Room) SetPlay(play *coordpb.RoomPlay) {
 	r.play, r.playRevision = play, 0 // List.Revise sets it
 }
 
-// Inherit returns new settings with those of the current ones that a host cannot set, such as a rematch has from its queue.
+// Inherit returns next, completed with the current settings that a host cannot set, such as those that a rematch room has from
+// its queue. Nothing is inherited if next has a queue or another game.
 func (r *Room) Inherit(next *coordpb.RoomPlay) *coordpb.RoomPlay {
 	old := r.play
 	if next.GetQueue() != "" || next.GetGame() != old.GetGame() {
@@ -175,7 +176,7 @@ func (r *Room) Inherit(next *coordpb.RoomPlay) *coordpb.RoomPlay {
 	next.Conceal, next.DesertedMs = old.Conceal, old.DesertedMs
 	if t := old.GetTimers(); t != nil {
 		next.Timers = cmp.Or(next.Timers, &linkpb.Timers{})
-		if !next.Timers.Correspondence { // which has no auto-play
+		if !next.Timers.Correspondence { // correspondence matches have no auto-play
 			next.Timers.NoAuto, next.Timers.Auto, next.Timers.AutoAfter, next.Timers.AutoMs = t.NoAuto, t.Auto, t.AutoAfter, t.AutoMs
 		}
 		if next.Open {
@@ -194,7 +195,7 @@ func (r *Room) Start(ticket uint64) {
 	r.clearReady()
 }
 
-// EndTicket records that the room's ticket has led to a confirmed table, or with 0 to none.
+// EndTicket clears the room's ticket. table is the confirmed table that it has led to, or 0.
 func (r *Room) EndTicket(table game.TableID) { r.ticket, r.table = 0, table }
 
 // ForgetTable records that the room is no longer at its table.
@@ -257,7 +258,7 @@ func SeatIn(l *coordpb.Lineup, id game.PlayerID) int {
 // Rotate makes the members' seats follow the lineups that PlanNext plans.
 func (r *Room) Rotate() { r.rotates = true }
 
-// PlanNext plans the round after the one with this lineup, so that the first move passes on unless it was aborted.
+// PlanNext plans the seating of the round after last. The first move passes to the next player, unless last was aborted.
 func (r *Room) PlanNext(last *coordpb.Lineup, teams []uint32) {
 	chosen := !r.rotates && r.Has(func(m Member) bool { return m.Seat != 0 })
 	r.next = &coordpb.Lineup{Table: last.Table}

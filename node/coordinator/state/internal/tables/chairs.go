@@ -17,15 +17,15 @@ import (
 
 // chairs is the record of an open table, which changes its players between hands.
 type chairs struct {
-	spec *linkpb.CreateTable // This part of the creation says what the table plays. It is never modified.
+	spec *linkpb.CreateTable // the table's game and settings, copied from its creation; never modified
 	// A stay takes a chair from its reservation until the shard releases the player, so there are never more stays than chairs.
 	// A stay is confirmed once its player is bound to the table.
 	stays        []Stay
-	room         uint32 // This room has it as its private table, unless it is 0.
-	refusedUntil uint64 // Queues send it no player before this log time.
-	over         bool   // Its shard has refused an arrival permanently.
+	room         uint32 // id of the room whose private table this is; 0 = none
+	refusedUntil uint64 // log time before which queues send no player to the table
+	over         bool   // the shard has refused an arrival permanently
 
-	attendance *linkpb.Attendance // This is its shard's newest report, or nil. It is never modified.
+	attendance *linkpb.Attendance // the shard's newest report about the players, or nil; never modified
 }
 
 // Stay is a player's time at an open table. coordpb.Stay describes the fields.
@@ -41,7 +41,7 @@ func (t *Table) Open(from *linkpb.CreateTable, paired []*tickets.Ticket) {
 		Game: from.Game, GameVersion: from.GameVersion, Rules: from.Rules, Hands: from.Hands, Timers: from.Timers, Open: from.Open,
 	}}
 	for _, ticket := range paired {
-		if ticket.Order() != nil { // the game validates the seat data of later arrivals with it
+		if ticket.Order() != nil { // the game needs the setup data to validate the seat data of later arrivals
 			t.chairs.spec.Data = from.Data
 		}
 		t.chairs.room = cmp.Or(ticket.PrivateRoom().ID(), t.chairs.room)
@@ -65,7 +65,7 @@ func (c *chairs) find(id game.PlayerID) *Stay {
 	return &Stay{}
 }
 
-// IsOpen reports whether the table is open. The other methods in this file need such a table.
+// IsOpen reports whether the table is open. Except for Open, the other Table methods in this file require an open table.
 func (t *Table) IsOpen() bool { return t.chairs != nil }
 
 func (t *Table) Spec() *linkpb.CreateTable { return t.chairs.spec }
@@ -82,7 +82,8 @@ func (t *Table) QueueKey() queueconfig.Key {
 	return queueconfig.Key{ModeKey: t.Mode, Stake: 1, Hands: t.Spec().GetHands()}
 }
 
-// ConfirmStay records the session of a player that Directory.Bind is about to bind. A ban may have come before the table had a record.
+// ConfirmStay records the session of a player that Directory.Bind is about to bind. A banned player is marked as leaving, because
+// the ban may have arrived before the table had a record.
 func (t *Table) ConfirmStay(id game.PlayerID, epoch uint64, banned bool) {
 	st := t.chairs.find(id)
 	st.Epoch, st.Leaving = epoch, st.Leaving || banned
@@ -105,7 +106,8 @@ func (d *Directory) Reserve(t *Table, ticket *tickets.Ticket, seats []*linkpb.Se
 	d.index(t)
 }
 
-// Refused frees the chairs of an arrival that the shard has refused. Queues send the table no player until a log time, or never again.
+// Refused frees the chairs of an arrival that the shard has refused. Queues send the table no player before the log time until,
+// or ever again if permanent is set.
 func (d *Directory) Refused(t *Table, arrived []*tickets.Ticket, until uint64, permanent bool) {
 	c := t.chairs
 	for _, ticket := range arrived {
@@ -129,7 +131,7 @@ func (d *Directory) Vacate(t *Table, players []game.PlayerID) {
 	d.index(t)
 }
 
-// QueuesChanged finds out again which open tables the queues fill.
+// QueuesChanged recomputes which open tables the queues fill.
 func (d *Directory) QueuesChanged() {
 	for _, id := range slices.Collect(maps.Keys(d.open)) {
 		d.index(d.Get(id))
@@ -170,7 +172,8 @@ func (d *Directory) unindex(t *Table) {
 	}
 }
 
-// queueStillPlays reports whether a table is what its queue would start now. An operator's change reaches players only through new tables.
+// queueStillPlays reports whether a table has the settings that its queue would give a new table. If not, the queue stops filling
+// it, because an operator's change reaches players only through new tables.
 func (d *Directory) queueStillPlays(t *Table) bool {
 	play, spec := d.play(t.Mode), t.Spec()
 	return play.GetOpen() && play.Game == spec.Game && play.Seats == spec.Open.GetChairs() &&
@@ -186,7 +189,7 @@ type Departure struct {
 	Regroup Regroup
 }
 
-// Departures lists them by table and stay. It looks for tables to close only if anyClosing is set.
+// Departures lists the pending departures by table and stay. It looks for tables to close only if anyClosing is set.
 func (d *Directory) Departures(anyClosing bool) (all []Departure) {
 	if anyClosing {
 		for id := range d.open {
@@ -207,7 +210,7 @@ func (d *Directory) Departures(anyClosing bool) (all []Departure) {
 	return all
 }
 
-// message returns nil for a table that is not open.
+// message encodes the chairs for a snapshot. It returns nil for a table that is not open.
 func (c *chairs) message() *coordpb.Chairs {
 	if c == nil {
 		return nil

@@ -20,12 +20,12 @@ import (
 // snapshot.
 type Table struct {
 	ID         game.TableID
-	Mode       queueconfig.ModeKey // It is empty for a table that was confirmed at level 1.
-	Owner, Key string              // From level 11 on, these are the backend that has ordered it and its idempotency key.
-	Unwatched  bool                // From level 11 on, this says that it admits no spectators.
+	Mode       queueconfig.ModeKey // empty for a table that was confirmed at level 1
+	Owner, Key string              // from level 11 on: the backend that ordered the table, and its idempotency key
+	Unwatched  bool                // from level 11 on: the table admits no spectators
 
-	players []game.PlayerID // These players are bound to it. They are sorted.
-	chairs  *chairs         // It is nil unless the table is open.
+	players []game.PlayerID // the players bound to the table, sorted
+	chairs  *chairs         // nil unless the table is open
 }
 
 // Players lists the bound players. The list is valid until the table changes.
@@ -51,14 +51,14 @@ type Directory struct {
 	closing func(*Table) bool
 
 	all     records.Map[game.TableID, Table, *Table]
-	onShard map[game.GroupID]int        // These count the tables. No entry is 0.
-	seated  map[queueconfig.ModeKey]int // These count the bound players. No entry is 0.
+	onShard map[game.GroupID]int        // number of tables by shard; no entry is 0
+	seated  map[queueconfig.ModeKey]int // number of bound players by mode; no entry is 0
 
 	open     map[game.TableID]bool
-	leaving  map[game.TableID]bool                        // These open tables have a stay that the leader is to end.
-	stranded map[game.TableID]bool                        // These open tables have players that wait for others in vain, or still offer a move.
-	vacant   map[queueconfig.Key]map[game.TableID]vacancy // A queue fills these open tables. No inner map is empty.
-	changes  uint64                                       // It rises whenever Departures may list more.
+	leaving  map[game.TableID]bool                        // open tables with a stay that the leader must end
+	stranded map[game.TableID]bool                        // open tables whose players wait in vain for others, or are offered another table
+	vacant   map[queueconfig.Key]map[game.TableID]vacancy // open tables that a queue fills; no inner map is empty
+	changes  uint64                                       // rises whenever Departures may list more
 }
 
 // NewDirectory returns a directory without tables. play returns what a queue's new tables play, and closing reports whether an open

@@ -14,20 +14,20 @@ import (
 
 // Ticket is the place of a player or a party in a queue. Once it is in a book, only Away and the item change.
 type Ticket struct {
-	ID       uint64 // Queues are sorted by it, so a ticket that comes back gets its old place.
+	ID       uint64 // queues are sorted by ID, so a ticket that returns gets its old place
 	Players  []game.PlayerID
 	Rating   int64
-	JoinedMs uint64 // This is log time for a live ticket, and Unix time for a correspondence ticket.
+	JoinedMs uint64 // log time for a live ticket, Unix time for a correspondence ticket
 	Key      queueconfig.Key
 
-	Room  *rooms.Room          // A live ticket that a room has started has all its members. Any other has no room.
-	Play  *coordpb.RoomPlay    // Exactly the tickets of the queue queueconfig.Private have their own settings.
-	Seats []*coordpb.MatchSeat // A correspondence ticket has one for each player, and a live ticket has none.
+	Room  *rooms.Room          // the room that started this live ticket for all its members; otherwise nil
+	Play  *coordpb.RoomPlay    // settings of a private table; set exactly if the queue is queueconfig.Private
+	Seats []*coordpb.MatchSeat // one per player for a correspondence ticket; nil for a live ticket
 
-	MovedFrom game.TableID // The players have just left this open table, unless it is 0.
+	MovedFrom game.TableID // the open table that the players have just left; 0 = none
 
-	Away bool         // A player is disconnected, so the ticket keeps its place but is not paired.
-	item game.TableID // The ticket is paired in this outbox item. It is 0 while the ticket waits.
+	Away bool         // a player is disconnected, so the ticket keeps its place but is not paired
+	item game.TableID // the outbox item in which the ticket is paired; 0 = it waits
 }
 
 // Private returns a ticket without players for a private table with these settings.
@@ -74,7 +74,7 @@ func Purse(purses []*coordpb.Purse, id game.PlayerID) *coordpb.Purse {
 }
 
 // PartyRating returns the rating of a party's ticket. It is halfway between the mean and the best, because players that know each
-// other are stronger together, and the best one can coach the others. unknown stands for a player without a purse.
+// other are stronger together, and the best one can coach the others. unknown is the rating for a player that is not in purses.
 func PartyRating(players []game.PlayerID, purses []*coordpb.Purse, unknown int64) int64 {
 	sum, best := int64(0), int64(math.MinInt64)
 	for _, id := range players {
@@ -94,7 +94,7 @@ func (t *Ticket) Message() *coordpb.Ticket {
 		Queue: t.Key.Queue, Mode: t.Key.Mode, Stake: t.Key.Stake, Hands: t.Key.Hands, Away: t.Away, Play: t.Play, Seats: t.Seats,
 		MovedFrom: uint64(t.MovedFrom),
 	}
-	for i, id := range t.Players { // a backend's open table may have none
+	for i, id := range t.Players { // a backend's open table may have no players
 		if i == 0 {
 			m.Player = uint64(id)
 		} else {
