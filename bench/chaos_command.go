@@ -56,7 +56,7 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 			cfg.Progress, cfg.Logger = watched(view, p, nil)
 			cfg.Report = func(s chaos.Second) {
 				if view != nil {
-					return // it shows the same
+					return // the live view shows the same figures
 				}
 				if s.Step != "" {
 					fmt.Fprintf(out, "%5.1fs  ==== %s\n", s.At.Seconds(), s.Step)
@@ -106,7 +106,7 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 	files.jsonFlag(cmd)
 	cmd.MarkFlagsMutuallyExclusive("objects", "front")
 	outputFlags(cmd, &files)
-	play := cmd.RunE // which reads the thresholds
+	play := cmd.RunE // wrapped so that the gate file's thresholds are added before they are parsed
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if minutes > 0 {
 			cfg.Plan, err = chaos.Random(cfg.Seed, time.Duration(minutes)*time.Minute, cfg.Nodes, cfg.Gateways)

@@ -94,8 +94,8 @@ var flagGroups = []process.FlagGroup{
 	{Title: "Output", Flags: "json html csv threshold gate moves proofs profile"},
 }
 
-// aboveZero refuses a number that is zero or less where the flag's help gives zero no meaning: measurements would take
-// their default for it, without a word.
+// aboveZero rejects a zero or negative number for a flag with a nonzero default, unless its help gives zero a meaning.
+// The measurements would otherwise silently use their default.
 func aboveZero(cmd *cobra.Command, _ []string) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		numeric := f.Value.Type() == "int" || f.Value.Type() == "duration"

@@ -19,7 +19,7 @@ import (
 // maxResult bounds a result file, in bytes.
 const maxResult = 64 << 20
 
-// readResult reads a file of a command's --json, and finds out which command that was.
+// readResult reads a file written with --json, and detects which command wrote it.
 func readResult(file string) (r result, print func(*cobra.Command) error, err error) {
 	text, err := textfile.Read(file, maxResult)
 	if err != nil {
@@ -87,7 +87,7 @@ func swarmResult(s report.Summary) result {
 	return result{raw: s, page: page.Swarm(s), figures: s.Measured(), load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
-// queueResult has the figures of a swarm that a queue has too. A command counts as a move, a table as a hand.
+// queueResult converts a queue run's summary to the figures of a swarm. A command counts as a move, a table as a hand.
 func queueResult(s queue.Summary) result {
 	all := report.Summary{
 		MovesAcked: s.Commands, MovesPerS: s.CommandsPerS, HandsFinished: s.Tickets.Tables, MoveLatencyMS: s.CommandMS, MatchWaitMS: s.MatchWaitMS, Unseated: s.Unseated, Open: s.Open,
@@ -124,7 +124,7 @@ func queueResult(s queue.Summary) result {
 	return result{raw: s, page: p, figures: figures, load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
-// chaosResult is a swarm's, with what became of each step of the plan.
+// chaosResult returns the swarm's result, extended by a row for each step of the plan.
 func chaosResult(r chaos.Result) result {
 	p := page.Swarm(r.Summary)
 	p.Title = fmt.Sprintf("%s: %d players under network faults", r.Plan, r.Summary.Players)

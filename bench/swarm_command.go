@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// errBroken says that a promise did not hold; what it was stands in the report.
+// errBroken means that a guarantee was violated. The report has the details.
 var errBroken = errors.New("the audit is not clean; see the summary above")
 
 func swarmCommand(p *process.Process) *cobra.Command {
@@ -113,19 +113,19 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	return cmd
 }
 
-// fromFlag is where connections come from.
+// fromFlag adds --from, which chooses the clients' source addresses.
 func fromFlag(cmd *cobra.Command, from **origin.Addresses) {
 	*from = new(origin.Addresses)
 	cmd.Flags().Var(*from, "from", "local `NETWORK` from which each client takes a source address, such as 127.1.0.0/24 (default: chosen by the system)")
 }
 
 func stateFlag(cmd *cobra.Command, file *string) {
-	name, _ := cluster.StateFile() // where there is none, whoever needs it says so
+	name, _ := cluster.StateFile() // on an error, the command that needs the file reports it
 	cmd.Flags().StringVar(file, "state", name, "state file of the cluster")
 }
 
-// targetFlags are those of commands that play on any cluster: with an address and no state file, on
-// one that this machine knows nothing else of.
+// targetFlags adds the flags that select a cluster. With --addr and without --state, no state file is read, so the
+// cluster may be remote.
 func targetFlags(cmd *cobra.Command, state, addr *string, pages *[]string, token *string) {
 	stateFlag(cmd, state)
 	cmd.Flags().StringVar(addr, "addr", "", "comma-separated gateway addresses: host:port, or URLs such as tls://play.example or https://play.example; the state "+
@@ -147,14 +147,14 @@ func targetFlags(cmd *cobra.Command, state, addr *string, pages *[]string, token
 	}
 }
 
-// interrupts makes the first Ctrl-C, which ends ctx, end the play only; the second ends the
-// process.
+// interrupts makes the first Ctrl-C, which cancels ctx, only call stop. The returned context is not canceled by it.
+// The second Ctrl-C ends the process.
 func interrupts(ctx context.Context, stop func()) (_ context.Context, release func()) {
 	undo := context.AfterFunc(ctx, stop)
 	return context.WithoutCancel(ctx), func() { undo() }
 }
 
-// watched is where progress and log go: to the view of the play, or, where there is none, to lines and to the program's own log.
+// watched returns the progress callback and the logger: those of the live view, or without one, lines and the program's own log.
 func watched(view *live.View, p *process.Process, lines func(swarm.Progress)) (func(swarm.Progress), *slog.Logger) {
 	if view == nil {
 		return lines, p.Logger()
@@ -165,7 +165,7 @@ func watched(view *live.View, p *process.Process, lines func(swarm.Progress)) (f
 	return view.Progress, slog.New(slog.NewTextHandler(view.Lines(os.Stderr), &slog.HandlerOptions{Level: p.Log.Level}))
 }
 
-// progress writes one line, again and again: over itself on a terminal.
+// progress returns a function that prints a status line. On a terminal, each line overwrites the previous one.
 func progress(out *os.File) func(swarm.Progress) {
 	before, after := "", "\n"
 	if info, err := out.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {

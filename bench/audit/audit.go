@@ -15,20 +15,20 @@ import (
 // Table is a table at which our clients sat.
 type Table struct {
 	ID    game.TableID
-	Seats []*Seat         // ours, in any order
-	Hands map[uint32]Hand // what the database has, by hand
+	Seats []*Seat         // the seats of our clients, in any order
+	Hands map[uint32]Hand // the database's records, by hand number
 	// Fetch replaces Hands if it is set. It is not called for a table whose seats were all cut off during the first hand.
 	Fetch func() (map[uint32]Hand, error)
-	// Unscored says that nobody could ask the database: there are archives, but no scores.
+	// Unscored means that the database was not accessible, so there are archives but no scores.
 	Unscored bool
 	// Games returns the rules of a third-party game, or nil; it may be nil itself. Without rules no hand is replayed, so
 	// events and views go unchecked. A scripted game needs none.
 	Games func(name string) game.Game
 }
 
-// Hand is what the database has about a hand.
+// Hand is the database's record of a hand.
 type Hand struct {
-	Scores  [][]int64 // of each settlement; there must be only one
+	Scores  [][]int64 // the scores of each settlement; there must be only one
 	Archive []byte    // a HandArchive; nil = none could be read
 
 	Players []game.PlayerID // by seat; only CheckStays needs them
@@ -51,7 +51,7 @@ type Result struct {
 	Anonymous      int             // events whose bystanders were compared without their identities; see Hand.Downloaded
 }
 
-// maxNotes bounds the notes of a Result. The counts go on.
+// maxNotes limits the notes of a Result. Further findings are still counted.
 const maxNotes = 20
 
 // Add adds another verdict.
@@ -141,12 +141,12 @@ type checker struct {
 	seats   []*seatCheck
 	game    game.Game // nil = its rules are not available
 	zeroSum bool
-	open    bool            // the game hides nothing, or the audit cannot tell what
-	known   tablegame.Audit // follows the replayed hand, unless open
+	open    bool            // the game hides nothing, or the audit cannot tell what it hides
+	known   tablegame.Audit // tracks the tiles that each seat may know in the replayed hand, unless open
 
 	round
 	numbers map[moveKey]bool // moves in the archives
-	blind   bool             // an archive is missing or broken: moves that are in no archive prove nothing
+	blind   bool             // an archive is missing or broken, so a move that is in no archive may not be lost
 }
 
 type moveKey struct {
@@ -159,7 +159,7 @@ type seatCheck struct {
 	*Seat
 	moves   map[uint64]*sent // by prompt
 	covered []reach          // the parts of its stream that belong to replayed hands
-	settled map[uint32]bool  // hands that it was told were settled
+	settled map[uint32]bool  // hands for which the seat received HandSettled
 }
 
 type sent struct {
@@ -265,8 +265,8 @@ func (c *checker) settlement(hand uint32) {
 	}
 }
 
-// underway says that nobody has claimed that the hand is settled, because all of its players were
-// cut off before.
+// underway reports whether the hand may still be running: all audited players were cut off, and none received its
+// HandSettled event.
 func (c *checker) underway(hand uint32) bool {
 	return c.allCut() && !slices.ContainsFunc(c.seats, func(s *seatCheck) bool { return s.settled[hand] })
 }
@@ -275,7 +275,7 @@ func (c *checker) allCut() bool {
 	return !slices.ContainsFunc(c.seats, func(s *seatCheck) bool { return s.Cut.IsZero() })
 }
 
-// rest judges what belongs to no replayed hand.
+// rest checks that the round was completed, and checks the events and moves that belong to no replayed hand.
 func (c *checker) rest(finished int) {
 	endedByRules := c.openEnded && c.over && !c.voided
 	whole := endedByRules || c.promised > 0 && finished >= int(c.promised)
@@ -322,7 +322,7 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 	}
 	switch m.Body.(type) {
 	case nil:
-		if len(m.ProtoReflect().GetUnknown()) > 0 { // of a later release
+		if len(m.ProtoReflect().GetUnknown()) > 0 { // an event type of a later release
 			return
 		}
 	case *wirepb.TableEvent_Opened, *wirepb.TableEvent_AutoPlay, *wirepb.TableEvent_HandSettled,
@@ -332,6 +332,6 @@ func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 	}
 	c.EventsWrong++
 	c.note("table %v player %d event %d: %T outside of every archived hand", c.table.ID, s.Player, number, m.Body)
-	c.known = tablegame.Audit{} // what it shows belongs to no hand
+	c.known = tablegame.Audit{} // outside a hand, no tile is known
 	c.tiles(s, 0, number, &m)
 }

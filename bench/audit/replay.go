@@ -21,7 +21,7 @@ func (c *checker) replay(hand uint32) {
 	archive := c.table.Hands[hand].Archive
 	if archive == nil {
 		c.blind = true
-		if (len(c.table.Hands[hand].Scores) > 0 || c.table.Unscored) && !c.allCut() { // of a round that runs nobody reads archives
+		if (len(c.table.Hands[hand].Scores) > 0 || c.table.Unscored) && !c.allCut() { // players cannot read the archives of a running round
 			c.HandsUnsettled++
 			c.note("table %v hand %d has no archive", c.table.ID, hand)
 		}
@@ -50,7 +50,7 @@ type replayed struct {
 	hand  uint32
 	seats []*place
 	views []view
-	begun time.Duration // when the last of the moves so far was sent
+	begun time.Duration // latest send time of the moves replayed so far
 }
 
 // place is the position of one of our seats in the replay.
@@ -58,7 +58,7 @@ type place struct {
 	*seatCheck
 	seat  int
 	reach reach
-	keeps game.Follower // the view, as a client keeps it
+	keeps game.Follower // builds the view from events, as a client does
 	left  bool          // the player has left, so auto-play answers
 }
 
@@ -67,8 +67,8 @@ type view struct {
 	p      *place
 	number uint64
 	m      *wirepb.TableView
-	equal  bool // to what the seat could see at that number, at some moment
-	hidden int  // tiles that it could not know, at the last comparison
+	equal  bool // it has matched the seat's view at some moment with that event number
+	hidden int  // tiles in it that the seat could not know, at the last comparison
 }
 
 // begin finds the seats, and the position of their streams just before the deal.
@@ -112,7 +112,7 @@ func (r *replayed) begin(archive []byte) error {
 	return nil
 }
 
-// entry checks what one entry of the archive has done.
+// entry checks the effects of one archive entry on our seats.
 func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 	for _, p := range r.seats {
 		r.answer(p, e)
@@ -137,7 +137,7 @@ func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
 		if hand := t.Hand(); hand != nil && p.keeps != nil && !bytes.Equal(p.keeps.View(), hand.View(p.seat)) {
 			r.c.EventsWrong++
 			r.c.note("table %v hand %d player %d: the view differs from the one built from events up to %d", r.c.table.ID, r.hand, p.Player, p.reach.last)
-			p.keeps = nil // once is enough
+			p.keeps = nil // report the mismatch only once
 		}
 	}
 	for i := range r.views {
@@ -188,14 +188,14 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 	payload, _ := p.Stream.at(prompt)
 	var m wirepb.TableEvent
 	if !known || proto.Unmarshal(payload, &m) != nil || m.GetPrompt() == nil {
-		r.c.Unreachable = append(r.c.Unreachable, p.Stream.around(prompt)) // it has not even heard the question
+		r.c.Unreachable = append(r.c.Unreachable, p.Stream.around(prompt)) // the client never received the prompt
 		return
 	}
 	limit := time.Duration(m.GetPrompt().GetLimitMs()) * time.Millisecond
-	if limit <= time.Millisecond { // a chess clock
+	if limit <= time.Millisecond { // a chess clock: only the time bank runs
 		limit += time.Duration(m.GetPrompt().GetReserveMs()) * time.Millisecond
 	}
-	if limit == 0 { // there is none: the table has waited for an hour
+	if limit == 0 { // no limit: the table has waited for an hour
 		limit = time.Hour
 	}
 	end := asked.Add(limit)
@@ -217,7 +217,7 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 	r.c.note("table %v hand %d player %d: prompt %d timed out", r.c.table.ID, r.hand, p.Player, prompt)
 }
 
-// move finds the client's side of a recorded move.
+// move checks a recorded move against the move that the client sent.
 func (r *replayed) move(s *place, e *wirepb.ArchiveEntry) {
 	c := r.c
 	key := moveKey{s.Player, e.GetNumber()}
@@ -237,7 +237,7 @@ func (r *replayed) move(s *place, e *wirepb.ArchiveEntry) {
 		return
 	}
 	m.found = true
-	// The archive gives the order, so none has to be searched for: the history is linearizable if no move was over before an earlier one began.
+	// The archive gives the order, so no search is needed: the history is linearizable if no move was answered before an earlier one was sent.
 	if r.begun = max(r.begun, m.Sent); m.Number != 0 && m.Answered < r.begun {
 		c.MovesOutOfOrder++
 		c.note("table %v hand %d player %d: move %d was acknowledged before an earlier recorded move was sent", c.table.ID, r.hand, s.Player, m.Number)
@@ -319,8 +319,8 @@ func (r *replayed) keep(p *place, number uint64, m *wirepb.TableEvent) {
 	}
 }
 
-// look compares a snapshot with what the seat can see now. Some entries advance no stream, so one
-// of the moments with that number must fit.
+// look compares a snapshot with what the seat can see now. Some entries add no event, so several moments share an event
+// number, and the snapshot must match one of them.
 func (r *replayed) look(v *view, t *table.Table) {
 	p := v.p
 	over := t.Phase() != tablepb.Phase_PLAYING
@@ -363,7 +363,7 @@ func (c *checker) tiles(s *seatCheck, seat int, number uint64, e *wirepb.TableEv
 	}
 }
 
-// hidden counts them in a payload that only the game can read.
+// hidden counts the tiles in a game payload that the seat cannot know. m receives the decoded payload.
 func (c *checker) hidden(seat int, payload []byte, m proto.Message) int {
 	if c.open || proto.Unmarshal(payload, m) != nil {
 		return 0 // nothing is hidden, or the payload differs from the replay's anyway

@@ -16,15 +16,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Load is what a crowd does.
+// Load describes the traffic that a Crowd sends.
 type Load struct {
-	// Rate is how many messages are sent a second, however long the answers take; 0 = each connection sends the next one when
-	// the last has come back.
+	// Rate is the number of messages per second, regardless of the answers (open loop). With 0, each connection sends its next
+	// message when the previous one has come back (closed loop).
 	Rate     float64
 	Duration time.Duration
-	Over     <-chan struct{} // closed = it ends sooner; may be nil
-	Warmup   time.Duration   // before that, does not count
-	// Halves has every third connection send half of its next message at once, and the rest when that is due. It takes a Rate.
+	Over     <-chan struct{} // closing it ends the run early; may be nil
+	Warmup   time.Duration   // unmeasured time before Duration
+	// Halves makes every third connection send half of its next message early, and the rest when it is due. It requires a Rate.
 	Halves bool
 	// Measured is called when the measured time begins and when it ends. May be nil.
 	Measured func()
@@ -40,16 +40,16 @@ type Result struct {
 	LatencyMS   report.Millis `json:"latency_ms"` // includes the waits that had not ended with the measured time
 	// Rate is that of an open loop, whose latency counts from when a message should have been sent; 0 = a closed loop.
 	Rate       float64 `json:"rate"`
-	Missing    int     `json:"missing"`    // were due and not sent, because all connections waited
-	Unanswered int     `json:"unanswered"` // at the end, after a while
-	CPUUS      float64 `json:"cpu_us"`     // of this process, a round trip
+	Missing    int     `json:"missing"`    // messages that were due but not sent, because all connections were busy
+	Unanswered int     `json:"unanswered"` // messages still unanswered 10 s after the end
+	CPUUS      float64 `json:"cpu_us"`     // CPU time of this process per round trip, in µs
 }
 
-// run is a Run under way.
+// run is the state of a Run in progress.
 type run struct {
 	schedule *openloop.Schedule // nil = a closed loop
 	halves   bool               // see Load
-	free     []*line            // of an open loop, the one that has waited longest first
+	free     []*line            // idle connections of an open loop, the longest idle first
 	counts   bool               // what comes back now
 	over     bool               // nothing more is sent
 	ended    time.Time          // of the measured time; zero = not yet, or there was none
@@ -60,14 +60,14 @@ type run struct {
 }
 
 const (
-	// glance is how long ctx may wait.
+	// glance is the longest time between two checks of the context.
 	glance = 100 * time.Millisecond
-	// patience is how long the last answers may take.
+	// patience is how long Run waits for the last answers.
 	patience = 10 * time.Second
 )
 
-// Run sends messages and counts what comes back. An error means that a connection was lost or a message refused, and then
-// nothing was measured.
+// Run sends messages and measures the answers. It fails without a result if the load is invalid, a connection is lost, a
+// message is refused, or ctx ends.
 func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 	if load.Duration <= 0 || load.Warmup < 0 || load.Rate < 0 {
 		return Result{}, errors.New("echo: --duration must be positive, and --warmup and --rate must not be negative")
@@ -78,7 +78,7 @@ func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 	r := &run{}
 	c.run = r
 	defer func() { c.run = nil }()
-	var due time.Time // of the next message in an open loop
+	var due time.Time // scheduled time of the next message in an open loop
 	if load.Rate > 0 {
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
@@ -156,7 +156,7 @@ func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 		r.latency.RecordBacklog(result.Missing, load.Rate)
 	}
 	for _, l := range c.lines {
-		if l.wire.rest != nil { // it was not due any more
+		if l.wire.rest != nil { // finish a half-sent message that never became due
 			l.send(time.Now())
 		}
 	}
@@ -214,7 +214,7 @@ func (l *line) send(due time.Time) {
 	}
 }
 
-// begin sends half of the next message, if this connection is one of those that do.
+// begin sends half of the next message, if this connection was chosen for Load.Halves.
 func (l *line) begin() {
 	if l.third {
 		l.wire.halve = true
@@ -234,7 +234,7 @@ func (l *line) lost(err error) {
 	}
 }
 
-// ready takes in what has come.
+// ready reads and handles the frames that have arrived.
 func (l *line) ready() {
 	for l.crowd.err == nil {
 		body, err := l.in.Next()
@@ -272,7 +272,7 @@ func (l *line) answered(now time.Time) {
 	}
 }
 
-// other takes in what is no echo.
+// other handles a frame that is not the expected echo.
 func (l *line) other(body []byte) {
 	e, err := wire.ParseEnvelope(body)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ParseFaults reads one fault, or several with commas between them, which take turns.
+// ParseFaults parses a comma-separated list of faults. Several faults are injected in rotation.
 func ParseFaults(s string) (faults []Fault, err error) {
 	for _, one := range strings.Split(s, ",") {
 		fault, err := ParseFault(strings.TrimSpace(one))
@@ -19,14 +19,14 @@ func ParseFaults(s string) (faults []Fault, err error) {
 	return faults, nil
 }
 
-// turn chooses the fault of the next try, the n-th that counts.
+// turn chooses the fault for the next trial. n is the number of that trial, not counting repeated ones.
 func (f *Failover) turn(n int) {
 	if len(f.cfg.Turns) > 0 {
 		f.cfg.Fault = f.cfg.Turns[n%len(f.cfg.Turns)]
 	}
 }
 
-// turnsWithDefaults looks at each of the faults that take turns.
+// turnsWithDefaults validates each fault of the rotation, and applies the defaults.
 func (c Config) turnsWithDefaults() (Config, error) {
 	turns := c.Turns
 	for _, fault := range turns {
@@ -46,7 +46,7 @@ func (c Config) turnsWithDefaults() (Config, error) {
 	return c, err
 }
 
-// faultNames is what Result.Fault says.
+// faultNames returns the value of Result.Fault.
 func (c Config) faultNames() string {
 	if len(c.Turns) == 0 {
 		return c.Fault.String()
@@ -58,8 +58,8 @@ func (c Config) faultNames() string {
 	return strings.Join(names, ",")
 }
 
-// Turn is what one of the faults that took turns came to. The ratios compare its medians
-// with those of the last fault: below 1 = it cost less.
+// Turn is the result for one fault of a rotation. The ratios divide its medians by those of the last fault in the list,
+// so a ratio below 1 means less disruption.
 type Turn struct {
 	Fault    string    `json:"fault"`
 	Tries    int       `json:"tries"`
@@ -70,16 +70,16 @@ type Turn struct {
 	FaultOut Quantiles `json:"fault_longest_outage_ms"`
 	Ratio    float64   `json:"fault_gap_ratio"`
 	OutRatio float64   `json:"fault_longest_outage_ratio"`
-	Added    *Added    `json:"added,omitempty"` // if "none" took turns with it
+	Added    *Added    `json:"added,omitempty"` // set if the rotation includes the baseline "none"
 }
 
-// Added is how much longer the median outage was at a fault than without any. Noise can make it negative.
+// Added is how much longer the median outage was with a fault than without any. Noise can make it negative.
 type Added struct {
 	MS    float64  `json:"ms"`
-	Ratio *float64 `json:"ratio"` // to what the last fault added; null if that added nothing
+	Ratio *float64 `json:"ratio"` // MS divided by the last fault's; null if that is not positive
 }
 
-// String is what a Turn's line says of it.
+// String formats a for Turn.String. It returns "" for nil.
 func (a *Added) String() string {
 	switch {
 	case a == nil:
@@ -90,7 +90,7 @@ func (a *Added) String() string {
 	return fmt.Sprintf(", %.1f ms more than none (%.2f)", a.MS, *a.Ratio)
 }
 
-// String is a line of the summary.
+// String formats t as a line of the summary.
 func (t Turn) String() string {
 	if t.Tries == 0 {
 		return fmt.Sprintf("%-10s  not run", t.Fault)
@@ -137,7 +137,7 @@ func (r *Result) summarizeTurns(turns []Fault) {
 	r.compareWithControl()
 }
 
-// compareWithControl says what each fault has added to what players wait anyway.
+// compareWithControl sets Added for each fault, by comparing its outage with that of the baseline "none".
 func (r *Result) compareWithControl() {
 	control := slices.IndexFunc(r.Turns, func(t Turn) bool { return t.Fault == noFault && t.Tries > 0 })
 	if control < 0 {

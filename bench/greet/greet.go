@@ -1,6 +1,6 @@
-// Package greet finds out whether gateways answer at an address, before anybody plays there:
+// Package greet checks that a gateway answers at an address, before a load test starts:
 //
-//	err := greet.Await(ctx, "wss://play.example") // says what to do
+//	err := greet.Await(ctx, "wss://play.example") // the error suggests a fix
 //
 // Only bench imports it.
 package greet
@@ -18,11 +18,11 @@ import (
 )
 
 const (
-	patience = 5 * time.Second // for a gateway to greet
-	turn     = 2 * time.Second // of one address, so that one that hangs does not hide the next
+	patience = 5 * time.Second // total wait for a gateway's Welcome
+	turn     = 2 * time.Second // limit per attempt, so that a hung address does not hide the next
 )
 
-// Await waits until a gateway greets at the address; the error says what to do.
+// Await waits until a gateway at addr answers a Hello with a Welcome. On a timeout, the error suggests a fix.
 func Await(ctx context.Context, addr string) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()

@@ -13,17 +13,17 @@ import (
 // point is one second of the charts.
 type point struct {
 	moves, median, slow, outage float64
-	kind                        string // the worst that has happened in it; "" = nothing
+	kind                        string // the most severe kind of mark in that second; "" = none
 }
 
-// event is a line of what happened. Those without a kind were said by somebody, at no time.
+// event is a line of the event list. One without a kind is a message from the program, and has no time.
 type event struct {
 	at   time.Duration
 	kind string
 	text string
 }
 
-// signs are what a kind looks like; nothing is told by colour alone.
+// signs has the symbol and colour for each kind of mark, so that no information depends on colour alone.
 var signs = map[string]struct {
 	sign   string
 	colour ansi.BasicColor
@@ -47,10 +47,10 @@ func coloured(c ansi.BasicColor, s string) string {
 	return ansi.NewStyle().ForegroundColor(c).Styled(s)
 }
 
-// left is the width of names and values beside the charts.
+// left is the width of the labels and values to the left of the charts.
 const left = 26
 
-// render is the screen: never wider or higher than it is.
+// render draws the screen, clipped to the terminal's width and height.
 func (m *model) render() string {
 	var rows []string
 	add := func(row string) { rows = append(rows, row) }
@@ -93,7 +93,7 @@ func (m *model) render() string {
 	return strings.Join(rows, "\n")
 }
 
-// charts are higher where there is room.
+// charts draws the three charts. They are taller on a taller terminal.
 func (m *model) charts() (rows []string) {
 	p, last := m.now, m.now.Last
 	high := min(4, max(2, 2+(m.height-24)/8))
@@ -128,13 +128,13 @@ func (m *model) charts() (rows []string) {
 	return rows
 }
 
-// stretch is how many columns a point has, two of which are a cell: a short play fills the charts too.
+// stretch returns the number of dot columns per point, so that a short run fills the charts too. A cell has two columns.
 func (m *model) stretch() int {
 	seconds := len(m.points) + int(m.now.Left.Seconds())
 	return min(4, max(1, 2*(m.width-left)/max(1, seconds)))
 }
 
-// clean leaves nothing in a text that a terminal would obey.
+// clean replaces control characters with spaces, so that a text cannot control the terminal.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 {
@@ -150,7 +150,7 @@ func (m *model) state() string {
 		return m.called().Over
 	case !p.Playing:
 		return fmt.Sprintf("%d logged in", p.Players)
-	case p.Left > 30*time.Minute: // as long as somebody wants
+	case p.Left > 30*time.Minute: // probably a run that lasts until it is stopped
 		return "playing"
 	default:
 		return fmt.Sprintf("%.0f s left", p.Left.Seconds())
@@ -174,7 +174,7 @@ func ms(v float64) string {
 	return fmt.Sprintf("%.1f ms", v)
 }
 
-// dots are those of a braille character, from the lowest up: they have the same width everywhere, which blocks do not.
+// dots has the bits of a braille character, by column and from the bottom up. Unlike blocks, braille has the same width everywhere.
 var dots = [2][4]rune{{0x40, 0x04, 0x02, 0x01}, {0x80, 0x20, 0x10, 0x08}}
 
 // chart draws the newest values as columns, two in a cell and four dots high in each row; the largest one has the whole height.
@@ -208,9 +208,9 @@ func chart(values []float64, width, height int) []string {
 	return rows
 }
 
-// happened has the signs of what happened below the charts.
+// happened draws the row of mark symbols below the charts.
 func (m *model) happened(width int) string {
-	var kinds []string // of the columns
+	var kinds []string // by dot column
 	for _, p := range m.points {
 		kinds = append(kinds, p.kind)
 		for range m.stretch() - 1 {

@@ -1,9 +1,9 @@
-// Package lobby measures what it costs, and how long it takes, until everybody in the lobby has heard what somebody says there.
+// Package lobby measures the latency and CPU cost of delivering a chat message to all clients in the lobby.
 //
 //	r, err := lobby.Run(ctx, lobby.Config{Executable: executable, Clients: 10_000, Rate: 10, Duration: 30 * time.Second})
 //
-// One goroutine listens for all, because what measures should cost less than what is measured; so the times of a large lobby include how long one
-// processor takes to read as many messages. It needs Linux. Only bench imports it.
+// One goroutine reads for all clients, so that the load generator costs less than the cluster. The latencies of a large lobby therefore
+// include the time that one core needs to read that many messages. It needs Linux. Only bench imports it.
 package lobby
 
 import (
@@ -26,17 +26,17 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Config says what is measured. All fields are required but those of gateways.
+// Config describes the measurement. All fields are required except GatewayFlags and Gateways.
 type Config struct {
 	Executable   string // see cluster.Config
 	Clients      int
-	Rate         float64 // lines a second
+	Rate         float64 // chat messages per second
 	Duration     time.Duration
 	GatewayFlags []string
-	Gateways     int // for Watch: its clients are spread over so many
+	Gateways     int // for Watch: the number of gateways over which its clients are spread
 }
 
-// Result is what became of the lines.
+// Result holds the measured deliveries.
 type Result struct {
 	Clients   int           `json:"clients"`
 	Lines     int           `json:"lines"`
@@ -46,10 +46,10 @@ type Result struct {
 	NodeUS    float64       `json:"node_us"`
 }
 
-// sayEvery is how often one client may say something for long: see chat.say.
+// sayEvery is the interval at which one client may keep sending messages; see the rate limit of chat.say.
 const sayEvery = 3 * time.Second
 
-// Run starts a cluster, fills its lobby, and talks.
+// Run starts a cluster, fills its lobby with clients, and measures the delivery of chat messages.
 func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	if cfg.Clients < 1 || cfg.Rate <= 0 || cfg.Duration <= 0 {
 		return r, errors.New("lobby: --clients, --rate and --duration must be positive")
@@ -166,7 +166,7 @@ func talk(ctx context.Context, speakers []*client.Client, cfg Config) (keys []ui
 	return keys, nil
 }
 
-// measured returns the processor time in ms that each role takes while f runs.
+// measured returns the CPU time in ms that each role uses while f runs.
 func measured(ctx context.Context, c *fresh.Cluster, f func() error) (map[string]float64, error) {
 	before, err := processors(ctx, c)
 	if err != nil {

@@ -1,9 +1,9 @@
-// Package login measures how many come in a second, in each way, and what that does to those who play:
+// Package login measures the throughput of each login method, and its effect on players at tables:
 //
 //	r, err := login.Run(ctx, login.Config{Executable: executable, Players: 200, Pace: time.Second, Duration: 10 * time.Second, Workers: 16, Clients: 16_000})
 //
-// Each way has a swarm of its own beside it, which is audited. The loops are closed: a worker comes again once he is in. Last comes a storm: one of
-// two gateways is killed, and all of its clients come back through the other. Only bench imports it.
+// An audited swarm plays during each measurement. The loops are closed: a worker starts its next login when the previous one has finished.
+// The last measurement is a reconnect storm: one of two gateways is killed, and its clients resume through the other. Only bench imports it.
 package login
 
 import (
@@ -28,18 +28,18 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// patience bounds how long anybody waits to be let in.
+// patience limits the wait for a login.
 const patience = 2 * time.Minute
 
 // Config says what is measured.
 type Config struct {
 	Executable      string        // see cluster.Config; required
 	Database, Redis string        // see cluster.Config
-	Players         int           // of the swarm
-	Pace            time.Duration // its mean thinking time
-	Duration        time.Duration // of each way in; required
-	Workers         int           // who come at the same time; required
-	Clients         int           // of both gateways together in the storm, beside the swarm; 0 = no storm
+	Players         int           // size of the swarm
+	Pace            time.Duration // the swarm's mean think time
+	Duration        time.Duration // duration per login method; required
+	Workers         int           // concurrent logins; required
+	Clients         int           // storm clients on both gateways together, in addition to the swarm; 0 = no storm
 	Transport       string        // of the storm's clients: tcp, tls, ws or wss; default tcp
 	StormOnly       bool          // skips the other measurements
 	Profile         string        // see cluster.Config
@@ -51,14 +51,14 @@ type Row struct {
 	Name      string        `json:"name"`
 	Done      int           `json:"done"`
 	Seconds   float64       `json:"seconds"`
-	LatencyMS report.Millis `json:"latency_ms"` // from before the connection; in the storm from the kill to the first answer
-	// MovesMS are the swarm's moves meanwhile, of players who have not lost their connection.
+	LatencyMS report.Millis `json:"latency_ms"` // includes connecting; in the storm, from the kill to the first answer
+	// MovesMS is the swarm's move latency during the measurement, for players that have not lost their connection.
 	MovesMS  report.Millis `json:"moves_ms"`
 	OutageMS float64       `json:"longest_outage_ms"` // of any player; see package outage
 	Audit    report.Audit  `json:"audit"`
 }
 
-// Result has what was measured, also beside an error.
+// Result holds the measurements. If Run fails, it holds those made so far.
 type Result struct {
 	Players int    `json:"players"`
 	Rows    []Row  `json:"rows"`
@@ -200,14 +200,14 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 	sum, err := s.Run(ctx)
 	over()
 	err = errors.Join(err, both.Wait())
-	if sum.Disconnects > 0 { // a player may have come back later than all others
+	if sum.Disconnects > 0 { // a player may have reconnected after the load had finished
 		row.OutageMS = sum.LongestOutageMS
 	}
 	row.Done, row.LatencyMS, row.MovesMS, row.Audit = took.n, took.all.Millis(), moves.all.Millis(), sum.Audit
 	return row, err
 }
 
-// Print writes the result as people read it.
+// Print writes the result as text.
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "load (with %d players)\tdone\tper second\tp50 ms\tp90 ms\tp99 ms\tmax ms\tmove p50 ms\tmove p90 ms\tmove p99 ms\tlongest wait ms\n", r.Players)

@@ -17,23 +17,23 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// RushConfig says how many come.
+// RushConfig configures Rush.
 type RushConfig struct {
 	Tickets int  // rounded to whole tables
-	Kill    bool // stop the coordinator's leader once half of them have joined
-	Open    int  // calls without an answer at a time; default 4096
+	Kill    bool // stop the coordinator's leader once half of the players have joined
+	Open    int  // limit on unanswered calls; default 4096
 }
 
-// RushSummary is what became of the tickets.
+// RushSummary is the result of Rush.
 type RushSummary struct {
 	Tickets, Tables int
 	Took            time.Duration // from the first join to the last ticket's table
 	Pause           time.Duration // the longest time without a new table
 	Resent          int           // calls sent again, because the leader was gone
-	Wrong           []string      // what must not happen; at most 10
+	Wrong           []string      // descriptions of violated guarantees; at most 10
 }
 
-// Held reports whether each ticket has become one table.
+// Held reports whether each ticket has led to exactly one table.
 func (s RushSummary) Held() bool { return len(s.Wrong) == 0 }
 
 // Print writes the summary.
@@ -46,23 +46,23 @@ func (s RushSummary) Print(w io.Writer) error {
 	return err
 }
 
-// seatsAt is how many people sit at a table of the queue that they join.
+// seatsAt is the number of seats at a table of the queue that the players join.
 const seatsAt = 4
 
-// rush is what the players and the shards know.
+// rush holds the state of the simulated players and shards.
 type rush struct {
 	cfg   RushConfig
 	group *group
-	open  chan struct{} // one for each open call
+	open  chan struct{} // semaphore for the unanswered calls
 
 	mu      sync.Mutex
 	players []*person
 	byID    map[uint64]*person
-	made    map[uint64]bool // tables
+	made    map[uint64]bool // ids of the created tables
 	seated  int
-	last    time.Time // when a table was made
+	last    time.Time // when the last table was created
 	sum     RushSummary
-	done    chan struct{} // closed when everybody sits
+	done    chan struct{} // closed when all players have a table
 }
 
 type person struct {
@@ -116,7 +116,7 @@ func Rush(ctx context.Context, cfg RushConfig) (sum RushSummary, err error) {
 		if cfg.Kill && i == cfg.Tickets/2 {
 			wg.Go(r.group.kill)
 		}
-		select { // so that they come in order
+		select { // wait for a free slot, so that the players join in order
 		case r.open <- struct{}{}:
 			<-r.open
 		case <-ctx.Done():
@@ -159,7 +159,7 @@ func (r *rush) join(ctx context.Context, p *person) {
 	r.mu.Unlock()
 }
 
-// call asks whoever leads until the answer is definite, the same each time.
+// call sends the same request to the current leader until the answer is definite.
 func (r *rush) call(ctx context.Context, req *linkpb.Request, m, reply proto.Message) wirepb.Code {
 	var err error
 	if req.Payload, err = proto.Marshal(m); err != nil {
@@ -184,7 +184,7 @@ func (r *rush) call(ctx context.Context, req *linkpb.Request, m, reply proto.Mes
 	}
 }
 
-// create is a shard that takes every table at once, also again.
+// create stands in for a shard. It accepts every table at once, including a repeated creation.
 func (r *rush) create(table *linkpb.CreateTable) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

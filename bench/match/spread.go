@@ -11,29 +11,29 @@ import (
 	"teahouse/node/match"
 )
 
-// SpreadConfig says who comes. Zero fields mean their defaults.
+// SpreadConfig describes the simulated arrivals. Zero fields mean their defaults.
 type SpreadConfig struct {
-	Arrivals []float64     // people a second, a row each; default 0.2, 1, 5 and 25
-	Lasts    time.Duration // how long they come, in the matcher's time; default an hour
+	Arrivals []float64     // players per second, one result row each; default 0.2, 1, 5 and 25
+	Lasts    time.Duration // simulated duration; default an hour
 	Spread   float64       // standard deviation of the ratings, around 1000; default 300
-	Parties  float64       // share of tickets with two people; default 0.2
+	Parties  float64       // share of tickets with two players; 0 = none
 	Settings match.Settings
 	Seed     uint64
 }
 
-// SpreadRow is what came of people who arrive at one rate. Waits are in milliseconds, spreads in rating points between the best and the worst of
-// a table.
+// SpreadRow is the result for one arrival rate. Waits are in milliseconds. A spread is the difference between the highest and the
+// lowest rating at a table.
 type SpreadRow struct {
 	Arrivals               float64
 	Tables                 int
 	WaitMedian, Wait95     uint64
-	PartyMedian            uint64  // wait of those who came together
+	PartyMedian            uint64  // median wait of parties
 	SpreadMedian, Spread95 int64   // of tables with two tickets or more
 	Bots                   float64 // share of all seats
 	Waiting                int     // tickets at the end, whose waits so far count too
 }
 
-// Spread lets people come at different rates, and sees with whom they sit.
+// Spread simulates matchmaking at several arrival rates, and measures the waits and the rating spreads.
 func Spread(cfg SpreadConfig) []SpreadRow {
 	if cfg.Arrivals == nil {
 		cfg.Arrivals = []float64{0.2, 1, 5, 25}
@@ -44,7 +44,7 @@ func Spread(cfg SpreadConfig) []SpreadRow {
 	if cfg.Spread == 0 {
 		cfg.Spread = 300
 	}
-	if cfg.Settings.Seats == 0 { // those of the queue for people
+	if cfg.Settings.Seats == 0 { // the settings of the queue for human players
 		cfg.Settings = match.Settings{Seats: 4, Window: 200, WidenPerSecond: 50, MaxWindow: 2000, BotsAfterMs: 10_000}
 	}
 	var rows []SpreadRow
@@ -54,7 +54,7 @@ func Spread(cfg SpreadConfig) []SpreadRow {
 	return rows
 }
 
-// tick is how often the matcher looks, in ms.
+// tick is the interval between two runs of the matcher, in ms.
 const tick = 100
 
 func (cfg SpreadConfig) run(rate float64) SpreadRow {
@@ -112,7 +112,7 @@ func (cfg SpreadConfig) run(rate float64) SpreadRow {
 	return row
 }
 
-// at returns a percentile; 0 of nothing.
+// at sorts all and returns a percentile, or 0 if all is empty.
 func at[T uint64 | int64](all []T, percent int) T {
 	if len(all) == 0 {
 		return 0

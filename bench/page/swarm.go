@@ -9,7 +9,7 @@ import (
 	"teahouse/bench/report"
 )
 
-// Swarm is the page of a swarm's play.
+// Swarm returns the report page for a swarm's summary.
 func Swarm(s report.Summary) Page {
 	p := Page{
 		Title: fmt.Sprintf("%d players, %.0f seconds", s.Players, s.DurationS), Run: s.Run, Timeline: s.Timeline,

@@ -27,11 +27,11 @@ func (p *player) forget(now time.Time) {
 	p.watch(func(k *outage.Keeper, _ time.Time) { k.Forget(now) })
 }
 
-// felt is the length from which on somebody notices.
+// felt is the shortest outage that counts as noticeable.
 const felt = time.Second
 
-// outages looks at everybody as the play ends. Who was told of a table later than another of its
-// players could not hear meanwhile; who was never told shows in the check.
+// outages computes the players' outages at the end of the run. If a player learned of a table later than the first of its
+// players, the delay counts as an outage. The history check reports a player that never learned of it.
 func (b *Bench) outages(s *Summary, now time.Time) {
 	first := make(map[game.TableID]int64)
 	for _, p := range b.players {
@@ -49,7 +49,7 @@ func (b *Bench) outages(s *Summary, now time.Time) {
 			for _, o := range ops {
 				if at, in := first[o.Table]; in && o.Kind == history.Told {
 					k.Late(b.began.Add(time.Duration(at)), b.began.Add(time.Duration(o.Return)))
-					break // a later hint is the same news
+					break // later notices only repeat the first
 				}
 			}
 			span := k.Longest(now)
@@ -75,7 +75,7 @@ func (b *Bench) outages(s *Summary, now time.Time) {
 	}
 }
 
-// turn waits until it is time for the next join at the rate; false = nobody joins any more.
+// turn waits for the next scheduled join of an open loop. ok is false once joining has ended.
 func (p *player) turn(open context.Context) (due time.Time, ok bool) {
 	if p.b.rate == nil {
 		return due, true
@@ -85,7 +85,7 @@ func (p *player) turn(open context.Context) (due time.Time, ok bool) {
 	return due, open.Err() == nil
 }
 
-// joined takes a join that should have been made at a time.
+// joined records a join's latency from its scheduled time. It does nothing if due is zero.
 func (b *Bench) joined(due time.Time) {
 	if due.IsZero() {
 		return

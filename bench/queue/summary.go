@@ -20,14 +20,14 @@ import (
 // Summary is what queue prints with --json.
 type Summary struct {
 	Players    int           `json:"players"`
-	DurationS  float64       `json:"duration_s"` // from the first join until everybody was answered
-	played     int64         // the end of that in the history's time
+	DurationS  float64       `json:"duration_s"` // from the first join until all players were answered
+	played     int64         // end of that period, in the history's time
 	LoginsPerS float64       `json:"logins_per_s"`
 	LoginMS    report.Millis `json:"login_ms"`
 
-	Commands     int           `json:"commands"` // joins, cancels and readings that were answered
+	Commands     int           `json:"commands"` // joins, cancels and reads that were answered
 	CommandsPerS float64       `json:"commands_per_s"`
-	Joins        int           `json:"joins"` // that got a ticket
+	Joins        int           `json:"joins"` // joins that got a ticket
 	JoinsPerS    float64       `json:"joins_per_s"`
 	CommandMS    report.Millis `json:"command_ms"`
 	MatchWaitMS  report.Millis `json:"match_wait_ms"`  // from the join to the word of the match
@@ -38,9 +38,9 @@ type Summary struct {
 	LongestOutageMS float64          `json:"longest_outage_ms"`
 	Outages         report.Outages   `json:"outages"`
 	Open            *report.OpenLoop `json:"open_loop"`   // null = the players joined at random
-	NotAudited      []string         `json:"not_audited"` // what nobody could look at
+	NotAudited      []string         `json:"not_audited"` // checks that could not be made
 
-	Kill        *Kill          `json:"kill"` // null = nobody was killed by this run
+	Kill        *Kill          `json:"kill"` // null = this run killed no process
 	Disconnects int            `json:"disconnects"`
 	Resumes     int            `json:"resumes"`
 	Resends     int            `json:"resends"`
@@ -50,15 +50,15 @@ type Summary struct {
 	LeaderCPU   float64        `json:"leader_cpu_cores"`
 	CheckS      float64        `json:"check_s"`
 
-	// Run says what was run, and Timeline how it went: a command counts as a move there, a table as a hand.
+	// Run describes the run, and Timeline its course. In the timeline a command counts as a move, and a table as a hand.
 	Run      *report.Run      `json:"run,omitempty"`
 	Timeline *report.Timeline `json:"timeline,omitempty"`
 
 	Tickets history.Result `json:"tickets"`
-	Stuck   int            `json:"tickets_stuck"` // waited at the end in spite of company for a table
+	Stuck   int            `json:"tickets_stuck"` // tickets still waiting at the end despite enough players for a table
 }
 
-// Held reports whether every promise held.
+// Held reports whether every guarantee held.
 func (s Summary) Held() bool { return s.Tickets.Audit.Clean() && s.Stuck == 0 }
 
 // summarize measures and checks the history.
@@ -97,13 +97,13 @@ func (s *Summary) measure(ops []history.Op) {
 	s.Refusals = make(map[string]int)
 	var took, waits report.Latency
 	joined := make(map[uint64]int64)
-	first, last := int64(math.MaxInt64), int64(0) // of the joins
+	first, last := int64(math.MaxInt64), int64(0) // start of the first join, and end of the last
 	for _, o := range ops {
 		switch {
 		case o.Return == history.Open:
 			s.GivenUp++
 			continue
-		case o.Kind >= history.Told || o.Call > s.played: // nobody asked, or the check did
+		case o.Kind >= history.Told || o.Call > s.played: // a notice, or a call made for the final check
 			continue
 		}
 		gap := o.Return - o.Call
@@ -124,7 +124,7 @@ func (s *Summary) measure(ops []history.Op) {
 	for _, o := range ops {
 		if at, ok := joined[o.Got]; ok && o.Kind == history.Told {
 			waits.Record(time.Duration(o.Return - at))
-			delete(joined, o.Got) // a later hint is the same news
+			delete(joined, o.Got) // later notices only repeat the first
 		}
 	}
 	for _, since := range s.openWaits(ops, joined) {
@@ -167,7 +167,7 @@ func name(k history.Kind) string {
 	return map[history.Kind]string{history.Join: "join", history.Cancel: "cancel", history.Read: "read"}[k]
 }
 
-// Print writes the summary as people read it.
+// Print writes the summary as text.
 func (s Summary) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "\nplayers\t%d, %.0f logins/s (%v)\n", s.Players, s.LoginsPerS, s.LoginMS)

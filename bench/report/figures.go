@@ -7,12 +7,12 @@ import (
 	"strings"
 )
 
-// Figure is a number that thresholds and comparisons know by its name.
+// Figure is a measured value that thresholds and comparisons refer to by name.
 type Figure struct {
 	Name   string
 	Unit   string // ms, µs, MB, % or "", which is a count or a rate
 	About  string
-	Higher bool // is better
+	Higher bool // a higher value is better
 	of     func(Summary) (v float64, known bool)
 }
 
@@ -20,7 +20,7 @@ func always(of func(Summary) float64) func(Summary) (float64, bool) {
 	return func(s Summary) (float64, bool) { return of(s), true }
 }
 
-// Figures are all of them.
+// Figures lists all figures.
 var Figures = []Figure{
 	{"p50", "ms", "move latency, median", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P50 })},
 	{"p90", "ms", "move latency, 90th percentile", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P90 })},
@@ -79,7 +79,7 @@ var Figures = []Figure{
 	})},
 }
 
-// known is for what is never zero where somebody has measured it.
+// known wraps a figure for which zero means that it was not measured.
 func known(of func(Summary) float64) func(Summary) (float64, bool) {
 	return func(s Summary) (float64, bool) {
 		v := of(s)
@@ -96,7 +96,7 @@ func most(t *Timeline, of func(Point) float64) (v float64) {
 	return v
 }
 
-// Measured are a summary's figures, by name; those that nobody measured are left out.
+// Measured returns the summary's figures by name, without those that were not measured.
 func (s Summary) Measured() map[string]float64 {
 	all := make(map[string]float64)
 	for _, f := range Figures {
@@ -107,7 +107,7 @@ func (s Summary) Measured() map[string]float64 {
 	return all
 }
 
-// FigureNames lists them, a line each, for --help.
+// FigureNames lists the figures, one per line, for --help.
 func FigureNames() string {
 	var b strings.Builder
 	for _, f := range Figures {
@@ -131,7 +131,7 @@ func figure(name string) (Figure, error) {
 	return Figure{}, fmt.Errorf("unknown figure %q: want one of %s", name, strings.Join(names, ", "))
 }
 
-// show is a value with its unit.
+// show formats a value with its unit.
 func (f Figure) show(v float64) string {
 	text := Number(v)
 	if v == math.Trunc(v) && math.Abs(v) < 1e15 {

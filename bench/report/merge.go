@@ -128,7 +128,7 @@ func (s *Summary) mergeHistograms(parts []Summary) {
 	s.Phases.Steady.MoveLatencyMS = s.MoveLatencyMS
 }
 
-// add takes the counts and maxima of another result.
+// add merges the counts and maxima of another result into s.
 func (s *Summary) add(o Summary) {
 	s.Cluster = cmp.Or(s.Cluster, o.Cluster)
 	s.Players += o.Players
@@ -169,7 +169,7 @@ func (s *Summary) add(o Summary) {
 			s.NotAudited = append(s.NotAudited, what)
 		}
 	}
-	if o.Elections != nil { // all swarms see the same ones
+	if o.Elections != nil { // all swarms see the same elections
 		s.Elections = new(max(*o.Elections, *cmp.Or(s.Elections, new(0))))
 	}
 	if o.Open != nil {

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// sameMark is how many seconds apart two swarms may have noted one event.
+// sameMark is the most seconds between two marks with the same text that count as one event.
 const sameMark = 2
 
 // mergeTimelines puts the points of several swarms on one axis, whose zero is the earliest of theirs.
@@ -78,7 +78,7 @@ func resample(points []Point, from, to float64) (r Point, ok bool) {
 	return r, ok
 }
 
-// add takes another swarm's figures for the same time. Those of the cluster are not added, because every swarm reports all of it.
+// add merges another swarm's figures for the same time. The cluster's figures are not summed, because every swarm reports them in full.
 func (p *Point) add(o Point) {
 	p.MovesPerS = round(p.MovesPerS + o.MovesPerS)
 	p.HandsPerS = round(p.HandsPerS + o.HandsPerS)

@@ -135,7 +135,7 @@ func (m Millis) String() string {
 	return fmt.Sprintf("p50 %.1f ms, p90 %.1f ms, p99 %.1f ms, p99.9 %.1f ms, max %.1f ms", m.P50, m.P90, m.P99, m.P999, m.Max)
 }
 
-// String names what is not zero.
+// String lists the counts that are not zero, or returns "clean".
 func (a Audit) String() string {
 	if a.Clean() {
 		return "clean"
@@ -191,7 +191,7 @@ func CheckOutputs(inputs []string, outputs ...string) error {
 	return nil
 }
 
-// Spent writes a figure of CPU with its unit. No move is free, so 0 means that nobody told.
+// Spent formats a CPU time with its unit. No move is free, so 0 means that it was not measured.
 func Spent(micros float64) string {
 	if micros == 0 {
 		return "not measured"

@@ -3,7 +3,7 @@
 //
 //	var l report.Latency
 //	l.Record(took)
-//	s.MoveLatency = l.Millis()
+//	s.MoveLatencyMS = l.Millis()
 //
 // It measures nothing itself. Only bench imports it.
 package report
@@ -31,18 +31,18 @@ type Summary struct {
 	LongestOutageMS float64        `json:"longest_outage_ms"`
 	Outages         Outages        `json:"outages"`
 	Disconnects     int            `json:"disconnects"`
-	LostBy          map[string]int `json:"lost_by,omitempty"` // the Disconnects by cause: a Bye's code, or what the client has found
+	LostBy          map[string]int `json:"lost_by,omitempty"` // the Disconnects by cause: a Bye's code, or the client's error
 	Resumes         int            `json:"resumes"`
-	Departures      int            `json:"departures"`         // to another gateway, as planned: no connection was lost
-	Diverted        int            `json:"diverted,omitempty"` // sent to another gateway by one that was cut off; not among Disconnects
+	Departures      int            `json:"departures"`         // planned moves to another gateway; not lost connections
+	Diverted        int            `json:"diverted,omitempty"` // clients redirected by an isolated gateway; not among Disconnects
 	Notices         Notices        `json:"notices"`
-	Snapshots       int            `json:"-"`         // received instead of the single events
+	Snapshots       int            `json:"-"`         // snapshots received instead of single events
 	Elections       *int           `json:"elections"` // terms that began in any group of the local cluster; null = unknown
 	Errors          map[string]int `json:"errors"`    // by code
 	CPUPerMove      CPU            `json:"cpu_us_per_move"`
 	Audit           Audit          `json:"audit"`
 	// PromptsUnreachable counts the prompts that timed out while their client could not
-	// answer: no promise was broken by that itself.
+	// answer. That alone violates no guarantee.
 	PromptsUnreachable int `json:"prompts_unreachable"`
 	// Unreachable says when that was, for each of them.
 	Unreachable []Period `json:"-"`
@@ -56,10 +56,10 @@ type Summary struct {
 	Returns *Returns `json:"returns,omitempty"`
 	// RecoveryMS is how long after an overload the players made 90 % of their former moves again; 0 = there was none.
 	RecoveryMS float64 `json:"recovery_ms,omitempty"`
-	// NotAudited names what nobody could look at.
+	// NotAudited lists the checks that could not be made.
 	NotAudited []string `json:"not_audited"`
-	// Open is what an open loop measured; null = the players asked in closed loops, in which
-	// a slow answer delays the next question.
+	// Open holds the figures of an open loop; null = the players ran in closed loops, in which
+	// a slow answer delays the next request.
 	Open *OpenLoop `json:"open_loop"`
 	// Phases separates ramp-up, steady play and wind-down; nil in the results of release 0.3.0 and earlier.
 	Phases *Phases `json:"phases,omitempty"`
@@ -84,7 +84,7 @@ type Summary struct {
 	Warning string `json:"warning,omitempty"`
 	// Error is why the run or its audit is incomplete. Audit then covers only the tables that were checked.
 	Error string `json:"error,omitempty"`
-	// Run says what was run, and Timeline how it went; nil = nobody noted it.
+	// Run describes the run, and Timeline its course; nil = not recorded.
 	Run      *Run      `json:"run,omitempty"`
 	Timeline *Timeline `json:"timeline,omitempty"`
 }
@@ -116,19 +116,19 @@ type Returns struct {
 
 // Notices are what players were told of their tables.
 type Notices struct {
-	Waiting int `json:"waiting"` // nobody runs it, for longer than a moment
-	Moving  int `json:"moving"`  // it passes to another node, as planned
+	Waiting int `json:"waiting"` // the table has had no leader for a while
+	Moving  int `json:"moving"`  // the table is moving to another node, as planned
 }
 
-// OpenLoop is what was to be done so many times a second, however long each took.
+// OpenLoop holds the figures of requests that are sent at a fixed rate, regardless of their latency.
 type OpenLoop struct {
-	Rate      float64 `json:"rate"`       // a second
+	Rate      float64 `json:"rate"`       // requests per second
 	LatencyMS Millis  `json:"latency_ms"` // from when it should have been done, to the answer
 	Early     int     `json:"early"`      // done before their time, because a prompt would have timed out
 	Missing   int     `json:"missing"`    // were due and not done; LatencyMS includes their waits until the end
 }
 
-// String is the latency and what it leaves out.
+// String formats the latency, and the early and missed requests that it does not cover.
 func (o OpenLoop) String() string {
 	text := fmt.Sprintf("%v (open loop, from the scheduled time, %g/s)", o.LatencyMS, o.Rate)
 	if o.Early > 0 {
@@ -140,14 +140,14 @@ func (o OpenLoop) String() string {
 	return text
 }
 
-// Outages are the times in which players could not act or not hear; see package outage. Those
-// that lasted at the end count.
+// Outages summarizes the periods in which players could not act or receive events; see package outage. It includes
+// outages that were still open at the end.
 type Outages struct {
 	LongestMS  float64 `json:"longest_ms"`
-	Cause      string  `json:"cause"`        // what that one began with
-	ByPlayerMS Millis  `json:"by_player_ms"` // of each player the longest
-	Felt       int     `json:"players_1s"`   // who had one of 1 s or more
-	Open       int     `json:"players_open"` // who have been out for 1 s or more at the end
+	Cause      string  `json:"cause"`        // the cause of the longest outage
+	ByPlayerMS Millis  `json:"by_player_ms"` // quantiles of each player's longest outage
+	Felt       int     `json:"players_1s"`   // players with an outage of 1 s or more
+	Open       int     `json:"players_open"` // players in an outage of 1 s or more at the end
 }
 
 // Awaited says what the longest wait was for. Cause has the words of the JSON, which sound like a fault even if there was none.
@@ -180,12 +180,12 @@ type CPU struct {
 	Swarm   float64 `json:"swarm"`
 }
 
-// Audit counts broken promises; all zero is the only good result.
+// Audit counts violated guarantees; all zero is the only good result.
 type Audit struct {
 	LostMoves       int `json:"lost_moves"`         // acknowledged and absent from the hand's archive
-	DuplicateMoves  int `json:"duplicate_moves"`    // twice in the archive, or sent by nobody
-	MovesOutOfOrder int `json:"moves_out_of_order"` // acknowledged before a move was sent that the archive has first
-	HandsUnfinished int `json:"hands_unfinished"`   // still open after the grace
+	DuplicateMoves  int `json:"duplicate_moves"`    // twice in the archive, or archived but never sent
+	MovesOutOfOrder int `json:"moves_out_of_order"` // acknowledged before a move that precedes it in the archive was sent
+	HandsUnfinished int `json:"hands_unfinished"`   // still open when the wind-down ended
 	HandsUnsettled  int `json:"hands_unsettled"`    // finished and absent from the database
 	HandsTwice      int `json:"hands_settled_twice"`
 	ScoreSumNonzero int `json:"score_sum_nonzero"`
@@ -194,13 +194,13 @@ type Audit struct {
 	HiddenTilesSeen int `json:"hidden_tiles_seen"` // tile fields that the seat could not know
 }
 
-// Clean reports whether every promise held.
+// Clean reports whether every guarantee held.
 func (a Audit) Clean() bool { return a == Audit{} }
 
-// Period is a stretch of time. An end that is zero is open.
+// Period is a time interval. A zero From or To leaves that end unbounded.
 type Period struct{ From, To time.Time }
 
-// Overlaps reports whether they have a moment in common.
+// Overlaps reports whether p and q have a moment in common.
 func (p Period) Overlaps(q Period) bool {
 	return (p.To.IsZero() || !q.From.After(p.To)) && (q.To.IsZero() || !p.From.After(q.To))
 }
@@ -214,10 +214,10 @@ type Millis struct {
 	Max  float64 `json:"max"`
 }
 
-// maxLatency is what a Latency can tell apart from more.
+// maxLatency is the longest duration that a Latency records. Longer ones count as this.
 const maxLatency = 10 * time.Minute
 
-// Coarse collects durations at a resolution of 1 %, in 24 KB instead of 170.
+// Coarse returns a Latency with a resolution of 1 %, which takes 24 KB instead of 170 KB.
 func Coarse() *Latency { return &Latency{h: hdrhistogram.New(1, maxLatency.Microseconds(), 2)} }
 
 // Latency collects durations. It is not safe for concurrent use.
@@ -272,7 +272,7 @@ func (l *Latency) Histogram() map[int64]int64 {
 	return counts
 }
 
-// Millis are the quantiles so far; all zero when nothing was recorded.
+// Millis returns the quantiles so far; all zero when nothing was recorded.
 func (l *Latency) Millis() Millis {
 	if l.h == nil {
 		return Millis{}

@@ -22,7 +22,7 @@ type Threshold struct {
 
 var threshold = regexp.MustCompile(`^\s*([a-z0-9_]+)\s*(<=|>=|<|>|=)\s*([0-9.]+)\s*(|ms|s|µs|us|MB|GB|%)\s*$`)
 
-// inUnits is what a unit is in that of a figure.
+// inUnits has conversion factors, by a figure's unit and then by the unit in a threshold.
 var inUnits = map[string]map[string]float64{
 	"ms": {"": 1, "ms": 1, "s": 1000, "µs": 0.001, "us": 0.001},
 	"µs": {"": 1, "µs": 1, "us": 1, "ms": 1000, "s": 1e6},
@@ -31,7 +31,7 @@ var inUnits = map[string]map[string]float64{
 	"":   {"": 1},
 }
 
-// ParseThresholds reads conditions. Those of ratios have no unit.
+// ParseThresholds parses conditions. If ratios is set, they apply to ratios and must have no unit.
 func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 	for _, text := range texts {
 		parts := threshold.FindStringSubmatch(text)
@@ -93,7 +93,7 @@ func (t Threshold) holds(v float64) bool {
 	return v == t.bound
 }
 
-// CheckThresholds returns an error that names each threshold which does not hold, or whose figure nobody has measured.
+// CheckThresholds returns an error that names each threshold that is not met, or whose figure was not measured.
 func CheckThresholds(all []Threshold, measured map[string]float64) error {
 	var broken error
 	for _, t := range all {
@@ -108,7 +108,7 @@ func CheckThresholds(all []Threshold, measured map[string]float64) error {
 	return broken
 }
 
-// ratio is b/a, where nothing is as much as nothing.
+// ratio returns b/a, with 0/0 = 1.
 func ratio(a, b float64) float64 {
 	switch {
 	case a == b:

@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// Timeline is a run over time: what the players and the processes did in each step, and what happened to them.
+// Timeline is a run's time series: the figures of players and processes for each step, and marks for events such as faults.
 type Timeline struct {
-	// Zero is the time at which t is 0; zero up to release 0.4.0.
+	// Zero is the time at which t is 0. Results up to release 0.4.0 lack it.
 	Zero   time.Time `json:"zero,omitzero"`
 	Points []Point   `json:"points"` // in order
-	Marks  []Mark    `json:"marks"`  // likewise
+	Marks  []Mark    `json:"marks"`  // in order
 	// Unmarked counts the marks beyond those that are kept.
 	Unmarked int `json:"marks_left_out,omitempty"`
 }
@@ -23,20 +23,20 @@ type Point struct {
 	Length      float64 `json:"step_s"` // seconds
 	MovesPerS   float64 `json:"moves_per_s"`
 	HandsPerS   float64 `json:"hands_per_s"`
-	P50         float64 `json:"p50_ms"` // of the moves that were answered in it
+	P50         float64 `json:"p50_ms"` // latency of the moves answered in the step
 	P90         float64 `json:"p90_ms"`
 	P99         float64 `json:"p99_ms"`
 	Max         float64 `json:"max_ms"`
-	OutageMS    float64 `json:"outage_ms"` // the longest that ended in it or lasted at its end; see package outage
+	OutageMS    float64 `json:"outage_ms"` // longest outage that ended in the step or was open at its end; see package outage
 	Out         int     `json:"players_out"`
 	Players     int     `json:"players"`
 	Tables      int     `json:"tables"`
 	Disconnects int     `json:"disconnects"`
-	Terms       int     `json:"terms"` // that began, in any group
+	Terms       int     `json:"terms"` // leadership terms that began, in any group
 	GatewayCPU  float64 `json:"gateway_cores"`
 	NodesCPU    float64 `json:"nodes_cores"`
 	SwarmCPU    float64 `json:"swarm_cores"`
-	GatewayMB   float64 `json:"gateway_mb"` // memory that they have of the system
+	GatewayMB   float64 `json:"gateway_mb"` // memory that the gateways hold from the OS
 	NodesMB     float64 `json:"nodes_mb"`
 	SwarmMB     float64 `json:"swarm_mb"`
 	SwarmLagMS  float64 `json:"swarm_lag_ms"` // the longest; see Phase.LagMS
@@ -44,25 +44,25 @@ type Point struct {
 	ClusterMS float64 `json:"cluster_wait_ms"`
 }
 
-// Mark is something that happened.
+// Mark is an event on the timeline.
 type Mark struct {
 	At   float64 `json:"t"`
-	Kind string  `json:"kind"` // one of the kinds
+	Kind string  `json:"kind"` // Fault, Back or Term
 	Text string  `json:"text"`
 }
 
 // The kinds of marks.
 const (
-	Fault = "fault" // a process has gone, or a network was broken
-	Back  = "back"  // it is well again
+	Fault = "fault" // a process has stopped or stalled, or the network was disrupted
+	Back  = "back"  // a process or the network has recovered
 	Term  = "term"  // a group has another leader
 )
 
-// Step is what a run says of some time. Counts are of that time only.
+// Step holds the measurements of one interval. Its counts cover only that interval.
 type Step struct {
 	End         time.Time
 	Length      time.Duration
-	Took        *Latency // of moves; kept by the recorder
+	Took        *Latency // move latencies; the recorder takes ownership
 	Moves       int
 	Hands       int
 	Disconnects int
@@ -73,32 +73,32 @@ type Step struct {
 	Out         int
 	Players     int
 	Tables      int
-	Cores       CPU // processors in use
+	Cores       CPU // CPU cores in use
 	Memory      CPU // MB
 }
 
 const (
-	// firstStep is how long a step lasts in a run that is not long.
+	// firstStep is the initial length of a step. It doubles whenever maxPoints is reached.
 	firstStep = 500 * time.Millisecond
-	// maxPoints bounds the steps that are kept. When they are full each two of them become one, so a run of any length keeps the second
-	// half of them at least. Each has a histogram of 24 KB until the end.
+	// maxPoints limits the stored steps. At the limit, adjacent steps are merged in pairs, so a long run has at least half this
+	// many. Each step holds a histogram of 24 KB until the end.
 	maxPoints = 600
 	// maxMarks bounds the marks. The first ones stay, and the others are counted.
 	maxMarks = 500
 )
 
-// Recorder makes a timeline. Several swarms may use one, after each other. The zero value is ready.
+// Recorder builds a timeline. Several swarms may use it in sequence. The zero value is ready.
 type Recorder struct {
 	mu       sync.Mutex
 	began    time.Time
-	zero     time.Duration // after began
-	step     time.Duration // that a point lasts at least
+	zero     time.Duration // origin of the time axis, as an offset from began
+	step     time.Duration // current target length of a point
 	steps    []Step
 	marks    []Mark
 	unmarked int
 }
 
-// Add takes the next step.
+// Add records the next step.
 func (r *Recorder) Add(s Step) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -174,7 +174,7 @@ func (s *Step) join(next Step) {
 	s.Outage, s.Out, s.Players, s.Tables = max(s.Outage, next.Outage), max(s.Out, next.Out), next.Players, next.Tables
 }
 
-// Mark notes that something happened.
+// Mark records an event.
 func (r *Recorder) Mark(at time.Time, kind, text string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -190,7 +190,7 @@ func (r *Recorder) since(at time.Time) float64 {
 	return round((at.Sub(r.began) - r.zero).Seconds())
 }
 
-// Timeline is what was recorded so far.
+// Timeline returns the points and marks recorded so far.
 func (r *Recorder) Timeline() *Timeline {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -209,7 +209,7 @@ func (r *Recorder) Timeline() *Timeline {
 	return t
 }
 
-// Latency is that of all moves that were recorded, at a resolution of 1 %.
+// Latency returns the quantiles of all recorded moves, at a resolution of 1 %.
 func (r *Recorder) Latency() Millis {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -222,7 +222,7 @@ func (r *Recorder) Latency() Millis {
 	return all.Millis()
 }
 
-// Newest is the last point and all marks from the one numbered from on, for whoever looks on.
+// Newest returns the last point, and the marks from index from on, for progress displays.
 func (r *Recorder) Newest(from int) (Point, []Mark) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

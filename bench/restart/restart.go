@@ -1,9 +1,9 @@
-// Package restart measures what clients feel of a gateway that restarts: half of them over TCP, half over WebSocket, all exchanging messages, and every
-// third always in the midst of one.
+// Package restart measures how a gateway's hot restart affects its clients. Half of them use TCP and half WebSocket. All exchange
+// messages, and every third one has a half-sent message pending between exchanges.
 //
 //	result, err := restart.Run(ctx, restart.Config{State: file, Connections: 15000, Times: 10})
 //
-// An error means that a client was lost, or got something twice or other than it should.
+// Run fails if a client loses its connection, or receives a duplicate or wrong reply.
 package restart
 
 import (
@@ -24,30 +24,30 @@ import (
 	"teahouse/pkg/status"
 )
 
-// Config says what to do. All fields are required.
+// Config describes the measurement. All fields are required.
 type Config struct {
-	State       string  // of a cluster on this machine, with --echo
-	Gateway     string  // the one that restarts, and all connect to
+	State       string  // state file of a cluster on this machine that runs with --echo
+	Gateway     string  // name of the gateway that restarts, to which all clients connect
 	Connections int     // 2 or more
-	Rate        float64 // messages a second of all together
+	Rate        float64 // messages per second of all clients together
 	Times       int     // restarts, one after the other
 	Quiet       time.Duration
 	Say         func(format string, args ...any)
 }
 
-// Result is what was measured. Lost, doubled and closed ones are none, else there is no Result.
+// Result holds the measurements. It has no counts of closed connections or duplicates, because those make Run fail.
 type Result struct {
 	Connections int           `json:"connections"`
-	RoundTrips  int           `json:"round_trips"`  // while the gateway restarted
-	Unanswered  int           `json:"unanswered"`   // of these
-	QuietMaxMS  float64       `json:"quiet_max_ms"` // the longest that a client waited before
-	MaxMS       float64       `json:"max_ms"`       // the same while it restarted
-	TookMS      []float64     `json:"took_ms"`      // each restart, until the supervisor knew the new process
-	Processes   []Process     `json:"processes"`    // the first one, and that after each restart
-	Latency     []echo.Result `json:"latency"`      // quiet and not, over TCP and over WebSocket
+	RoundTrips  int           `json:"round_trips"`  // round trips during the restarts
+	Unanswered  int           `json:"unanswered"`   // messages of that phase that got no answer
+	QuietMaxMS  float64       `json:"quiet_max_ms"` // longest round trip before the restarts
+	MaxMS       float64       `json:"max_ms"`       // longest round trip during the restarts
+	TookMS      []float64     `json:"took_ms"`      // duration of each restart, until the supervisor knew the new process
+	Processes   []Process     `json:"processes"`    // the gateway's process at first, and after each restart
+	Latency     []echo.Result `json:"latency"`      // TCP and WebSocket before the restarts, then both during them
 }
 
-// Process is what a gateway's process uses.
+// Process is the resource usage of a gateway's process.
 type Process struct {
 	PID         int `json:"pid"`
 	Descriptors int `json:"descriptors"`
@@ -55,7 +55,7 @@ type Process struct {
 	ResidentKB  int `json:"resident_kb"`
 }
 
-// settled is how long a process has before it is looked at.
+// settled is the wait after a restart before the new process is measured.
 const settled = 2 * time.Second
 
 // Run connects, and restarts the gateway.
@@ -118,7 +118,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	return r, err
 }
 
-// open connects both halves at once, since neither answers heartbeats while it waits for the other.
+// open connects the TCP and WebSocket clients concurrently, because a crowd answers no heartbeats while it waits for the other.
 func (cfg Config) open(ctx context.Context, addr string) ([]*echo.Crowd, error) {
 	crowds, errs := make([]*echo.Crowd, 2), make([]error, 2)
 	var opening sync.WaitGroup
@@ -137,7 +137,7 @@ func (cfg Config) open(ctx context.Context, addr string) ([]*echo.Crowd, error) 
 	return crowds, err
 }
 
-// exchange has all clients exchange messages for as long as something takes.
+// exchange makes all clients exchange messages until during returns.
 func (cfg Config) exchange(ctx context.Context, crowds []*echo.Crowd, during func(context.Context) error) ([]echo.Result, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -165,7 +165,7 @@ func sleep(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// look asks a gateway what it uses.
+// look reads a gateway's resource usage.
 func look(ctx context.Context, client *cluster.Client, name string) (p Process, err error) {
 	state, err := client.State(ctx)
 	if err != nil {
@@ -186,7 +186,7 @@ func look(ctx context.Context, client *cluster.Client, name string) (p Process, 
 	return p, err
 }
 
-// Print writes the result as people read it.
+// Print writes the result as text.
 func (r Result) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	fmt.Fprintf(w, "clients\t%d, 0 closed\n", r.Connections)

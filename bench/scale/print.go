@@ -12,14 +12,14 @@ import (
 const Header = `                           longest gap and wait, ms                 CPU a move, µs      max/mean of the nodes
 nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
 
-// String is a line under Header.
+// String formats the step as a line under Header.
 func (s Step) String() string {
 	size, moved, rest, during := strconv.Itoa(s.To), "", "", ""
 	if s.From != 0 {
 		size = fmt.Sprintf("%d → %d", s.From, s.To)
 		moved, rest, during = fmt.Sprintf("%.1f", s.MovedS), fmt.Sprintf("%.1f", s.RestS), s.During.String()
 	}
-	tables := fmt.Sprintf("%.0f/%.1f", s.Tables*s.TablesMean, s.TablesMean) // they are so few that one more or less matters
+	tables := fmt.Sprintf("%.0f/%.1f", s.Tables*s.TablesMean, s.TablesMean) // counts instead of a ratio, because a node has few tables
 	line := fmt.Sprintf("%-7s %7s  %9s  %15s  %13v  %7.0f  %5.0f  %7.0f  %8s  %8.2f  %7.2f",
 		size, moved, rest, during, s.Quiet, s.MovesPerS, s.CPU.Nodes, s.CPU.Gateway, tables, s.Replicas, s.Leaders)
 	if s.Killed != "" {
@@ -31,11 +31,11 @@ func (s Step) String() string {
 	return line
 }
 
-// String is the gap and the outage.
+// String formats the longest gap and the longest outage.
 func (f Felt) String() string { return fmt.Sprintf("%.0f  %4.0f", f.GapMS, f.OutageMS) }
 
-// Print writes what nodes held, the first time that there were so many, midway and the last time, and the swarm's summary. The first
-// time is often lowest: two nodes connect for Raft when they first share a group, and stay connected.
+// Print writes a node's peak usage for each cluster size, at its first, middle and last occurrence, and the swarm's summary. The
+// first is often lowest: two nodes connect for Raft when they first share a group, and stay connected.
 func (r Result) Print(out io.Writer) error {
 	if err := r.printWork(out); err != nil {
 		return err

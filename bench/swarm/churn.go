@@ -20,7 +20,7 @@ import (
 const (
 	staysPerAudit = 32
 	settlePoll    = 200 * time.Millisecond
-	maxAbsence    = 30 * time.Second // of a player who vanishes
+	maxAbsence    = 30 * time.Second // longest absence of a player that vanishes
 )
 
 // churns reports whether the swarm plays at open tables.
@@ -43,7 +43,7 @@ func (s *sitting) leaves(e client.Event) bool {
 	listed := func(b *wirepb.Bystander) bool { return b.GetSitsOut() && b.GetInfo().GetPlayer() == uint64(s.id) }
 	switch {
 	case sitsOut(e.Event.GetSeatStatus()), slices.ContainsFunc(e.View.GetStatuses(), sitsOut), slices.ContainsFunc(e.View.GetSeating().GetBystanders(), listed):
-		return true // after timeouts, such as those of an outage
+		return true // the player sits out after timeouts, such as those of an outage
 	case e.Event.GetSeating().GetMoveOffered(), e.View.GetSeating().GetMoveOffered():
 		return true
 	case e.Event.GetPrompt() != nil:
@@ -57,7 +57,7 @@ func (s *sitting) leaves(e client.Event) bool {
 	return s.departure == atOnce
 }
 
-// vanishes draws whether a planned departure is a disconnect.
+// vanishes decides at random whether a planned departure is a disconnect.
 func (s *sitting) vanishes() bool {
 	return s.departure != staying && !s.s.over() && s.rand.Float64() < s.s.cfg.Vanish
 }
@@ -73,7 +73,7 @@ func (p *player) vanish(ctx, queueing context.Context) error {
 	p.s.meter.vanished.Add(1)
 	retry.Sleep(queueing, time.Duration(p.rand.Int64N(int64(maxAbsence))))
 	if err := p.connect(ctx, p.client.Token()); err != nil {
-		p.client = nil // its figures are in earlier
+		p.client = nil // its statistics are in p.earlier
 		return err
 	}
 	id := p.client.Table()
@@ -131,7 +131,7 @@ func (p *player) endWait() {
 	}
 }
 
-// listenNoLonger notes that the player leaves a table that goes on.
+// listenNoLonger records that the player leaves a table that continues, so that the audit expects no later events.
 func (s *seat) listenNoLonger() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -17,8 +17,8 @@ const (
 	maxReads = 512
 )
 
-// lagMeter measures the delay that the load generator adds to its own figures. A byte is due in a pipe at fixed times, and its
-// reader waits like a player's: for the process to run, for the network poller and for the scheduler. The zero value has no samples.
+// lagMeter measures the delay that the load generator adds to its own figures. It writes a byte to a pipe at fixed times. Like a
+// player, the reader must wait for the process to run, for the network poller and for the scheduler. The zero value has no samples.
 type lagMeter struct {
 	mu     sync.Mutex
 	phase  report.Latency

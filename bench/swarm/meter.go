@@ -18,16 +18,16 @@ import (
 type meter struct {
 	players     atomic.Int64
 	tables      atomic.Int64 // seats taken
-	hands       atomic.Int64 // ended, as our seats 0 saw
+	hands       atomic.Int64 // finished hands, counted by our players in seat 0
 	disconnects atomic.Int64
-	earlierGap  atomic.Int64 // the longest before Swarm.Lap
+	earlierGap  atomic.Int64 // the longest gap before the last Swarm.Lap
 	diverted    atomic.Int64
-	gap         atomic.Int64 // longest answer, nanoseconds
+	gap         atomic.Int64 // longest wait for a move's answer, in nanoseconds
 	snapshots   atomic.Int64
 	vanished    atomic.Int64
 	limited     atomic.Int64              // refusals with TOO_OFTEN
-	waiting     atomic.Int64              // players who were told that nobody runs their table
-	moving      atomic.Int64              // who were told that it passes to another node
+	waiting     atomic.Int64              // notices that a table has no leader
+	moving      atomic.Int64              // notices that a table is moving to another node
 	ramped      atomic.Int64              // moves acknowledged when steady play began
 	played      atomic.Int64              // moves acknowledged when the play ended
 	over        atomic.Pointer[time.Time] // since when; nil = not yet
@@ -39,11 +39,11 @@ type meter struct {
 	stripes [8]stripe // by player, so that they do not wait for each other
 
 	mu     sync.Mutex
-	step   *report.Latency // of moves, since the timeline's last point; nil = none
+	step   *report.Latency // move latencies since the timeline's last point; nil = none
 	waits  report.Latency
 	deals  report.Latency             // waits for a hand at open tables
 	kept   map[string]map[int64]int64 // see report.Summary.Histograms
-	due    report.Latency             // moves, from when they should have been made
+	due    report.Latency             // move latencies from the scheduled time
 	errors map[string]int
 	losses map[string]int // of connections, by cause
 
@@ -54,8 +54,8 @@ type meter struct {
 
 type stripe struct {
 	mu    sync.Mutex
-	took  report.Latency // of moves sent in steady play
-	late  report.Latency // of those sent in the wind-down
+	took  report.Latency // latencies of moves sent in steady play
+	late  report.Latency // latencies of moves sent in the wind-down
 	acked int
 	_     [64]byte // a cache line of its own
 }
@@ -156,7 +156,7 @@ func (m *meter) keepLocked(path string, l *report.Latency) report.Millis {
 	return l.Millis()
 }
 
-// freeze notes that the play is over.
+// freeze records the end of steady play.
 func (m *meter) freeze() {
 	m.played.Store(int64(m.acked()))
 	m.over.Store(new(time.Now()))
@@ -164,7 +164,7 @@ func (m *meter) freeze() {
 
 func (m *meter) inPlay() int { return int(m.played.Load() - m.ramped.Load()) }
 
-// noticed counts news of a table.
+// noticed counts the notices that a table is moving or has no leader.
 func (m *meter) noticed(n *wirepb.Notice) {
 	switch {
 	case n.GetMoving() != nil:
@@ -213,7 +213,7 @@ func (m *meter) dealt(wait time.Duration) {
 	m.deals.Record(wait)
 }
 
-// made takes the answer to a move that should have been made at a time.
+// made records a move's latency from its scheduled time.
 func (m *meter) made(took time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -241,7 +241,7 @@ func (m *meter) lost(why error) {
 	m.losses[cause(why)]++
 }
 
-// cause says why a connection has ended without naming addresses or details, so that like is counted with like.
+// cause returns why a connection has ended, without addresses or details, so that equal causes are counted together.
 func cause(err error) string {
 	if bye, is := errors.AsType[*engine.ByeError](err); is {
 		return "Bye " + bye.Bye.Code.String()
@@ -270,7 +270,7 @@ func (m *meter) count(code string) {
 	m.errors[code]++
 }
 
-// latencies returns those of the moves sent in each phase.
+// latencies returns the move latencies of steady play and of the wind-down.
 func (m *meter) latencies() (steady, windDown report.Millis) {
 	var took, late report.Latency
 	for i := range m.stripes {

@@ -15,20 +15,20 @@ import (
 	"teahouse/bench/target"
 )
 
-// Progress is how a run is doing.
+// Progress is the current status of a run.
 type Progress struct {
 	Players     int
-	Seats       int     // taken
+	Seats       int     // seats that the players occupy
 	TableSize   int     // 0 = 4
-	MovesPerS   float64 // since the last one
+	MovesPerS   float64 // since the previous Progress
 	Hands       int
 	GapMS       float64 // longest answered move so far
-	OutageMS    float64 // longest outage of a player so far, those that last included
-	Out         int     // players who have been out for a second and still are
+	OutageMS    float64 // longest outage of a player so far, including open ones
+	Out         int     // players in an outage that has lasted at least a second
 	Disconnects int
-	Left        time.Duration // of the play
+	Left        time.Duration // remaining time of steady play
 	Playing     bool          // false until all are logged in
-	Over        bool          // only the open hands are played out
+	Over        bool          // the wind-down has begun: only the open rounds are finished
 	Last        report.Point  // the last step; zero before the play
 	Marks       []report.Mark // what has happened since the last Progress
 }
@@ -39,19 +39,19 @@ func (p Progress) Tables() int { return p.Seats / cmp.Or(p.TableSize, 4) }
 // step is how often the timeline gets a point.
 const step = 500 * time.Millisecond
 
-// observer looks at everything while the swarm plays.
+// observer samples the swarm and the cluster while the swarm plays.
 type observer struct {
 	s     *Swarm
 	terms atomicCounter
 
 	// owned by run
-	at     time.Time // of the last step; zero = nobody plays yet
+	at     time.Time // time of the last step; zero = play has not begun
 	moves  int
 	hands  int
 	lost   int
 	marked int
 	said   time.Time
-	before int // moves at that time
+	before int // acknowledged moves at the last report
 }
 
 type atomicCounter struct {
@@ -72,10 +72,10 @@ func (c *atomicCounter) take() (n int) {
 	return n
 }
 
-// observe records the play, and reports about once a second, until end is called, which may be called again.
+// observe records the timeline, and reports progress about once a second, until end is called. end is idempotent.
 func (s *Swarm) observe(ctx context.Context) (end func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	_, before := s.cfg.Timeline.Newest(0) // of another swarm, who has told them
+	_, before := s.cfg.Timeline.Newest(0) // marks of an earlier swarm, which has already reported them
 	o := &observer{s: s, said: time.Now(), marked: len(before)}
 	var done sync.WaitGroup
 	done.Go(func() { o.run(ctx) })
@@ -130,7 +130,7 @@ func (o *observer) run(ctx context.Context) {
 	}
 }
 
-// step adds a point.
+// step adds a point to the timeline.
 func (o *observer) step(now time.Time) {
 	s := o.s
 	moves, hands, lost := s.meter.acked(), int(s.meter.hands.Load()), int(s.meter.disconnects.Load())
@@ -188,7 +188,7 @@ func (s *Swarm) recent(now time.Time) (longest, cluster time.Duration, out int) 
 	return longest, cluster, out
 }
 
-// leaders asks the nodes once a second who leads what, and notes who has begun to.
+// leaders polls the nodes once a second, and marks each new leader on the timeline.
 func leaders(ctx context.Context, of target.Target, to *report.Recorder, terms func(int)) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
@@ -224,7 +224,7 @@ func leaders(ctx context.Context, of target.Target, to *report.Recorder, terms f
 	}
 }
 
-// groupNames is "the coordinator and shards 2, 5".
+// groupNames formats groups as in "the coordinator and shards 2, 5".
 func groupNames(groups []uint32) string {
 	slices.Sort(groups)
 	var names []string
@@ -246,7 +246,7 @@ func groupNames(groups []uint32) string {
 	return text
 }
 
-// watchProcesses notes which processes have gone, come back or stand still.
+// watchProcesses returns a function that marks on the timeline which processes have stopped, stalled or returned.
 func watchProcesses(to *report.Recorder) func([]target.Look) {
 	type process struct {
 		key     string
@@ -254,7 +254,7 @@ func watchProcesses(to *report.Recorder) func([]target.Look) {
 		gone    bool
 	}
 	var known map[string]*process
-	before := time.Time{} // of the last look: what has happened since then may have elected leaders that are noted by now
+	before := time.Time{} // time of the previous poll; faults get it, so that they precede the elections they caused
 	return func(looks []target.Look) {
 		now, here := time.Now(), make(map[string]bool)
 		defer func() { before = now }()

@@ -23,7 +23,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// player is a guest made of code.
+// player is a simulated client that logs in as a guest.
 type player struct {
 	s      *Swarm
 	index  int
@@ -31,22 +31,22 @@ type player struct {
 	client *client.Client
 	id     game.PlayerID
 
-	newest  atomic.Pointer[client.Client] // client, for the auditors; it is closed while the player has vanished
-	gateway atomic.Pointer[string]        // which one it is connected to
+	newest  atomic.Pointer[client.Client] // the current client, for the auditors; closed while the player has vanished
+	gateway atomic.Pointer[string]        // name of the gateway that it is connected to
 	absent  atomic.Bool                   // the ramp-up ended before its login
 	lost    atomic.Bool                   // it has lost a connection
 	closing atomic.Bool                   // it is closing its client to vanish
-	seat    atomic.Pointer[seat]          // where pushes are noted; nil = nowhere
+	seat    atomic.Pointer[seat]          // records the pushes of the current table; nil = at no table
 	moving  atomic.Uint64                 // table of the unanswered move, or 0
 	movedAt atomic.Int64                  // when that move was sent, in nanoseconds since Swarm.made
 
-	phaseEnd atomic.Int64 // of the timed phase at the player's table, in nanoseconds since Swarm.made; past = none
+	phaseEnd atomic.Int64 // end of the timed phase at the player's table, in nanoseconds since Swarm.made; a past time = none
 	past     past
 	watch    watch
 	comeback comeback
 	parking  parking
 	sitting  *sitting // nil between rounds; owned by run
-	refusals int      // in a row; owned by run
+	refusals int      // refusals in a row; owned by run
 	cut      *sitting // which the end of the grace has broken off; owned by run, and then by Run
 
 	// owned by run, and then by Run
@@ -55,7 +55,7 @@ type player struct {
 	earlier    client.Stats // of the clients that the player has closed
 }
 
-// seat is a place at a table while it is taken.
+// seat records a player's time at one table.
 type seat struct {
 	table   game.TableID
 	heard   *heard // nil at an open table, whose players do not receive the same events
@@ -67,7 +67,7 @@ type seat struct {
 	audit.Seat
 }
 
-// note keeps what the gateway pushed; false if it is not about this seat.
+// note records a push. It returns false if the push is for another table.
 func (s *seat) note(p *wirepb.Push, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +104,7 @@ func (p *player) gatewayName() string {
 	return ""
 }
 
-// dialer returns the way in which one player connects.
+// dialer returns the dial function for one player.
 func (s *Swarm) dialer() func(context.Context, string) (net.Conn, error) {
 	if s.cfg.Dial != nil {
 		return s.cfg.Dial
@@ -116,15 +116,15 @@ func (s *Swarm) dialer() func(context.Context, string) (net.Conn, error) {
 	}
 }
 
-// viewed returns the games whose whole view a player keeps.
+// viewed returns the named game if players keep its whole view, or else nil.
 func (s *Swarm) viewed(name string) game.Game {
 	if name == tablegame.Name && !s.churns() {
-		return nil // see tiles
+		return nil // seat.tiles tracks the player's tiles instead
 	}
 	return s.games(name)
 }
 
-// consume keeps most of mahjong's events from waking the player. The audit has them from received.
+// consume keeps most of mahjong's events from waking the player. The method received records them for the audit.
 func (p *player) consume(at int, push *wirepb.Push) bool {
 	s := p.seat.Load()
 	if s == nil || !s.mahjong {
@@ -218,7 +218,7 @@ func (p *player) received(e *wirepb.Envelope) {
 			s.replied(b.Reply)
 		}
 	case *wirepb.Envelope_Welcome:
-		name, _, _ := strings.Cut(b.Welcome.Gateway, "/") // and which of its processes
+		name, _, _ := strings.Cut(b.Welcome.Gateway, "/") // the part after the slash names the gateway's process
 		p.gateway.Store(&name)
 	}
 }
@@ -245,7 +245,7 @@ func (p *player) sent(e *wirepb.Envelope) {
 	}
 }
 
-// over says whether the play is over.
+// over reports whether steady play has ended.
 func (s *Swarm) over() bool { return closed(s.ended) }
 
 func closed(c <-chan struct{}) bool {
@@ -257,8 +257,8 @@ func closed(c <-chan struct{}) bool {
 	}
 }
 
-// run plays round after round until the play is over, and the last one to its end or that of ctx. It stops waiting in the queue
-// when queueing ends. It returns false if the player has parked, and is then called again.
+// run plays rounds until steady play ends, and finishes the last one unless ctx ends first. It stops waiting in the queue when
+// queueing ends. It returns false if the player has parked (released its goroutine until the next event), and is then called again.
 func (p *player) run(ctx, queueing context.Context) (ended bool) {
 	for {
 		err := p.round(ctx, queueing)
@@ -271,7 +271,7 @@ func (p *player) run(ctx, queueing context.Context) (ended bool) {
 			p.refusals = 0
 		default:
 			p.s.meter.failed(err)
-			if p.client == nil || closed(p.client.Done()) { // superseded, or the like
+			if p.client == nil || closed(p.client.Done()) { // the client has stopped for good, for example because it was superseded
 				return true
 			}
 			retry.Sleep(ctx, p.backOff())
@@ -368,7 +368,7 @@ func (p *player) out(from, to time.Time) time.Duration {
 	return p.s.lag.out(from, to, p.watch.out)
 }
 
-// stand ends the sitting, and returns err. If ctx has ended it, the seat goes on listening until cutOff.
+// stand ends the sitting, and returns err. If ctx has ended it, the seat keeps recording pushes until cutOff.
 func (p *player) stand(ctx context.Context, err error) error {
 	s := p.sitting
 	p.sitting = nil
@@ -378,12 +378,12 @@ func (p *player) stand(ctx context.Context, err error) error {
 	}
 	s.seat.mu.Lock()
 	defer s.seat.mu.Unlock()
-	s.seat.Cut = time.Now() // from here on nobody answers
+	s.seat.Cut = time.Now() // the player answers no prompt from now on
 	p.cut = s
 	return err
 }
 
-// cutOff ends what the grace has ended.
+// cutOff passes a sitting that the wind-down's limit has interrupted to the audit.
 func (p *player) cutOff() {
 	if p.cut != nil {
 		p.cut.rise()
@@ -398,13 +398,13 @@ func (s *sitting) rise() {
 	seat.mu.Lock()
 	defer seat.mu.Unlock()
 	id := seat.table
-	seat.table = 0 // whoever has still loaded it notes nothing more
+	seat.table = 0 // a goroutine that still holds the seat records no more pushes
 	for _, m := range seat.Moves {
 		if m.Number != 0 {
 			p.s.cfg.Acknowledged(id, p.id, m)
 		}
 	}
-	record := new(seat.Seat) // a copy, so that the book does not keep the rest alive
+	record := new(seat.Seat) // a copy, so that the audit does not keep the rest of the seat in memory
 	if p.s.churns() {
 		p.s.book.stayed(id, record, s.release)
 		return

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	maxLogins  = 32 // in flight
+	maxLogins  = 32 // limit on logins in flight
 	spareFiles = 18 // for the database, the status endpoints, the lag probe and the output
 )
 
@@ -41,7 +41,7 @@ func (s *Swarm) gather(ctx context.Context, prepare func(*player) error) (report
 	return r, prepare(s.players[0])
 }
 
-// arrive lets each player start to play after its login. If that ends early, those who have arrived finish their rounds.
+// arrive lets each player start to play after its login. If the ramp-up ends early, the logged-in players finish their rounds.
 func (s *Swarm) arrive(ctx context.Context, prepare func(*player) error, crew *crew) (report.RampUp, error) {
 	var once sync.Once
 	var unprepared error

@@ -17,13 +17,13 @@ type sitting struct {
 	*player
 	seat       *seat
 	table      *client.Table
-	companions int            // how many of ours sit at the table, as it opened
+	companions int            // number of this swarm's players at the table when it opened
 	opening    *wirepb.Opened // only the game and its encoding
 	probing    bool           // see sampled
-	witness    *proof.Witness // nil = nobody wants proofs
+	witness    *proof.Witness // nil = Config.Proof is not set
 	turns      turns
 	departure  departure
-	release    func() // of the stay's records on the shelf; nil = it holds none
+	release    func() // releases the hand records kept for the stay's audit; nil = none are kept
 }
 
 // errParked means that the player waits for an event. The goroutine must return without touching the player.
@@ -149,7 +149,7 @@ func (s *sitting) play(ctx context.Context) error {
 	return nil
 }
 
-// opened counts who of the table is ours.
+// opened records the table's game, and counts this swarm's players at it.
 func (s *sitting) opened(o *wirepb.Opened) {
 	s.companions, s.opening = 0, &wirepb.Opened{Game: o.GetGame(), Json: o.GetJson()}
 	for _, seat := range o.GetSeats() {
@@ -166,7 +166,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 		return nil
 	}
 	limit := s.turns.limit(p, time.Now())
-	var latest time.Time // for the move; zero = any time
+	var latest time.Time // deadline for sending the move; zero = none
 	if limit > 0 {
 		latest = asked.Add(limit / 2)
 		limit = max(1, limit-2*time.Since(asked))

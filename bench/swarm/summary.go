@@ -31,7 +31,7 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	return sum
 }
 
-// judge adds the audit, once the auditors have ended.
+// judge adds the audit's result to the summary, once the auditors have finished.
 func (s *Swarm) judge(sum *report.Summary) {
 	s.book.mu.Lock()
 	defer s.book.mu.Unlock()

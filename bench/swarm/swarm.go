@@ -1,6 +1,6 @@
-// Package swarm plays: many guests made of code log in through one address, queue,
-// sit down, play their hands to the end and queue again, and afterwards everything
-// that they were told is audited.
+// Package swarm runs a load test. Simulated clients log in as guests through one address, queue,
+// play their rounds to the end and queue again. Afterwards, everything that they
+// received is audited.
 //
 //	s, err := swarm.New(swarm.Config{State: file, Players: 200, Duration: 30 * time.Second})
 //	summary, err := s.Run(ctx)
@@ -11,8 +11,8 @@
 // What a seat receives stays in memory until its table is audited. A short run audits at its
 // end, so that auditing does not disturb the measurement; a long one audits its oldest tables as it goes.
 //
-// It starts no cluster and breaks none: deploy/local does the one, bench/failover
-// the other. Only bench imports it.
+// It neither starts a cluster (see deploy/local) nor injects faults (see bench/failover).
+// Only bench imports it.
 package swarm
 
 import (
@@ -44,17 +44,17 @@ import (
 // Swarm is one run.
 type Swarm struct {
 	// immutable
-	run     uint16 // tells this swarm's player names from those of others
+	run     uint16 // distinguishes this swarm's player names from those of other swarms
 	cfg     Config
 	target  target.Target
 	addr    string
-	made    time.Time // from which the times of moves count
+	made    time.Time // origin of the moves' timestamps
 	players []*player
 	builtIn func(name string) game.Game
 	mode    *wirepb.ModeInfo // what is played; set before begun is closed
 	begun   chan struct{}    // closed before the first player queues
-	playing chan struct{}    // closed when the clock starts
-	ended   chan struct{}    // closed when the play is over and hands are played out
+	playing chan struct{}    // closed when steady play begins
+	ended   chan struct{}    // closed when steady play ends and the wind-down begins
 
 	steadySince time.Time // set before playing is closed
 
@@ -62,7 +62,7 @@ type Swarm struct {
 	lag  lagMeter
 	lap  struct {
 		sync.Mutex
-		longest time.Duration // outage, as far as standing has seen
+		longest time.Duration // longest outage that standing has seen in this lap
 	}
 	endOnce     sync.Once
 	meter       meter
@@ -71,18 +71,18 @@ type Swarm struct {
 	book        *book
 	cpu         *cpuMeter
 	hearing     hearing
-	rate        *openloop.Schedule // of moves; nil = everybody thinks for itself
-	unscored    bool               // nobody can ask the database: archives come from the gateways
-	sittings    atomic.Uint64      // at a first seat
-	deaf        atomic.Bool        // set when nothing that is said counts any more
+	rate        *openloop.Schedule // schedule of moves in an open loop; nil = players use think times
+	unscored    bool               // no access to the database: archives come from the gateways
+	sittings    atomic.Uint64      // number of sittings in seat 0
+	deaf        atomic.Bool        // set when received messages are no longer recorded
 
 	own        atomic.Pointer[game.Game] // a third-party game; nil = its rules are not available
 	autoPlayed atomic.Bool               // some player could not choose a move
-	tableSize  atomic.Int64              // the most seats of mode
+	tableSize  atomic.Int64              // the mode's maximum number of seats
 
 	// owned by play
-	terms     map[uint32]uint64 // when the clock started
-	elections *int              // since then; nil = unknown
+	terms     map[uint32]uint64 // Raft terms by group when steady play began
+	elections *int              // elections since then; nil = unknown
 }
 
 // New checks cfg and finds the cluster.
@@ -119,10 +119,10 @@ func New(cfg Config) (*Swarm, error) {
 	return s, nil
 }
 
-// Playing is closed when everybody is logged in and the clock starts.
+// Playing is closed when all players are logged in and steady play begins.
 func (s *Swarm) Playing() <-chan struct{} { return s.playing }
 
-// Stop ends the play before its time. The open hands are played out, and Run returns
+// Stop ends steady play early. The open rounds are finished, and Run returns
 // the summary and the audit.
 func (s *Swarm) Stop() { s.endOnce.Do(func() { close(s.ended) }) }
 
@@ -220,7 +220,7 @@ func (s *Swarm) prepare(ctx context.Context, first *player) (release func(), err
 	}, nil
 }
 
-// play runs steady play and the wind-down, and records their durations and outages. The crew's abort ends graced.
+// play runs steady play and the wind-down, and records their durations and outages. crew.abort cancels graced.
 func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Phases) {
 	if s.cfg.Profile != nil {
 		if err := pprof.StartCPUProfile(s.cfg.Profile); err != nil {
@@ -271,7 +271,7 @@ func (s *Swarm) beginSteady(ctx context.Context, crew *crew, rampUp *report.Ramp
 		return s.steadySince, (*outage.Keeper).Longest
 	}
 	s.steadySince = time.Now()
-	s.forget(s.steadySince) // the logins are no part of the play
+	s.forget(s.steadySince) // outages during the logins do not count
 	for _, p := range s.players {
 		crew.start(p)
 	}
@@ -291,8 +291,8 @@ func (s *Swarm) await(ctx context.Context) {
 	}
 }
 
-// Busy is how many moves are unanswered now, of those that match. gateway is the
-// one that the player is connected to.
+// Busy returns the number of unanswered moves for which match is true. gateway is the
+// gateway that the player is connected to.
 func (s *Swarm) Busy(match func(table game.TableID, gateway string) bool) (n int) {
 	for _, p := range s.players {
 		if table := game.TableID(p.moving.Load()); table != 0 && match(table, p.gatewayName()) {
@@ -302,20 +302,20 @@ func (s *Swarm) Busy(match func(table game.TableID, gateway string) bool) (n int
 	return n
 }
 
-// Moves is how many are acknowledged so far.
+// Moves returns the number of acknowledged moves so far.
 func (s *Swarm) Moves() int { return s.meter.acked() }
 
 // LongestGap is the longest time so far from a move's first attempt to its answer.
 func (s *Swarm) LongestGap() time.Duration { return time.Duration(s.meter.gap.Load()) }
 
-// ForgetGap lets LongestGap and LongestOutage, and the summary's, begin anew.
+// ForgetGap resets LongestGap and LongestOutage, and the same figures of the summary.
 func (s *Swarm) ForgetGap() {
 	s.meter.gap.Store(0)
 	s.meter.earlierGap.Store(0)
 	s.forget(time.Now())
 }
 
-// Lap lets LongestGap and LongestOutage begin anew, while the summary's stay those of the whole play. One goroutine calls it.
+// Lap resets LongestGap and LongestOutage, while the summary still covers the whole run. Only one goroutine may call it.
 func (s *Swarm) Lap() {
 	s.meter.earlierGap.Store(max(s.meter.earlierGap.Load(), s.meter.gap.Swap(0)))
 	s.newLap((*outage.Keeper).Lap)
@@ -336,32 +336,32 @@ func (s *Swarm) closeAll() {
 	wg.Wait()
 }
 
-// Config is what a swarm does. Only State or Addr must be set.
+// Config configures a swarm. Only State or Addr must be set.
 type Config struct {
 	State       string   // state file of the cluster; "" = it has none
-	Addr        string   // of a gateway; overrides that of the state file
+	Addr        string   // gateway address; overrides that of the state file
 	DB          string   // DSN of the database; overrides that of the state file
-	Status      []string // status pages of nodes and gateways, without a state file
-	StatusToken string   // what these want to see, if anything
+	Status      []string // status endpoints of nodes and gateways, for use without a state file
+	StatusToken string   // token for the status endpoints, if they need one
 
-	From *origin.Addresses // where players come from, each from one address; nil = as the system chooses
-	// Dial connects all players in place of From, for a simulation. Its gateways are there, or it waits for them.
+	From *origin.Addresses // source addresses, one per player; nil = chosen by the system
+	// Dial replaces From for all connections, for a simulation. Run then does not check first that a gateway answers.
 	Dial func(ctx context.Context, addr string) (net.Conn, error)
 
 	Players     int           // default 200
-	Duration    time.Duration // of the play, from when all are logged in; default 30 s
-	UntilStop   bool          // the play lasts until Stop, and Duration is only what Progress expects
+	Duration    time.Duration // length of steady play, from when all are logged in; default 30 s
+	UntilStop   bool          // steady play lasts until Stop, and Duration serves only Progress
 	Queue       string        // default "bench"
-	Mode        string        // of the queue; "" = its first
+	Mode        string        // mode of the queue; "" = its first
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
-	Hands       uint32        // a round; default 1
+	Hands       uint32        // hands per round; default 1
 	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
 	Vanish      float64       // share of those departures in which the player disconnects and keeps the chair, from 0 to 1
 	Pace        time.Duration // mean thinking time, exponential; 0 = at once
 	Rate        float64       // moves a second of all players together, instead of Pace: an open loop; 0 = none
-	SpawnRate   float64       // logins a second; 0 = as fast as it goes
+	SpawnRate   float64       // logins per second; 0 = unlimited
 	ArrivalRate float64       // players a second who log in and play without waiting for the others, instead of SpawnRate; 0 = none
-	Seed        uint64        // of thinking times and of what players leave to chance
+	Seed        uint64        // seed for think times and the players' random choices
 	Grace       time.Duration // limit of the wind-down; default 60 s plus the time for which it holds moves back or a timed phase runs, 30 min at most
 
 	// Ranked lets the players appear on the leaderboards like any other guests.
@@ -371,23 +371,23 @@ type Config struct {
 	Memory       int           // bytes of received messages that wait for their audit; default 256 MiB
 	Auditors     int           // workers; default 2
 
-	// Acknowledged is called, from any goroutine, for each move that was
-	// acknowledged, when its player has left the table; nil = nobody.
+	// Acknowledged is called, from any goroutine, for each acknowledged move, once its
+	// player has left the table. May be nil.
 	Acknowledged func(game.TableID, game.PlayerID, audit.Move)
 
-	// Answered is called, from any goroutine, with the time that a move took, and whether its player has ever lost his connection; nil = nobody.
+	// Answered is called, from any goroutine, with a move's latency and whether its player has ever lost its connection. May be nil.
 	Answered func(took time.Duration, cut bool)
 
-	// Proof is called, from any goroutine, for each hand that a player has played:
-	// players then answer commitments with nonces. nil = nobody wants proofs.
+	// Proof is called, from any goroutine, for each hand that a player has played. If it is set,
+	// players answer commitments with nonces. May be nil.
 	Proof func(*proof.Record)
 
-	// Timeline records the play, for several swarms after each other, and whoever breaks something marks it there; nil = one of its own, where
-	// it marks which processes go and come. It is in the summary.
+	// Timeline records the run, and appears in the summary. Several swarms may share it in sequence; the caller then marks the faults.
+	// If it is nil, the swarm makes its own, and marks the processes that stop and return.
 	Timeline *report.Recorder
 
 	Profile  io.Writer      // gets a CPU profile of the play; nil = none
-	Progress func(Progress) // called about once a second; nil = nobody
+	Progress func(Progress) // called about once a second; may be nil
 	Logger   *slog.Logger   // default: none
 }
 

@@ -16,7 +16,7 @@ import (
 	"teahouse/bench/internal/number"
 )
 
-// Load is what each of them has to carry.
+// Load is the traffic that each compared setup has to carry.
 type Load struct {
 	Connections int     `json:"connections"`
 	Rate        float64 `json:"rate"` // messages a second in an open loop; 0 = a closed loop
@@ -47,17 +47,17 @@ func (l Load) String() string {
 
 // Config says what is compared, and how.
 type Config struct {
-	// Executable is this program: `echo-server` and `relay` are commands of it, and cluster.RunRole.
+	// Executable is the path of this program. It must provide the commands `echo-server` and `relay`, and cluster.RunRole.
 	Executable string
 	Loads      []Load
-	Pairs      int // rounds
+	Pairs      int // number of rounds
 	Payload    int // bytes of a message
 	Duration   time.Duration
 	Warmup     time.Duration // before each measurement
-	// GatewayFlags are command lines of gateways, each of which is compared; "" is the usual one.
+	// GatewayFlags has one command line for each gateway variant to compare; "" is the default gateway.
 	GatewayFlags []string
-	Only         []string          // parts of the names of who takes part; none = all
-	Began        func(what string) // called before each step that takes a while; nil = nobody
+	Only         []string          // substrings that select setups by name; empty = all
+	Began        func(what string) // called before each long step; may be nil
 }
 
 func (c Config) check() error {
@@ -81,7 +81,7 @@ type Run struct {
 	Who   string `json:"who"`
 	Load  Load   `json:"load"`
 	Round int    `json:"round"` // from 1
-	// The processor time of each part in µs a round trip.
+	// The CPU time of each part, in µs per round trip.
 	WholeUS     float64     `json:"whole_us"`
 	GeneratorUS float64     `json:"generator_us"`
 	ProxyUS     float64     `json:"proxy_us"`
@@ -91,21 +91,21 @@ type Run struct {
 
 // Result is what was measured.
 type Result struct {
-	CPUs     int      `json:"cpus"` // of the machine
+	CPUs     int      `json:"cpus"` // CPU cores of the machine
 	Payload  int      `json:"payload"`
-	Missing  []string `json:"missing"`    // who could not take part, and why
+	Missing  []string `json:"missing"`    // the setups that could not run, with the reason
 	Tables   []Table  `json:"tables"`     // one for each load
 	Runs     []Run    `json:"runs"`       // in the order in which they were made
 	Duration float64  `json:"duration_s"` // of each measurement
 }
 
-// Runner compares. Make it with New, and Run it once.
+// Runner runs a comparison. Create it with New, and call Run once.
 type Runner struct {
 	cfg    Config
 	setups []setup
 }
 
-// New checks cfg.
+// New validates cfg and returns a Runner.
 func New(cfg Config) (*Runner, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
@@ -133,8 +133,8 @@ func (c Config) wants(name string) bool {
 	return len(c.Only) == 0 || slices.ContainsFunc(c.Only, func(part string) bool { return strings.Contains(name, part) })
 }
 
-// Run makes all measurements. The error says who failed; the result then holds those before. When Run returns, whatever it
-// started has ended.
+// Run makes all measurements. An error names the setup that failed, and the result then holds the earlier measurements. All
+// processes that Run started have stopped when it returns.
 func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 	result = Result{CPUs: runtime.NumCPU(), Payload: r.cfg.Payload, Duration: r.cfg.Duration.Seconds()}
 	tmp, err := os.MkdirTemp("", "teahouse-edge-")
@@ -168,12 +168,12 @@ func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 				return result, err
 			}
 		}
-		slices.Reverse(setups) // what drifts hits all alike
+		slices.Reverse(setups) // alternate the order, so that drift affects all setups equally
 	}
 	return result, nil
 }
 
-// measure starts a setup, sends all loads through it in all its ways, and ends it.
+// measure starts a setup, sends each load through it over each of its transports, and stops it.
 func (r *Runner) measure(ctx context.Context, s setup, dir string) (runs []Run, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (r *Runner) through(ctx context.Context, s *standing, w way, load Load) (ru
 	defer crowd.Close()
 	var proxy, backend time.Duration
 	var failed error
-	sign := time.Duration(-1) // the first look is subtracted from the second
+	sign := time.Duration(-1) // the first CPU reading is subtracted from the second
 	look := func() {
 		p, b, err := s.used()
 		proxy, backend, failed = proxy+sign*p, backend+sign*b, errors.Join(failed, err)
