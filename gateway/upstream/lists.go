@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// listEvery is how long a gateway reuses a list of queues or rooms. The coordinator rebuilds each at most once a second.
+// listEvery is how long a gateway reuses a list of queues or rooms. The coordinator caches each list too.
 const listEvery = time.Second
 
 // lists lets all clients share the answer to one list method. One call is in flight at a time, and its answer is reused for
