@@ -16,7 +16,7 @@ awk -f deploy/tools/method-names.awk pkg/wire/wirepb/*.proto | gofmt >pkg/wire/w
 buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.web.yaml
 (
   cd gateway/web/src/proto # the codes get their own file, so that a page can show them before it has loaded the messages
-  echo "// The codes alone: who needs no message loads none. Written by deploy/tools/generate.sh."
+  echo "// The error codes, which a page can load without the messages. Written by deploy/tools/generate.sh."
   sed -n '/^export enum Code {/,/^}/p' pkg/wire/wirepb/envelope_pb.ts | grep -v '\*\|^$'
 ) >gateway/web/src/proto/code.ts
 buf build --config deploy/tools/buf.yaml -o "$bin/protocol.binpb"

@@ -119,7 +119,7 @@ type Queues struct {
 	Rooms       int    `json:"rooms" help:"Rooms in the whole cluster."`
 	EmptyRooms  int    `json:"empty_rooms" help:"Rooms without members that are kept for an absent host."`
 	ListedRooms int    `json:"listed_rooms" help:"Rooms that their hosts have listed, whether or not they have a free seat."`
-	RoomLists   uint64 `json:"room_lists" help:"Lists of open rooms sent to gateways, each of which asks at most once a second."`
+	RoomLists   uint64 `json:"room_lists" help:"Lists of open rooms sent to gateways, each of which reuses one for a second."`
 }
 
 // MemberStatus is a member of the cluster with the levels that it supports; 0 = not reported yet.

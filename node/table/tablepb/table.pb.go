@@ -149,9 +149,9 @@ type Batch struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	AdvanceMs uint64                 `protobuf:"varint,1,opt,name=advance_ms,json=advanceMs,proto3" json:"advance_ms,omitempty"` // added to log time; measured by the leader's clock
 	Origin    uint64                 `protobuf:"varint,2,opt,name=origin,proto3" json:"origin,omitempty"`                        // random id of the process that proposed it
-	Number    uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`                        // counts the origin's batches; finds the requests that wait for answers
+	Number    uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`                        // sequence number within the origin; it identifies the requests that wait for this batch's replies
 	Commands  [][]byte               `protobuf:"bytes,4,rep,name=commands,proto3" json:"commands,omitempty"`                     // Command messages, applied in order
-	// Level 11: the leader's counts over the pinned tables, before this entry.
+	// Level 11: the leader's counts over the tables with Timing.pinned, before this entry.
 	PinnedUnsettled uint32 `protobuf:"varint,60,opt,name=pinned_unsettled,json=pinnedUnsettled,proto3" json:"pinned_unsettled,omitempty"`
 	PinnedDeserted  uint32 `protobuf:"varint,61,opt,name=pinned_deserted,json=pinnedDeserted,proto3" json:"pinned_deserted,omitempty"`
 	StoppedMs       uint64 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the part of advance_ms that does not count for correspondence matches
@@ -1005,7 +1005,7 @@ func (*Transfer_Load) isTransfer_Step() {}
 
 func (*Transfer_Finish) isTransfer_Step() {}
 
-// Thaw continues a match after a transfer. It follows from Transfer.finish, and occurs only in Kept.
+// Thaw resumes a frozen match after a transfer. It is derived from Transfer.finish, and occurs only in Kept.
 type Thaw struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	FrozenMs      uint64                 `protobuf:"varint,1,opt,name=frozen_ms,json=frozenMs,proto3" json:"frozen_ms,omitempty"` // log time that does not count for the match
@@ -1050,7 +1050,7 @@ func (x *Thaw) GetFrozenMs() uint64 {
 	return 0
 }
 
-// Cargo is the matches of a transfer. Their clock_offset_ms is relative to log time 0.
+// Cargo holds the matches of a transfer. Their clock_offset_ms is relative to log time 0.
 type Cargo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tables        []*Table               `protobuf:"bytes,1,rep,name=tables,proto3" json:"tables,omitempty"`
@@ -1095,7 +1095,7 @@ func (x *Cargo) GetTables() []*Table {
 	return nil
 }
 
-// Transfers is a shard's part in transfers.
+// Transfers is a shard's state of the transfers of matches.
 type Transfers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Last          uint64                 `protobuf:"varint,1,opt,name=last,proto3" json:"last,omitempty"` // the highest number of a transfer that it has seen
@@ -1155,10 +1155,10 @@ type OpenTransfer struct {
 	Frozen  []uint64               `protobuf:"varint,2,rep,packed,name=frozen,proto3" json:"frozen,omitempty"`           // tables, ascending
 	SinceMs uint64                 `protobuf:"varint,3,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"` // log time at which they were frozen
 	// At the target:
-	FirstTable    uint64 `protobuf:"varint,4,opt,name=first_table,json=firstTable,proto3" json:"first_table,omitempty"` // of the reserved ids
+	FirstTable    uint64 `protobuf:"varint,4,opt,name=first_table,json=firstTable,proto3" json:"first_table,omitempty"` // the first of the reserved ids
 	Count         uint32 `protobuf:"varint,5,opt,name=count,proto3" json:"count,omitempty"`
 	Cargo         []byte `protobuf:"bytes,6,opt,name=cargo,proto3" json:"cargo,omitempty"`    // the parts so far
-	Loaded        bool   `protobuf:"varint,7,opt,name=loaded,proto3" json:"loaded,omitempty"` // the last part has come
+	Loaded        bool   `protobuf:"varint,7,opt,name=loaded,proto3" json:"loaded,omitempty"` // the last part has arrived
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1479,7 +1479,7 @@ type Outcome struct {
 	Abandoned bool                   `protobuf:"varint,7,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // the leader has had no worker for too long, which voids the table
 	// Level 11.
 	StateDelta    []byte `protobuf:"bytes,50,opt,name=state_delta,json=stateDelta,proto3" json:"state_delta,omitempty"` // replaces state: relative to the base
-	Exceeded      string `protobuf:"bytes,51,opt,name=exceeded,proto3" json:"exceeded,omitempty"`                       // the limit that the position is beyond, which voids the table
+	Exceeded      string `protobuf:"bytes,51,opt,name=exceeded,proto3" json:"exceeded,omitempty"`                       // the limit that the position exceeds, which voids the table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1577,8 +1577,8 @@ func (x *Outcome) GetExceeded() string {
 	return ""
 }
 
-// Create makes a table. The leader that proposes it writes all settings into it that may differ between
-// the nodes' configurations.
+// Create creates a table. The leader that proposes it includes all settings that may differ between the
+// nodes' configurations.
 type Create struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
 	Spec             *linkpb.CreateTable    `protobuf:"bytes,1,opt,name=spec,proto3" json:"spec,omitempty"`
@@ -1679,7 +1679,7 @@ func (x *Create) GetCheckpointOffset() uint64 {
 	return 0
 }
 
-// Timing holds a table's own periods in log time.
+// Timing holds a table's durations, in log time, and the other settings that are fixed at its creation.
 type Timing struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	AttachMs       uint32                 `protobuf:"varint,1,opt,name=attach_ms,json=attachMs,proto3" json:"attach_ms,omitempty"`                   // how long the first deal waits for the seats to attach
@@ -1687,15 +1687,15 @@ type Timing struct {
 	AutoMs         uint32                 `protobuf:"varint,3,opt,name=auto_ms,json=autoMs,proto3" json:"auto_ms,omitempty"`                         // auto-play answers a prompt after this
 	RetentionMs    uint32                 `protobuf:"varint,4,opt,name=retention_ms,json=retentionMs,proto3" json:"retention_ms,omitempty"`          // how long a released table stays readable
 	NonceMs        uint32                 `protobuf:"varint,6,opt,name=nonce_ms,json=nonceMs,proto3" json:"nonce_ms,omitempty"`                      // how long the first deal waits for nonces
-	RecheckMs      uint32                 `protobuf:"varint,5,opt,name=recheck_ms,json=recheckMs,proto3" json:"recheck_ms,omitempty"`                // a deal that the settlement bound has prevented is retried after this
-	Clock          *Clock                 `protobuf:"bytes,7,opt,name=clock,proto3" json:"clock,omitempty"`                                          // absent = the table was made at level 1
-	Cover          *Cover                 `protobuf:"bytes,8,opt,name=cover,proto3" json:"cover,omitempty"`                                          // level 3; absent = holds last as long as the game says
-	DesertedMs     uint32                 `protobuf:"varint,9,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`             // level 3: a table that nobody has been at for this long is played to its end at once; 0 = never
-	WatchS         uint32                 `protobuf:"varint,10,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`                        // as in CreateTable, both
+	RecheckMs      uint32                 `protobuf:"varint,5,opt,name=recheck_ms,json=recheckMs,proto3" json:"recheck_ms,omitempty"`                // a deal that the limit on unsettled hands has prevented is retried after this
+	Clock          *Clock                 `protobuf:"bytes,7,opt,name=clock,proto3" json:"clock,omitempty"`                                          // absent = the table was created at level 1
+	Cover          *Cover                 `protobuf:"bytes,8,opt,name=cover,proto3" json:"cover,omitempty"`                                          // level 3; absent = no timing padding, so holds last as long as the game says
+	DesertedMs     uint32                 `protobuf:"varint,9,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`             // level 3: after this time with no player connected, the round is played to its end at once; 0 = never
+	WatchS         uint32                 `protobuf:"varint,10,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`                        // watch_s and unwatched are as in CreateTable
 	Unwatched      bool                   `protobuf:"varint,11,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
 	Checked        bool                   `protobuf:"varint,12,opt,name=checked,proto3" json:"checked,omitempty"`   // level 10: the replicas compare checksums, and a hand is settled only after its Check
 	Budgeted       bool                   `protobuf:"varint,50,opt,name=budgeted,proto3" json:"budgeted,omitempty"` // level 11: the limits of pkg/game/budget apply
-	Pinned         *Pinned                `protobuf:"bytes,60,opt,name=pinned,proto3" json:"pinned,omitempty"`      // level 11: of a checked table
+	Pinned         *Pinned                `protobuf:"bytes,60,opt,name=pinned,proto3" json:"pinned,omitempty"`      // level 11: set at a checked table
 	Rounds         *Rounds                `protobuf:"bytes,13,opt,name=rounds,proto3" json:"rounds,omitempty"`      // level 12; absent = the table was made at a lower level
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -1839,13 +1839,13 @@ func (x *Timing) GetRounds() *Rounds {
 // Rounds is the part of a policy that concerns the round as a whole.
 type Rounds struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
-	OpenEnded      bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // as in teahouse.v1.Opened, all three
+	OpenEnded      bool                   `protobuf:"varint,1,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"` // this and the next two are as in teahouse.v1.Opened
 	DrawOffers     bool                   `protobuf:"varint,2,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`
 	Aborts         bool                   `protobuf:"varint,3,opt,name=aborts,proto3" json:"aborts,omitempty"`
 	Open           *linkpb.OpenSeats      `protobuf:"bytes,4,opt,name=open,proto3" json:"open,omitempty"`                                            // absent = the seats never change
 	Endings        bool                   `protobuf:"varint,5,opt,name=endings,proto3" json:"endings,omitempty"`                                     // level 13: as in game.Setup
 	TracksPresence bool                   `protobuf:"varint,6,opt,name=tracks_presence,json=tracksPresence,proto3" json:"tracks_presence,omitempty"` // level 13: see policy.Behaviour
-	FairResults    bool                   `protobuf:"varint,7,opt,name=fair_results,json=fairResults,proto3" json:"fair_results,omitempty"`          // level 14: see policy.Behaviour, like unrated_bots
+	FairResults    bool                   `protobuf:"varint,7,opt,name=fair_results,json=fairResults,proto3" json:"fair_results,omitempty"`          // level 14: this and the next are as in policy.Behaviour
 	UnratedBots    bool                   `protobuf:"varint,8,opt,name=unrated_bots,json=unratedBots,proto3" json:"unrated_bots,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -1937,11 +1937,11 @@ func (x *Rounds) GetUnratedBots() bool {
 	return false
 }
 
-// Pinned describes a table's game as the creating leader's build does. The rules of a pinned table are complete in Create.
+// Pinned records a table's game as the creating leader's build describes it. For a pinned table, Create has the complete rules.
 type Pinned struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Scoring       string                 `protobuf:"bytes,1,opt,name=scoring,proto3" json:"scoring,omitempty"` // as in teahouse.v1.Opened
-	Json          bool                   `protobuf:"varint,2,opt,name=json,proto3" json:"json,omitempty"`      // the same
+	Json          bool                   `protobuf:"varint,2,opt,name=json,proto3" json:"json,omitempty"`      // as in teahouse.v1.Opened
 	Mode          []byte                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`       // game.ModeOf; empty = the call failed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1998,12 +1998,13 @@ func (x *Pinned) GetMode() []byte {
 	return nil
 }
 
-// Cover is for how long a table holds where nobody was asked in secret, so that the time does not tell.
+// Cover configures timing padding. A hold (a pause in which seats may have secret prompts) is sometimes lengthened although no player
+// was prompted, so that its duration does not reveal whether one was.
 type Cover struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	LengthsMs     []uint32               `protobuf:"varint,1,rep,packed,name=lengths_ms,json=lengthsMs,proto3" json:"lengths_ms,omitempty"`   // quantiles of the lengths, ascending, at equal distances
-	AskedPercent  uint32                 `protobuf:"varint,2,opt,name=asked_percent,json=askedPercent,proto3" json:"asked_percent,omitempty"` // how many of the holds in which somebody was asked last so long too
-	OpenMs        uint32                 `protobuf:"varint,3,opt,name=open_ms,json=openMs,proto3" json:"open_ms,omitempty"`                   // how long people take on average whom everybody sees asked, when they are as quick as lengths_ms says
+	LengthsMs     []uint32               `protobuf:"varint,1,rep,packed,name=lengths_ms,json=lengthsMs,proto3" json:"lengths_ms,omitempty"`   // evenly spaced quantiles of the padded durations, ascending
+	AskedPercent  uint32                 `protobuf:"varint,2,opt,name=asked_percent,json=askedPercent,proto3" json:"asked_percent,omitempty"` // padding rate for holds in which a player was prompted, as a percentage of the rate for other holds
+	OpenMs        uint32                 `protobuf:"varint,3,opt,name=open_ms,json=openMs,proto3" json:"open_ms,omitempty"`                   // mean time per public prompt of a player whose secret answers are as fast as lengths_ms
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2059,14 +2060,14 @@ func (x *Cover) GetOpenMs() uint32 {
 	return 0
 }
 
-// Clock is how a table times its questions and what it tells people around them. Tables without one, made at
-// level 1, know only a time limit per prompt, and none of the events of level 2.
+// Clock holds a table's settings for timing prompts. Tables created at level 1 have none: they know only a
+// time limit per prompt, and send none of the events that level 2 added.
 type Clock struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
-	ReserveMs uint32                 `protobuf:"varint,1,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // of a seat in a hand, after the limits of prompts that are not secret
+	ReserveMs uint32                 `protobuf:"varint,1,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // time bank per seat and hand, used after the limit of a prompt that is not secret
 	Untimed   bool                   `protobuf:"varint,2,opt,name=untimed,proto3" json:"untimed,omitempty"`                      // prompts have no limit that a player notices
-	Strength  uint32                 `protobuf:"varint,3,opt,name=strength,proto3" json:"strength,omitempty"`                    // of the bots: game.Strength
-	Unrated   bool                   `protobuf:"varint,4,opt,name=unrated,proto3" json:"unrated,omitempty"`                      // the hands change nobody's standing; from level 6 on
+	Strength  uint32                 `protobuf:"varint,3,opt,name=strength,proto3" json:"strength,omitempty"`                    // the bots' game.Strength
+	Unrated   bool                   `protobuf:"varint,4,opt,name=unrated,proto3" json:"unrated,omitempty"`                      // the hands change no player's rating or points; from level 6 on
 	// From level 10 on, as in teahouse.link.v1.Timers:
 	TurnMs    uint32 `protobuf:"varint,5,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`
 	NoAuto    bool   `protobuf:"varint,6,opt,name=no_auto,json=noAuto,proto3" json:"no_auto,omitempty"`
@@ -2074,7 +2075,7 @@ type Clock struct {
 	// From level 11 on:
 	Declared       bool       `protobuf:"varint,8,opt,name=declared,proto3" json:"declared,omitempty"`                              // the table follows the clock and absence rules of a declared policy
 	IncrementMs    uint32     `protobuf:"varint,9,opt,name=increment_ms,json=incrementMs,proto3" json:"increment_ms,omitempty"`     // as in game.Policy
-	HiddenClocks   bool       `protobuf:"varint,10,opt,name=hidden_clocks,json=hiddenClocks,proto3" json:"hidden_clocks,omitempty"` // the same
+	HiddenClocks   bool       `protobuf:"varint,10,opt,name=hidden_clocks,json=hiddenClocks,proto3" json:"hidden_clocks,omitempty"` // as in game.Policy
 	NoTurnLimit    bool       `protobuf:"varint,11,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`  // public prompts have only the time bank, unless the rules give one its own limit
 	Correspondence bool       `protobuf:"varint,12,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                 // as in teahouse.link.v1.Timers
 	Late           Clock_Late `protobuf:"varint,13,opt,name=late,proto3,enum=teahouse.table.v1.Clock_Late" json:"late,omitempty"`   // level 12
@@ -2272,7 +2273,7 @@ type Attach struct {
 	Gateway       string                 `protobuf:"bytes,3,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	Session       uint64                 `protobuf:"varint,4,opt,name=session,proto3" json:"session,omitempty"`
 	LastEvent     uint64                 `protobuf:"varint,5,opt,name=last_event,json=lastEvent,proto3" json:"last_event,omitempty"`
-	LagMs         uint32                 `protobuf:"varint,6,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // round trip to the client; 0 = not known
+	LagMs         uint32                 `protobuf:"varint,6,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"` // round-trip time to the client; 0 = unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2412,7 +2413,7 @@ type Move struct {
 	Move          []byte                 `protobuf:"bytes,5,opt,name=move,proto3" json:"move,omitempty"`
 	AutoPlay      wirepb.AutoPlay        `protobuf:"varint,6,opt,name=auto_play,json=autoPlay,proto3,enum=teahouse.v1.AutoPlay" json:"auto_play,omitempty"`
 	Nonce         []byte                 `protobuf:"bytes,7,opt,name=nonce,proto3" json:"nonce,omitempty"`
-	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                                   // that the nonce is for
+	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                                   // the hand that the nonce is for
 	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`                                 // number of the hand that need not wait for this seat
 	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`                   // as in Attach; never in an archive
 	Resign        bool                   `protobuf:"varint,11,opt,name=resign,proto3" json:"resign,omitempty"`                              // from level 10 on
@@ -2587,13 +2588,13 @@ func (x *Leave) GetEpoch() uint64 {
 	return 0
 }
 
-// Deadline says that a prompt has timed out, or that the table's timer has.
+// Deadline says that a prompt has timed out, or that the table's timer has expired.
 type Deadline struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
 	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	Timer         uint64                 `protobuf:"varint,3,opt,name=timer,proto3" json:"timer,omitempty"`       // if not 0: the table's timer of this number, not a prompt
-	Deserted      bool                   `protobuf:"varint,4,opt,name=deserted,proto3" json:"deserted,omitempty"` // level 3: nobody has been at the table for long, neither prompt nor timer
+	Deserted      bool                   `protobuf:"varint,4,opt,name=deserted,proto3" json:"deserted,omitempty"` // level 3: no player has been connected for a long time; it concerns neither a prompt nor the timer
 	Steps         uint32                 `protobuf:"varint,50,opt,name=steps,proto3" json:"steps,omitempty"`      // level 11, with deserted: the most steps to play; 0 = 16
 	Phase         uint32                 `protobuf:"varint,51,opt,name=phase,proto3" json:"phase,omitempty"`      // level 11, if not 0: the game's phase with this serial
 	unknownFields protoimpl.UnknownFields
@@ -2779,7 +2780,7 @@ func (x *Settled) GetHand() uint32 {
 // Freed says that the coordinator has freed the players' bindings.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this player, that has resigned or left; 0 = all
+	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this player, who has resigned or left; 0 = all
 	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // level 12: as in teahouse.link.v1.Forfeit
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3092,12 +3093,12 @@ func (x *Kept) GetCommands() []*Applied {
 	return nil
 }
 
-// Applied is a command with what it was applied with.
+// Applied is a command and the context in which it was applied.
 type Applied struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NowMs         uint64                 `protobuf:"varint,1,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	Term          uint64                 `protobuf:"varint,2,opt,name=term,proto3" json:"term,omitempty"`
-	Others        uint32                 `protobuf:"varint,3,opt,name=others,proto3" json:"others,omitempty"` // deserted tables
+	Others        uint32                 `protobuf:"varint,3,opt,name=others,proto3" json:"others,omitempty"` // number of other deserted tables
 	Command       []byte                 `protobuf:"bytes,4,opt,name=command,proto3" json:"command,omitempty"`
 	Executable    uint64                 `protobuf:"fixed64,5,opt,name=executable,proto3" json:"executable,omitempty"` // level 13: as in Batch
 	unknownFields protoimpl.UnknownFields
@@ -3211,7 +3212,7 @@ type Shard struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	NowMs          uint64                 `protobuf:"varint,1,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	Created        uint64                 `protobuf:"varint,2,opt,name=created,proto3" json:"created,omitempty"`        // sequence number of the last creation
-	Refused        []uint64               `protobuf:"varint,3,rep,packed,name=refused,proto3" json:"refused,omitempty"` // refused creations, the newest ones, ascending
+	Refused        []uint64               `protobuf:"varint,3,rep,packed,name=refused,proto3" json:"refused,omitempty"` // sequence numbers of the newest refused creations, ascending
 	UnsettledBound uint32                 `protobuf:"varint,4,opt,name=unsettled_bound,json=unsettledBound,proto3" json:"unsettled_bound,omitempty"`
 	Tables         uint64                 `protobuf:"varint,5,opt,name=tables,proto3" json:"tables,omitempty"`                          // number of Table messages that follow
 	Parts          []byte                 `protobuf:"bytes,80,opt,name=parts,proto3" json:"parts,omitempty"`                            // level 11: what Part commands have carried since the last creation
@@ -3339,18 +3340,18 @@ func (x *Shard) GetExecutables() []uint64 {
 	return nil
 }
 
-// Sleeper is a sleeping correspondence match in a snapshot (level 12).
+// Sleeper is a sleeping correspondence match, one that is kept only in compressed form, in a snapshot (level 12).
 type Sleeper struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Table []byte                 `protobuf:"bytes,1,opt,name=table,proto3" json:"table,omitempty"` // a Table, compressed with zstd
-	// What the shard's indexes need. Only a reader that equals Shard.writer uses these; any other decodes the table.
+	// Fields for the shard's indexes. Only a build that equals Shard.writer uses them; any other decodes the table.
 	Id            uint64   `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
 	Game          string   `protobuf:"bytes,3,opt,name=game,proto3" json:"game,omitempty"`
 	GameVersion   uint32   `protobuf:"varint,4,opt,name=game_version,json=gameVersion,proto3" json:"game_version,omitempty"`
 	Scripted      bool     `protobuf:"varint,5,opt,name=scripted,proto3" json:"scripted,omitempty"`
 	Paused        bool     `protobuf:"varint,6,opt,name=paused,proto3" json:"paused,omitempty"`
 	Players       []uint64 `protobuf:"varint,7,rep,packed,name=players,proto3" json:"players,omitempty"`   // by seat
-	Revision      uint64   `protobuf:"varint,8,opt,name=revision,proto3" json:"revision,omitempty"`        // of the orders that it has followed
+	Revision      uint64   `protobuf:"varint,8,opt,name=revision,proto3" json:"revision,omitempty"`        // revision of the last MatchClocks that it has applied
 	DueMs         uint64   `protobuf:"varint,9,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"` // match time of its next deadline; 0 = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3463,7 +3464,7 @@ type Table struct {
 	Seats      []*Seat                `protobuf:"bytes,9,rep,name=seats,proto3" json:"seats,omitempty"`
 	Phase      Phase                  `protobuf:"varint,10,opt,name=phase,proto3,enum=teahouse.table.v1.Phase" json:"phase,omitempty"`
 	Hand       uint32                 `protobuf:"varint,11,opt,name=hand,proto3" json:"hand,omitempty"`
-	Dealer     uint32                 `protobuf:"varint,12,opt,name=dealer,proto3" json:"dealer,omitempty"` // of hand
+	Dealer     uint32                 `protobuf:"varint,12,opt,name=dealer,proto3" json:"dealer,omitempty"` // the dealer of the current hand
 	NextDealer uint32                 `protobuf:"varint,21,opt,name=next_dealer,json=nextDealer,proto3" json:"next_dealer,omitempty"`
 	Play       []byte                 `protobuf:"bytes,13,opt,name=play,proto3" json:"play,omitempty"` // Hand.Snapshot
 	Voided     bool                   `protobuf:"varint,14,opt,name=voided,proto3" json:"voided,omitempty"`
@@ -3476,25 +3477,25 @@ type Table struct {
 	Entries     []*wirepb.ArchiveEntry `protobuf:"bytes,19,rep,name=entries,proto3" json:"entries,omitempty"`
 	Pending     []*Pending             `protobuf:"bytes,20,rep,name=pending,proto3" json:"pending,omitempty"`
 	Committed   uint32                 `protobuf:"varint,22,opt,name=committed,proto3" json:"committed,omitempty"`                        // number of the last hand whose seed was committed to
-	Mixes       []*wirepb.Revealed     `protobuf:"bytes,23,rep,name=mixes,proto3" json:"mixes,omitempty"`                                 // nonces and dealers of the dealt hands, without seeds
-	Delayed     bool                   `protobuf:"varint,24,opt,name=delayed,proto3" json:"delayed,omitempty"`                            // the seats were told that the next hand is late
-	GameVersion uint32                 `protobuf:"varint,25,opt,name=game_version,json=gameVersion,proto3" json:"game_version,omitempty"` // game.Game.Version that is played; 0 = 1
-	ToldVersion uint32                 `protobuf:"varint,26,opt,name=told_version,json=toldVersion,proto3" json:"told_version,omitempty"` // game.Game.Version of the build whose events the streams keep; 0 = 1
-	Turn        *Turn                  `protobuf:"bytes,27,opt,name=turn,proto3" json:"turn,omitempty"`                                   // absent = nobody is waited for openly
+	Mixes       []*wirepb.Revealed     `protobuf:"bytes,23,rep,name=mixes,proto3" json:"mixes,omitempty"`                                 // nonces and dealers of the most recent hands, without seeds
+	Delayed     bool                   `protobuf:"varint,24,opt,name=delayed,proto3" json:"delayed,omitempty"`                            // the seats have been notified that the next hand is delayed
+	GameVersion uint32                 `protobuf:"varint,25,opt,name=game_version,json=gameVersion,proto3" json:"game_version,omitempty"` // the game.Game.Version that the table plays; 0 = 1
+	ToldVersion uint32                 `protobuf:"varint,26,opt,name=told_version,json=toldVersion,proto3" json:"told_version,omitempty"` // game.Game.Version of the build that produced the events in the streams; 0 = 1
+	Turn        *Turn                  `protobuf:"bytes,27,opt,name=turn,proto3" json:"turn,omitempty"`                                   // absent = the table publicly waits for no seat
 	// Level 3.
 	Deserted      bool   `protobuf:"varint,28,opt,name=deserted,proto3" json:"deserted,omitempty"`                                  // the rest of the round is played at once
 	DesertedDueMs uint64 `protobuf:"varint,29,opt,name=deserted_due_ms,json=desertedDueMs,proto3" json:"deserted_due_ms,omitempty"` // log time of the next Deadline for that; 0 = none
 	// Level 10.
 	Scoring  string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
-	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // with which a resignation has ended the round; 0 = none has
+	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // the hand with which a resignation has ended the round; 0 = none
 	// Level 10.
-	Commands   uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // applied to a checked table, without Check and Void
+	Commands   uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // number of commands applied to a checked table, not counting Check and Void
 	Confirmed  uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
 	Quarantine *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
 	Kept       *Kept       `protobuf:"bytes,90,opt,name=kept,proto3" json:"kept,omitempty"` // level 11, in a snapshot only
 	// Level 10, for a scripted game.
 	Script         []byte `protobuf:"bytes,42,opt,name=script,proto3" json:"script,omitempty"`                                        // as in Create
-	ScriptFailures uint32 `protobuf:"varint,43,opt,name=script_failures,json=scriptFailures,proto3" json:"script_failures,omitempty"` // in a row
+	ScriptFailures uint32 `protobuf:"varint,43,opt,name=script_failures,json=scriptFailures,proto3" json:"script_failures,omitempty"` // consecutive failures of the script
 	ScriptRecorded uint32 `protobuf:"varint,44,opt,name=script_recorded,json=scriptRecorded,proto3" json:"script_recorded,omitempty"` // bytes of the open hand's positions in its archive
 	ScriptStreamed uint32 `protobuf:"varint,45,opt,name=script_streamed,json=scriptStreamed,proto3" json:"script_streamed,omitempty"` // bytes of its views and prompts in the streams
 	// Level 11: what the open hand has used of its limits.
@@ -3504,11 +3505,11 @@ type Table struct {
 	Reason    string `protobuf:"bytes,60,opt,name=reason,proto3" json:"reason,omitempty"`        // as in teahouse.v1.RoundEnded
 	Inherited bool   `protobuf:"varint,61,opt,name=inherited,proto3" json:"inherited,omitempty"` // on this replica, a build with another version of the game has computed part of the hand
 	// Level 11, for a declared table.
-	Data           []byte          `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // as in CreateTable, both
+	Data           []byte          `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // data and key are as in CreateTable
 	Key            string          `protobuf:"bytes,71,opt,name=key,proto3" json:"key,omitempty"`                                // never in an archive
 	Period         *Period         `protobuf:"bytes,72,opt,name=period,proto3" json:"period,omitempty"`                          // absent = the game is in no timed phase
 	Ending         wirepb.Ending   `protobuf:"varint,73,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // of the last finished hand
-	FinalView      []byte          `protobuf:"bytes,74,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // as in teahouse.v1.TableView, both
+	FinalView      []byte          `protobuf:"bytes,74,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // final_view and unrated are as in teahouse.v1.TableView
 	Unrated        bool            `protobuf:"varint,75,opt,name=unrated,proto3" json:"unrated,omitempty"`
 	DataWithheld   bool            `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
 	Correspondence *Correspondence `protobuf:"bytes,80,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                  // level 11; absent = a live table
@@ -3517,7 +3518,7 @@ type Table struct {
 	IdleHands  uint32   `protobuf:"varint,141,opt,name=idle_hands,json=idleHands,proto3" json:"idle_hands,omitempty"`    // of an open-ended round: hands in a row that no player has attended
 	ResignedIn uint32   `protobuf:"varint,142,opt,name=resigned_in,json=resignedIn,proto3" json:"resigned_in,omitempty"` // of an open-ended round: the hand of the newest resignation
 	Draw       []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // as teahouse.v1.DrawOffer.seats
-	Drawn      bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // as in teahouse.v1.TableView, both
+	Drawn      bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // drawn and aborted are as in teahouse.v1.TableView
 	Aborted    bool     `protobuf:"varint,145,opt,name=aborted,proto3" json:"aborted,omitempty"`
 	AbortedBy  uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // as in teahouse.link.v1.TableEnded
 	Roster     *Roster  `protobuf:"bytes,147,opt,name=roster,proto3" json:"roster,omitempty"`                         // absent = the seats never change
@@ -4001,26 +4002,26 @@ func (x *Table) GetAnswered() bool {
 	return false
 }
 
-// Roster is what an open table has beyond its seats. An archive has only shown.
+// Roster is the state that an open table has in addition to its seats. An archive keeps only the field shown.
 type Roster struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Bystanders      []*Seat                `protobuf:"bytes,1,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
 	Departed        []*Seat                `protobuf:"bytes,2,rep,name=departed,proto3" json:"departed,omitempty"` // the last players that were released, oldest first
-	Shown           []*wirepb.Bystander    `protobuf:"bytes,3,rep,name=shown,proto3" json:"shown,omitempty"`       // as in the last Seating, like too_few
+	Shown           []*wirepb.Bystander    `protobuf:"bytes,3,rep,name=shown,proto3" json:"shown,omitempty"`       // shown and too_few are as in the last Seating
 	TooFew          bool                   `protobuf:"varint,4,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"`
 	FirstDealer     uint32                 `protobuf:"varint,5,opt,name=first_dealer,json=firstDealer,proto3" json:"first_dealer,omitempty"`              // a chair
 	Stays           uint64                 `protobuf:"varint,6,opt,name=stays,proto3" json:"stays,omitempty"`                                             // counts the arrivals of players and bots
 	Attachments     uint64                 `protobuf:"varint,7,opt,name=attachments,proto3" json:"attachments,omitempty"`                                 // counts the attaches
-	Arrivals        uint32                 `protobuf:"varint,8,opt,name=arrivals,proto3" json:"arrivals,omitempty"`                                       // during the open hand
+	Arrivals        uint32                 `protobuf:"varint,8,opt,name=arrivals,proto3" json:"arrivals,omitempty"`                                       // number of arrivals during the open hand
 	BotEvents       uint64                 `protobuf:"varint,9,opt,name=bot_events,json=botEvents,proto3" json:"bot_events,omitempty"`                    // the highest event number of any earlier bot
-	ForgottenEvents uint64                 `protobuf:"varint,10,opt,name=forgotten_events,json=forgottenEvents,proto3" json:"forgotten_events,omitempty"` // the highest event number of any player that departed no longer holds
+	ForgottenEvents uint64                 `protobuf:"varint,10,opt,name=forgotten_events,json=forgottenEvents,proto3" json:"forgotten_events,omitempty"` // the highest event number of any player that has been dropped from departed
 	ForgottenMoves  uint64                 `protobuf:"varint,11,opt,name=forgotten_moves,json=forgottenMoves,proto3" json:"forgotten_moves,omitempty"`    // the same for move numbers
 	// Log times; 0 = not running.
 	GatherDueMs uint64      `protobuf:"varint,12,opt,name=gather_due_ms,json=gatherDueMs,proto3" json:"gather_due_ms,omitempty"` // until then, the deal waits for newcomers to attach
-	EmptyDueMs  uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // the table closes without players
-	StallDueMs  uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // the table closes with too few
+	EmptyDueMs  uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // when the table closes for having no players
+	StallDueMs  uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // when the table closes for having too few
 	News        []*StayNews `protobuf:"bytes,15,rep,name=news,proto3" json:"news,omitempty"`                                     // not known to be in the database, oldest first
-	Reported    uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // the number of news before these
+	Reported    uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // how many StayNews precede these
 	Lineups     []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the newest ones, oldest first
 	// Level 13, at a queue's table.
 	Attendance         *linkpb.Attendance `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`
@@ -4200,7 +4201,7 @@ func (x *Roster) GetStrandedDueMs() uint64 {
 	return 0
 }
 
-// Stay is the time of a player or a bot at an open table.
+// Stay is one visit of a player or a bot to an open table, from arrival to departure.
 type Stay struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // from Roster.stays
@@ -4213,10 +4214,10 @@ type Stay struct {
 	Misses    uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
 	IdleDueMs uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
 	Reason    string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
-	Closed    bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and in the news
+	Closed    bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and has been added to Roster.news
 	Spent     bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so a later stay starts at 0
 	// Level 13.
-	ExpectedDueMs uint64 `protobuf:"varint,170,opt,name=expected_due_ms,json=expectedDueMs,proto3" json:"expected_due_ms,omitempty"` // log time until which a newcomer counts as present without attaching; 0 = it is over
+	ExpectedDueMs uint64 `protobuf:"varint,170,opt,name=expected_due_ms,json=expectedDueMs,proto3" json:"expected_due_ms,omitempty"` // log time until which a newcomer counts as present without attaching; 0 = that time has passed
 	Played        bool   `protobuf:"varint,171,opt,name=played,proto3" json:"played,omitempty"`                                      // the player has been dealt in, also in an earlier stay that this one continues
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4350,7 +4351,7 @@ func (x *Stay) GetPlayed() bool {
 	return false
 }
 
-// StayNews is an arrival or a departure that the backend has yet to be told of.
+// StayNews is an arrival or a departure that has yet to be reported to the backend.
 type StayNews struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -4419,7 +4420,7 @@ func (x *StayNews) GetHand() uint32 {
 	return 0
 }
 
-// Lineup is the players by seat from a hand on; 0 = a bot.
+// Lineup lists the players by seat, starting with a hand; 0 = a bot.
 type Lineup struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
@@ -4676,7 +4677,7 @@ func (x *EarlierPrompt) GetPayload() []byte {
 	return nil
 }
 
-// Correspondence is what a correspondence match has beyond a live table.
+// Correspondence is the state that a correspondence match has in addition to that of a live table.
 type Correspondence struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Match          uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`                                           // the id of its first table, which keys its hands, commitments and webhooks
@@ -4691,7 +4692,7 @@ type Correspondence struct {
 	// Level 12: the match's time minus its shard's log time. Every other time in the table and its archives is the match's own, so a
 	// transfer changes only this.
 	ClockOffsetMs int64               `protobuf:"zigzag64,120,opt,name=clock_offset_ms,json=clockOffsetMs,proto3" json:"clock_offset_ms,omitempty"`
-	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest orders that it has followed
+	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest operators' orders that it has applied
 	// Level 12, with Timing.rounds:
 	Previous      *wirepb.PreviousHand `protobuf:"bytes,160,opt,name=previous,proto3" json:"previous,omitempty"`                  // kept while a seat is behind
 	Behind        uint32               `protobuf:"varint,161,opt,name=behind,proto3" json:"behind,omitempty"`                     // bit set of the seats that have not moved since that hand
@@ -4836,7 +4837,7 @@ func (x *Correspondence) GetExpelled() uint32 {
 	return 0
 }
 
-// TurnStart is a prompt that the backend has yet to be told of.
+// TurnStart is a prompt that has yet to be reported to the backend.
 type TurnStart struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Changes       uint64                 `protobuf:"varint,1,opt,name=changes,proto3" json:"changes,omitempty"` // Correspondence.changes after the command that opened it
@@ -4844,7 +4845,7 @@ type TurnStart struct {
 	Prompt        uint64                 `protobuf:"varint,3,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`
 	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"`               // log time
-	OfferedBy     uint64                 `protobuf:"varint,180,opt,name=offered_by,json=offeredBy,proto3" json:"offered_by,omitempty"` // level 13: it is no prompt but this player's draw offer, and prompt numbers the event
+	OfferedBy     uint64                 `protobuf:"varint,180,opt,name=offered_by,json=offeredBy,proto3" json:"offered_by,omitempty"` // level 13: if set, this is that player's draw offer instead of a prompt, and prompt is the number of its event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5043,7 +5044,7 @@ func (x *Timer) GetReserveMs() uint32 {
 	return 0
 }
 
-// Turn is whom the table openly waits for, as its seats were told.
+// Turn lists the seats that the table publicly waits for, as last sent to the seats.
 type Turn struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Seats    []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`
@@ -5127,9 +5128,9 @@ type Seat struct {
 	Name       string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Total      int64                  `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
 	Auto       bool                   `protobuf:"varint,4,opt,name=auto,proto3" json:"auto,omitempty"`                             // auto-play is on
-	AutoShown  bool                   `protobuf:"varint,19,opt,name=auto_shown,json=autoShown,proto3" json:"auto_shown,omitempty"` // what the other seats were told about it
-	Timeouts   uint32                 `protobuf:"varint,5,opt,name=timeouts,proto3" json:"timeouts,omitempty"`                     // in a row
-	Unattended uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // prompts that are not secret and timed out, in a row
+	AutoShown  bool                   `protobuf:"varint,19,opt,name=auto_shown,json=autoShown,proto3" json:"auto_shown,omitempty"` // the value of auto that the other seats were last sent
+	Timeouts   uint32                 `protobuf:"varint,5,opt,name=timeouts,proto3" json:"timeouts,omitempty"`                     // consecutive timeouts
+	Unattended uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // consecutive timeouts of prompts that are not secret
 	Switches   uint32                 `protobuf:"varint,18,opt,name=switches,proto3" json:"switches,omitempty"`                    // requests to switch auto-play since the deal
 	Left       bool                   `protobuf:"varint,6,opt,name=left,proto3" json:"left,omitempty"`
 	Attached   bool                   `protobuf:"varint,7,opt,name=attached,proto3" json:"attached,omitempty"`
@@ -5138,25 +5139,25 @@ type Seat struct {
 	Gateway    string                 `protobuf:"bytes,10,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	Session    uint64                 `protobuf:"varint,11,opt,name=session,proto3" json:"session,omitempty"`
 	Nonce      []byte                 `protobuf:"bytes,20,opt,name=nonce,proto3" json:"nonce,omitempty"`      // for the hand that was committed to last
-	Number     uint64                 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`   // of the last accepted move
-	Hash       uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // of its content
+	Number     uint64                 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`   // number of the last accepted move
+	Hash       uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // hash of that move's content
 	Dropped    uint64                 `protobuf:"varint,14,opt,name=dropped,proto3" json:"dropped,omitempty"` // number of the last event that is no longer kept
 	Events     [][]byte               `protobuf:"bytes,15,rep,name=events,proto3" json:"events,omitempty"`
 	HandEnd    uint64                 `protobuf:"varint,16,opt,name=hand_end,json=handEnd,proto3" json:"hand_end,omitempty"` // number of the last HandEnded event
 	Prompt     *Prompt                `protobuf:"bytes,17,opt,name=prompt,proto3" json:"prompt,omitempty"`
-	ReserveMs  uint32                 `protobuf:"varint,22,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // left in this hand
-	GraceMs    uint32                 `protobuf:"varint,23,opt,name=grace_ms,json=graceMs,proto3" json:"grace_ms,omitempty"`       // of the newest lag
+	ReserveMs  uint32                 `protobuf:"varint,22,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // time bank left in this hand
+	GraceMs    uint32                 `protobuf:"varint,23,opt,name=grace_ms,json=graceMs,proto3" json:"grace_ms,omitempty"`       // grace period for latency, from the newest lag_ms
 	Ready      bool                   `protobuf:"varint,24,opt,name=ready,proto3" json:"ready,omitempty"`                          // for the next hand
-	Here       bool                   `protobuf:"varint,25,opt,name=here,proto3" json:"here,omitempty"`                            // what the seats were told about attached
-	Comings    uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // how often they were told so since the deal
+	Here       bool                   `protobuf:"varint,25,opt,name=here,proto3" json:"here,omitempty"`                            // the value of attached that the seats were last sent
+	Comings    uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // how many changes of here they were sent since the deal
 	Happened   []uint64               `protobuf:"varint,27,rep,packed,name=happened,proto3" json:"happened,omitempty"`             // log time of each of events
 	Rating     int64                  `protobuf:"zigzag64,29,opt,name=rating,proto3" json:"rating,omitempty"`                      // as in teahouse.link.v1.Seat
-	PaceMs     uint32                 `protobuf:"varint,28,opt,name=pace_ms,json=paceMs,proto3" json:"pace_ms,omitempty"`          // level 3: how long the player takes lately when everybody sees him asked; 0 = not known yet
+	PaceMs     uint32                 `protobuf:"varint,28,opt,name=pace_ms,json=paceMs,proto3" json:"pace_ms,omitempty"`          // level 3: moving average of the player's time per public prompt; 0 = unknown
 	// Level 10.
 	Resigned uint32 `protobuf:"varint,40,opt,name=resigned,proto3" json:"resigned,omitempty"` // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
 	Released uint64 `protobuf:"varint,41,opt,name=released,proto3" json:"released,omitempty"` // number of the Released event that it got while the others played on; 0 = none
 	// Level 11.
-	Team  uint32 `protobuf:"varint,70,opt,name=team,proto3" json:"team,omitempty"` // as in teahouse.link.v1.Seat, both
+	Team  uint32 `protobuf:"varint,70,opt,name=team,proto3" json:"team,omitempty"` // team and data are as in teahouse.link.v1.Seat
 	Data  []byte `protobuf:"bytes,71,opt,name=data,proto3" json:"data,omitempty"`
 	Rests bool   `protobuf:"varint,72,opt,name=rests,proto3" json:"rests,omitempty"` // the bot has answered an optional prompt since the last Turn
 	// Level 12.
@@ -5164,11 +5165,11 @@ type Seat struct {
 	Departed bool             `protobuf:"varint,31,opt,name=departed,proto3" json:"departed,omitempty"` // the player has left a finished seat or an open table
 	Moved    bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // as in teahouse.v1.SeatStatus
 	Offers   uint32           `protobuf:"varint,33,opt,name=offers,proto3" json:"offers,omitempty"`     // draw offers in this hand
-	Offered  bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // since its last move
+	Offered  bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // it has offered a draw since its last move
 	Earlier  []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // of the open prompt's turn, oldest first
 	Stay     *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
 	// Level 13.
-	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // what resigned would have been when the seat finished
+	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // the value that resigned would have got when the seat finished
 	AutoChosen    bool   `protobuf:"varint,171,opt,name=auto_chosen,json=autoChosen,proto3" json:"auto_chosen,omitempty"`          // the player has asked for the auto-play that is on
 	// Level 14.
 	Fined         bool `protobuf:"varint,190,opt,name=fined,proto3" json:"fined,omitempty"`                               // as in ending.Seat
@@ -5529,8 +5530,8 @@ type Prompt struct {
 	OpenedMs  uint64                 `protobuf:"varint,3,opt,name=opened_ms,json=openedMs,proto3" json:"opened_ms,omitempty"`
 	LimitMs   uint32                 `protobuf:"varint,4,opt,name=limit_ms,json=limitMs,proto3" json:"limit_ms,omitempty"`
 	DueMs     uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"`
-	Secret    bool                   `protobuf:"varint,6,opt,name=secret,proto3" json:"secret,omitempty"`                        // of a table with a clock
-	ReserveMs uint32                 `protobuf:"varint,7,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // that may be used up after limit_ms
+	Secret    bool                   `protobuf:"varint,6,opt,name=secret,proto3" json:"secret,omitempty"`                        // set only at a table with a Clock
+	ReserveMs uint32                 `protobuf:"varint,7,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // time bank that may be used after limit_ms
 	// Level 11, for a declared table.
 	Optional      bool   `protobuf:"varint,8,opt,name=optional,proto3" json:"optional,omitempty"`
 	WaitMs        uint32 `protobuf:"varint,9,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`  // replaces a limit that is not shown
@@ -5778,7 +5779,7 @@ func (x *Pending) GetSeats() []*Seat {
 	return nil
 }
 
-// Clocks brings a correspondence match up to the operators' orders. Without a table it is for the shard and all its matches.
+// Clocks applies the operators' orders to a correspondence match. Without a table, it applies to the shard and all its matches.
 type Clocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Orders        *linkpb.MatchClocks    `protobuf:"bytes,1,opt,name=orders,proto3" json:"orders,omitempty"`

@@ -36,9 +36,9 @@ type OpenTable struct {
 	Rated   bool                   `protobuf:"varint,6,opt,name=rated,proto3" json:"rated,omitempty"` // the hands count in ratings, points and leaderboards
 	// These need cluster level 11. An absent setting is the game's.
 	Data           []byte   `protobuf:"bytes,7,opt,name=data,proto3" json:"data,omitempty"`                         // private JSON for the game's setup
-	SeatData       [][]byte `protobuf:"bytes,8,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // the same by seat; none, or one for each player
+	SeatData       [][]byte `protobuf:"bytes,8,rep,name=seat_data,json=seatData,proto3" json:"seat_data,omitempty"` // private JSON by seat; none, or one for each player
 	Untimed        bool     `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`
-	TurnMs         *uint32  `protobuf:"varint,10,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"` // as in teahouse.v1.RoomPlay, like the next two
+	TurnMs         *uint32  `protobuf:"varint,10,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"` // turn_ms, reserve_ms and increment_ms are as in teahouse.v1.RoomPlay
 	ReserveMs      *uint32  `protobuf:"varint,11,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`
 	IncrementMs    *uint32  `protobuf:"varint,12,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"`
 	AutoPlay       *bool    `protobuf:"varint,13,opt,name=auto_play,json=autoPlay,proto3,oneof" json:"auto_play,omitempty"`
@@ -46,12 +46,12 @@ type OpenTable struct {
 	Owner          string   `protobuf:"bytes,15,opt,name=owner,proto3" json:"owner,omitempty"`                    // as in OwnTable
 	Correspondence bool     `protobuf:"varint,16,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // adds the codes MATCHES_FULL and MATCHES_CLUSTER_FULL
 	// These need cluster level 12.
-	OpenSeats    *bool  `protobuf:"varint,17,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // as in Timers, like the next two. An open table needs no players
+	OpenSeats    *bool  `protobuf:"varint,17,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // this and the next two are as in Timers. An open table can start without players
 	CloseAfterMs uint32 `protobuf:"varint,18,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"`
 	Aborts       *bool  `protobuf:"varint,19,opt,name=aborts,proto3,oneof" json:"aborts,omitempty"`
 	Seats        uint32 `protobuf:"varint,20,opt,name=seats,proto3" json:"seats,omitempty"` // the most players of an open table; 0 = the game's
-	// If set, no table is made: the one player takes a seat at this open table of the owner, with seat_data. It adds the codes BANNED,
-	// TABLE_FULL and TABLE_GONE.
+	// If set, no table is created. Instead the single player takes a seat, with seat_data, at this open table of the same owner. This
+	// adds the codes BANNED, TABLE_FULL and TABLE_GONE.
 	Table         uint64 `protobuf:"varint,21,opt,name=table,proto3" json:"table,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -571,7 +571,7 @@ type WebhooksReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Enabled       bool                   `protobuf:"varint,1,opt,name=enabled,proto3" json:"enabled,omitempty"` // the leader has a webhook URL
 	Pending       uint64                 `protobuf:"varint,2,opt,name=pending,proto3" json:"pending,omitempty"`
-	Limit         uint64                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                     // of pending
+	Limit         uint64                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                     // maximum number of pending events
 	Dropped       uint64                 `protobuf:"varint,4,opt,name=dropped,proto3" json:"dropped,omitempty"`                                 // events that exceeded the limit and can still be redelivered
 	OldestUnixMs  int64                  `protobuf:"varint,5,opt,name=oldest_unix_ms,json=oldestUnixMs,proto3" json:"oldest_unix_ms,omitempty"` // when the oldest pending event was created; 0 = there is none
 	Events        []*WebhooksReply_Event `protobuf:"bytes,6,rep,name=events,proto3" json:"events,omitempty"`                                    // newest first
@@ -784,7 +784,7 @@ func (x *RedeliverReply) GetNext() uint64 {
 // PeekReply answers cluster.peek, with which the coordinator's leader asks a shard's leader about Request.table. Codes: OK, TABLE_GONE.
 type PeekReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	View          []byte                 `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"` // the public teahouse.v1.TableView, without the game's
+	View          []byte                 `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"` // the public teahouse.v1.TableView, without the game's view
 	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`   // as in CreateTable
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -145,7 +145,8 @@ func (x *PlayerMatchesReply) GetEndedChallenges() []*wirepb.Challenge {
 	return nil
 }
 
-// Block is cluster.block, from level 13 on: Request.player has blocked another player, and the database has that. It is idempotent.
+// Block is cluster.block, from level 13 on: Request.player has blocked another player, and the block is already in the database. It is
+// idempotent.
 type Block struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Other         uint64                 `protobuf:"varint,1,opt,name=other,proto3" json:"other,omitempty"`
@@ -609,12 +610,13 @@ func (x *Forfeit) GetRegroup() *Regroup {
 	return nil
 }
 
-// Regroup answers the Attendance of a stranded table. It has no effect once that has changed.
+// Regroup is the coordinator's answer to the Attendance of a stranded table, one with too few players. It has no effect if the
+// attendance has changed since.
 type Regroup struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"`
-	Moves         []uint64               `protobuf:"varint,2,rep,packed,name=moves,proto3" json:"moves,omitempty"` // these stays end, and their players return to the queue
-	Offers        bool                   `protobuf:"varint,3,opt,name=offers,proto3" json:"offers,omitempty"`      // the other players may follow
+	Moves         []uint64               `protobuf:"varint,2,rep,packed,name=moves,proto3" json:"moves,omitempty"` // the stays to end, whose players return to the queue
+	Offers        bool                   `protobuf:"varint,3,opt,name=offers,proto3" json:"offers,omitempty"`      // the other players are offered a move too
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -714,8 +716,8 @@ func (x *ForfeitReply) GetKept() bool {
 	return false
 }
 
-// Transfer is cluster.transfer: the coordinator's leader has a shard's leader take one step in moving a batch of sleeping matches
-// from a source shard to a target. Every step is idempotent. It needs cluster level 12.
+// Transfer is cluster.transfer: the coordinator's leader asks a shard's leader to take one step in moving a batch of sleeping (idle)
+// matches from a source shard to a target shard. Every step is idempotent. It needs cluster level 12.
 type Transfer struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Number uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // of the transfer; 0 with offer
@@ -825,11 +827,11 @@ type isTransfer_Step interface {
 }
 
 type Transfer_Offer struct {
-	Offer uint32 `protobuf:"varint,2,opt,name=offer,proto3,oneof"` // to the source: choose up to so many matches, and reply with their tables
+	Offer uint32 `protobuf:"varint,2,opt,name=offer,proto3,oneof"` // to the source: choose up to this many matches, and reply with their tables
 }
 
 type Transfer_Freeze struct {
-	Freeze uint32 `protobuf:"varint,3,opt,name=freeze,proto3,oneof"` // to the source: freeze up to so many of those
+	Freeze uint32 `protobuf:"varint,3,opt,name=freeze,proto3,oneof"` // to the source: freeze up to this many of those matches
 }
 
 type Transfer_Read struct {
@@ -912,7 +914,7 @@ type Cargo struct {
 	Offset        uint64                 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"`
 	Data          []byte                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
 	Last          bool                   `protobuf:"varint,3,opt,name=last,proto3" json:"last,omitempty"`
-	Sum           uint64                 `protobuf:"fixed64,4,opt,name=sum,proto3" json:"sum,omitempty"` // of all parts; two leaders may encode a match differently
+	Sum           uint64                 `protobuf:"fixed64,4,opt,name=sum,proto3" json:"sum,omitempty"` // checksum of all parts, because two leaders may encode a match differently
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -975,13 +977,13 @@ func (x *Cargo) GetSum() uint64 {
 	return 0
 }
 
-// MatchClocks is what operators have ordered for the clocks of all correspondence matches, from level 12 on. The coordinator
-// decides it. As cluster.adopt-clocks, its leader passes it to the leader of Request.group.
+// MatchClocks holds the operators' orders (pause, add time) for the clocks of all correspondence matches, from level 12 on. The
+// coordinator owns it. As cluster.adopt-clocks, the coordinator's leader passes it to the leader of Request.group.
 type MatchClocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"` // counts the orders
 	Paused        bool                   `protobuf:"varint,2,opt,name=paused,proto3" json:"paused,omitempty"`
-	AddedMs       uint64                 `protobuf:"varint,3,opt,name=added_ms,json=addedMs,proto3" json:"added_ms,omitempty"` // the sum of all additions
+	AddedMs       uint64                 `protobuf:"varint,3,opt,name=added_ms,json=addedMs,proto3" json:"added_ms,omitempty"` // total time added so far
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1041,7 +1043,7 @@ func (x *MatchClocks) GetAddedMs() uint64 {
 type SetMatchClocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Paused        *bool                  `protobuf:"varint,1,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
-	AddMs         uint64                 `protobuf:"varint,2,opt,name=add_ms,json=addMs,proto3" json:"add_ms,omitempty"` // to every running turn, up to 14 days
+	AddMs         uint64                 `protobuf:"varint,2,opt,name=add_ms,json=addMs,proto3" json:"add_ms,omitempty"` // time to add to every running turn, up to 14 days
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1093,7 +1095,7 @@ func (x *SetMatchClocks) GetAddMs() uint64 {
 type SetMatchClocksReply struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Paused            bool                   `protobuf:"varint,1,opt,name=paused,proto3" json:"paused,omitempty"`
-	UnreachableShards []uint32               `protobuf:"varint,2,rep,packed,name=unreachable_shards,json=unreachableShards,proto3" json:"unreachable_shards,omitempty"` // they have not confirmed the order, and follow it before their next deadline
+	UnreachableShards []uint32               `protobuf:"varint,2,rep,packed,name=unreachable_shards,json=unreachableShards,proto3" json:"unreachable_shards,omitempty"` // shards that have not confirmed the order; they apply it before their next deadline
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -1144,7 +1146,7 @@ func (x *SetMatchClocksReply) GetUnreachableShards() []uint32 {
 
 type ChallengesReply_Network struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Network       uint64                 `protobuf:"fixed64,1,opt,name=network,proto3" json:"network,omitempty"` // stands for the IPv4 address or IPv6 /48 of challengers; 0 = trusted or unknown
+	Network       uint64                 `protobuf:"fixed64,1,opt,name=network,proto3" json:"network,omitempty"` // an opaque stand-in for the challengers' IPv4 address or IPv6 /48; 0 = trusted or unknown
 	Challenges    uint32                 `protobuf:"varint,2,opt,name=challenges,proto3" json:"challenges,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1281,7 +1283,7 @@ func (x *Audience_Listener) GetEpoch() uint64 {
 
 type Transfer_Moved struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Tables        []uint64               `protobuf:"varint,1,rep,packed,name=tables,proto3" json:"tables,omitempty"` // by the receiver's ids
+	Tables        []uint64               `protobuf:"varint,1,rep,packed,name=tables,proto3" json:"tables,omitempty"` // the table ids at the receiving shard
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

@@ -27,12 +27,12 @@ const (
 type Load struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Clients       uint32                 `protobuf:"varint,1,opt,name=clients,proto3" json:"clients,omitempty"`     // open client connections
-	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`         // of these connections
+	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`         // maximum number of client connections
 	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`     // calls that wait for admission, such as logins
 	Refusal       string                 `protobuf:"bytes,4,opt,name=refusal,proto3" json:"refusal,omitempty"`      // why the gateway takes no new clients, apart from a drain; empty = no reason
 	Nodes         []*NodeCalls           `protobuf:"bytes,5,rep,name=nodes,proto3" json:"nodes,omitempty"`          // sent to the coordinator's leader only
-	Drained       bool                   `protobuf:"varint,6,opt,name=drained,proto3" json:"drained,omitempty"`     // its drain is in effect
-	Suspended     bool                   `protobuf:"varint,7,opt,name=suspended,proto3" json:"suspended,omitempty"` // its drain is not, because no other gateway has room
+	Drained       bool                   `protobuf:"varint,6,opt,name=drained,proto3" json:"drained,omitempty"`     // the gateway's drain is in effect
+	Suspended     bool                   `protobuf:"varint,7,opt,name=suspended,proto3" json:"suspended,omitempty"` // its drain is suspended, because no other gateway has room
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

@@ -72,7 +72,7 @@ func (x *Locate) GetTable() uint64 {
 
 type LocateReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`         // where the match is played; 0 = nowhere at the moment
+	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`         // the match's current table; 0 = it has none at the moment
 	Resumable     bool                   `protobuf:"varint,2,opt,name=resumable,proto3" json:"resumable,omitempty"` // that table has all events and moves of the one that was asked for
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

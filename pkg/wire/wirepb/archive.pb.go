@@ -314,7 +314,7 @@ func (x *PlainHand) GetSeats() uint32 {
 type ArchiveEntry struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          ArchiveEntry_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=teahouse.v1.ArchiveEntry_Kind" json:"kind,omitempty"`
-	LogMs         uint64                 `protobuf:"varint,2,opt,name=log_ms,json=logMs,proto3" json:"log_ms,omitempty"` // the table's log time
+	LogMs         uint64                 `protobuf:"varint,2,opt,name=log_ms,json=logMs,proto3" json:"log_ms,omitempty"` // the table's replicated logical clock, in ms
 	Term          uint64                 `protobuf:"varint,3,opt,name=term,proto3" json:"term,omitempty"`                // Raft term of its entry
 	Seat          uint32                 `protobuf:"varint,4,opt,name=seat,proto3" json:"seat,omitempty"`                // for MOVE, BOT, ATTACH, DETACH and a prompt's TIMER
 	Number        uint64                 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`            // for MOVE: the move's number

@@ -83,7 +83,7 @@ type Challenge struct {
 	Seats         []*ChallengeSeat       `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"` // the challenger's comes first; the match draws its own order
 	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`   // the game, its complete rules and the times
 	Rated         bool                   `protobuf:"varint,5,opt,name=rated,proto3" json:"rated,omitempty"`
-	Link          string                 `protobuf:"bytes,6,opt,name=link,proto3" json:"link,omitempty"` // for the challenger: the secret that takes a free seat; the web client shows it at /challenge/LINK
+	Link          string                 `protobuf:"bytes,6,opt,name=link,proto3" json:"link,omitempty"` // sent only to the challenger: the secret with which a player takes a free seat; the web client shows it at /challenge/LINK
 	ExpiresUnixMs int64                  `protobuf:"varint,7,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
 	Rematch       uint64                 `protobuf:"varint,8,opt,name=rematch,proto3" json:"rematch,omitempty"`                                         // Match.id of the match that it repeats; 0 = none
 	Match         uint64                 `protobuf:"varint,9,opt,name=match,proto3" json:"match,omitempty"`                                             // with STARTED: Match.id; 0 = not known yet
@@ -273,9 +273,9 @@ type ChallengeSendRequest struct {
 	Key       uint64                 `protobuf:"fixed64,1,opt,name=key,proto3" json:"key,omitempty"`                             // as in MatchJoinRequest
 	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`               // opponents by id
 	Names     []string               `protobuf:"bytes,3,rep,name=names,proto3" json:"names,omitempty"`                           // opponents by the name of their account
-	LinkSeats uint32                 `protobuf:"varint,4,opt,name=link_seats,json=linkSeats,proto3" json:"link_seats,omitempty"` // further opponents, which accept with the link
-	// The game, rules, hands, times, data and spectators, as in a private room. Or queue, mode and hands, which take the rest from a
-	// correspondence queue.
+	LinkSeats uint32                 `protobuf:"varint,4,opt,name=link_seats,json=linkSeats,proto3" json:"link_seats,omitempty"` // number of further opponents, who accept with the link
+	// Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode and hands, in which case the
+	// other settings come from that correspondence queue.
 	Play          *RoomPlay `protobuf:"bytes,5,opt,name=play,proto3" json:"play,omitempty"`
 	Rated         bool      `protobuf:"varint,6,opt,name=rated,proto3" json:"rated,omitempty"` // needs accounts, and a queue with QueueInfo.rated_challenges
 	unknownFields protoimpl.UnknownFields
@@ -406,10 +406,10 @@ func (x *MatchRematchRequest) GetId() uint64 {
 	return 0
 }
 
-// ChallengeRequest names a challenge by one of its fields.
+// ChallengeRequest identifies a challenge by id or by link.
 type ChallengeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // for a player that it names, or that has a seat in it
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // only for a player that the challenge names or that has a seat in it
 	Link          string                 `protobuf:"bytes,2,opt,name=link,proto3" json:"link,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -82,13 +82,13 @@ func (Match_State) EnumDescriptor() ([]byte, []int) {
 type Match struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Id             uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`       // the id of its first table, which never changes
-	Table          uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // the table to attach to, which id also reaches; it differs from id after a restore, and is 0 once the match has finished
+	Table          uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // the table to attach to (id also works); it differs from id after a restore, and is 0 once the match has finished
 	State          Match_State            `protobuf:"varint,3,opt,name=state,proto3,enum=teahouse.v1.Match_State" json:"state,omitempty"`
 	Game           string                 `protobuf:"bytes,4,opt,name=game,proto3" json:"game,omitempty"`
 	Title          string                 `protobuf:"bytes,5,opt,name=title,proto3" json:"title,omitempty"` // as in Opened
 	Queue          string                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`
 	Seats          []*SeatInfo            `protobuf:"bytes,7,rep,name=seats,proto3" json:"seats,omitempty"`
-	Seat           uint32                 `protobuf:"varint,8,opt,name=seat,proto3" json:"seat,omitempty"` // the player's
+	Seat           uint32                 `protobuf:"varint,8,opt,name=seat,proto3" json:"seat,omitempty"` // the caller's seat
 	Hand           uint32                 `protobuf:"varint,9,opt,name=hand,proto3" json:"hand,omitempty"`
 	Hands          uint32                 `protobuf:"varint,10,opt,name=hands,proto3" json:"hands,omitempty"`
 	Totals         []int64                `protobuf:"varint,11,rep,packed,name=totals,proto3" json:"totals,omitempty"`
@@ -101,14 +101,14 @@ type Match struct {
 	Ending       Ending   `protobuf:"varint,17,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"`
 	Reason       string   `protobuf:"bytes,18,opt,name=reason,proto3" json:"reason,omitempty"` // as in RoundEnded
 	EndedUnixMs  int64    `protobuf:"varint,19,opt,name=ended_unix_ms,json=endedUnixMs,proto3" json:"ended_unix_ms,omitempty"`
-	Drawn        bool     `protobuf:"varint,20,opt,name=drawn,proto3" json:"drawn,omitempty"` // as in RoundEnded, like aborted
+	Drawn        bool     `protobuf:"varint,20,opt,name=drawn,proto3" json:"drawn,omitempty"` // drawn and aborted are as in RoundEnded
 	Aborted      bool     `protobuf:"varint,21,opt,name=aborted,proto3" json:"aborted,omitempty"`
 	RatingChange *int64   `protobuf:"zigzag64,22,opt,name=rating_change,json=ratingChange,proto3,oneof" json:"rating_change,omitempty"` // as in HandLine
 	LostOnTime   []uint32 `protobuf:"varint,27,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`      // as in RoundEnded
 	// These describe any match.
 	Rated         bool   `protobuf:"varint,23,opt,name=rated,proto3" json:"rated,omitempty"`
 	Unread        uint32 `protobuf:"varint,24,opt,name=unread,proto3" json:"unread,omitempty"`                              // chat messages that the player has not read
-	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"`               // why the player is out; the others may continue, and the result keeps it
+	Out           Out    `protobuf:"varint,25,opt,name=out,proto3,enum=teahouse.v1.Out" json:"out,omitempty"`               // why the player is out; the others may continue, and it stays set once the match has finished
 	DrawOffered   bool   `protobuf:"varint,26,opt,name=draw_offered,json=drawOffered,proto3" json:"draw_offered,omitempty"` // a draw offer waits for the player's answer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -477,9 +477,9 @@ type MatchListReply struct {
 	ResultsUnavailable bool                   `protobuf:"varint,3,opt,name=results_unavailable,json=resultsUnavailable,proto3" json:"results_unavailable,omitempty"` // the database did not answer, so finished matches are missing
 	// For 14 days after a restore: the time to which the server went back. Matches, results and accounts from after it are lost.
 	RestoredUnixMs int64        `protobuf:"varint,4,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
-	Challenges     []*Challenge `protobuf:"bytes,5,rep,name=challenges,proto3" json:"challenges,omitempty"` // that wait, newest first
-	// The newest 32 that have expired, or that the player had sent or accepted and another has ended. Each stays until
-	// challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
+	Challenges     []*Challenge `protobuf:"bytes,5,rep,name=challenges,proto3" json:"challenges,omitempty"` // the waiting challenges, newest first
+	// The newest 32 challenges that have expired, or that the player had sent or accepted and another player has ended. Each is listed
+	// until challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
 	EndedChallenges []*Challenge `protobuf:"bytes,6,rep,name=ended_challenges,json=endedChallenges,proto3" json:"ended_challenges,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -561,7 +561,7 @@ type MatchJoinRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           uint64                 `protobuf:"fixed64,1,opt,name=key,proto3" json:"key,omitempty"`   // random and not 0; a retry with the same key gets the same ticket, also on a new connection
 	Queue         string                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"` // a name from ListReply.correspondence
-	Mode          string                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`   // as in JoinRequest, like hands
+	Mode          string                 `protobuf:"bytes,3,opt,name=mode,proto3" json:"mode,omitempty"`   // mode and hands are as in JoinRequest
 	Hands         uint32                 `protobuf:"varint,4,opt,name=hands,proto3" json:"hands,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

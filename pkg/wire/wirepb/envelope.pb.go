@@ -112,8 +112,8 @@ const (
 	Code_MUTED                Code = 90  // an operator has muted the player
 	Code_FRIENDS_FULL         Code = 91  // one of the two players has reached the limit of friends and requests
 	Code_MATCHES_FULL         Code = 130 // a player already has 32 correspondence matches and tickets
-	Code_MATCHES_ADDRESS_FULL Code = 131 // the players of this client address have reached their limit of them
-	Code_MATCHES_CLUSTER_FULL Code = 132 // the cluster has reached its limit of them
+	Code_MATCHES_ADDRESS_FULL Code = 131 // the players at this client address have reached their limit of correspondence matches
+	Code_MATCHES_CLUSTER_FULL Code = 132 // the cluster has reached its limit of correspondence matches
 	Code_CHALLENGE_GONE       Code = 133 // the challenge was declined or withdrawn, has expired, or has no seat for the player
 	Code_CHALLENGES_FULL      Code = 134 // a limit on challenges is reached; the detail names it
 	Code_APP_REFUSED          Code = 120 // the RPC's handler rejected the call; the detail is its message
@@ -330,7 +330,7 @@ func (Code) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{0}
 }
 
-// Where lists where a client can receive a code, besides the replies of methods that list it in their errors.
+// Where says where a client can receive a code, apart from the replies of the methods that list it in their errors.
 type Where int32
 
 const (
@@ -547,11 +547,11 @@ func (Push_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{7, 0}
 }
 
-// Coding says how the payload relates to the connection's base.
+// Coding says how the payload relates to the connection's base, the earlier payload to which a view delta applies.
 type Push_Coding int32
 
 const (
-	Push_PLAIN Push_Coding = 0 // the payload is complete, and the base stays
+	Push_PLAIN Push_Coding = 0 // the payload is complete, and the base is unchanged
 	Push_BASE  Push_Coding = 1 // the payload is complete, and becomes the base
 	Push_DELTA Push_Coding = 2 // the payload is a delta against the base, and the result becomes the base
 )
@@ -597,12 +597,12 @@ func (Push_Coding) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{7, 1}
 }
 
-// Admission is the method's class at the gate that paces a crowd.
+// Admission is the method's class in the gateway's admission control, which delays calls under overload.
 type Handling_Admission int32
 
 const (
 	Handling_AT_ONCE   Handling_Admission = 0 // never waits; in a login it means AS_LOGIN
-	Handling_AS_MOVE   Handling_Admission = 1 // never waits, and its latency sets the pace of the others
+	Handling_AS_MOVE   Handling_Admission = 1 // never waits; its latency decides how fast the waiting calls are admitted
 	Handling_AS_LOGIN  Handling_Admission = 2
 	Handling_AS_RESUME Handling_Admission = 3 // a cheaper login, which goes first if its player has a table, a ticket or a room
 	Handling_AS_JOIN   Handling_Admission = 4 // may start a table
@@ -653,7 +653,7 @@ func (Handling_Admission) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 0}
 }
 
-// Rate is a rate limit besides that of all calls.
+// Rate is a rate limit that applies in addition to the limit on all calls.
 type Handling_Rate int32
 
 const (
@@ -712,7 +712,7 @@ func (Handling_Rate) EnumDescriptor() ([]byte, []int) {
 	return file_pkg_wire_wirepb_envelope_proto_rawDescGZIP(), []int{11, 1}
 }
 
-// Field is something that the gateway knows and attaches, besides the player and the epoch.
+// Field is a value that the gateway attaches to the call, in addition to the player and the epoch.
 type Handling_Field int32
 
 const (
@@ -972,7 +972,7 @@ type Hello struct {
 	ViewDeltas    *bool                  `protobuf:"varint,3,opt,name=view_deltas,json=viewDeltas,proto3,oneof" json:"view_deltas,omitempty"` // the client understands Push.coding; ignored in the JSON subprotocol
 	JsonViews     *bool                  `protobuf:"varint,4,opt,name=json_views,json=jsonViews,proto3,oneof" json:"json_views,omitempty"`    // in the JSON subprotocol: send payloads as objects, and final views as JSON values
 	OpenTables    *bool                  `protobuf:"varint,5,opt,name=open_tables,json=openTables,proto3,oneof" json:"open_tables,omitempty"` // the client understands Seating; without it, the player is never sent to an open table
-	TableMoves    *bool                  `protobuf:"varint,6,opt,name=table_moves,json=tableMoves,proto3,oneof" json:"table_moves,omitempty"` // the client takes a Released with the reason "moved" for no ending; without it, that event is deferred
+	TableMoves    *bool                  `protobuf:"varint,6,opt,name=table_moves,json=tableMoves,proto3,oneof" json:"table_moves,omitempty"` // the client keeps playing after a Released with the reason "moved"; without it, the gateway sends Matched first and defers that event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1613,15 +1613,15 @@ func (x *Terms) GetLimits() string {
 	return ""
 }
 
-// Handling tells a gateway how to treat the calls of a method in a session. Clients need not read it. An
-// ordinary method has none.
+// Handling tells a gateway how to treat a session's calls of a method. Clients can ignore it. An ordinary
+// method has none.
 type Handling struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Admission Handling_Admission     `protobuf:"varint,1,opt,name=admission,proto3,enum=teahouse.v1.Handling_Admission" json:"admission,omitempty"`
 	Rate      Handling_Rate          `protobuf:"varint,2,opt,name=rate,proto3,enum=teahouse.v1.Handling_Rate" json:"rate,omitempty"`
 	Attach    []Handling_Field       `protobuf:"varint,3,rep,packed,name=attach,proto3,enum=teahouse.v1.Handling_Field" json:"attach,omitempty"`
-	// After one of these answers the gateway looks whether the table is a correspondence match that has moved,
-	// and repeats the call there.
+	// After a reply with one of these codes, the gateway checks whether the table is a correspondence match that
+	// has moved, and if so repeats the call at the new table.
 	LocateAfter   []Code `protobuf:"varint,4,rep,packed,name=locate_after,json=locateAfter,proto3,enum=teahouse.v1.Code" json:"locate_after,omitempty"`
 	Local         bool   `protobuf:"varint,5,opt,name=local,proto3" json:"local,omitempty"` // the gateway answers the method, and no node executes it
 	unknownFields protoimpl.UnknownFields

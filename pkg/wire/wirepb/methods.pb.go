@@ -2950,9 +2950,9 @@ type QueueInfo struct {
 	Untimed         bool                   `protobuf:"varint,9,opt,name=untimed,proto3" json:"untimed,omitempty"`                                         // prompts have no time limit, and the hands do not count in ProfileReply
 	OpenToBots      bool                   `protobuf:"varint,10,opt,name=open_to_bots,json=openToBots,proto3" json:"open_to_bots,omitempty"`              // player-owned bots may join
 	StartAfterMs    uint32                 `protobuf:"varint,11,opt,name=start_after_ms,json=startAfterMs,proto3" json:"start_after_ms,omitempty"`        // wait before a table starts with at least ModeInfo.min_seats players
-	TurnMs          uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                            // of a correspondence queue: the time for a turn
-	Rated           bool                   `protobuf:"varint,13,opt,name=rated,proto3" json:"rated,omitempty"`                                            // its rounds change ratings, except at open tables and with RoundEnded.unrated
-	RatedChallenges bool                   `protobuf:"varint,14,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // of a correspondence queue: a challenge that names it can be rated
+	TurnMs          uint32                 `protobuf:"varint,12,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                            // in a correspondence queue: the time limit per turn
+	Rated           bool                   `protobuf:"varint,13,opt,name=rated,proto3" json:"rated,omitempty"`                                            // its rounds change ratings, except at open tables and where RoundEnded.unrated is set
+	RatedChallenges bool                   `protobuf:"varint,14,opt,name=rated_challenges,json=ratedChallenges,proto3" json:"rated_challenges,omitempty"` // in a correspondence queue: a challenge that uses its settings can be rated
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -3082,7 +3082,7 @@ type ModeInfo struct {
 	Playing       uint32                 `protobuf:"varint,6,opt,name=playing,proto3" json:"playing,omitempty"`                                // players at tables
 	Forming       []*Forming             `protobuf:"bytes,7,rep,name=forming,proto3" json:"forming,omitempty"`                                 // by stake and hands; an omitted combination has no waiting players and no estimate
 	Floor         uint32                 `protobuf:"varint,8,opt,name=floor,proto3" json:"floor,omitempty"`                                    // points required to join, per point of stake; 0 = none
-	MinSeats      uint32                 `protobuf:"varint,9,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`              // the smallest table, where seats is the largest; 0 = every table has seats
+	MinSeats      uint32                 `protobuf:"varint,9,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`              // size of the smallest table, if seats is only the maximum; 0 = every table has exactly that many seats
 	Json          bool                   `protobuf:"varint,10,opt,name=json,proto3" json:"json,omitempty"`                                     // as in Opened
 	Scoring       string                 `protobuf:"bytes,11,opt,name=scoring,proto3" json:"scoring,omitempty"`                                // as in Opened
 	NoBots        bool                   `protobuf:"varint,12,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`                   // the game has no bot

@@ -29,7 +29,7 @@ type EventsRequest struct {
 	Hand          uint32                 `protobuf:"varint,2,opt,name=hand,proto3" json:"hand,omitempty"`
 	From          uint32                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`                      // index of the first event to return, from 0
 	Deltas        *uint32                `protobuf:"varint,4,opt,name=deltas,proto3,oneof" json:"deltas,omitempty"`            // 1 = allow SeatsTold.delta; it must be the same for all pages of a hand
-	OwnSeat       bool                   `protobuf:"varint,5,opt,name=own_seat,json=ownSeat,proto3" json:"own_seat,omitempty"` // return only what the caller's seat was told, which is available while the round runs
+	OwnSeat       bool                   `protobuf:"varint,5,opt,name=own_seat,json=ownSeat,proto3" json:"own_seat,omitempty"` // return only the events that the caller's seat received, which are available while the round runs
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -270,7 +270,7 @@ func (x *HandInfo) GetPartial() bool {
 
 // HandEvent is one event in each seat's version. Together the versions reveal everything. A seat's view at
 // any moment follows from its events so far, as at a live table. An event above 60 KiB is split into one
-// per version, and an empty event precedes it at the start of a hand.
+// event per version, and at the start of a hand an empty event precedes these.
 type HandEvent struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	AtMs  uint32                 `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"` // time since the deal

@@ -35,7 +35,7 @@ type Room struct {
 	Table        uint64                 `protobuf:"varint,8,opt,name=table,proto3" json:"table,omitempty"`                                   // the members' table, or the room's open one; 0 = none, or they are at different tables
 	Left         Code                   `protobuf:"varint,7,opt,name=left,proto3,enum=teahouse.v1.Code" json:"left,omitempty"`               // if code is 0: KICKED or WAS_AWAY; OK = the player left or had no room
 	Listed       bool                   `protobuf:"varint,9,opt,name=listed,proto3" json:"listed,omitempty"`                                 // the host has published the room
-	// The host that the room is kept for, with a seat. The first member stands in until that player enters again.
+	// The disconnected host for whom the room and a seat are kept. The first member acts as host until that player enters again.
 	AbsentHost    *Person `protobuf:"bytes,10,opt,name=absent_host,json=absentHost,proto3" json:"absent_host,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -147,7 +147,7 @@ type RoomLeft struct {
 	Reason        Code                   `protobuf:"varint,1,opt,name=reason,proto3,enum=teahouse.v1.Code" json:"reason,omitempty"` // WAS_AWAY or KICKED
 	Code          uint32                 `protobuf:"varint,2,opt,name=code,proto3" json:"code,omitempty"`                           // for room.enter; 0 = the player was kicked, or the room has closed or has a new code
 	Host          bool                   `protobuf:"varint,3,opt,name=host,proto3" json:"host,omitempty"`                           // the room is kept for the player, who becomes its host again by entering
-	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`                   // of the removal, so that a client can show it once
+	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`                   // the room revision of the removal, so that a client can show it only once
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -302,7 +302,7 @@ type RoomPlay struct {
 	Rules []byte                 `protobuf:"bytes,2,opt,name=rules,proto3" json:"rules,omitempty"`  // JSON; in requests the differences from the defaults, in replies the complete set
 	Hands uint32                 `protobuf:"varint,3,opt,name=hands,proto3" json:"hands,omitempty"` // hands per round; 0 in a request = the game's default, else 4
 	Bots  bool                   `protobuf:"varint,4,opt,name=bots,proto3" json:"bots,omitempty"`   // fill empty seats with bots
-	Seats uint32                 `protobuf:"varint,5,opt,name=seats,proto3" json:"seats,omitempty"` // the maximum; a request may lower it if the game has a seat range, 0 = the game's
+	Seats uint32                 `protobuf:"varint,5,opt,name=seats,proto3" json:"seats,omitempty"` // the most players; a request may lower it if the game has a seat range, 0 = the game's maximum
 	Queue string                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`  // empty = a private table
 	Mode  string                 `protobuf:"bytes,7,opt,name=mode,proto3" json:"mode,omitempty"`
 	Stake uint32                 `protobuf:"varint,8,opt,name=stake,proto3" json:"stake,omitempty"`
@@ -312,7 +312,7 @@ type RoomPlay struct {
 	// Players needed to start, and the number up to which bots fill. A request for a private table may raise it
 	// within the game's seat range. In replies, 0 = seats.
 	MinSeats uint32 `protobuf:"varint,11,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`
-	// The remaining fields apply to private tables only. An absent time is the game's.
+	// The remaining fields apply to private tables only. An absent time field means the game's default.
 	Untimed        *bool    `protobuf:"varint,12,opt,name=untimed,proto3,oneof" json:"untimed,omitempty"`
 	TurnMs         *uint32  `protobuf:"varint,13,opt,name=turn_ms,json=turnMs,proto3,oneof" json:"turn_ms,omitempty"`                // limit of each prompt; 0 = only the time bank runs
 	ReserveMs      *uint32  `protobuf:"varint,14,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"`       // time bank per seat and hand
@@ -323,7 +323,7 @@ type RoomPlay struct {
 	Help           string   `protobuf:"bytes,19,opt,name=help,proto3" json:"help,omitempty"`
 	HasData        bool     `protobuf:"varint,20,opt,name=has_data,json=hasData,proto3" json:"has_data,omitempty"`             // replies only: the host has passed data; room.change without data clears it
 	Correspondence bool     `protobuf:"varint,21,opt,name=correspondence,proto3" json:"correspondence,omitempty"`              // the room starts a correspondence match, announced by MatchChanged instead of Matched
-	OpenSeats      *bool    `protobuf:"varint,22,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
+	OpenSeats      *bool    `protobuf:"varint,22,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"` // the table is open: room.enter and room.sit take a seat while it runs; absent = the game's default
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -782,8 +782,8 @@ func (x *RoomListRequest) GetLimit() uint32 {
 
 type RoomListReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Rooms         []*ListedRoom          `protobuf:"bytes,1,rep,name=rooms,proto3" json:"rooms,omitempty"`  // each network's oldest listing first, then each one's second, and so on
-	Total         uint32                 `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"` // on all pages
+	Rooms         []*ListedRoom          `protobuf:"bytes,1,rep,name=rooms,proto3" json:"rooms,omitempty"`  // each client network's oldest listing first, then each one's second, and so on
+	Total         uint32                 `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"` // number of rooms on all pages
 	Next          uint32                 `protobuf:"varint,3,opt,name=next,proto3" json:"next,omitempty"`   // offset of the next page; 0 = this is the last
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -845,8 +845,8 @@ type ListedRoom struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Code  uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"`
 	Host  *Person                `protobuf:"bytes,2,opt,name=host,proto3" json:"host,omitempty"`
-	Taken uint32                 `protobuf:"varint,3,opt,name=taken,proto3" json:"taken,omitempty"` // of play.seats
-	// Without help. Its rules have only the booleans, numbers and lists of them that differ from the game's defaults.
+	Taken uint32                 `protobuf:"varint,3,opt,name=taken,proto3" json:"taken,omitempty"` // seats taken, out of play.seats
+	// The settings, without help. The rules contain only booleans, numbers and lists of them that differ from the game's defaults.
 	Play          *RoomPlay `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
 	MoreOptions   bool      `protobuf:"varint,5,opt,name=more_options,json=moreOptions,proto3" json:"more_options,omitempty"` // other options differ too, or the host has passed data
 	unknownFields protoimpl.UnknownFields
@@ -1294,7 +1294,7 @@ type RoomStartRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Number         uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
 	Correspondence bool                   `protobuf:"varint,2,opt,name=correspondence,proto3" json:"correspondence,omitempty"` // as in RoomReadyRequest
-	// With fewer members the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. It needs level 13.
+	// If the room has fewer members, the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. Needs cluster level 13.
 	MinMembers    uint32 `protobuf:"varint,3,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

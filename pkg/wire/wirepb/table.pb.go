@@ -740,7 +740,7 @@ func (*Notice_RematchDeclined) isNotice_Body() {}
 type MatchChanged struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Kind           MatchChanged_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=teahouse.v1.MatchChanged_Kind" json:"kind,omitempty"`
-	Id             uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"` // as in Match, like table and deadline_unix_ms
+	Id             uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"` // id, table and deadline_unix_ms are as in Match
 	Table          uint64                 `protobuf:"varint,3,opt,name=table,proto3" json:"table,omitempty"`
 	DeadlineUnixMs int64                  `protobuf:"varint,4,opt,name=deadline_unix_ms,json=deadlineUnixMs,proto3" json:"deadline_unix_ms,omitempty"` // with YOUR_TURN
 	Ticket         uint64                 `protobuf:"varint,5,opt,name=ticket,proto3" json:"ticket,omitempty"`                                         // with STARTED or UNQUEUED; 0 = the match is not from a queue
@@ -998,14 +998,14 @@ func (x *ChallengeChanged) GetTitle() string {
 	return ""
 }
 
-// RoundResult reports the end of a round to a player that has left it with a finished seat. account.hands has the place too.
+// RoundResult reports the end of a round to a player that left it early with a finished seat. account.hands also has the place.
 type RoundResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Game          string                 `protobuf:"bytes,2,opt,name=game,proto3" json:"game,omitempty"`
-	Title         string                 `protobuf:"bytes,3,opt,name=title,proto3" json:"title,omitempty"` // as in Opened, like seats
+	Title         string                 `protobuf:"bytes,3,opt,name=title,proto3" json:"title,omitempty"` // title and seats are as in Opened
 	Seats         []*SeatInfo            `protobuf:"bytes,4,rep,name=seats,proto3" json:"seats,omitempty"`
-	Seat          uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"` // the player's
+	Seat          uint32                 `protobuf:"varint,5,opt,name=seat,proto3" json:"seat,omitempty"` // the receiver's seat
 	Totals        []int64                `protobuf:"varint,6,rep,packed,name=totals,proto3" json:"totals,omitempty"`
 	Places        []uint32               `protobuf:"varint,7,rep,packed,name=places,proto3" json:"places,omitempty"` // by seat, 1 = best; absent if the round was voided
 	Voided        bool                   `protobuf:"varint,8,opt,name=voided,proto3" json:"voided,omitempty"`
@@ -1157,7 +1157,7 @@ type RematchDeclined struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Player        uint64                 `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
-	Left          bool                   `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"` // the player has not called room.decline, but has gone on to another table
+	Left          bool                   `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"` // the player has gone on to another table, instead of calling room.decline
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2282,12 +2282,12 @@ type Opened struct {
 	IncrementMs   uint32                 `protobuf:"varint,10,opt,name=increment_ms,json=incrementMs,proto3" json:"increment_ms,omitempty"` // added to a seat's time bank after each of its moves
 	Title         string                 `protobuf:"bytes,11,opt,name=title,proto3" json:"title,omitempty"`                                 // the game's name for players; empty = game
 	Waits         bool                   `protobuf:"varint,12,opt,name=waits,proto3" json:"waits,omitempty"`                                // auto-play does not start for a player who is absent or times out
-	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                // Match.id of a correspondence match, which is the table in its commitments; 0 = a live table
+	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                // Match.id of a correspondence match, which its commitments use as the table id; 0 = a live table
 	DrawOffers    bool                   `protobuf:"varint,14,opt,name=draw_offers,json=drawOffers,proto3" json:"draw_offers,omitempty"`    // the players can agree to a draw
-	Aborts        bool                   `protobuf:"varint,15,opt,name=aborts,proto3" json:"aborts,omitempty"`                              // a player can abort the round until SeatStatus.moved
-	OpenEnded     bool                   `protobuf:"varint,16,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"`       // the rules or the players end the round, and hands is only its limit
+	Aborts        bool                   `protobuf:"varint,15,opt,name=aborts,proto3" json:"aborts,omitempty"`                              // a player can abort the round until SeatStatus.moved is set for the player's seat
+	OpenEnded     bool                   `protobuf:"varint,16,opt,name=open_ended,json=openEnded,proto3" json:"open_ended,omitempty"`       // the rules or the players end the round, and hands is only an upper limit
 	Chairs        uint32                 `protobuf:"varint,17,opt,name=chairs,proto3" json:"chairs,omitempty"`                              // the most players that an open table holds; 0 = the seats never change
-	MinSeats      uint32                 `protobuf:"varint,18,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`          // the players with which an open table deals
+	MinSeats      uint32                 `protobuf:"varint,18,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`          // the number of players that an open table needs to deal
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2657,8 +2657,8 @@ type Seating struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seats         []*SeatInfo            `protobuf:"bytes,1,rep,name=seats,proto3" json:"seats,omitempty"`           // replaces Opened.seats
 	Totals        []int64                `protobuf:"varint,2,rep,packed,name=totals,proto3" json:"totals,omitempty"` // by seat
-	Seat          *uint32                `protobuf:"varint,3,opt,name=seat,proto3,oneof" json:"seat,omitempty"`      // the receiver's; absent = the receiver watches
-	Reseated      bool                   `protobuf:"varint,4,opt,name=reseated,proto3" json:"reseated,omitempty"`    // the seats have changed: discard the last hand's view and all else that is kept by seat
+	Seat          *uint32                `protobuf:"varint,3,opt,name=seat,proto3,oneof" json:"seat,omitempty"`      // the receiver's seat; absent = the receiver has none and watches
+	Reseated      bool                   `protobuf:"varint,4,opt,name=reseated,proto3" json:"reseated,omitempty"`    // the seats have changed: discard the last hand's view and everything else that is indexed by seat
 	Bystanders    []*Bystander           `protobuf:"bytes,5,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
 	TooFew        bool                   `protobuf:"varint,6,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"`                // the next hand waits for more players
 	MoveOffered   bool                   `protobuf:"varint,7,opt,name=move_offered,json=moveOffered,proto3" json:"move_offered,omitempty"` // with too_few: another table of the queue could deal a hand; see MOVE_TABLE
@@ -2806,11 +2806,11 @@ func (x *Bystander) GetSitsOut() bool {
 	return false
 }
 
-// SeatStatus replaces what is known of a seat's part in the round. It is public.
+// SeatStatus is a seat's status in the round, and replaces that seat's previous one. It is public.
 type SeatStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seat          uint32                 `protobuf:"varint,1,opt,name=seat,proto3" json:"seat,omitempty"`
-	Finished      bool                   `protobuf:"varint,2,opt,name=finished,proto3" json:"finished,omitempty"`              // the rules need the seat no longer, so its player can call table.leave and keeps the place
+	Finished      bool                   `protobuf:"varint,2,opt,name=finished,proto3" json:"finished,omitempty"`              // the seat has no further part in the round, so its player can call table.leave and still gets a final place
 	Left          bool                   `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"`                      // the player has left a finished seat or an open table
 	SitsOut       bool                   `protobuf:"varint,4,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"` // at an open table: the player is not dealt into the next hand
 	Moved         bool                   `protobuf:"varint,5,opt,name=moved,proto3" json:"moved,omitempty"`                    // with Opened.aborts: the seat can no longer abort the round
@@ -2883,11 +2883,11 @@ func (x *SeatStatus) GetMoved() bool {
 	return false
 }
 
-// DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, with the second move of
-// the seat that has offered, with a timeout or a move of auto-play, and with the phase or the hand.
+// DrawOffer is the current state of the draw offer. An offer lapses when a seat that has not agreed moves, on the second move of the
+// seat that made it, on a timeout or an auto-play move, and when the phase or the hand ends.
 type DrawOffer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seats         []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`                            // that have agreed, starting with the one that has offered; empty = no offer is open
+	Seats         []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`                            // the seats that have agreed, starting with the one that made the offer; empty = no offer is open
 	DeclinedBy    *uint32                `protobuf:"varint,2,opt,name=declined_by,json=declinedBy,proto3,oneof" json:"declined_by,omitempty"` // the seat whose DECLINE_DRAW has just ended the offer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3036,7 +3036,8 @@ func (x *Closed) GetPrompt() uint64 {
 	return 0
 }
 
-// Paused means that a correspondence match waits for its game's script to work again, or that an operator has paused it. Its clocks stand still meanwhile.
+// Paused means that a correspondence match is waiting for its game's script to work again, or that an operator has paused it.
+// Its clocks are stopped meanwhile.
 type Paused struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"` // the match continues
@@ -3128,8 +3129,8 @@ func (x *Resigned) GetSeat() uint32 {
 }
 
 // Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
-// secret and optional prompts, and may not be repeated when one of several seats answers. With clocks, its times are those of the
-// seat that has most left. Otherwise they are the most that the rules allow.
+// secret and optional prompts, and is not always resent when one of several seats answers. If clocks is set, its times are those of
+// the seat with the most time left. Otherwise they are the maximum that the rules allow.
 type Turn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seats         []uint32               `protobuf:"varint,1,rep,packed,name=seats,proto3" json:"seats,omitempty"`
@@ -3761,8 +3762,8 @@ type RoundEnded struct {
 	// With unrated: "queue" = the queue is unrated, "bots" = a bot without a declared strength has played, "idle" = no player has
 	// moved. Empty = the game has declared the result unrated.
 	UnratedReason string `protobuf:"bytes,11,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"`
-	// The seats that a missed deadline has resigned, or whose timeout has ended the last hand and left them behind. Ending can
-	// have any value but ENDING_VOIDED.
+	// The seats that were resigned for missing a deadline, or whose timeout ended the last hand and lost them both the hand and the
+	// round. It can accompany any ending except ENDING_VOIDED.
 	LostOnTime    []uint32 `protobuf:"varint,12,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4082,20 +4083,21 @@ type TableView struct {
 	Resigned   []bool                 `protobuf:"varint,19,rep,packed,name=resigned,proto3" json:"resigned,omitempty"`              // by seat; absent = no seat has resigned
 	Reason     string                 `protobuf:"bytes,20,opt,name=reason,proto3" json:"reason,omitempty"`                          // as in RoundEnded
 	Ending     Ending                 `protobuf:"varint,21,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // as in RoundEnded
-	Places     []uint32               `protobuf:"varint,22,rep,packed,name=places,proto3" json:"places,omitempty"`                  // the same
+	Places     []uint32               `protobuf:"varint,22,rep,packed,name=places,proto3" json:"places,omitempty"`                  // as in RoundEnded
 	FinalView  []byte                 `protobuf:"bytes,23,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // RoundEnded.view; absent if a spectator has it in game, or if it does not fit the frame
 	Unrated    bool                   `protobuf:"varint,24,opt,name=unrated,proto3" json:"unrated,omitempty"`                       // as in RoundEnded
-	// The match was restored to its position at this time, and any later moves are lost. 0 = it was not, or the seat has moved since.
+	// The match was restored to its position at this time, and any later moves are lost. 0 = it was not restored, or the seat has moved
+	// since.
 	RestoredUnixMs int64         `protobuf:"varint,25,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"`
 	Paused         bool          `protobuf:"varint,26,opt,name=paused,proto3" json:"paused,omitempty"`                       // as in Paused
-	Seating        *Seating      `protobuf:"bytes,27,opt,name=seating,proto3" json:"seating,omitempty"`                      // of an open table; its seat replaces the field above
+	Seating        *Seating      `protobuf:"bytes,27,opt,name=seating,proto3" json:"seating,omitempty"`                      // at an open table; Seating.seat replaces TableView.seat
 	Statuses       []*SeatStatus `protobuf:"bytes,28,rep,name=statuses,proto3" json:"statuses,omitempty"`                    // of the seats that have one
 	DrawOffer      *DrawOffer    `protobuf:"bytes,29,opt,name=draw_offer,json=drawOffer,proto3" json:"draw_offer,omitempty"` // absent = no offer is open
-	Drawn          bool          `protobuf:"varint,30,opt,name=drawn,proto3" json:"drawn,omitempty"`                         // as in RoundEnded, like aborted; between hands as in the last HandEnded
+	Drawn          bool          `protobuf:"varint,30,opt,name=drawn,proto3" json:"drawn,omitempty"`                         // drawn and aborted are as in RoundEnded; between hands, drawn is as in the last HandEnded
 	Aborted        bool          `protobuf:"varint,31,opt,name=aborted,proto3" json:"aborted,omitempty"`
 	Previous       *PreviousHand `protobuf:"bytes,32,opt,name=previous,proto3" json:"previous,omitempty"`                                // in a correspondence match, until the seat has moved in the current hand
 	Release        *Released     `protobuf:"bytes,33,opt,name=release,proto3" json:"release,omitempty"`                                  // with released, at an open table
-	UnratedReason  string        `protobuf:"bytes,34,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"` // as in RoundEnded, like lost_on_time
+	UnratedReason  string        `protobuf:"bytes,34,opt,name=unrated_reason,json=unratedReason,proto3" json:"unrated_reason,omitempty"` // unrated_reason and lost_on_time are as in RoundEnded
 	LostOnTime     []uint32      `protobuf:"varint,35,rep,packed,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"`
 	Finished       *FinishedHand `protobuf:"bytes,36,opt,name=finished,proto3" json:"finished,omitempty"` // absent = the hand is being played or was voided, or the table is from below cluster level 14
 	unknownFields  protoimpl.UnknownFields
@@ -4489,7 +4491,7 @@ func (x *OpenPrompt) GetPrompt() *Prompt {
 	return nil
 }
 
-// PreviousHand is the public end of the hand before the current one.
+// PreviousHand is the public result of the hand before the current one.
 type PreviousHand struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ended         *HandEnded             `protobuf:"bytes,1,opt,name=ended,proto3" json:"ended,omitempty"`

@@ -1,4 +1,4 @@
-// The codes alone: who needs no message loads none. Written by deploy/tools/generate.sh.
+// The error codes, which a page can load without the messages. Written by deploy/tools/generate.sh.
 export enum Code {
   OK = 0,
   INTERNAL = 1,

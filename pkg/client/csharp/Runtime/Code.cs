@@ -172,9 +172,9 @@ namespace Teahouse
         FriendsFull = 91,
         /// <summary>MATCHES_FULL: a player already has 32 correspondence matches and tickets.</summary>
         MatchesFull = 130,
-        /// <summary>MATCHES_ADDRESS_FULL: the players of this client address have reached their limit of them.</summary>
+        /// <summary>MATCHES_ADDRESS_FULL: the players at this client address have reached their limit of correspondence matches.</summary>
         MatchesAddressFull = 131,
-        /// <summary>MATCHES_CLUSTER_FULL: the cluster has reached its limit of them.</summary>
+        /// <summary>MATCHES_CLUSTER_FULL: the cluster has reached its limit of correspondence matches.</summary>
         MatchesClusterFull = 132,
         /// <summary>CHALLENGE_GONE: the challenge was declined or withdrawn, has expired, or has no seat for the player.</summary>
         ChallengeGone = 133,

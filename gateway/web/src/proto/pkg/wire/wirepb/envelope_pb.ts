@@ -131,7 +131,7 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
   openTables?: boolean | undefined;
 
   /**
-   * the client takes a Released with the reason "moved" for no ending; without it, that event is deferred
+   * the client keeps playing after a Released with the reason "moved"; without it, the gateway sends Matched first and defers that event
    *
    * @generated from field: optional bool table_moves = 6;
    */
@@ -401,13 +401,13 @@ export const Push_KindSchema: GenEnum<Push_Kind> = /*@__PURE__*/
   enumDesc(file_pkg_wire_wirepb_envelope, 7, 0);
 
 /**
- * Coding says how the payload relates to the connection's base.
+ * Coding says how the payload relates to the connection's base, the earlier payload to which a view delta applies.
  *
  * @generated from enum teahouse.v1.Push.Coding
  */
 export enum Push_Coding {
   /**
-   * the payload is complete, and the base stays
+   * the payload is complete, and the base is unchanged
    *
    * @generated from enum value: PLAIN = 0;
    */
@@ -1163,14 +1163,14 @@ export enum Code {
   MATCHES_FULL = 130,
 
   /**
-   * the players of this client address have reached their limit of them
+   * the players at this client address have reached their limit of correspondence matches
    *
    * @generated from enum value: MATCHES_ADDRESS_FULL = 131;
    */
   MATCHES_ADDRESS_FULL = 131,
 
   /**
-   * the cluster has reached its limit of them
+   * the cluster has reached its limit of correspondence matches
    *
    * @generated from enum value: MATCHES_CLUSTER_FULL = 132;
    */
@@ -1205,7 +1205,7 @@ export const CodeSchema: GenEnum<Code> = /*@__PURE__*/
   enumDesc(file_pkg_wire_wirepb_envelope, 0);
 
 /**
- * Where lists where a client can receive a code, besides the replies of methods that list it in their errors.
+ * Where says where a client can receive a code, apart from the replies of the methods that list it in their errors.
  *
  * @generated from enum teahouse.v1.Where
  */

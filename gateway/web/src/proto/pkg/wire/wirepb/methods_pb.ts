@@ -987,21 +987,21 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
   startAfterMs: number;
 
   /**
-   * of a correspondence queue: the time for a turn
+   * in a correspondence queue: the time limit per turn
    *
    * @generated from field: uint32 turn_ms = 12;
    */
   turnMs: number;
 
   /**
-   * its rounds change ratings, except at open tables and with RoundEnded.unrated
+   * its rounds change ratings, except at open tables and where RoundEnded.unrated is set
    *
    * @generated from field: bool rated = 13;
    */
   rated: boolean;
 
   /**
-   * of a correspondence queue: a challenge that names it can be rated
+   * in a correspondence queue: a challenge that uses its settings can be rated
    *
    * @generated from field: bool rated_challenges = 14;
    */
@@ -1072,7 +1072,7 @@ export type ModeInfo = Message<"teahouse.v1.ModeInfo"> & {
   floor: number;
 
   /**
-   * the smallest table, where seats is the largest; 0 = every table has seats
+   * size of the smallest table, if seats is only the maximum; 0 = every table has exactly that many seats
    *
    * @generated from field: uint32 min_seats = 9;
    */

@@ -123,7 +123,7 @@ export const HandInfoSchema: GenMessage<HandInfo> = /*@__PURE__*/
 /**
  * HandEvent is one event in each seat's version. Together the versions reveal everything. A seat's view at
  * any moment follows from its events so far, as at a live table. An event above 60 KiB is split into one
- * per version, and an empty event precedes it at the start of a hand.
+ * event per version, and at the start of a hand an empty event precedes these.
  *
  * @generated from message teahouse.v1.HandEvent
  */

@@ -84,7 +84,7 @@ export type Room = Message<"teahouse.v1.Room"> & {
   listed: boolean;
 
   /**
-   * The host that the room is kept for, with a seat. The first member stands in until that player enters again.
+   * The disconnected host for whom the room and a seat are kept. The first member acts as host until that player enters again.
    *
    * @generated from field: teahouse.v1.Person absent_host = 10;
    */
@@ -126,7 +126,7 @@ export type RoomLeft = Message<"teahouse.v1.RoomLeft"> & {
   host: boolean;
 
   /**
-   * of the removal, so that a client can show it once
+   * the room revision of the removal, so that a client can show it only once
    *
    * @generated from field: uint64 revision = 4;
    */
@@ -222,7 +222,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
   bots: boolean;
 
   /**
-   * the maximum; a request may lower it if the game has a seat range, 0 = the game's
+   * the most players; a request may lower it if the game has a seat range, 0 = the game's maximum
    *
    * @generated from field: uint32 seats = 5;
    */
@@ -270,7 +270,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
   minSeats: number;
 
   /**
-   * The remaining fields apply to private tables only. An absent time is the game's.
+   * The remaining fields apply to private tables only. An absent time field means the game's default.
    *
    * @generated from field: optional bool untimed = 12;
    */
@@ -336,7 +336,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
   correspondence: boolean;
 
   /**
-   * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
+   * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's default
    *
    * @generated from field: optional bool open_seats = 22;
    */
@@ -480,14 +480,14 @@ export const RoomListRequestSchema: GenMessage<RoomListRequest> = /*@__PURE__*/
  */
 export type RoomListReply = Message<"teahouse.v1.RoomListReply"> & {
   /**
-   * each network's oldest listing first, then each one's second, and so on
+   * each client network's oldest listing first, then each one's second, and so on
    *
    * @generated from field: repeated teahouse.v1.ListedRoom rooms = 1;
    */
   rooms: ListedRoom[];
 
   /**
-   * on all pages
+   * number of rooms on all pages
    *
    * @generated from field: uint32 total = 2;
    */
@@ -525,14 +525,14 @@ export type ListedRoom = Message<"teahouse.v1.ListedRoom"> & {
   host?: Person | undefined;
 
   /**
-   * of play.seats
+   * seats taken, out of play.seats
    *
    * @generated from field: uint32 taken = 3;
    */
   taken: number;
 
   /**
-   * Without help. Its rules have only the booleans, numbers and lists of them that differ from the game's defaults.
+   * The settings, without help. The rules contain only booleans, numbers and lists of them that differ from the game's defaults.
    *
    * @generated from field: teahouse.v1.RoomPlay play = 4;
    */
@@ -741,7 +741,7 @@ export type RoomStartRequest = Message<"teahouse.v1.RoomStartRequest"> & {
   correspondence: boolean;
 
   /**
-   * With fewer members the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. It needs level 13.
+   * If the room has fewer members, the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. Needs cluster level 13.
    *
    * @generated from field: uint32 min_members = 3;
    */
