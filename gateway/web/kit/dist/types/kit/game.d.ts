@@ -6,7 +6,7 @@ import { type Challenge, type ChallengeNotice, type ChallengeRequest } from "./c
 import { type ChatMessage } from "./chat.js";
 import { type Match, type MatchList, type MatchNews, type MatchNotice } from "./matches.js";
 import { type LateResult, type Result } from "./result.js";
-import { type Room, type RoomSettings } from "./room.js";
+import { type LeftRoom, type ListedRoom, type Room, type RoomList, type RoomQuery, type RoomSettings } from "./room.js";
 import { Spectator } from "./spectator.js";
 export type { Result, Standing } from "./result.js";
 /** The player's turn to move. */
@@ -100,6 +100,10 @@ export interface Events<View, Move> {
     lost: (err: Refused) => void;
     /** The player's room or party has changed; undefined if the player is in none. */
     room: (room: Room | undefined) => void;
+    /** GameClient.leftRoom has changed. */
+    leftRoom: (left: LeftRoom | undefined) => void;
+    /** A login has found that the player's last round ended meanwhile. Neither `end` nor `result` has reported it. */
+    missedResult: (result: LateResult) => void;
     /** A message to the player's table or room, including the player's own. Messages sent during a disconnection are missed. */
     chat: (message: ChatMessage) => void;
     /** News about a correspondence match or ticket, whether or not it is open. Notices during a disconnection are missed: call matches() after one. */
@@ -135,6 +139,10 @@ export declare class GameClient<View = unknown, Move = unknown> {
         table: bigint;
         reason: string;
     } | undefined;
+    /** The player's removal from a room while disconnected, until the next room or table. */
+    get leftRoom(): LeftRoom | undefined;
+    /** The result of the last live round, if it ended while the player was away and this client has not reported it; until the next table. */
+    get missedResult(): LateResult | undefined;
     /** The player's room or party. */
     get room(): Room | undefined;
     get queueStage(): QueueStage | undefined;
@@ -235,8 +243,12 @@ export declare class GameClient<View = unknown, Move = unknown> {
     createRoom(settings: RoomSettings): Promise<Room>;
     /** Opens a party: a room whose members join a queue together when its host starts. */
     createParty(queue: string | Wish): Promise<Room>;
-    /** Joins the room or party with this code. */
-    joinRoom(code: string | number): Promise<Room>;
+    /** Adds the room to listRooms, or removes it, which renews its code. Host only. */
+    publishRoom(listed?: boolean): Promise<Room>;
+    /** Lists a page of the published rooms that have a free seat and a connected host. It throws UNKNOWN_METHOD or LEVEL_LOW if the cluster has no list. */
+    listRooms(query?: RoomQuery): Promise<RoomList>;
+    /** Joins the room or party with this code, or a room from listRooms. If the latter is no longer open, it throws ROOM_FULL or ROOM_GONE. */
+    joinRoom(room: string | number | ListedRoom): Promise<Room>;
     /**
      * Joins the room in which the players of the last table meet again, and leaves that table. The first caller becomes its host.
      * Members of a room stay in it. As in any room, the others then call ready and the host calls start.

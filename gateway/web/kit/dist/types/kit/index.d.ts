@@ -11,7 +11,7 @@ export type { ChatMessage } from "./chat.js";
 export type { Events, Leaderboard, LeaderboardQuery, Prompt, Queue, QueueStage, Standby } from "./game.js";
 export type { Match, MatchList, MatchNews, MatchNotice, MatchTicket } from "./matches.js";
 export type { LateResult, Result, Standing } from "./result.js";
-export type { Room, RoomMember, RoomSettings } from "./room.js";
+export type { LeftRoom, ListedRoom, Room, RoomList, RoomMember, RoomQuery, RoomSettings } from "./room.js";
 export type { Spectator, SpectatorEvents } from "./spectator.js";
 export type { Bystander, Ending, PreviousHand, Seat, SeatClock, TableState, Turn } from "../src/model/state.js";
 export type { Client, ClientState, Connection, MatchWish, Options, Player, Wish } from "../src/net/client.js";

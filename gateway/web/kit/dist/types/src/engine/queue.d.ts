@@ -1,5 +1,5 @@
 import { type DescMessage, type MessageShape } from "@bufbuild/protobuf";
-import { Code, type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type Unqueued, type Unseated } from "../proto/wire.js";
+import { Code, type JoinReply, type JoinRequest, type LoginReply, type Matched, type Progress, type RoundResult, type Unqueued, type Unseated } from "../proto/wire.js";
 import type { Engine } from "./engine.js";
 import type { Request } from "./request.js";
 /** What the client knows about its place in a queue. */
@@ -15,6 +15,7 @@ export declare class Queue {
     lost: boolean;
     why: Code;
     unseated: Unseated | undefined;
+    missed: RoundResult | undefined;
     constructor(e: Engine);
     /** Starts the numbering of the new epoch and takes over the cluster's state. */
     loggedIn(l: LoginReply): void;

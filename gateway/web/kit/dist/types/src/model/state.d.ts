@@ -36,6 +36,7 @@ export interface TableState {
     places?: number[];
     lastDiscard?: Discarded;
     log: LogLine[];
+    gapAfter?: number;
     question?: Question;
     turn?: Turn;
     drawOffer?: number[];
@@ -52,6 +53,7 @@ export interface TableState {
     ended: boolean;
     voided: boolean;
     aborted?: boolean;
+    unfinished?: boolean;
     drawn?: boolean;
     reason?: string;
     ending?: Ending;
@@ -130,6 +132,7 @@ export interface HandResult {
     totals: number[];
     mahjong?: Summary;
     settled: boolean;
+    stale?: boolean;
     drawn?: boolean;
     seats?: Seat[];
 }

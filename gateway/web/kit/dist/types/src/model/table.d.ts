@@ -15,7 +15,7 @@ export declare function heard(t: TableState, e: TableEvent, number: bigint, when
 export declare function happened(t: TableState, e: TableEvent, number: bigint, when: When): TableState;
 /** Adds to what is known of a deal. */
 export declare function dealt(t: TableState, hand: number, how: (d: DealRecord) => Partial<DealRecord>): TableState;
-/** Begins anew from a view of the table. What only who was there can know is kept. */
+/** Replaces the state with a snapshot. It keeps what only events report, such as the log and earlier results. */
 export declare function shown(t: TableState, v: TableView, when: When): TableState;
 /** What the notices Waiting and Moving say. */
 export declare function paused(t: TableState, how: {

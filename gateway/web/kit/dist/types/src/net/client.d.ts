@@ -7,7 +7,7 @@ import type { Refused } from "../engine/outcome.js";
 import type { RoomAsk, RoomWords } from "../engine/room.js";
 import type { Challenge, ChallengeSendRequestSchema, Match, MatchListReply } from "../proto/matches.js";
 import type { TalkReply, TalkRequest } from "../proto/people.js";
-import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoundResult, Notice as WireNotice } from "../proto/wire.js";
+import type { BoardReply, Code, HandLine, ProfileReply, Progress, QueueInfo, RematchOffered, Room, RoomLeft, RoundResult, Notice as WireNotice } from "../proto/wire.js";
 export interface ClientState {
     lost?: Refused;
     connection: Connection;
@@ -25,6 +25,8 @@ export interface ClientState {
     };
     tableMoves?: number;
     room?: Room;
+    leftRoom?: RoomLeft;
+    missedResult?: RoundResult;
     table?: TableState;
     maintenance?: number;
     bound: bigint;
@@ -141,7 +143,7 @@ export interface Client {
     /** Also stops an unanswered join, which then returns NO_TICKET. AT_TABLE = a table was found just then, and the player is taken there. */
     cancel(explain?: Explain): Promise<Code>;
     /**
-     * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("ready", { playRevision }), …
+     * Does something about rooms: room("create", { play }), room("enter", { code }), room("seat", { seat }), room("publish", { listed }), …
      * What comes of it is state.room. While the room's open table runs, "enter" takes a seat there, and room("sit", {}) does so again.
      */
     room<What extends RoomAsk>(what: What, words: RoomWords<What>, explain?: Explain): Promise<Code>;

@@ -47,6 +47,8 @@ export declare enum Code {
     ROOM_TRIES = 87,
     KICKED = 88,
     PARTY_ENDED = 89,
+    ROOM_GONE = 140,
+    ROOM_LIST_FULL = 141,
     MAINTENANCE = 110,
     BARRED = 111,
     NAME_TAKEN = 50,

@@ -135,7 +135,7 @@ export type ArchiveEntry = Message<"teahouse.v1.ArchiveEntry"> & {
      */
     kind: ArchiveEntry_Kind;
     /**
-     * the table's log time
+     * the table's replicated logical clock, in ms
      *
      * @generated from field: uint64 log_ms = 2;
      */

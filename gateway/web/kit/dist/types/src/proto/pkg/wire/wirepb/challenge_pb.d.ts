@@ -37,7 +37,7 @@ export type Challenge = Message<"teahouse.v1.Challenge"> & {
      */
     rated: boolean;
     /**
-     * for the challenger: the secret that takes a free seat; the web client shows it at /challenge/LINK
+     * sent only to the challenger: the secret with which a player takes a free seat; the web client shows it at /challenge/LINK
      *
      * @generated from field: string link = 6;
      */
@@ -158,14 +158,14 @@ export type ChallengeSendRequest = Message<"teahouse.v1.ChallengeSendRequest"> &
      */
     names: string[];
     /**
-     * further opponents, which accept with the link
+     * number of further opponents, who accept with the link
      *
      * @generated from field: uint32 link_seats = 4;
      */
     linkSeats: number;
     /**
-     * The game, rules, hands, times, data and spectators, as in a private room. Or queue, mode and hands, which take the rest from a
-     * correspondence queue.
+     * Either the game, rules, hands, times, data and spectators, as in a private room; or queue, mode and hands, in which case the
+     * other settings come from that correspondence queue.
      *
      * @generated from field: teahouse.v1.RoomPlay play = 5;
      */
@@ -205,13 +205,13 @@ export type MatchRematchRequest = Message<"teahouse.v1.MatchRematchRequest"> & {
  */
 export declare const MatchRematchRequestSchema: GenMessage<MatchRematchRequest>;
 /**
- * ChallengeRequest names a challenge by one of its fields.
+ * ChallengeRequest identifies a challenge by id or by link.
  *
  * @generated from message teahouse.v1.ChallengeRequest
  */
 export type ChallengeRequest = Message<"teahouse.v1.ChallengeRequest"> & {
     /**
-     * for a player that it names, or that has a seat in it
+     * only for a player that the challenge names or that has a seat in it
      *
      * @generated from field: uint64 id = 1;
      */

@@ -20,7 +20,7 @@ export type Match = Message<"teahouse.v1.Match"> & {
      */
     id: bigint;
     /**
-     * the table to attach to, which id also reaches; it differs from id after a restore, and is 0 once the match has finished
+     * the table to attach to (id also works); it differs from id after a restore, and is 0 once the match has finished
      *
      * @generated from field: uint64 table = 2;
      */
@@ -48,7 +48,7 @@ export type Match = Message<"teahouse.v1.Match"> & {
      */
     seats: SeatInfo[];
     /**
-     * the player's
+     * the caller's seat
      *
      * @generated from field: uint32 seat = 8;
      */
@@ -112,7 +112,7 @@ export type Match = Message<"teahouse.v1.Match"> & {
      */
     endedUnixMs: bigint;
     /**
-     * as in RoundEnded, like aborted
+     * drawn and aborted are as in RoundEnded
      *
      * @generated from field: bool drawn = 20;
      */
@@ -146,7 +146,7 @@ export type Match = Message<"teahouse.v1.Match"> & {
      */
     unread: number;
     /**
-     * why the player is out; the others may continue, and the result keeps it
+     * why the player is out; the others may continue, and it stays set once the match has finished
      *
      * @generated from field: teahouse.v1.Out out = 25;
      */
@@ -281,14 +281,14 @@ export type MatchListReply = Message<"teahouse.v1.MatchListReply"> & {
      */
     restoredUnixMs: bigint;
     /**
-     * that wait, newest first
+     * the waiting challenges, newest first
      *
      * @generated from field: repeated teahouse.v1.Challenge challenges = 5;
      */
     challenges: Challenge[];
     /**
-     * The newest 32 that have expired, or that the player had sent or accepted and another has ended. Each stays until
-     * challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
+     * The newest 32 challenges that have expired, or that the player had sent or accepted and another player has ended. Each is listed
+     * until challenge.dismiss, or for 14 days after its expires_unix_ms. A name is empty if its player has long been absent.
      *
      * @generated from field: repeated teahouse.v1.Challenge ended_challenges = 6;
      */
@@ -316,7 +316,7 @@ export type MatchJoinRequest = Message<"teahouse.v1.MatchJoinRequest"> & {
      */
     queue: string;
     /**
-     * as in JoinRequest, like hands
+     * mode and hands are as in JoinRequest
      *
      * @generated from field: string mode = 3;
      */
@@ -502,7 +502,7 @@ export declare const Matches: GenService<{
     };
     /**
      * Talk is table.talk for a match that is open or finished, without attaching. Fetching messages marks them as read.
-     * A new message returns a seen result to the other players' lists.
+     * A new message in a finished match puts its result back among the other players' unseen results.
      *
      * @generated from rpc teahouse.v1.Matches.Talk
      */

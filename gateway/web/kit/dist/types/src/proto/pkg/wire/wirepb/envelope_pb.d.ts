@@ -115,7 +115,7 @@ export type Hello = Message<"teahouse.v1.Hello"> & {
      */
     openTables?: boolean | undefined;
     /**
-     * the client takes a Released with the reason "moved" for no ending; without it, that event is deferred
+     * the client keeps playing after a Released with the reason "moved"; without it, the gateway sends Matched first and defers that event
      *
      * @generated from field: optional bool table_moves = 6;
      */
@@ -342,13 +342,13 @@ export declare enum Push_Kind {
  */
 export declare const Push_KindSchema: GenEnum<Push_Kind>;
 /**
- * Coding says how the payload relates to the connection's base.
+ * Coding says how the payload relates to the connection's base, the earlier payload to which a view delta applies.
  *
  * @generated from enum teahouse.v1.Push.Coding
  */
 export declare enum Push_Coding {
     /**
-     * the payload is complete, and the base stays
+     * the payload is complete, and the base is unchanged
      *
      * @generated from enum value: PLAIN = 0;
      */
@@ -790,6 +790,18 @@ export declare enum Code {
      */
     PARTY_ENDED = 89,
     /**
+     * the room has left the list: it has started, closed or become private, or its host is away
+     *
+     * @generated from enum value: ROOM_GONE = 140;
+     */
+    ROOM_GONE = 140,
+    /**
+     * this client address or its network has reached its limit of listed rooms
+     *
+     * @generated from enum value: ROOM_LIST_FULL = 141;
+     */
+    ROOM_LIST_FULL = 141,
+    /**
      * no new tables start during maintenance: see the Maintenance notice
      *
      * @generated from enum value: MAINTENANCE = 110;
@@ -988,13 +1000,13 @@ export declare enum Code {
      */
     MATCHES_FULL = 130,
     /**
-     * the players of this client address have reached their limit of them
+     * the players at this client address have reached their limit of correspondence matches
      *
      * @generated from enum value: MATCHES_ADDRESS_FULL = 131;
      */
     MATCHES_ADDRESS_FULL = 131,
     /**
-     * the cluster has reached its limit of them
+     * the cluster has reached its limit of correspondence matches
      *
      * @generated from enum value: MATCHES_CLUSTER_FULL = 132;
      */
@@ -1023,7 +1035,7 @@ export declare enum Code {
  */
 export declare const CodeSchema: GenEnum<Code>;
 /**
- * Where lists where a client can receive a code, besides the replies of methods that list it in their errors.
+ * Where says where a client can receive a code, apart from the replies of the methods that list it in their errors.
  *
  * @generated from enum teahouse.v1.Where
  */

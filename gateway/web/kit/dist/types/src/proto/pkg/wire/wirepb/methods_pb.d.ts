@@ -1,6 +1,7 @@
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import type { Person } from "./people_pb.js";
-import type { Progress, Unqueued, Unseated, Watched } from "./table_pb.js";
+import type { RoomLeft } from "./room_pb.js";
+import type { Progress, RoundResult, Unqueued, Unseated, Watched } from "./table_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/methods.proto.
@@ -323,7 +324,7 @@ export type AuthOptionsReply = Message<"teahouse.v1.AuthOptionsReply"> & {
      */
     oidcLoginUrl: string;
     /**
-     * features that the operator has switched off: chat, friends, clips, daily, ladder, buckets
+     * features that the operator has switched off: chat, friends, clips, daily, ladder, buckets, room-list
      *
      * @generated from field: repeated string disabled = 6;
      */
@@ -437,6 +438,18 @@ export type LoginReply = Message<"teahouse.v1.LoginReply"> & {
      * @generated from field: teahouse.v1.Unseated unseated = 12;
      */
     unseated?: Unseated | undefined;
+    /**
+     * the last room, until the player enters one or gets a ticket
+     *
+     * @generated from field: teahouse.v1.RoomLeft left_room = 13;
+     */
+    leftRoom?: RoomLeft | undefined;
+    /**
+     * The last live round, if it ended while the player was disconnected or on auto-play; until the player gets a ticket.
+     *
+     * @generated from field: teahouse.v1.RoundResult missed_result = 14;
+     */
+    missedResult?: RoundResult | undefined;
 };
 /**
  * Describes the message teahouse.v1.LoginReply.
@@ -797,19 +810,19 @@ export type QueueInfo = Message<"teahouse.v1.QueueInfo"> & {
      */
     startAfterMs: number;
     /**
-     * of a correspondence queue: the time for a turn
+     * in a correspondence queue: the time limit per turn
      *
      * @generated from field: uint32 turn_ms = 12;
      */
     turnMs: number;
     /**
-     * its rounds change ratings, except at open tables and with RoundEnded.unrated
+     * its rounds change ratings, except at open tables and where RoundEnded.unrated is set
      *
      * @generated from field: bool rated = 13;
      */
     rated: boolean;
     /**
-     * of a correspondence queue: a challenge that names it can be rated
+     * in a correspondence queue: a challenge that uses its settings can be rated
      *
      * @generated from field: bool rated_challenges = 14;
      */
@@ -869,7 +882,7 @@ export type ModeInfo = Message<"teahouse.v1.ModeInfo"> & {
      */
     floor: number;
     /**
-     * the smallest table, where seats is the largest; 0 = every table has seats
+     * size of the smallest table, if seats is only the maximum; 0 = every table has exactly that many seats
      *
      * @generated from field: uint32 min_seats = 9;
      */

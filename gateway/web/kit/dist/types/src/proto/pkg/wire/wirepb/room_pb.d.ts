@@ -1,5 +1,6 @@
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import type { Code } from "./envelope_pb.js";
+import type { Person } from "./people_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 /**
  * Describes the file pkg/wire/wirepb/room.proto.
@@ -55,12 +56,60 @@ export type Room = Message<"teahouse.v1.Room"> & {
      * @generated from field: teahouse.v1.Code left = 7;
      */
     left: Code;
+    /**
+     * the host has published the room
+     *
+     * @generated from field: bool listed = 9;
+     */
+    listed: boolean;
+    /**
+     * The disconnected host for whom the room and a seat are kept. The first member acts as host until that player enters again.
+     *
+     * @generated from field: teahouse.v1.Person absent_host = 10;
+     */
+    absentHost?: Person | undefined;
 };
 /**
  * Describes the message teahouse.v1.Room.
  * Use `create(RoomSchema)` to create a new message.
  */
 export declare const RoomSchema: GenMessage<Room>;
+/**
+ * RoomLeft says that a player was removed from a room while disconnected.
+ *
+ * @generated from message teahouse.v1.RoomLeft
+ */
+export type RoomLeft = Message<"teahouse.v1.RoomLeft"> & {
+    /**
+     * WAS_AWAY or KICKED
+     *
+     * @generated from field: teahouse.v1.Code reason = 1;
+     */
+    reason: Code;
+    /**
+     * for room.enter; 0 = the player was kicked, or the room has closed or has a new code
+     *
+     * @generated from field: uint32 code = 2;
+     */
+    code: number;
+    /**
+     * the room is kept for the player, who becomes its host again by entering
+     *
+     * @generated from field: bool host = 3;
+     */
+    host: boolean;
+    /**
+     * the room revision of the removal, so that a client can show it only once
+     *
+     * @generated from field: uint64 revision = 4;
+     */
+    revision: bigint;
+};
+/**
+ * Describes the message teahouse.v1.RoomLeft.
+ * Use `create(RoomLeftSchema)` to create a new message.
+ */
+export declare const RoomLeftSchema: GenMessage<RoomLeft>;
 /**
  * @generated from message teahouse.v1.RoomMember
  */
@@ -131,7 +180,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
      */
     bots: boolean;
     /**
-     * the maximum; a request may lower it if the game has a seat range, 0 = the game's
+     * the most players; a request may lower it if the game has a seat range, 0 = the game's maximum
      *
      * @generated from field: uint32 seats = 5;
      */
@@ -172,7 +221,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
      */
     minSeats: number;
     /**
-     * The remaining fields apply to private tables only. An absent time is the game's.
+     * The remaining fields apply to private tables only. An absent time field means the game's default.
      *
      * @generated from field: optional bool untimed = 12;
      */
@@ -228,7 +277,7 @@ export type RoomPlay = Message<"teahouse.v1.RoomPlay"> & {
      */
     correspondence: boolean;
     /**
-     * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's
+     * the table is open: room.enter and room.sit take a seat while it runs; absent = the game's default
      *
      * @generated from field: optional bool open_seats = 22;
      */
@@ -285,12 +334,170 @@ export type RoomEnterRequest = Message<"teahouse.v1.RoomEnterRequest"> & {
      * @generated from field: uint32 code = 2;
      */
     code: number;
+    /**
+     * the code is from room.list: ROOM_GONE or ROOM_FULL unless the list would still show the room
+     *
+     * @generated from field: bool listed = 3;
+     */
+    listed: boolean;
 };
 /**
  * Describes the message teahouse.v1.RoomEnterRequest.
  * Use `create(RoomEnterRequestSchema)` to create a new message.
  */
 export declare const RoomEnterRequestSchema: GenMessage<RoomEnterRequest>;
+/**
+ * @generated from message teahouse.v1.RoomPublishRequest
+ */
+export type RoomPublishRequest = Message<"teahouse.v1.RoomPublishRequest"> & {
+    /**
+     * @generated from field: uint64 number = 1;
+     */
+    number: bigint;
+    /**
+     * @generated from field: bool listed = 2;
+     */
+    listed: boolean;
+};
+/**
+ * Describes the message teahouse.v1.RoomPublishRequest.
+ * Use `create(RoomPublishRequestSchema)` to create a new message.
+ */
+export declare const RoomPublishRequestSchema: GenMessage<RoomPublishRequest>;
+/**
+ * @generated from message teahouse.v1.RoomListRequest
+ */
+export type RoomListRequest = Message<"teahouse.v1.RoomListRequest"> & {
+    /**
+     * empty = all games
+     *
+     * @generated from field: string game = 1;
+     */
+    game: string;
+    /**
+     * rooms to skip; the list may change between two pages
+     *
+     * @generated from field: uint32 offset = 2;
+     */
+    offset: number;
+    /**
+     * 1..50; 0 = 20
+     *
+     * @generated from field: uint32 limit = 3;
+     */
+    limit: number;
+};
+/**
+ * Describes the message teahouse.v1.RoomListRequest.
+ * Use `create(RoomListRequestSchema)` to create a new message.
+ */
+export declare const RoomListRequestSchema: GenMessage<RoomListRequest>;
+/**
+ * @generated from message teahouse.v1.RoomListReply
+ */
+export type RoomListReply = Message<"teahouse.v1.RoomListReply"> & {
+    /**
+     * each client network's oldest listing first, then each one's second, and so on
+     *
+     * @generated from field: repeated teahouse.v1.ListedRoom rooms = 1;
+     */
+    rooms: ListedRoom[];
+    /**
+     * number of rooms on all pages
+     *
+     * @generated from field: uint32 total = 2;
+     */
+    total: number;
+    /**
+     * offset of the next page; 0 = this is the last
+     *
+     * @generated from field: uint32 next = 3;
+     */
+    next: number;
+};
+/**
+ * Describes the message teahouse.v1.RoomListReply.
+ * Use `create(RoomListReplySchema)` to create a new message.
+ */
+export declare const RoomListReplySchema: GenMessage<RoomListReply>;
+/**
+ * ListedRoom is a room as room.list shows it. It has no text from a player except the host's name.
+ *
+ * @generated from message teahouse.v1.ListedRoom
+ */
+export type ListedRoom = Message<"teahouse.v1.ListedRoom"> & {
+    /**
+     * @generated from field: uint32 code = 1;
+     */
+    code: number;
+    /**
+     * @generated from field: teahouse.v1.Person host = 2;
+     */
+    host?: Person | undefined;
+    /**
+     * seats taken, out of play.seats
+     *
+     * @generated from field: uint32 taken = 3;
+     */
+    taken: number;
+    /**
+     * The settings, without help. The rules contain only booleans, numbers and lists of them that differ from the game's defaults.
+     *
+     * @generated from field: teahouse.v1.RoomPlay play = 4;
+     */
+    play?: RoomPlay | undefined;
+    /**
+     * other options differ too, or the host has passed data
+     *
+     * @generated from field: bool more_options = 5;
+     */
+    moreOptions: boolean;
+};
+/**
+ * Describes the message teahouse.v1.ListedRoom.
+ * Use `create(ListedRoomSchema)` to create a new message.
+ */
+export declare const ListedRoomSchema: GenMessage<ListedRoom>;
+/**
+ * @generated from message teahouse.v1.RoomInvitationRequest
+ */
+export type RoomInvitationRequest = Message<"teahouse.v1.RoomInvitationRequest"> & {
+    /**
+     * @generated from field: uint32 code = 1;
+     */
+    code: number;
+};
+/**
+ * Describes the message teahouse.v1.RoomInvitationRequest.
+ * Use `create(RoomInvitationRequestSchema)` to create a new message.
+ */
+export declare const RoomInvitationRequestSchema: GenMessage<RoomInvitationRequest>;
+/**
+ * @generated from message teahouse.v1.RoomInvitationReply
+ */
+export type RoomInvitationReply = Message<"teahouse.v1.RoomInvitationReply"> & {
+    /**
+     * the host's name
+     *
+     * @generated from field: string host = 1;
+     */
+    host: string;
+    /**
+     * @generated from field: string game = 2;
+     */
+    game: string;
+    /**
+     * as in ModeInfo
+     *
+     * @generated from field: string title = 3;
+     */
+    title: string;
+};
+/**
+ * Describes the message teahouse.v1.RoomInvitationReply.
+ * Use `create(RoomInvitationReplySchema)` to create a new message.
+ */
+export declare const RoomInvitationReplySchema: GenMessage<RoomInvitationReply>;
 /**
  * @generated from message teahouse.v1.RoomLeaveRequest
  */
@@ -408,7 +615,7 @@ export type RoomStartRequest = Message<"teahouse.v1.RoomStartRequest"> & {
      */
     correspondence: boolean;
     /**
-     * With fewer members the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. It needs level 13.
+     * If the room has fewer members, the start gets ROOM_UNREADY, so that no bot replaces a member that has just left. Needs cluster level 13.
      *
      * @generated from field: uint32 min_members = 3;
      */

@@ -188,7 +188,7 @@ export type MatchChanged = Message<"teahouse.v1.MatchChanged"> & {
      */
     kind: MatchChanged_Kind;
     /**
-     * as in Match, like table and deadline_unix_ms
+     * id, table and deadline_unix_ms are as in Match
      *
      * @generated from field: uint64 id = 2;
      */
@@ -374,7 +374,7 @@ export declare enum ChallengeChanged_Kind {
  */
 export declare const ChallengeChanged_KindSchema: GenEnum<ChallengeChanged_Kind>;
 /**
- * RoundResult reports the end of a round to a player that has left it with a finished seat. account.hands has the place too.
+ * RoundResult reports the end of a round to a player that left it early with a finished seat. account.hands also has the place.
  *
  * @generated from message teahouse.v1.RoundResult
  */
@@ -388,7 +388,7 @@ export type RoundResult = Message<"teahouse.v1.RoundResult"> & {
      */
     game: string;
     /**
-     * as in Opened, like seats
+     * title and seats are as in Opened
      *
      * @generated from field: string title = 3;
      */
@@ -398,7 +398,7 @@ export type RoundResult = Message<"teahouse.v1.RoundResult"> & {
      */
     seats: SeatInfo[];
     /**
-     * the player's
+     * the receiver's seat
      *
      * @generated from field: uint32 seat = 5;
      */
@@ -458,7 +458,7 @@ export type RematchDeclined = Message<"teahouse.v1.RematchDeclined"> & {
      */
     player: bigint;
     /**
-     * the player has not called room.decline, but has gone on to another table
+     * the player has gone on to another table, instead of calling room.decline
      *
      * @generated from field: bool left = 3;
      */
@@ -991,7 +991,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
      */
     waits: boolean;
     /**
-     * Match.id of a correspondence match, which is the table in its commitments; 0 = a live table
+     * Match.id of a correspondence match, which its commitments use as the table id; 0 = a live table
      *
      * @generated from field: uint64 match = 13;
      */
@@ -1003,13 +1003,13 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
      */
     drawOffers: boolean;
     /**
-     * a player can abort the round until SeatStatus.moved
+     * a player can abort the round until SeatStatus.moved is set for the player's seat
      *
      * @generated from field: bool aborts = 15;
      */
     aborts: boolean;
     /**
-     * the rules or the players end the round, and hands is only its limit
+     * the rules or the players end the round, and hands is only an upper limit
      *
      * @generated from field: bool open_ended = 16;
      */
@@ -1021,7 +1021,7 @@ export type Opened = Message<"teahouse.v1.Opened"> & {
      */
     chairs: number;
     /**
-     * the players with which an open table deals
+     * the number of players that an open table needs to deal
      *
      * @generated from field: uint32 min_seats = 18;
      */
@@ -1152,13 +1152,13 @@ export type Seating = Message<"teahouse.v1.Seating"> & {
      */
     totals: bigint[];
     /**
-     * the receiver's; absent = the receiver watches
+     * the receiver's seat; absent = the receiver has none and watches
      *
      * @generated from field: optional uint32 seat = 3;
      */
     seat?: number | undefined;
     /**
-     * the seats have changed: discard the last hand's view and all else that is kept by seat
+     * the seats have changed: discard the last hand's view and everything else that is indexed by seat
      *
      * @generated from field: bool reseated = 4;
      */
@@ -1212,7 +1212,7 @@ export type Bystander = Message<"teahouse.v1.Bystander"> & {
  */
 export declare const BystanderSchema: GenMessage<Bystander>;
 /**
- * SeatStatus replaces what is known of a seat's part in the round. It is public.
+ * SeatStatus is a seat's status in the round, and replaces that seat's previous one. It is public.
  *
  * @generated from message teahouse.v1.SeatStatus
  */
@@ -1222,7 +1222,7 @@ export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
      */
     seat: number;
     /**
-     * the rules need the seat no longer, so its player can call table.leave and keeps the place
+     * the seat has no further part in the round, so its player can call table.leave and still gets a final place
      *
      * @generated from field: bool finished = 2;
      */
@@ -1252,14 +1252,14 @@ export type SeatStatus = Message<"teahouse.v1.SeatStatus"> & {
  */
 export declare const SeatStatusSchema: GenMessage<SeatStatus>;
 /**
- * DrawOffer replaces the state of the draw offer. An offer lapses when a seat that has not agreed moves, with the second move of
- * the seat that has offered, with a timeout or a move of auto-play, and with the phase or the hand.
+ * DrawOffer is the current state of the draw offer. An offer lapses when a seat that has not agreed moves, on the second move of the
+ * seat that made it, on a timeout or an auto-play move, and when the phase or the hand ends.
  *
  * @generated from message teahouse.v1.DrawOffer
  */
 export type DrawOffer = Message<"teahouse.v1.DrawOffer"> & {
     /**
-     * that have agreed, starting with the one that has offered; empty = no offer is open
+     * the seats that have agreed, starting with the one that made the offer; empty = no offer is open
      *
      * @generated from field: repeated uint32 seats = 1;
      */
@@ -1314,7 +1314,8 @@ export type Closed = Message<"teahouse.v1.Closed"> & {
  */
 export declare const ClosedSchema: GenMessage<Closed>;
 /**
- * Paused means that a correspondence match waits for its game's script to work again, or that an operator has paused it. Its clocks stand still meanwhile.
+ * Paused means that a correspondence match is waiting for its game's script to work again, or that an operator has paused it.
+ * Its clocks are stopped meanwhile.
  *
  * @generated from message teahouse.v1.Paused
  */
@@ -1350,8 +1351,8 @@ export type Resigned = Message<"teahouse.v1.Resigned"> & {
 export declare const ResignedSchema: GenMessage<Resigned>;
 /**
  * Turn names the seats that the table publicly waits for, and replaces the last Turn. It is the same for all seats. It omits
- * secret and optional prompts, and may not be repeated when one of several seats answers. With clocks, its times are those of the
- * seat that has most left. Otherwise they are the most that the rules allow.
+ * secret and optional prompts, and is not always resent when one of several seats answers. If clocks is set, its times are those of
+ * the seat with the most time left. Otherwise they are the maximum that the rules allow.
  *
  * @generated from message teahouse.v1.Turn
  */
@@ -1732,8 +1733,8 @@ export type RoundEnded = Message<"teahouse.v1.RoundEnded"> & {
      */
     unratedReason: string;
     /**
-     * The seats that a missed deadline has resigned, or whose timeout has ended the last hand and left them behind. Ending can
-     * have any value but ENDING_VOIDED.
+     * The seats that were resigned for missing a deadline, or whose timeout ended the last hand and lost them both the hand and the
+     * round. It can accompany any ending except ENDING_VOIDED.
      *
      * @generated from field: repeated uint32 lost_on_time = 12;
      */
@@ -1939,7 +1940,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      */
     ending: Ending;
     /**
-     * the same
+     * as in RoundEnded
      *
      * @generated from field: repeated uint32 places = 22;
      */
@@ -1957,7 +1958,8 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      */
     unrated: boolean;
     /**
-     * The match was restored to its position at this time, and any later moves are lost. 0 = it was not, or the seat has moved since.
+     * The match was restored to its position at this time, and any later moves are lost. 0 = it was not restored, or the seat has moved
+     * since.
      *
      * @generated from field: int64 restored_unix_ms = 25;
      */
@@ -1969,7 +1971,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      */
     paused: boolean;
     /**
-     * of an open table; its seat replaces the field above
+     * at an open table; Seating.seat replaces TableView.seat
      *
      * @generated from field: teahouse.v1.Seating seating = 27;
      */
@@ -1987,7 +1989,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      */
     drawOffer?: DrawOffer | undefined;
     /**
-     * as in RoundEnded, like aborted; between hands as in the last HandEnded
+     * drawn and aborted are as in RoundEnded; between hands, drawn is as in the last HandEnded
      *
      * @generated from field: bool drawn = 30;
      */
@@ -2009,7 +2011,7 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      */
     release?: Released | undefined;
     /**
-     * as in RoundEnded, like lost_on_time
+     * unrated_reason and lost_on_time are as in RoundEnded
      *
      * @generated from field: string unrated_reason = 34;
      */
@@ -2018,12 +2020,42 @@ export type TableView = Message<"teahouse.v1.TableView"> & {
      * @generated from field: repeated uint32 lost_on_time = 35;
      */
     lostOnTime: number[];
+    /**
+     * absent = the hand is being played or was voided, or the table is from below cluster level 14
+     *
+     * @generated from field: teahouse.v1.FinishedHand finished = 36;
+     */
+    finished?: FinishedHand | undefined;
 };
 /**
  * Describes the message teahouse.v1.TableView.
  * Use `create(TableViewSchema)` to create a new message.
  */
 export declare const TableViewSchema: GenMessage<TableView>;
+/**
+ * FinishedHand says that the hand of a TableView has been played to its end.
+ *
+ * @generated from message teahouse.v1.FinishedHand
+ */
+export type FinishedHand = Message<"teahouse.v1.FinishedHand"> & {
+    /**
+     * absent if the table no longer has the event; its game is absent if it does not fit the frame
+     *
+     * @generated from field: teahouse.v1.HandEnded ended = 1;
+     */
+    ended?: HandEnded | undefined;
+    /**
+     * as after HandSettled
+     *
+     * @generated from field: bool settled = 2;
+     */
+    settled: boolean;
+};
+/**
+ * Describes the message teahouse.v1.FinishedHand.
+ * Use `create(FinishedHandSchema)` to create a new message.
+ */
+export declare const FinishedHandSchema: GenMessage<FinishedHand>;
 /**
  * @generated from message teahouse.v1.OpenPrompt
  */
@@ -2047,7 +2079,7 @@ export type OpenPrompt = Message<"teahouse.v1.OpenPrompt"> & {
  */
 export declare const OpenPromptSchema: GenMessage<OpenPrompt>;
 /**
- * PreviousHand is the public end of the hand before the current one.
+ * PreviousHand is the public result of the hand before the current one.
  *
  * @generated from message teahouse.v1.PreviousHand
  */

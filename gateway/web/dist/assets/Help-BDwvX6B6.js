@@ -1,1 +1,0 @@
-import{Cn as e,Jt as t,Kt as n,Wt as r,on as i,pn as a,wn as o}from"./index-BTGthNsw.js";var s=t(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(t,c){o(c,!0);var l=s(),u=a(l,!0);i(e=>{r(u,e),l.dir=l.dir},[()=>c.text.trim()]),n(t,l),e()}export{c as t};

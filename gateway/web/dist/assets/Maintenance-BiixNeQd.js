@@ -1,1 +1,0 @@
-import{Cn as e,Jt as t,Kt as n,W as r,Wt as i,on as a,pn as o,wn as s}from"./index-BTGthNsw.js";import{t as c}from"./words-DWnuHlvf.js";var l=t(`<p class="card soon svelte-111h369" role="status"> </p>`);function u(t,u){s(u,!0);var d=l(),f=o(d,!0);a(e=>i(f,e),[()=>u.starts>Date.now()?c(`maintenanceAt`,{time:r(u.starts)}):c(`maintenanceNow`)]),n(t,d),e()}export{u as default};
