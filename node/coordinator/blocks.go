@@ -74,11 +74,18 @@ func (c call) readBlock(m *linkpb.Block) (*coordpb.Command, error) {
 	return &coordpb.Command{Body: &coordpb.Command_Block{Block: block}}, nil
 }
 
-// putRematch queues room.rematch, and adds the last table's players that have blocked the caller or that the caller has blocked.
+// putRematch queues room.rematch, and adds the players that have blocked the caller or that the caller has blocked: those of the last
+// table, and the members of a listed room.
 func (c call) putRematch(r request) {
 	act := r.command.GetRoom()
+	id, table := game.PlayerID(act.Player), game.TableID(act.GetRematch())
 	c.mu.Lock()
-	others := c.state.RematchPlayers(game.PlayerID(act.Player), game.TableID(act.GetRematch()))
+	others := c.state.RematchPlayers(id, table)
+	for _, member := range c.state.RematchStrangers(id, table) {
+		if !slices.Contains(others, member) {
+			others = append(others, member)
+		}
+	}
 	c.mu.Unlock()
 	if planted.Is(planted.RematchIgnoresBlock) {
 		others = nil

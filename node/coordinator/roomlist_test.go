@@ -121,6 +121,40 @@ func TestJoinLooksUpBlocks(t *testing.T) {
 	})
 }
 
+// A stranger that joins from the list is not among the last table's players, but the stranger's blocks apply to a rematch too.
+func TestRematchLooksUpBlocksInAListedRoom(t *testing.T) {
+	challengeBubble(t, 1, func(t *testing.T, cl *cluster, db *fakeChallenges) {
+		r := cl.nodes[0]
+		host, pest, blocker := r.guest(t), r.guest(t), r.guest(t)
+		do := func(req *linkpb.Request) *wirepb.Room {
+			t.Helper()
+			reply := &wirepb.RoomReply{}
+			if code := r.do(t, req, reply); code != wirepb.Code_OK {
+				t.Fatalf("%s: %v", req.Method, code)
+			}
+			return reply.Room
+		}
+		for _, p := range []*wirepb.LoginReply{host, pest} {
+			r.do(t, requestOf("queue.join", p, &wirepb.JoinRequest{Number: 1, Queue: "standard", Mode: "gomoku"}), nil)
+		}
+		pass(2 * time.Second)
+		table := r.binding(t, host).Table
+		r.do(t, requestOf(link.MethodEnded, nil, &linkpb.TableEnded{Table: table, Players: []uint64{host.Player, pest.Player}}), nil)
+		do(requestOf("room.rematch", host, &wirepb.RoomRematchRequest{Number: 2, Table: table}))
+		code := do(requestOf("room.publish", host, &wirepb.RoomPublishRequest{Number: 3, Listed: true})).Code
+		do(joinListed(blocker, code))
+		do(requestOf("room.leave", host, &wirepb.RoomLeaveRequest{Number: 4}))
+		db.edit = func(parties []*coordpb.ChallengeParty) {
+			for _, party := range parties {
+				party.Blocks = party.Player == blocker.Player
+			}
+		}
+		if room := do(requestOf("room.rematch", pest, &wirepb.RoomRematchRequest{Number: 2, Table: table})); room.Code == code {
+			t.Errorf("the blocked player has entered %v", room)
+		}
+	})
+}
+
 func TestRoomListSwitchedOff(t *testing.T) {
 	challengeBubble(t, 1, func(t *testing.T, cl *cluster, _ *fakeChallenges) {
 		r := cl.nodes[0]

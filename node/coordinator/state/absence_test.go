@@ -102,6 +102,7 @@ func TestEmptyRoomWaitsForItsHost(t *testing.T) {
 	p.ask(second, enter(code), ok)
 	p.ask(third, enter(code), wirepb.Code_ROOM_FULL)
 	p.ask(friend, publish(true), wirepb.Code_NOT_HOST)
+	p.ask(friend, change(playing(2, true)), wirepb.Code_ROOM_FULL) // the host would have no seat
 	p.restart()
 	if room := p.Room(p.all[friend].Player); room.AbsentHost.GetName() != p.all[host].Name || room.Play.Seats != 3 || p.Invitation(code).Host != p.all[host].Name {
 		t.Errorf("the friend sees %v", room)

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"slices"
 
 	"teahouse/node/coordinator/coordpb"
@@ -62,7 +63,7 @@ func (s *State) rematchPlay(p *players.Player, table game.TableID) *coordpb.Room
 // privateRoomOf returns the room whose last private table was this one, if the player has sat there and may still come.
 func (s *State) privateRoomOf(p *players.Player, table game.TableID) *rooms.Room {
 	r := s.rooms.Get(p.Played.Lineup.GetRoom())
-	if r == nil || p.Played.Table != table || r.Next().GetTable() != uint64(table) || r.Kicked(p.ID) {
+	if r == nil || p.Played.Table != table || r.Next().GetTable() != uint64(table) || r.RefusesRematch(p.ID) {
 		return nil
 	}
 	return r
@@ -90,6 +91,16 @@ func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []g
 	return others
 }
 
+// RematchStrangers returns the Strangers of the room that a player would enter through room.rematch.
+func (s *State) RematchStrangers(id game.PlayerID, table game.TableID) []game.PlayerID {
+	p := s.lastPlayedAt(id, table)
+	if p == nil || p.Room != nil {
+		return nil
+	}
+	r := cmp.Or(s.privateRoomOf(p, table), s.rooms.PeekRematch(table))
+	return s.Strangers(id, r.Code())
+}
+
 // hasAvoided reports whether the player that asks to enter has blocked a player of room r, or is blocked by one. r may be nil.
 func hasAvoided(r *rooms.Room, a *coordpb.RoomAct) bool {
 	return r != nil && slices.ContainsFunc(seatHolders(r), func(id game.PlayerID) bool { return slices.Contains(a.GetAvoids(), uint64(id)) })
@@ -109,7 +120,7 @@ func (s *State) offerRematch(p *players.Player, a *coordpb.RoomAct, e *Effects) 
 		if other == nil && s.env.Allows(versions.Returns) {
 			e.matchNews = append(e.matchNews, news{noticeTo(p), rematchDeclined(last.Table, id, true)})
 		}
-		if other == nil || r.Kicked(id) || slices.Contains(a.GetAvoids(), uint64(id)) {
+		if other == nil || r.RefusesRematch(id) || slices.Contains(a.GetAvoids(), uint64(id)) {
 			continue
 		}
 		if other.Room != r || r.RematchOf() != last.Table {

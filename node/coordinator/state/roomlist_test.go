@@ -173,6 +173,29 @@ func TestUnlistingRenewsTheCode(t *testing.T) {
 	p.ask(friend, enter(codes[2]), unknownRoom)
 }
 
+func TestRematchDoesNotRevealARenewedCode(t *testing.T) {
+	p := peopleAt(t, newest, nil)
+	host, code := p.host(1)
+	stranger, friend := p.add(2), p.add(3)
+	p.ask(host, publish(true), ok)
+	for _, i := range []int{stranger, friend} {
+		p.ask(i, p.join(code), ok)
+		p.ask(i, ready(p.room(host).PlayRevision()), ok)
+	}
+	p.ask(host, start, ok)
+	table := p.seated().ID()
+	p.one(ended(table, p.all[host].Player, p.all[stranger].Player, p.all[friend].Player))
+	p.ask(stranger, leave, ok)
+	p.ask(host, publish(false), ok)
+	p.timeOut(friend)
+	if offers := p.ask(host, rematch(table), ok).offers; len(offers[0].to) != 1 {
+		t.Errorf("%d players get the offer, want only the friend", len(offers[0].to))
+	}
+	p.ask(stranger, rematch(table), wirepb.Code_NOT_FOUND)
+	p.returns(friend)
+	p.ask(friend, rematch(table), ok)
+}
+
 func TestOneNetworkCannotFillTheList(t *testing.T) {
 	p := peopleAt(t, newest, func(s *coordpb.Settings) { s.MaxRooms = 2000 })
 	list := func(origin uint64, want game.Code) (host int, code uint32) {

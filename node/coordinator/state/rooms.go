@@ -108,7 +108,7 @@ func (s *State) enterRoom(p *players.Player, a *coordpb.RoomAct, e *Effects) gam
 			return wirepb.Code_NOT_FOUND
 		}
 		r = s.rooms.Rematch(rematch)
-		if excluded := hasAvoided(r, a) || r != nil && r.Kicked(p.ID); excluded { // the others keep the rematch room; this player gets an ordinary one
+		if excluded := hasAvoided(r, a) || r != nil && r.RefusesRematch(p.ID); excluded { // the others keep the rematch room; this player gets an ordinary one
 			r, rematch = nil, 0
 		}
 	}
@@ -219,7 +219,7 @@ func (s *State) changeRoom(host *players.Player, wanted *coordpb.RoomPlay) game.
 		return wirepb.Code_RULES_INVALID
 	case play.GetOpen() && !host.OpenTables:
 		return wirepb.Code_VERSION_UNSUPPORTED
-	case len(r.Members()) > int(play.GetSeats()):
+	case len(seatHolders(r)) > int(play.GetSeats()):
 		return wirepb.Code_ROOM_FULL
 	}
 	if s.env.Allows(versions.Policies) {

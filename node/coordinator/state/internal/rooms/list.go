@@ -105,6 +105,9 @@ func (l *List) Rematch(table game.TableID) *Room {
 	return nil
 }
 
+// PeekRematch is Rematch for readers: it changes nothing, and may return a room whose time is over.
+func (l *List) PeekRematch(table game.TableID) *Room { return l.rematches[table] }
+
 // Revise gives a room that has changed its next revision.
 func (l *List) Revise(r *Room) {
 	r.revision = l.nextRevision()

@@ -87,6 +87,13 @@ func (r *Room) Awaits(id game.PlayerID) bool {
 	return id == r.AbsentHost() || slices.Contains(r.absent, id)
 }
 
+// RefusesRematch reports whether a player may not enter through room.rematch, which needs no code. Once the code has been renewed,
+// only the players that may learn the new one are admitted.
+func (r *Room) RefusesRematch(id game.PlayerID) bool {
+	mayKnowCode := r.renewed == 0 || r.find(id) >= 0 || r.Awaits(id)
+	return r.Kicked(id) || !mayKnowCode
+}
+
 // HasSeatFor reports whether a seat is free for a player. One is reserved for an absent host.
 func (r *Room) HasSeatFor(id game.PlayerID) bool {
 	taken := len(r.members)
