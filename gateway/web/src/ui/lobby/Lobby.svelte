@@ -94,7 +94,7 @@ import { apart, chosen, hasTwin, helpOf, offers, others, wait, wished, type Offe
             {#if offer.queue.hands.length > 1 && !offer.mode.openEnded}
               <Choice
                 felt
-                label={t("hands")}
+                label={t("hands", {}, offer.mode.game)}
                 options={numbers(offer.queue.hands)}
                 bind:value={() => wish.hands, (hands) => pick(offer, { hands })}
               />

@@ -129,7 +129,7 @@
     {#if offer.queue.stakes.length > 1}
       <Choice label={stakeName()} options={numbers(offer.queue.stakes)} bind:value={() => wished.stake, (stake) => (wish = { ...wished, stake })} />
     {/if}
-    <Choice label={common("hands")} options={numbers(offer.queue.hands)} bind:value={() => wished.hands, (hands) => (wish = { ...wished, hands })} />
+    <Choice label={common("hands", {}, offer.mode.game)} options={numbers(offer.queue.hands)} bind:value={() => wished.hands, (hands) => (wish = { ...wished, hands })} />
   {:else}
   <Choice
     label={common("game")}
@@ -155,7 +155,7 @@
       bind:value={() => preset, choose}
     />
   {/if}
-  {#if !open || times.correspondence}<Choice label={common("hands")} options={lengths} bind:value={hands} />{/if}
+  {#if !open || times.correspondence}<Choice label={common("hands", {}, game)} options={lengths} bind:value={hands} />{/if}
   <Times bind:times fixed={!!challenge} />
   {#if !times.correspondence}
     <label class="one">
