@@ -31,8 +31,8 @@ scenario_server() { # the one-server guide; a reload, a typo and a reboot under 
   take_over_server
   lose_directory
   type_recovery "Lost directory" 1
+  check_unchanged 1
   check_refused_release 1
-  fails said 'write [^:]*\.(crt|key|pub|token)' >/dev/null # the recovered directory matches the machine
   back_up 1
   check_backup_of_nothing
   [ "$(grep -c 'Added order' "$log/pebble")" = 1 ]
