@@ -15,7 +15,7 @@
   ansible.builtin.command:
     argv: ["{{ preparation.tools }}/teahouse-local", keygen, --dir, "{{ keys }}", --nodes, "0", --gateways, "0"]
     creates: "{{ keys }}/authority.pem"
-  when: not preparation.fetch
+  when: not preparation.fetch and (keys ~ '/authority.pem') is not exists
 
 - name: Issue the certificates that are missing or near their end
   ansible.builtin.command:
@@ -60,4 +60,4 @@
   ansible.builtin.command:
     argv: ["{{ preparation.tools }}/teahouse-node", database, accounts, --db, "file:{{ preparation.database }}", --dir, "{{ preparation.home }}/accounts"]
     creates: "{{ preparation.home }}/accounts/reports.dsn"
-  when: preparation.database | length > 0
+  when: preparation.database | length > 0 and (preparation.home ~ '/accounts/reports.dsn') is not exists

@@ -36,18 +36,25 @@
       loop: "{{ [trial.command[0] if trial.upload else '', plan.rollout.game if tried.rc != 0 else ''] | select | list }}"
       diff: false
 
-    - name: Refuse a release that fails the check
-      ansible.builtin.fail:
-        msg: "{{ tried.stdout_lines + tried.stderr_lines | default([tried.msg], true) + advice }}"
-      vars:
-        advice:
-          - No node was stopped. Correct the cause, and run site.yml again.
-          - For a rollback, an intended break, or matches that are paused already, add -e teahouse_check_matches=false.
-      when: tried.rc != 0
-
+    # The report is not in the refusal, whose message ansible-core 2.19 and later print twice.
     - name: Show the result of check-matches
       ansible.builtin.debug:
         msg: "{{ tried.stdout_lines }}"
+      when: tried.stdout_lines | length > 0
+
+    - name: Refuse a release that fails the check
+      ansible.builtin.fail:
+        msg: "{{ (errors | reject('search', in_report) | list if tried.stdout else errors) + advice }}"
+      vars:
+        errors: "{{ tried.stderr_lines | default([tried.msg], true) }}"
+        in_report: msg="game script failed"
+        advice:
+          - No node was stopped. Correct the cause above, and run site.yml again.
+          - A release must continue the open matches. If a script changes the form of its moves, its move function must accept the old form too.
+          - See deploy/docs/en/guides/upgrading-a-game.md for each kind of change.
+          - For a rollback, an intended break, or matches that are paused already, add -e teahouse_check_matches=false.
+          - That deploys the release, which pauses the matches that it cannot continue.
+      when: tried.rc != 0
 
 # This run may be what repairs a cluster that cannot answer, so it goes on. Every match that is paused afterwards then counts as new.
 - name: Note the matches that are paused already

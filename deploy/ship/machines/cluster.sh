@@ -41,7 +41,7 @@ check_unchanged() {
   local before
   before=$(processes "$@")
   site -v --diff
-  fails grep -E 'changed=[1-9]' "$log/last"
+  fails grep -E 'changed=[1-9]|discovered Python|TASK \[Create the' "$log/last"
   [ "$(processes "$@")" = "$before" ]
 }
 
