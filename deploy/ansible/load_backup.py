@@ -3,6 +3,7 @@
 PLAN is the result of planner/restore.py, as JSON. Either step can be repeated after an interruption.
 """
 
+import contextlib
 import json
 import os
 import shutil
@@ -51,7 +52,7 @@ def location(dsn: Path) -> dict[str, str]:
 
 def load(plan: Plan) -> None:
     """Save what MySQL holds, load the dump, and prepare the database for new nodes."""
-    dsn, kept, accounts = Path(plan["database"]), Path(plan["kept_here"]), Path(plan["accounts"])
+    dsn, kept = Path(plan["database"]), Path(plan["kept_here"])
     unfinished = Path(plan["unfinished"])
     if plan["dump"] and database.tables(dsn):
         kept.mkdir(exist_ok=True)
@@ -65,6 +66,17 @@ def load(plan: Plan) -> None:
     if not is_resumed and database.cluster_on_server(dsn):
         renew(plan, f"file:{dsn}")
     unfinished.write_text(target)
+    try:
+        replace(plan)
+    finally:
+        # Without the checksums, a repeated restore only asks for a confirmation.
+        with contextlib.suppress(database.Error, OSError):
+            Path(plan["loaded"]).write_text(database.checksums(dsn))
+
+
+def replace(plan: Plan) -> None:
+    """Load the dump over the database, and create the accounts."""
+    dsn, kept, accounts = Path(plan["database"]), Path(plan["kept_here"]), Path(plan["accounts"])
     if plan["dump"]:
         with open(plan["dump"], "rb") as dump:
             database.client("mariadb", dsn, "--binary-mode", "--max-allowed-packet=1G", stdin=dump)

@@ -88,6 +88,7 @@
         install -d -m 0700 -o root -g root /var/lib/teahouse-node
         mv {{ next_data }}/* /var/lib/teahouse-node
         rmdir {{ next_data }}
+        touch /var/lib/teahouse-restored # for has_data in library/teahouse_state.py
       register: replaced
       changed_when: true
 

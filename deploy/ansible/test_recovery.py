@@ -2,14 +2,17 @@
 
 import contextlib
 import io
+import os
 import shutil
 import sqlite3
+import unittest
 from pathlib import Path
 from unittest import mock
 
 import jinja2
 
 import load_backup
+from library import teahouse_state
 from planner import database, files, plan, recover, restore, takeover
 from test_planner import CA, Case, certificate
 
@@ -50,7 +53,9 @@ class RestoreServer(Restore):
         for name, value, text in [
             ("dump", "", "add -e teahouse_dump=FILE"),
             ("dump", "false", "SQLite needs"),
-            ("dump", "typo", "No such file"),
+            ("dump", "typo", f"teahouse_dump: there is no file {self.home}/typo"),
+            ("dump", "objects", "relative to the inventory"),
+            ("objects", "typo", "teahouse_objects: there is no directory"),
             ("dump", "dump.sql", "not a SQLite file"),
             ("dump", "cut", "is damaged"),
             ("objects", "", "add -e teahouse_objects"),
@@ -78,6 +83,24 @@ class RestoreServer(Restore):
         self.shared["replace"] = "true"
         self.assertEqual(self.plan()["stop"], {"node-1": [files.NODE, files.TIMER]})
 
+    def test_unused_restore_is_not_data(self):
+        directory, stamp = self.home / "objects", self.home / "stamp"
+        self.assertFalse(teahouse_state.has_data(self.home / "blank", stamp))
+        self.assertTrue(teahouse_state.has_data(directory, stamp))
+        stamp.touch()
+        self.assertFalse(teahouse_state.has_data(directory, stamp))
+        restored, deep = stamp.stat().st_mtime_ns, directory / "0a/0a1b"
+        while deep.stat().st_ctime_ns <= restored:  # until the file system's clock ticks
+            deep.write_bytes(b"changed")
+        self.assertTrue(teahouse_state.has_data(directory, stamp))
+
+    @unittest.skipUnless(os.getuid() == 0, "only root can hand a directory to another user")
+    def test_started_node_has_data_even_after_a_clock_step(self):
+        directory, stamp = self.home / "objects", self.home / "stamp"
+        os.chown(directory, 1, 1)
+        stamp.touch()
+        self.assertTrue(teahouse_state.has_data(directory, stamp))
+
 
 class RestoreCluster(Restore):
     def setUp(self):
@@ -85,11 +108,14 @@ class RestoreCluster(Restore):
         self.add(2, 3)
         self.write("dump", DUMP)
         self.tables, self.steps, self.failing = "", [], None
+        self.checksums = "teahouse.births 1"
         self.enterContext(mock.patch.object(shutil, "which"))
         self.enterContext(mock.patch.object(database, "run", self.run_program))
         self.enterContext(contextlib.redirect_stdout(io.StringIO()))
 
     def run_program(self, program, *arguments, stdin=None):
+        if "--execute=CHECKSUM TABLE `births`" in arguments:
+            return self.checksums
         if "--skip-column-names" in arguments:
             return self.tables if "--execute=SHOW TABLES" in arguments else "C"
         self.steps.append({"mariadb": "load", "mariadb-dump": "save"}.get(program, arguments[1]))
@@ -123,6 +149,20 @@ class RestoreCluster(Restore):
         self.shared["replace"] = True
         load_backup.load(self.plan())
         self.assertEqual(self.steps, ["renew", "accounts", "renew"])
+
+    def test_own_load_needs_no_confirmation_until_it_changes(self):
+        for self.failing in ("load", None):
+            self.tables = ""
+            work = self.plan()
+            load_backup.pack(work)
+            self.tables = "births"
+            with mock.patch.object(load_backup, "renew"), contextlib.suppress(database.Error):
+                load_backup.load(work)
+            self.plan()
+            with mock.patch.dict(self.state(2), has_data=True):
+                self.refused("there is data on node-2. ")
+            self.checksums += "0"
+            self.refused("there is data on the database")
 
     def test_every_running_node_is_listed(self):
         self.add(4)

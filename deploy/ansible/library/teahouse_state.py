@@ -1,6 +1,7 @@
 """An Ansible module that reports what a machine has. It changes nothing."""
 
 import hashlib
+import itertools
 import json
 import os
 import platform
@@ -118,6 +119,19 @@ def node_package() -> str:
     return ""
 
 
+def has_data(directory: Path, stamp: Path) -> bool:
+    """Return whether the node's directory holds more than what a restore left at the stamp's time."""
+    if not any(directory.glob("*")):
+        return False
+    if not stamp.exists():
+        return True
+    restored = stamp.stat()
+    if directory.stat().st_uid != restored.st_uid:  # systemd has handed it to a node
+        return True
+    paths = itertools.chain([directory], directory.rglob("*"))
+    return any(path.lstat().st_ctime_ns > restored.st_mtime_ns for path in paths)
+
+
 def main() -> None:
     module = AnsibleModule({"ssh_port": {"type": "int", "default": 22}}, supports_check_mode=True)
     if not Path("/run/systemd/system").is_dir():
@@ -135,7 +149,7 @@ def main() -> None:
         "files": {str(path): describe(path) for path in find(CHECKSUMS)},
         "texts": {str(path): path.read_text(errors="replace") for path in find(TEXTS)},
         "games": [str(path) for path in Path("/opt/teahouse").glob("game-*")],
-        "has_data": any(Path("/var/lib/teahouse-node").glob("*")),
+        "has_data": has_data(Path("/var/lib/teahouse-node"), Path("/var/lib/teahouse-restored")),
         "node_package": node_package(),
         "consul": consul(),
     }

@@ -49,6 +49,12 @@ def tables(dsn: Path) -> list[str]:
     return column(dsn, "SHOW TABLES")
 
 
+def checksums(dsn: Path) -> str:
+    """Return the names and checksums of all tables, of which there must be one. It reads every row."""
+    names = ", ".join("`" + name.replace("`", "``") + "`" for name in tables(dsn))
+    return "\n".join(column(dsn, f"CHECKSUM TABLE {names}"))
+
+
 def cluster_on_server(dsn: Path) -> str:
     """Return the ID of the database's cluster, if it has one."""
     return "".join(column(dsn, "SELECT cluster FROM births")) if "births" in tables(dsn) else ""

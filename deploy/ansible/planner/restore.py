@@ -12,6 +12,8 @@ from .inventory import PREFIX, Cluster
 
 # This file exists beside the inventory while the database and the nodes' data may not match.
 UNFINISHED_FILE = "restore-unfinished"
+# The checksums of the tables as the last restore left them.
+LOADED_FILE = "build/restore.checksums"
 
 
 def given(cluster: Cluster, name: str) -> Path | None:
@@ -30,6 +32,20 @@ def arguments(cluster: Cluster) -> Problems:
         yield f"a server with SQLite needs -e {PREFIX}dump=FILE"
     if cluster.shared("database") and not all(map(shutil.which, database.CLIENTS)):
         yield "this computer needs mariadb and mariadb-dump: apt install mariadb-client"
+
+
+def paths(cluster: Cluster) -> Problems:
+    """Check that the parts of the backup exist."""
+    for name, kind, exists in (
+        ("dump", "file", Path.is_file),
+        ("objects", "directory", Path.is_dir),
+    ):
+        path = given(cluster, name)
+        if path and not exists(path):
+            yield (
+                f"{PREFIX}{name}: there is no {kind} {path}. "
+                f"The path is relative to the inventory's directory, {cluster.home}"
+            )
 
 
 def machines(cluster: Cluster) -> Problems:
@@ -82,13 +98,23 @@ def backup(cluster: Cluster) -> Problems:
         yield f"the data is of cluster {saved}, but the keys in {cluster.keys} are of another"
 
 
+def database_has_data(cluster: Cluster, dsn: Path) -> bool:
+    """Return whether the database holds more than what the last restore left in it."""
+    if not database.tables(dsn):
+        return False
+    loaded = cluster.home / LOADED_FILE
+    return not loaded.exists() or loaded.read_text() != database.checksums(dsn)
+
+
 def confirmation(cluster: Cluster) -> Problems:
-    """Check that nothing is replaced unless the operator has said so."""
+    """Check that only an unused restore is replaced, unless the operator has said otherwise."""
+    if cluster.shared("replace"):
+        return
     occupied = [m.name for m in cluster.machines if m.state["has_data"]]
     dsn = given(cluster, "database")
-    if dsn and database.tables(dsn):
+    if dsn and database_has_data(cluster, dsn):
         occupied.append("the database {database} at {host}".format(**credentials.parse_dsn(dsn)))
-    if occupied and not cluster.shared("replace"):
+    if occupied:
         yield (
             f"there is data on {', '.join(occupied)}. "
             f"To end all live rounds, set that data aside and restore, add -e {PREFIX}replace=true"
@@ -98,7 +124,7 @@ def confirmation(cluster: Cluster) -> Problems:
 def problems(cluster: Cluster) -> list[str]:
     try:
         return (
-            checks.first_problems(cluster, [checks.variables], [arguments, machines])
+            checks.first_problems(cluster, [checks.variables], [arguments, machines], [paths])
             or checks.problems(cluster, keys=keys)
             or checks.first_problems(cluster, [backup], [confirmation])
         )
@@ -120,6 +146,7 @@ def plan(cluster: Cluster) -> dict[str, Any]:
         "accounts": str(cluster.home / "accounts"),
         "archive": str(cluster.home / "build/restore.tar"),
         "unfinished": str(cluster.home / UNFINISHED_FILE),
+        "loaded": str(cluster.home / LOADED_FILE),
         "kept_here": str(cluster.home / name),
         "kept_there": f"/var/lib/teahouse-{name}",
         "replaced": ["/var/lib/teahouse-node"] + (["/opt/consul"] if cluster.own_consul else []),

@@ -22,7 +22,8 @@ check_refused_release() {
   before=$(processes "$@")
   cp -rT ~/mygame ~/broken
   sed -i 's/guesses/answers/g' ~/broken/rules.py
-  refused 'quiz: 0 passed, 1 failed.*No node was stopped' -e teahouse_game=../broken
+  refused 'quiz: 0 passed, 1 failed.*No node was stopped.*upgrading-a-game.md' -e teahouse_game=../broken
+  [ "$(grep -c Traceback "$log/last")" -le 1 ]
   [ "$(processes "$@")" = "$before" ]
 }
 
@@ -34,7 +35,7 @@ lose_directory() {
   find ~/lost -maxdepth 1 \( -name inventory.yml -o -name admin.dsn -o -name consul \) -exec cp -t ~/teahouse {} +
 }
 
-scenario_matches() { # one server with a release that pauses a match, its rollback, and a restore over its data
+scenario_matches() { # one server with a release that pauses a match, its rollback, a restore over its data, and an interrupted one
   boot 1
   inventory Install
   cp -r "$input/python" ~/mygame
@@ -42,6 +43,12 @@ scenario_matches() { # one server with a release that pauses a match, its rollba
   open_matches
   check_refused_release 1
   check_forced_release
+
+  step "an interrupted restore onto a blank machine"
+  wipe 1
+  interrupt_restore 1
+  type_recovery Restore
+  visit restored
 }
 
 check_forced_release() {
@@ -100,13 +107,24 @@ check_long_outage() {
   visit spread
 }
 
+# interrupt_restore N... makes the guide's restore fail after it has placed the data, and before a node starts.
+interrupt_restore() {
+  local n program=/usr/bin/teahouse-gateway
+  for n; do on "$n" "touch $program && mount --bind -o ro $program $program"; done
+  fails type_recovery Restore >/dev/null
+  said 'in the step "Copy the programs"'
+  for n; do on "$n" "umount $program && rm $program"; done
+}
+
 check_blank_cluster() {
   step "a restore onto blank machines and another database"
   back_up 1 2 3
   wipe 1 2 3
   sql -e 'DROP DATABASE teahouse; CREATE DATABASE second'
   sed -i 's#/teahouse$#/second#' ~/teahouse/admin.dsn
+  interrupt_restore 1 2 3
   type_recovery Restore
+  rm ~/teahouse/before-restore-*/database.sql # check_lost_quorum expects its own
   has_members 1 2 3
   visit restored
 }
