@@ -32,6 +32,7 @@ var inPlace = map[string]string{
 	"pkg/gormstore/dsn.go OpenFile":                  "it only reads",
 	"pkg/gormstore/sqlite.go OpenPrivate":            "SQLite's own files, which it only wants to find with their modes",
 	"pkg/raftgroup/store/disk.go Rename":             "what counts as lost is set aside, name by name",
+	"pkg/raftgroup/store/snapshots.go OpenFile":      "it only syncs a snapshot that Raft is writing",
 }
 
 // writes reads every .go file of the writers below root, and lists who writes how.
