@@ -153,7 +153,11 @@ func (c call) readEnded(m *linkpb.TableEnded) (*coordpb.Command, error) {
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "this node has not reached level %d", versions.Returns)
 	}
 	if m.Result != nil && c.allows(versions.OpenRooms) {
-		ended.Absent, ended.Result = m.Absent[:min(len(m.Absent), len(m.Players))], knownResult(m.Result)
+		result := knownResult(m.Result)
+		c.keepResult(m.Players, result)
+		if len(m.Absent) > 0 {
+			ended.Absent, ended.Result = m.Absent[:min(len(m.Absent), len(m.Players))], result
+		}
 	}
 	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: ended}}, nil
 }

@@ -52,6 +52,7 @@ type Coordinator struct {
 	said    chat.Circles[uint32]     // in rooms, by code; guarded by mu
 	screens map[uint32]*screen       // what rooms watch together, by code; guarded by mu
 	orders  map[*coordpb.Order]error // of the OpenTable calls in progress, with a shard's permanent refusal; guarded by mu
+	results recentResults            // guarded by mu
 	applied time.Time                // when the last entry was, by this process's clock; guarded by mu
 
 	fruitless map[game.GroupID]time.Time // since when a shard has given no match to a transfer; guarded by mu

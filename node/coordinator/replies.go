@@ -52,11 +52,7 @@ func (c *Coordinator) loginReply(to request, r state.Result) *linkpb.Response {
 		Player: uint64(r.Player), Name: r.Name, Token: text, Epoch: r.Epoch,
 		Ticket: r.Ticket, Table: uint64(r.Table), Unqueued: r.Lost.Message(), EndsUnix: family.EndsUnix, Room: r.Room, Unseated: r.Lost.Unseated(),
 	}
-	if r.Missed {
-		c.mu.Lock()
-		m.LeftRoom, m.MissedResult = c.state.Missed(r.Player)
-		c.mu.Unlock()
-	}
+	m.LeftRoom, m.MissedResult = c.missed(r.Player, family.Number)
 	return c.result(r.Code, m)
 }
 

@@ -119,19 +119,23 @@ func (t *Table) roundResult() *wirepb.RoundResult {
 	return r
 }
 
-// addAbsent adds to e the players that may not have seen a live round end, and the round's result. Seats on auto-play count as
-// absent, because a dead connection stays attached until its heartbeat times out.
+// addAbsent adds to e the players that are known to be absent at the end of a live round, including those on auto-play. It adds the
+// result for any player that has not resigned too, because a seat stays attached for a while after its connection is lost.
 func (t *Table) addAbsent(e *linkpb.TableEnded) {
 	if t.roster != nil || t.Correspondence() {
 		return
 	}
+	awaited := false
 	for _, s := range t.seats {
-		unseen := !s.Attached || s.Auto
-		if unseen && !s.Bot && !s.left && !s.Departed {
+		if s.Bot || s.left || s.Departed {
+			continue
+		}
+		if !s.Attached || s.Auto {
 			e.Absent = append(e.Absent, uint64(s.player))
 		}
+		awaited = awaited || s.Resigned == 0
 	}
-	if e.Absent != nil {
+	if awaited || e.Absent != nil {
 		e.Result = t.roundResult()
 	}
 }

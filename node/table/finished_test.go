@@ -67,6 +67,17 @@ func TestFinishedSeatLeavesWithItsPlace(t *testing.T) {
 	}
 }
 
+func TestEndedHasTheResultAlthoughAllSeatsAreAttached(t *testing.T) {
+	p := modern(t, knockout(), 4, 0, 1, &tablepb.Rounds{}, &tablepb.Clock{})
+	for seat := range 3 {
+		p.say(seat, "lose")
+	}
+	p.replays()
+	if e := p.table.Ended(); e.GetAbsent() != nil || !slices.Equal(e.GetResult().GetPlaces(), []uint32{4, 3, 2, 1}) {
+		t.Errorf("the coordinator gets %v", e)
+	}
+}
+
 func TestResigningAgainstTheLastContenderEndsTheRound(t *testing.T) {
 	p := modern(t, knockout(), 4, 0, 5, &tablepb.Rounds{}, &tablepb.Clock{})
 	for seat := range 3 {

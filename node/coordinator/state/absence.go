@@ -69,9 +69,31 @@ func (s *State) Missed(id game.PlayerID) (left *wirepb.RoomLeft, result *wirepb.
 			left.Code, left.Host = r.Code(), r.AbsentHost() == id
 		}
 	}
-	if seat := slices.IndexFunc(p.MissedResult.GetSeats(), func(s *wirepb.SeatInfo) bool { return s.Player == uint64(id) }); seat >= 0 {
-		result = proto.CloneOf(p.MissedResult)
-		result.Seat = uint32(seat)
+	return left, ResultFor(id, p.MissedResult)
+}
+
+// ResultFor returns a copy of a round's result with the player's seat, or nil if the player had none.
+func ResultFor(id game.PlayerID, shared *wirepb.RoundResult) *wirepb.RoundResult {
+	seat := slices.IndexFunc(shared.GetSeats(), func(s *wirepb.SeatInfo) bool { return s.Player == uint64(id) })
+	if seat < 0 {
+		return nil
 	}
-	return left, result
+	result := proto.CloneOf(shared)
+	result.Seat = uint32(seat)
+	return result
+}
+
+// FamilyAt returns the token family of a player's newest login, if the player is bound to the table.
+func (s *State) FamilyAt(id game.PlayerID, table game.TableID) (family uint64, ok bool) {
+	p := s.players.Get(id)
+	if p == nil || p.Table != table {
+		return 0, false
+	}
+	return p.Family(), true
+}
+
+// IdleSince reports whether a table was the player's last, and the player has neither a table nor a ticket now.
+func (s *State) IdleSince(id game.PlayerID, table game.TableID) bool {
+	p := s.players.Get(id)
+	return p != nil && p.Played.Table == table && p.Table == 0 && p.Ticket == 0
 }

@@ -66,9 +66,6 @@ func (p *people) restart() {
 // returns logs a player in again, and returns what the login reports.
 func (p *people) returns(i int) (*wirepb.RoomLeft, *wirepb.RoundResult) {
 	p.all[i], p.numbers[i] = p.one(resume(p.all[i].Player)), 0
-	if !p.all[i].Missed {
-		return nil, nil
-	}
 	return p.Missed(p.all[i].Player)
 }
 

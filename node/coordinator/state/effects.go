@@ -25,8 +25,7 @@ type Result struct {
 	Floor  uint64 // with POINTS_LOW: the points that the stake needs; see also WaitMs
 	Points int64  // with POINTS_LOW: the player's points
 
-	Room   uint32 // the room's code, after a login or a placement
-	Missed bool   // after a login: State.Missed has something to report
+	Room uint32 // the room's code, after a login or a placement
 
 	Detail string // why a call about a challenge is refused
 }

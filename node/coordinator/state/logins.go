@@ -31,7 +31,6 @@ func (s *State) login(p *players.Player, at *coordpb.Place, family uint64) Resul
 		t.Away = false
 	}
 	r := Result{Player: p.ID, Name: p.Name, Epoch: p.Epoch(), Ticket: p.Ticket, Table: s.shownTable(p), Lost: lostBy(p), Room: p.Room.Code()}
-	r.Missed = p.Removal != nil || p.MissedResult != nil
 	s.players.Evict()
 	return r
 }

@@ -116,7 +116,7 @@ client.on("prompt", (prompt) => {
 });
 
 client.on("end", showResult);
-client.on("missedResult", showResult); // the round ended while the player was away
+client.on("missedResult", showResult); // the last round ended before this page was loaded, or while it was offline
 
 /** @param {Pick<import("./teahouse.js").Result, "standings" | "voided">} result */
 function showResult({ standings, voided }) {
