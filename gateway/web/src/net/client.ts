@@ -34,6 +34,7 @@ export interface ClientState {
   tableMoves?: number; // how often a queue has taken the player from one open table to seat it at another
   room?: Room; // in which the player is
   leftRoom?: RoomLeft; // the player was removed from a room while disconnected; until the next room or table
+  lastEnded?: bigint; // the last live table whose end this client has received
   missedResult?: RoundResult; // of the last live round, if this client has not seen it end; until the next table
   table?: TableState; // where the player sits
   maintenance?: number; // Date.now() from which on no new tables are made; absent = none is planned

@@ -98,7 +98,6 @@ class Playing implements Client {
   private logins = 0; // of this session, as far as they are shown
   private nonsense = 0;
   private undecodable = 0n; // a live table whose events have ended connections; this session does not return to it
-  private lastEnded = 0n; // the last live table whose result this client has shown
   private published = false;
   private closed = false;
 
@@ -254,11 +253,11 @@ class Playing implements Client {
     this.sharing?.loggedOut();
     this.endMatch(Code.NOT_LOGGED_IN);
     this.table = this.wish = undefined;
-    this.lastEnded = 0n;
     this.show({
       connection: { stage: "out", since: Date.now(), tries: 0, nextTry: 0, code, detail, ping: 0 },
       player: undefined, table: undefined, joining: undefined, ticket: undefined, unqueued: undefined, sending: undefined, bound: 0n, room: undefined,
       roundResult: undefined, rematchOffer: undefined, tableMoves: undefined, standby: undefined, leftRoom: undefined, missedResult: undefined,
+      lastEnded: undefined,
     });
     return code === Code.OK ? Code.TOKEN_INVALID : code;
   }
@@ -410,7 +409,7 @@ class Playing implements Client {
   /** The login's missed result, unless its table has shown the end or may still do so. */
   private missedResult(): ClientState["missedResult"] {
     const { missed, table } = this.session!.engine.queue;
-    return missed && [this.lastEnded, this.seat?.id, table].includes(missed.table) ? undefined : missed;
+    return missed && [this.state.lastEnded, this.seat?.id, table].includes(missed.table) ? undefined : missed;
   }
 
   private hear(told: Told["body"]): void {
@@ -424,7 +423,7 @@ class Playing implements Client {
     if (body.case === "moderated" && body.value.action.case === "renamed") this.renamed(body.value.action.value);
     if (body.case === "maintenance") this.show({ maintenance: body.value.over ? undefined : Date.now() + body.value.inMs });
     if (body.case === "roundResult") {
-      this.lastEnded = body.value.table;
+      this.show({ lastEnded: body.value.table });
       this.show({ roundResult: body.value, missedResult: this.missedResult() });
     }
     if (body.case === "rematchOffered") this.show({ rematchOffer: body.value });
@@ -601,9 +600,9 @@ class Playing implements Client {
 
   private update(t: TableState): void {
     this.table = t;
-    if (t.ended && !t.match) this.lastEnded = t.id;
+    const lastEnded = t.ended && !t.match ? t.id : this.state.lastEnded;
     const known = t.seats.length > 0 || !!t.bystanders; // an open table has no seats before its first hand
-    this.show({ table: known && this.leaving?.id !== t.id ? t : undefined });
+    this.show({ table: known && this.leaving?.id !== t.id ? t : undefined, lastEnded });
   }
 
   /** Loads the games. It begins with the first connection, since later the page's gateway may be gone, and goes on until it has them. */

@@ -88,11 +88,11 @@ export async function absence(on: Stage): Promise<void> {
   const code = await createRoom(await logIn(ann, "Ann"));
   await ann.page.goto("about:blank");
 
-  // In another room, the round ends without Dee. Dee's removal shows that Ann, who left earlier, has been removed too.
+  // In another room, the round ends before the table notices that Dee has gone.
+  // Dee's removal shows that Ann, who left earlier, has been removed too.
   await dee.page.goto(`${on.cluster.url}/room/${await createRoom(await logIn(cy, "Cy"))}`);
   await start(cy, await logIn(dee, "Dee"));
   await dee.page.goto("about:blank");
-  await shown(cy, "[data-plate]", "offline");
   await cy.tap("[data-call=quit]");
   await cy.tap("[data-call=resign]");
   await cy.tap("dialog footer .last");
@@ -104,10 +104,10 @@ export async function absence(on: Stage): Promise<void> {
   await dee.check("absence");
   await dee.tap("[data-does=return]");
   await shown(dee, ".room li", "Cy");
-  await dee.tap("[data-absence] .icon");
+  await dee.page.locator("[data-absence]").waitFor({ state: "detached" });
   await dee.page.goto(on.cluster.url);
   await shown(dee, "[data-open-rooms]");
-  expect(await dee.page.locator("[data-absence]").count(), "a dismissed result stays dismissed").toBe(0);
+  expect(await dee.page.locator("[data-absence]").count(), "the return to the room has dismissed the result").toBe(0);
 
   await bob.page.goto(`${on.cluster.url}/room/${code}`);
   await shown(bob, "[data-invitation]", "Ann 邀请你一起玩五子棋");

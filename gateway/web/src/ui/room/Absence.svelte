@@ -1,4 +1,4 @@
-<!-- What a returning player has missed: the end of a round, or the removal from a room. It stays until it is dismissed. -->
+<!-- What a returning player has missed: the end of a round, or the removal from a room. It stays until the player dismisses it or returns to the room. -->
 <script lang="ts">
   import { tick } from "svelte";
   import type { Client, Player } from "../../net/client";
@@ -34,7 +34,10 @@
     busy = true;
     const outcome = await client.room("enter", { code });
     busy = false;
-    if (outcome === Code.OK) location.hash = address("room");
+    if (outcome === Code.OK) {
+      dismiss();
+      location.hash = address("room");
+    }
     await tick();
     if (outcome === Code.ROOM_UNKNOWN) retract("room"); // the card now says so, and there is no code to check
   }
@@ -60,7 +63,7 @@
     {#if left?.code}
       <button class="button accent" data-does="return" disabled={busy} onclick={() => enter(left.code)}>{t("backToRoom")}</button>
     {:else if room && !inRoom}
-      <a class="button accent" href={address("room")}>{t("backToRoom")}</a>
+      <a class="button accent" href={address("room")} onclick={dismiss}>{t("backToRoom")}</a>
     {/if}
   </section>
 {/if}

@@ -1,4 +1,4 @@
-<!-- The lobby's list of open rooms; nothing until the cluster has shown that it has one. -->
+<!-- The list of open rooms; nothing until the cluster has shown that it has one. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Client } from "../../net/client";
@@ -11,20 +11,20 @@
   import { playerName, t as common } from "../texts";
   import { facts, options } from "./facts";
   import { roomGames } from "./games";
-  import { followPage, pageSize, type Page, type Query } from "./list";
+  import { followPage, pageSize, stillRefused, type Page, type Query, type Refusal } from "./list";
   import { t } from "./words";
 
   let { client }: { client: Client } = $props();
 
   let query: Query = $state.raw({ game: "", offset: 0 });
   let page: Page = $state.raw("off");
-  let refused: number[] = $state.raw([]); // codes of rooms that the cluster's cached list may still have
+  let refused: Refusal[] = $state.raw([]);
   $effect(() => {
     const wanted = query;
     return untrack(() => followPage(client, wanted, () => !document.hidden, show));
   });
   function show(next: Page): void {
-    refused = [];
+    refused = stillRefused(refused, next);
     if (next !== "failed" || page !== "off") page = next;
   }
 
@@ -45,7 +45,7 @@
       if (searchesAlone && (await client.cancel()) === Code.AT_TABLE) return;
       const outcome = await client.room("enter", { code, listed: true });
       if (outcome === Code.OK) location.hash = address("room");
-      if (outcome === Code.ROOM_GONE || outcome === Code.ROOM_FULL) refused = [...refused, code];
+      if (outcome === Code.ROOM_GONE || outcome === Code.ROOM_FULL) refused = [...refused, { code, outcome }];
     } finally {
       busy = false;
     }
@@ -60,7 +60,7 @@
       <p class="quiet">{t("listFailed")}</p>
     {:else}
       {@const { offset, next, total } = page}
-      {@const rooms = page.rooms.filter(({ code }) => !refused.includes(code))}
+      {@const rooms = page.rooms.filter(({ code }) => !refused.some((r) => r.code === code))}
       {#if rooms.length > 0}
         <ul>
           {#each rooms as room (room.code)}

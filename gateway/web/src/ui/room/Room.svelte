@@ -29,6 +29,7 @@
   import Enter from "./Enter.svelte";
   import { spoken } from "./code";
   import { facts } from "./facts";
+  import OpenRooms from "./OpenRooms.svelte";
   import Publish from "./Publish.svelte";
   import { ask, shownAt } from "./screen";
   import Seats from "./Seats.svelte";
@@ -49,6 +50,8 @@
   const gap = $derived(!!room && !play?.bots && room.members.some((m) => (m.seat ?? 0) >= room.members.length)); // before a chosen seat
   const tableOpen = $derived(!!play?.openSeats && !play.queue && !!room?.table); // members take a seat while it runs
   const playing = $derived(tableOpen || (room?.members.some((m) => m.playing) ?? false));
+  const needsPlayers = $derived(empty > 0 && !play?.bots && !play?.queue);
+  const canStart = $derived(lacks.length === 0 && !gap && !needsPlayers && !room?.ticket);
   const name = $derived(!play ? "" : read ? nameOf(rules?.mode || play.game) : play.title || nameOf(play.game));
 
   // A replay or a clip that everybody here watches in step.
@@ -77,6 +80,13 @@
     editing = false;
   }
 
+  let removing: bigint | undefined = $state(); // the member whose removal waits for a second press
+  async function remove(member: bigint) {
+    const confirmed = removing === member;
+    removing = confirmed ? undefined : member;
+    if (confirmed) await does(() => client.room("kick", { player: member }));
+  }
+
   async function sit() {
     await vacate(client);
     await client.room("sit", {});
@@ -93,8 +103,9 @@
   }
   function is(m: RoomMember, i: number): string {
     if (m.playing) return t("isPlaying");
+    const role = t(room?.absentHost ? "actingHost" : "host");
+    if (i === 0) return m.away ? `${role} · ${t("isAway")}` : role;
     if (m.away) return t("isAway");
-    if (i === 0) return t(room?.absentHost ? "actingHost" : "host");
     return t(m.ready ? "isReady" : "notReady");
   }
   const now = $derived.by(() => {
@@ -103,8 +114,8 @@
     if (others.length > 0) return t("waitsFor", { names: others.map((m) => playerName(m.name)).join(t("listed")) });
     if (lacks.length > 0) return t("waitsForYou");
     if (room?.ticket) return t("searching");
-    if (room?.absentHost) return t("waitsForHost", { name: playerName(room.absentHost.name) });
-    if (empty > 0 && !play?.bots && !play?.queue) return t("seatsEmpty");
+    if (room?.absentHost) return t(host && canStart ? "startsWithoutHost" : "waitsForHost", { name: playerName(room.absentHost.name) });
+    if (needsPlayers) return t("seatsEmpty");
     if (gap) return t("seatGap");
     if (empty > 0 && !play?.queue) return t("botsFill", { n: empty });
     return t(host || (room?.members.length ?? 0) < 2 ? "allReady" : "hostStarts");
@@ -122,6 +133,7 @@
     <p>{t("noRoomSays")}</p>
     <Enter {client} />
   </section>
+  {#if entry.loaded && entry.has("room-list")}<div class="others"><OpenRooms {client} /></div>{/if}
 {:else}
   <div class="room">
     <header>
@@ -132,7 +144,7 @@
       {#await watched(room.code) then link}
         {#if people.screen || link}<a class="button accent" href={people.screen || link}>{t("watchAlong")}</a>{/if}
       {:catch}{/await}
-      <p class="quiet">{t(room.listed ? "publishSays" : "inviteSays")}</p>
+      <p class="quiet">{t(room.listed ? "listedSays" : "inviteSays")}</p>
     </header>
     {#if $rematch.stage === "offered"}<div class="card offer"><Panel {client} /></div>{/if}
     <section class="card">
@@ -140,15 +152,21 @@
       {#if host && !play.queue && !room.absentHost}<Publish {client} listed={room.listed} />{/if}
       <ul>
         {#each room.members as m, i (m.player)}
+          {@const isReady = m.ready || i === 0}
+          {@const confirms = removing === m.player}
           <li class:dim={m.away}>
             <Avatar name={playerName(m.name)} id={m.player} size={44} />
-            <p><b><Name {client} player={m.player} name={m.name} /></b><small class:good={m.ready || i === 0}>{is(m, i)}</small></p>
+            <p>
+              <b><Name {client} player={m.player} name={m.name} /></b>
+              {#if confirms}<small role="alert">{t("kickSays")}</small>{:else}<small class:good={isReady && !m.away}>{is(m, i)}</small>{/if}
+            </p>
             {#if host && i > 0}
               <button
                 class="button small"
                 disabled={busy}
-                aria-label={t("kickName", { name: playerName(m.name) })}
-                onclick={() => does(() => client.room("kick", { player: m.player }))}>{t("kick")}</button
+                aria-label={confirms ? undefined : t("kickName", { name: playerName(m.name) })}
+                onblur={() => (removing = undefined)}
+                onclick={() => remove(m.player)}>{t(confirms ? "confirm" : "kick")}</button
               >
             {/if}
           </li>
@@ -204,7 +222,7 @@
       {:else if host}
         <button
           class="button main"
-          disabled={busy || editing || lacks.length > 0 || gap || (empty > 0 && !play.bots && !play.queue) || !!room.ticket}
+          disabled={busy || editing || !canStart}
           onclick={() => does(() => client.room("start", { correspondence: play.correspondence }))}>{t(play.queue ? "search" : "start")}</button
         >
       {:else}
@@ -235,6 +253,10 @@
     gap: var(--s4);
     max-width: 480px;
     margin: 0 auto;
+  }
+  .others {
+    max-width: 480px;
+    margin: var(--s4) auto 0;
   }
   header,
   footer {

@@ -20,6 +20,8 @@ export const en = {
   free: "Open seat",
   kick: "Remove",
   kickName: "Remove {name}",
+  kickSays: "A removed player cannot rejoin.",
+  confirm: "Confirm",
   what: "Game settings",
   openSeats: "Open table",
   openSeatsSays: "Players join by the link and leave between hands.",
@@ -89,13 +91,15 @@ export const en = {
   searching: "Finding players…",
   search: "Find a table",
   stranger: "Matched player",
-  absentHost: "Host · offline, seat kept",
+  absentHost: "Host · away, seat kept",
   actingHost: "Acting host",
   waitsForHost: "Waiting for {name} to come back.",
+  startsWithoutHost: "Wait for {name}, or start without the host.",
 
   // the list of open rooms
   publish: "List this room",
-  publishSays: "Anyone in the lobby can find and join this room.",
+  publishSays: "Turn on to let anyone in the lobby join.",
+  listedSays: "Listed in the lobby while the host is online and a seat is free.",
   unpublishSays: "Turning this off changes the code and the link.",
   renewed: "The room is private again. Its new code is {code}.",
   openRooms: "Open rooms",
@@ -113,7 +117,7 @@ export const en = {
 
   // after an absence
   whileAway: "While you were away",
-  removed: "You were removed from room {code} because you were offline.",
+  removed: "You were removed from room {code} because you were offline. Another player is its host.",
   keptForYou: "Room {code} is waiting for you. You are still its host.",
   removedForGood: "You were removed from your room because you were offline. It has since closed or has a new code.",
   backToRoom: "Return to room",

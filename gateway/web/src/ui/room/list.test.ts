@@ -7,7 +7,7 @@ import { Code, ListedRoomSchema, RoomListReplySchema } from "../../proto/wire";
 import { invitation } from "../door/invitation";
 import { settings } from "../settings.svelte";
 import { options } from "./facts";
-import { followPage, refreshMs, type Page, type Query } from "./list";
+import { followPage, refreshMs, stillRefused, type Page, type Query } from "./list";
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -77,4 +77,11 @@ test("an invitation is called invalid only if the cluster says so", async () => 
   expect(await says(async () => ({ host: "guest-7", game: "mahjong", title: "mahjong" }))).toBe("Guest 7 invites you to play Sichuan mahjong.");
   expect(await says(() => Promise.reject(new Refused(Code.ROOM_UNKNOWN)))).toMatch(/no longer valid/);
   expect(await says(() => Promise.reject(new Refused(Code.ROOM_TRIES)))).toBe("You are invited to a room.");
+});
+
+test("a room that refuses the player stays hidden for as long as it is listed", () => {
+  const refused = [{ code: 1, outcome: Code.ROOM_GONE }, { code: 2, outcome: Code.ROOM_GONE }, { code: 3, outcome: Code.ROOM_FULL }];
+  const page = { ...create(RoomListReplySchema, { rooms: [{ code: 1 }, { code: 3 }] }), offset: 0 };
+  expect(stillRefused(refused, page)).toEqual([refused[0]]);
+  expect(stillRefused(refused, "failed")).toEqual(refused);
 });

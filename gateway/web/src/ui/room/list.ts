@@ -41,3 +41,15 @@ export function followPage(client: Pick<Client, "ask">, query: Query, visible: (
     clearTimeout(timer);
   };
 }
+
+/** A join that has failed. The list hides its room. */
+export interface Refusal {
+  code: number;
+  outcome: Code;
+}
+
+/** The refusals that outlast a refresh. A room that stays listed after ROOM_GONE is closed to this player, as after a kick. */
+export function stillRefused(refused: Refusal[], page: Page): Refusal[] {
+  if (typeof page !== "object") return refused;
+  return refused.filter(({ code, outcome }) => outcome === Code.ROOM_GONE && page.rooms.some((room) => room.code === code));
+}

@@ -26,8 +26,8 @@
     return !own.what.on && own.what.why === AutoPlayChanged_Reason.AWAY ? own.at : undefined;
   });
 
-  // A later login may report this round as missed, as after auto-play.
-  const shown = $derived(result?.table ?? ($client.table?.ended && !$client.table.match ? $client.table.id : undefined));
+  // A later login may report this round as missed: the cluster cannot know what has reached the page.
+  const shown = $derived($client.lastEnded);
   $effect(() => {
     const { player } = client.state;
     if (shown && player) markSeen("result", player.id, shown);

@@ -179,6 +179,7 @@
     background: var(--surface);
   }
   .place {
+    flex: none;
     width: 1.6em;
     font: 700 22px/1 var(--serif);
   }

@@ -220,7 +220,7 @@ export const en = {
   ROOM_UNKNOWN: "Room not found. Check the code.",
   TABLE_FULL: "That table is full.",
   ROOM_FULL: "That room is full.",
-  ROOM_GONE: "That room is no longer open. Choose another.",
+  ROOM_GONE: "You can't join that room now. Choose another.",
   ROOM_LIST_FULL: "Your network has too many listed rooms. You can still invite players with the link.",
   IN_ROOM: "Leave your current room first.",
   NO_ROOM: "You are no longer in the room.",

@@ -208,7 +208,7 @@ export const zh: Translation<typeof en> = {
   ROOM_UNKNOWN: "房间不存在，请检查房间号。",
   TABLE_FULL: "这一桌已坐满。",
   ROOM_FULL: "房间已满。",
-  ROOM_GONE: "这个房间已不再开放，请另选一个。",
+  ROOM_GONE: "现在无法加入这个房间，请另选一个。",
   ROOM_LIST_FULL: "你所在的网络公开的房间太多了，你仍可以通过链接邀请玩家。",
   IN_ROOM: "请先退出当前房间。",
   NO_ROOM: "你已不在房间中。",
