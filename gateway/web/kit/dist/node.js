@@ -11118,7 +11118,6 @@ var Playing = class {
 	logins = 0;
 	nonsense = 0;
 	undecodable = 0n;
-	lastEnded = 0n;
 	published = false;
 	closed = false;
 	state = starting();
@@ -11277,7 +11276,6 @@ var Playing = class {
 		this.sharing?.loggedOut();
 		this.endMatch(Code.NOT_LOGGED_IN);
 		this.table = this.wish = void 0;
-		this.lastEnded = 0n;
 		this.show({
 			connection: {
 				stage: "out",
@@ -11301,7 +11299,8 @@ var Playing = class {
 			tableMoves: void 0,
 			standby: void 0,
 			leftRoom: void 0,
-			missedResult: void 0
+			missedResult: void 0,
+			lastEnded: void 0
 		});
 		return code === Code.OK ? Code.TOKEN_INVALID : code;
 	}
@@ -11486,7 +11485,7 @@ var Playing = class {
 	missedResult() {
 		const { missed, table } = this.session.engine.queue;
 		return missed && [
-			this.lastEnded,
+			this.state.lastEnded,
 			this.seat?.id,
 			table
 		].includes(missed.table) ? void 0 : missed;
@@ -11501,7 +11500,7 @@ var Playing = class {
 		if (body.case === "moderated" && body.value.action.case === "renamed") this.renamed(body.value.action.value);
 		if (body.case === "maintenance") this.show({ maintenance: body.value.over ? void 0 : Date.now() + body.value.inMs });
 		if (body.case === "roundResult") {
-			this.lastEnded = body.value.table;
+			this.show({ lastEnded: body.value.table });
 			this.show({
 				roundResult: body.value,
 				missedResult: this.missedResult()
@@ -11669,9 +11668,12 @@ var Playing = class {
 	}
 	update(t) {
 		this.table = t;
-		if (t.ended && !t.match) this.lastEnded = t.id;
+		const lastEnded = t.ended && !t.match ? t.id : this.state.lastEnded;
 		const known = t.seats.length > 0 || !!t.bystanders;
-		this.show({ table: known && this.leaving?.id !== t.id ? t : void 0 });
+		this.show({
+			table: known && this.leaving?.id !== t.id ? t : void 0,
+			lastEnded
+		});
 	}
 	/** Loads the games. It begins with the first connection, since later the page's gateway may be gone, and goes on until it has them. */
 	load() {

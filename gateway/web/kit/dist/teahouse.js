@@ -7482,7 +7482,6 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 	logins = 0;
 	nonsense = 0;
 	undecodable = 0n;
-	lastEnded = 0n;
 	published = !1;
 	closed = !1;
 	state = ds();
@@ -7596,7 +7595,7 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 		}
 	}
 	out(e, t) {
-		return this.drop(), this.sharing?.loggedOut(), this.endMatch(r.NOT_LOGGED_IN), this.table = this.wish = void 0, this.lastEnded = 0n, this.show({
+		return this.drop(), this.sharing?.loggedOut(), this.endMatch(r.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
 			connection: {
 				stage: "out",
 				since: Date.now(),
@@ -7619,7 +7618,8 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 			tableMoves: void 0,
 			standby: void 0,
 			leftRoom: void 0,
-			missedResult: void 0
+			missedResult: void 0,
+			lastEnded: void 0
 		}), e === r.OK ? r.TOKEN_INVALID : e;
 	}
 	drop() {
@@ -7762,7 +7762,7 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 	missedResult() {
 		let { missed: e, table: t } = this.session.engine.queue;
 		return e && [
-			this.lastEnded,
+			this.state.lastEnded,
 			this.seat?.id,
 			t
 		].includes(e.table) ? void 0 : e;
@@ -7771,7 +7771,7 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 		for (let t of [...this.ears]) t(e);
 	}
 	told({ body: e }) {
-		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && (this.lastEnded = e.value.table, this.show({
+		this.hear(e), (e.case === "matchChanged" || e.case === "challengeChanged") && this.sharing?.announce("news"), e.case === "renewed" && this.api.resume().catch(() => void 0), e.case === "moderated" && e.value.action.case === "renamed" && this.renamed(e.value.action.value), e.case === "maintenance" && this.show({ maintenance: e.value.over ? void 0 : Date.now() + e.value.inMs }), e.case === "roundResult" && (this.show({ lastEnded: e.value.table }), this.show({
 			roundResult: e.value,
 			missedResult: this.missedResult()
 		})), e.case === "rematchOffered" && this.show({ rematchOffer: e.value }), this.table && (e.case === "waiting" && e.value.table === this.table.id && this.update(this.games.paused(this.table, {
@@ -7881,9 +7881,12 @@ var du = 1500, fu = 1e3, pu = 3e3, mu = 2e3, hu = 5, gu = 3, _u = /* @__PURE__ *
 		});
 	}
 	update(e) {
-		this.table = e, e.ended && !e.match && (this.lastEnded = e.id);
-		let t = e.seats.length > 0 || !!e.bystanders;
-		this.show({ table: t && this.leaving?.id !== e.id ? e : void 0 });
+		this.table = e;
+		let t = e.ended && !e.match ? e.id : this.state.lastEnded, n = e.seats.length > 0 || !!e.bystanders;
+		this.show({
+			table: n && this.leaving?.id !== e.id ? e : void 0,
+			lastEnded: t
+		});
 	}
 	load() {
 		return this.loading ??= this.importGames();

@@ -26,6 +26,7 @@ export interface ClientState {
     tableMoves?: number;
     room?: Room;
     leftRoom?: RoomLeft;
+    lastEnded?: bigint;
     missedResult?: RoundResult;
     table?: TableState;
     maintenance?: number;
