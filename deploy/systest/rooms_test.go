@@ -99,8 +99,8 @@ func TestFriends(t *testing.T) {
 	host, guest := players[0], players[1]
 
 	host.ask(t, ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(`{"cap":99}`)}}, wirepb.Code_RULES_INVALID)
-	room := host.ask(t, ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(`{"cap":6}`), Hands: 1}}, wirepb.Code_OK)
-	room = meetByList(t, ctx, state.Address, host, guest)
+	host.ask(t, ctx, &wirepb.RoomCreateRequest{Play: &wirepb.RoomPlay{Game: "mahjong", Rules: []byte(`{"cap":6}`), Hands: 1}}, wirepb.Code_OK)
+	room := meetByList(t, ctx, state.Address, host, guest)
 	seen, err := host.WaitRoom(ctx, room)
 	if err != nil || len(seen.Members) != 2 || seen.Play.Seats != 4 {
 		t.Fatalf("the host sees %v, %v", seen, err)
