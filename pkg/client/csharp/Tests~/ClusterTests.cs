@@ -73,7 +73,13 @@ namespace Teahouse.Tests
                 Game = "quiz", Rules = JsonValue.Map(("questions", 2)), TurnLimit = TimeSpan.FromMinutes(5), Reserve = TimeSpan.FromMinutes(1),
             });
             That((await ann.PublishRoomAsync()).IsListed, "it is listed");
-            var listed = (await bo.ListRoomsAsync("quiz")).Rooms.Single();
+            var list = await bo.ListRoomsAsync("quiz");
+            for (var tries = 0; tries < 300 && list.Rooms.All(r => r.Host != ann.Player); tries++)
+            {
+                await Task.Delay(200); // the list is cached for up to two seconds
+                list = await bo.ListRoomsAsync("quiz");
+            }
+            var listed = list.Rooms.Single(r => r.Host == ann.Player);
             Equal((ann.Player, 1, 2), (listed.Host, listed.Taken, listed.Settings["rules"]["questions"].AsInt32()));
             Equal(2, (await bo.JoinListedRoomAsync(listed)).Members.Count);
             That((await ann.PublishRoomAsync(false)).Code != room.Code, "unlisting renews the code");
