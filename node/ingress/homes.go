@@ -34,9 +34,9 @@ type early struct {
 	again   func()
 }
 
-// atHome wraps a service so that it gets only the calls for which gateway and node agree on the player's home node. A player then does
-// not have two home nodes while the members change. If both have the same member list, any node serves the call: a gateway sends it
-// elsewhere only if it had to skip the home node.
+// atHome wraps a service so that it gets only the calls for which gateway and node agree on the player's home node. So a player does not
+// have two home nodes while the members change. If both have the same member list, any node serves the call: a gateway sends it elsewhere
+// only if it had to skip the home node.
 func (in *Ingress) atHome(service Handler) Handler {
 	var handle Handler
 	handle = func(from string, req *linkpb.Request, reply func(*linkpb.Response)) {
@@ -55,7 +55,8 @@ func (in *Ingress) atHome(service Handler) Handler {
 	return handle
 }
 
-// await calls again once the member list with this number has arrived. After listWithin it refuses the call instead.
+// await calls the function again once the member list with this number has arrived. It replies BUSY instead after listWithin, or if
+// maxEarly calls are already waiting.
 func (in *Ingress) await(members uint64, again func(), reply func(*linkpb.Response)) {
 	refuse := func() {
 		in.counts.tooEarly.Add(1)

@@ -47,7 +47,7 @@ func (h home) answered() (codes []wirepb.Code) {
 	return codes
 }
 
-// A node joins, and gateways and nodes hear of it at different times: whatever each of them knows, two nodes do not both serve a player by the newer list.
+// Gateways and nodes learn of a new node at different times. Whichever list each has, no two nodes serve a player under the newer one.
 func TestPlayerHasOneHome(t *testing.T) {
 	before, after := list(1, "node-1"), list(2, "node-1", "node-2")
 	ring, err := link.Homes(after)
@@ -65,8 +65,8 @@ func TestPlayerHasOneHome(t *testing.T) {
 				moved++
 			}
 			h.call(player, before.Number)
-			h.call(player, after.Number) // the gateway has had to pass over his home
-			h.call(player, 0)            // it is of a build that does not say
+			h.call(player, after.Number) // the gateway had to skip the player's home node
+			h.call(player, 0)            // an older gateway sends no member list number
 			if got := h.answered(); !slices.Equal(got, []wirepb.Code{want, wirepb.Code_OK, wirepb.Code_OK}) {
 				t.Errorf("player %d: %v, want %v first", player, got, want)
 			}

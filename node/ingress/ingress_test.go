@@ -122,7 +122,7 @@ func TestDispatch(t *testing.T) {
 		{gateway, &linkpb.Request{Method: "auth.guest"}, ok, "coordinator"},
 		{gateway, &linkpb.Request{Method: "auth.resume", Player: 1}, ok, "coordinator"},
 		{gateway, &linkpb.Request{Method: "account.profile", Player: 1}, ok, "profile"},
-		// Without an epoch it comes by a token alone.
+		// A request without an epoch has a token but no session, so its login is checked for revocation.
 		{gateway, &linkpb.Request{Method: "account.profile", Player: 1, Family: &linkpb.Family{Number: 4}}, ok, "profile"},
 		{gateway, &linkpb.Request{Method: "account.profile", Player: 1, Family: &linkpb.Family{Number: 5}}, wirepb.Code_LOGGED_OUT, ""},
 		{gateway, &linkpb.Request{Method: "account.profile", Player: 1, Epoch: 1, Family: &linkpb.Family{Number: 5}}, ok, "profile"},
@@ -151,7 +151,7 @@ func TestDispatch(t *testing.T) {
 		{node, &linkpb.Request{Method: link.MethodCreate}, wirepb.Code_BAD_REQUEST, ""},
 		{node, &linkpb.Request{Method: link.MethodEnded}, ok, "coordinator"},
 		{node, &linkpb.Request{Method: link.MethodJoin}, ok, "coordinator"},
-		// A node acts for no player, and nobody but an operator for the operator.
+		// A node may call neither players' methods nor operators' methods.
 		{node, &linkpb.Request{Method: "table.move", Player: 1, Epoch: 1, Table: table}, unknown, ""},
 		{node, &linkpb.Request{Method: "auth.guest"}, unknown, ""},
 		{node, &linkpb.Request{Method: link.MethodLevel}, unknown, ""},
@@ -293,7 +293,7 @@ func TestPush(t *testing.T) {
 	}
 }
 
-// While a new process takes over a gateway both have a link, and get what is pushed to it; a third one ends them.
+// During a hot restart, both processes of a gateway have a link and receive its pushes. A link from an unrelated process replaces theirs.
 func TestTwins(t *testing.T) {
 	ups, ended := make(chan bool, 4), make(chan string, 4)
 	in, addr := start(t, Config{
@@ -331,7 +331,7 @@ func TestTwins(t *testing.T) {
 	if len(ups) > 0 {
 		t.Error("the gateway counts as gone, and one of its processes is there")
 	}
-	link1(0) // is no successor, so it ends who is there
+	link1(0) // not a hot restart's successor, so the existing link is closed
 	<-next.Done()
 	if second := receive(t, ended); second == first {
 		t.Errorf("both processes are called %s", first)
@@ -371,7 +371,7 @@ func TestPushToFullLink(t *testing.T) {
 	}
 }
 
-// News is sent first on a new link, and to everybody as it happens.
+// Announcements and the member list are sent first on a new link, and to all peers when they change.
 func TestNews(t *testing.T) {
 	in, addr := start(t, Config{OnPeer: nil})
 	in.Announce(&linkpb.Announce{Group: 1, Term: 5})
@@ -417,7 +417,7 @@ func TestNews(t *testing.T) {
 	}
 }
 
-// That a group moves is told to gateways that are linked now, while this node leads the group.
+// A Moving announcement goes only to the currently linked gateways, and only while this node leads the group.
 func TestMoving(t *testing.T) {
 	in, addr := start(t, Config{OnPeer: nil})
 	news := func(name, role string) <-chan string {
@@ -440,13 +440,13 @@ func TestMoving(t *testing.T) {
 	for len(*in.peers.Load()) < 2 {
 		runtime.Gosched()
 	}
-	moving(5) // it does not lead
+	moving(5) // dropped: the node does not lead yet
 	in.Announce(&linkpb.Announce{Group: 1, Term: 5})
 	moving(4)
 	moving(6)
 	moving(5)
 	want(gateway, "1 5 false false", "1 5 false true")
-	want(news("gateway-2", peer.RoleGateway), "1 5 false false") // it still leads
+	want(news("gateway-2", peer.RoleGateway), "1 5 false false") // a new link learns the leader, but not the Moving hint
 	in.Announce(&linkpb.Announce{Group: 1, Term: 5, Withdrawn: true})
 	moving(5)
 	in.Announce(&linkpb.Announce{Group: 1, Term: 7})

@@ -11,7 +11,7 @@ type Stats struct {
 	Requests       uint64 // received
 	Refused        uint64 // requests refused without reaching a handler
 	Moved          uint64 // requests for players whose home is another node in a newer member list
-	TooEarly       uint64 // requests routed by a member list that did not arrive in time
+	TooEarly       uint64 // requests refused because this node lacked the member list that routed them
 	AnsweredTwice  uint64 // second responses to one request, which are dropped; each is a bug in a handler
 	Pushes         uint64 // sent
 	PushesUnlinked uint64 // dropped: that gateway has no link here

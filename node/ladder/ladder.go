@@ -104,7 +104,7 @@ func (s *Service) Play(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		defer s.leave(player)
 		r, err := s.rung(ctx, player)
 		if err != nil {
-			return nil, err // without padding, so that callers that are no bots do not occupy a slot
+			return nil, err // not padded, so that callers other than bots do not occupy a slot
 		}
 		defer func() { time.Sleep(beat - time.Since(began)%beat) }()
 		return s.play(ctx, r, want)

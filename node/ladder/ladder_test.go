@@ -25,7 +25,7 @@ type rig struct {
 	*testing.T
 	s      *Service
 	stored game.Rung
-	fails  error // of Climb
+	fails  error // returned by Climb
 }
 
 func (r *rig) Submit(task func()) error { task(); return nil }
@@ -99,7 +99,7 @@ func (r *rig) think(q *wirepb.LadderPlayReply, strength game.Strength) []byte {
 	return move
 }
 
-// Nothing of a deal's luck is left: who plays as the strong bot does is even in each, and who does not is not.
+// Duplicate scoring cancels a deal's luck: playing like the strong bot scores 0 in every deal, and playing weakly does not.
 func TestDuplicate(t *testing.T) {
 	bubble(t, func(r *rig) {
 		q, seeds := r.play(bot, 0, nil, wirepb.Code_OK), make(map[[32]byte]bool)

@@ -163,7 +163,7 @@ func (rt *Runtime[R]) Take(take func(waiting []R) (left []R)) {
 type Status struct {
 	Announced uint64 // the term for which this replica has announced its leadership; 0 = none
 	Waiting   int    // requests in the mailbox
-	Busy      uint64 // requests that were refused because it was full
+	Busy      uint64 // requests refused because the mailbox was full
 }
 
 // Status returns the Runtime's current status.

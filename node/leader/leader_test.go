@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// group has requests that are numbers, and puts all that wait into the next entry.
+// group is a fake Raft group whose requests are numbers. Each entry takes all waiting requests.
 type group struct {
 	*Runtime[int]
 	now       time.Time
@@ -87,7 +87,7 @@ func (g *group) Next() *Entry {
 	}}
 }
 
-// Whatever Raft does, each request that was taken gets one answer, and that is true.
+// Whatever Raft does, each accepted request gets exactly one answer, and the answer is correct.
 func TestEveryRequestIsAnsweredOnce(t *testing.T) {
 	outcomes := []error{nil, nil, nil, raftgroup.ErrBusy, raftgroup.ErrNotLeader, raftgroup.ErrStopped, raftgroup.ErrUnknown, errors.New("anything")}
 	rapid.Check(t, func(t *rapid.T) {
@@ -136,7 +136,7 @@ func TestEveryRequestIsAnsweredOnce(t *testing.T) {
 	})
 }
 
-// A busy log gets the same entry again, in the same reign; any other failure ends that, and its announcement.
+// After ErrBusy the same entry is proposed again in the same reign. Any other failure ends the reign and withdraws its announcement.
 func TestFailures(t *testing.T) {
 	g := newGroup(10)
 	step := g.Steps(g.propose)
@@ -166,7 +166,7 @@ func TestFailures(t *testing.T) {
 	}
 }
 
-// Log time passes while the process runs, not while it stands still, and no fraction is lost between entries.
+// Log time advances while the process runs but not while it is paused, and no fraction of a millisecond is lost between entries.
 func TestLogTime(t *testing.T) {
 	g := newGroup(10)
 	step := g.Steps(g.propose)

@@ -59,7 +59,7 @@ func TestAnonymousUserKeepsItsGuest(t *testing.T) {
 	if got := w.call("auth.oidc", guest, 1, idToken("cy"), nil); got != wirepb.Code_OK {
 		t.Errorf("linking a guest: %v", got)
 	}
-	w.s.cfg.Ways.NoGuests = true // only for new ones
+	w.s.cfg.Ways.NoGuests = true // refuses only new guests
 	if again := w.enter("auth.oidc", idToken("ann"), 1); again.Player != ann.Player || again.EndsUnix != 0 {
 		t.Errorf("%v has come back as %v", ann, again)
 	}

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A player makes bots, whose programs log in with a key of their own until he gives them another one, drops them or goes.
+// A bot logs in with its own key until its owner replaces the key, drops the bot or deletes the account.
 func TestBots(t *testing.T) {
 	w := newWorld(t)
 	ann, bo := w.enter("auth.register", register("Ann"), 1), w.enter("auth.register", register("Bo"), 1)
@@ -85,7 +85,7 @@ func TestBots(t *testing.T) {
 	}
 }
 
-// A program that has a stolen key comes back as soon as it is sent away. Once the bot has another key, it is out.
+// A client with a stolen key logs in again as soon as its login is revoked. Replacing the bot's key locks it out.
 func TestStolenKey(t *testing.T) {
 	w := newWorld(t)
 	ann := w.enter("auth.register", register("Ann"), 1)
@@ -111,7 +111,7 @@ func TestStolenKey(t *testing.T) {
 	}
 }
 
-// Who makes bots only to drop them makes players whom the cluster remembers in place of others.
+// Creating bots is rate-limited, even if they are dropped again: each new player may displace another from the coordinator's memory.
 func TestNewBotsAreBounded(t *testing.T) {
 	w := newWorld(t)
 	ann := w.enter("auth.register", register("Ann"), 1)

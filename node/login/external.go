@@ -36,7 +36,7 @@ type Ways struct {
 	Label     string              // see wirepb.AuthOptionsReply
 	LoginURL  string
 	Providers []*wirepb.OidcProvider
-	// Times returns the age of a token that Verify has accepted. nil = every token counts as new.
+	// Times returns the issue and authentication times of a token that Verify has accepted. nil = every token counts as new.
 	Times func(idToken string) game.TokenTimes
 	// Traits describes the user of such a token. nil = only the subject is used.
 	Traits func(idToken string) idp.Traits
@@ -142,7 +142,7 @@ func (s *Service) external(ctx context.Context, v visit, user externalUser) (*wi
 	if a.Banned {
 		return nil, s.banned(ctx, a)
 	}
-	if err := v.checkRevoked(a); err != nil { // before admit supersedes the owner's session
+	if err := v.checkRevoked(a); err != nil { // checked before admit, which would supersede the owner's session
 		return nil, err
 	}
 	in, err := s.admit(ctx, v, a)

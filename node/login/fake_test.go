@@ -25,7 +25,7 @@ type memory struct {
 	mu   sync.Mutex
 	all  map[game.PlayerID]game.Account
 	away bool
-	lose int // of so many writes from now on, the last one fails
+	lose int // the write that fails, counting from 1 for the next; 0 = none
 }
 
 var errAway = errors.New("secret of the database")
@@ -120,7 +120,7 @@ type world struct {
 	now      time.Time
 	mu       sync.Mutex
 	last     uint64
-	sessions map[uint64]string // families that are good, with the names of their players
+	sessions map[uint64]string // player names by valid token family
 	down     bool
 }
 
@@ -205,7 +205,7 @@ func (w *world) call(method string, in *wirepb.LoginReply, origin uint64, want, 
 	return r.Code
 }
 
-// enter logs in by a method, and fails the test if it may not.
+// enter logs in with the given method, and fails the test on a refusal.
 func (w *world) enter(method string, want proto.Message, origin uint64) *wirepb.LoginReply {
 	w.t.Helper()
 	in := new(wirepb.LoginReply)

@@ -121,7 +121,7 @@ type visit struct {
 	*linkpb.Request
 	gateway string
 	device  string
-	idToken game.TokenTimes // zero = the request has none
+	idToken game.TokenTimes // zero = the request has no ID token
 }
 
 // entry makes the handler of a method that logs in.

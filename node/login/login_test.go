@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// cheap makes hashes that take no time.
+// cheap returns hash parameters with minimal cost.
 func cheap() argon2id.Params {
 	c, _ := Cost{}.params()
 	c.Memory, c.Iterations = 8, 1
@@ -61,7 +61,7 @@ func TestRegisterAndLogin(t *testing.T) {
 	}
 }
 
-// A guest becomes an account and keeps his id; his old token ends.
+// A guest who registers keeps the player id, and the guest token is revoked.
 func TestGuestBecomesAccount(t *testing.T) {
 	w := newWorld(t)
 	guest := &wirepb.LoginReply{Player: 7, Epoch: 9}
@@ -92,7 +92,7 @@ func TestGuestBecomesAccount(t *testing.T) {
 	}
 }
 
-// Strangers who try passwords lock nobody out who is in, or comes from where he was.
+// Password guessing does not lock out an owner who is logged in or uses a known address.
 func TestAttempts(t *testing.T) {
 	w := newWorld(t)
 	const home, cafe, thief, office = 1, 2, 3, 4
@@ -118,7 +118,7 @@ func TestAttempts(t *testing.T) {
 		}
 	}
 	w.enter("auth.login", right, home)
-	w.enter("auth.login", right, office) // where he is no longer logged in
+	w.enter("auth.login", right, office) // still a known address, although its login has ended
 	if code := w.call("account.codes", in, 0, &wirepb.CodesRequest{Password: secret}, nil); code != wirepb.Code_OK {
 		t.Errorf("who is in: %v", code)
 	}
@@ -127,7 +127,7 @@ func TestAttempts(t *testing.T) {
 	if code := guess(thief); code != wirepb.Code_LOGIN_WRONG {
 		t.Errorf("after a success: %v", code)
 	}
-	for range 2 * freeAttempts { // success is no failure
+	for range 2 * freeAttempts { // successful logins do not use up the limit
 		w.enter("auth.login", right, cafe)
 	}
 	for range freeAttempts {
@@ -138,7 +138,7 @@ func TestAttempts(t *testing.T) {
 	}
 }
 
-// One address does not get all processors, and guesses at no more names than that.
+// Attempts are limited per address, so one client can neither occupy all CPUs nor try many names.
 func TestAddressesAreBounded(t *testing.T) {
 	w := newWorld(t)
 	guess := func(origin uint64, i int) wirepb.Code {
@@ -158,7 +158,7 @@ func TestAddressesAreBounded(t *testing.T) {
 	}
 }
 
-// A recovery code lets in once, and ends what was there.
+// A recovery code works once, and revokes the existing logins.
 func TestRecover(t *testing.T) {
 	w := newWorld(t)
 	in := w.enter("auth.register", register("Ann"), 1)
@@ -193,7 +193,7 @@ func TestCodeMayBeMisread(t *testing.T) {
 	}
 }
 
-// Seventeen log-ins end the oldest. One that has ended by its age is forgotten.
+// The seventeenth login revokes the oldest. Expired logins are dropped from the list.
 func TestLoginsAreBounded(t *testing.T) {
 	w := newWorld(t)
 	first := w.enter("auth.register", register("Ann"), 1)
@@ -212,7 +212,7 @@ func TestLoginsAreBounded(t *testing.T) {
 	}
 }
 
-// A log-in that could not be noted is none: nobody could end it.
+// A login that cannot be recorded in the account must not stay valid, because its owner could not revoke it.
 func TestNothingIsLeftHalfDone(t *testing.T) {
 	right := &wirepb.LoginRequest{Name: "Ann", Password: secret}
 	for lose := 1; lose <= 3; lose++ {
@@ -248,7 +248,7 @@ func twice(call func() wirepb.Code) bool {
 	return false
 }
 
-// A new password that could not be set, because something was away, can be set again; and then nobody else is left inside.
+// A password change that an outage has interrupted can be retried, and then leaves no other login valid.
 func TestNewPasswordAfterAnOutage(t *testing.T) {
 	for lose := 1; lose <= 3; lose++ {
 		w := newWorld(t)
@@ -269,7 +269,7 @@ func TestNewPasswordAfterAnOutage(t *testing.T) {
 		w.db.lose = lose
 		recovers := &wirepb.RecoverRequest{Name: "Ann", Code: codes.Codes[0], Password: "a third secret"}
 		if !twice(func() wirepb.Code { return w.call("auth.recover", nil, 1, recovers, nil) }) {
-			// The code is used up only with the password that it has set.
+			// The code is consumed only together with the password change.
 			w.enter("auth.login", &wirepb.LoginRequest{Name: "Ann", Password: "a third secret"}, 1)
 		}
 		if _, left := w.sessions[in.Epoch]; left {
@@ -278,7 +278,7 @@ func TestNewPasswordAfterAnOutage(t *testing.T) {
 	}
 }
 
-// Passwords at an old cost are hashed anew by who shows them, and no operator's ban is got round.
+// A hash with an old cost is replaced at the next login, and a ban cannot be bypassed.
 func TestOldHashesAndBans(t *testing.T) {
 	w := newWorld(t)
 	in := w.enter("auth.register", register("Ann"), 1)
@@ -298,7 +298,7 @@ func TestOldHashesAndBans(t *testing.T) {
 	}
 }
 
-// Who waits for a turn gives up with his context; the memory for hashes is bounded by the turns.
+// The hashing slots bound the memory for hashes. A caller waits for a slot only until its context ends.
 func TestHashesTakeTurns(t *testing.T) {
 	h := newHasher(cheap())
 	for range cap(h.slots) {
@@ -318,7 +318,7 @@ func TestHashesTakeTurns(t *testing.T) {
 	}
 }
 
-// Of a thousand who register one name at once, one player gets it.
+// Concurrent registrations of one name give it to only one player.
 func TestOneNameAtOnce(t *testing.T) {
 	w := newWorld(t)
 	var all sync.WaitGroup
@@ -340,7 +340,7 @@ func TestOneNameAtOnce(t *testing.T) {
 	}
 }
 
-// BenchmarkLogin is what one log-in costs a processor.
+// BenchmarkLogin measures the CPU time of one login.
 func BenchmarkLogin(b *testing.B) {
 	w := newWorld(b)
 	usual, _ := Cost{}.params()
@@ -352,7 +352,7 @@ func BenchmarkLogin(b *testing.B) {
 	}
 }
 
-// overtaken is a database in which something happens right after an account was looked up, once.
+// overtaken is a database that calls the function by once, right after an account lookup.
 type overtaken struct {
 	*memory
 	by func()

@@ -25,7 +25,7 @@ func (r restored) Departed(context.Context, []game.PlayerID) ([]game.PlayerID, e
 
 func TestAnAccountThatARestoreHasLost(t *testing.T) {
 	for name, c := range map[string]struct {
-		dump, restore     time.Duration // after the registration
+		dump, restore     time.Duration // times relative to the registration
 		deleted, noGuests bool
 		want              wirepb.Code
 	}{

@@ -141,7 +141,7 @@ func withoutSelectors(text string) string {
 	}, text)
 }
 
-// plain replaces decorated letters, such as circled ones. It changes no name that RFC 8265 allows, so stored keys hold.
+// plain replaces decorated letters, such as circled ones. It changes no name that RFC 8265 allows, so stored keys stay valid.
 func plain(name string) string { return norm.NFKC.String(withoutSelectors(name)) }
 
 // keyOf returns a name's case-insensitive key. One key cannot also cover the look-alikes of both cases: the Greek Ν looks like N, but

@@ -11,13 +11,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// shown is a token, as a client shows it.
+// shown is a token as a client presents it.
 type shown struct {
 	turn uint32
 	id   uint64
 }
 
-// renew shows a token of a log-in, and returns the next one.
+// renew presents a login's token, and returns the next one.
 func (w *world) renew(in *wirepb.LoginReply, t shown) (next shown, code wirepb.Code) {
 	w.t.Helper()
 	answers := 0
@@ -33,7 +33,7 @@ func (w *world) renew(in *wirepb.LoginReply, t shown) (next shown, code wirepb.C
 	return next, code
 }
 
-// TestStolenTokens: of two who renew one token, both go on until both have come again; then the login ends for both.
+// TestStolenTokens: if two clients renew the same token, the reuse is detected once both have renewed again, and the login is revoked.
 func TestStolenTokens(t *testing.T) {
 	w := newWorld(t)
 	const half = 12 * time.Hour
@@ -94,8 +94,8 @@ func TestStolenTokens(t *testing.T) {
 	}
 }
 
-// Each look at the page renews the cookie. Browsers write cookies down after half a minute, so one that is killed after two looks comes back with
-// that of before. It is no thief.
+// Each page load renews the cookie, but browsers save cookies only after half a minute. One that is killed after two loads returns with
+// the older cookie, which must not count as token reuse.
 func TestCookieOfAKilledBrowser(t *testing.T) {
 	w := newWorld(t)
 	in := w.enter("auth.register", &wirepb.RegisterRequest{Name: "Ann", Password: secret}, 0)
@@ -155,7 +155,7 @@ func (s *tries) Forget(_ context.Context, key string) error {
 	return nil
 }
 
-// TestTriesOfAllNodes: a stranger has no more attempts with two nodes than with one. While nobody counts for both, each does for itself.
+// TestTriesOfAllNodes: two nodes allow no more attempts than one. While the shared counter is down, each node counts by itself.
 func TestTriesOfAllNodes(t *testing.T) {
 	all := &tries{n: make(map[string]int64)}
 	nodes := []attempts{newAttempts(all), newAttempts(all)}
@@ -192,7 +192,7 @@ func TestCosts(t *testing.T) {
 	}
 }
 
-// A thief who renews all the time does not hide in the minute that tabs have.
+// A thief cannot avoid reuse detection by always renewing within reuseGrace.
 func TestRestlessThief(t *testing.T) {
 	for _, takesNew := range []int{1, 30, 45, 90, 1000} {
 		w := newWorld(t)

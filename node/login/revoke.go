@@ -28,7 +28,7 @@ func (s *Service) cutOff(ctx context.Context, player game.PlayerID) error {
 		}
 		return nil
 	})
-	if errors.Is(err, game.ErrNotFound) { // a guest has none
+	if errors.Is(err, game.ErrNotFound) { // a guest has no account
 		return nil
 	}
 	return err

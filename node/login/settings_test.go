@@ -37,7 +37,7 @@ func TestSettings(t *testing.T) {
 	}
 }
 
-// What changes an account takes its password, and an account.
+// The methods that change an account require its password, and refuse guests.
 func TestWhoMayChangeAnAccount(t *testing.T) {
 	for method, with := range map[string]func(password string) proto.Message{
 		"account.rename":   func(p string) proto.Message { return &wirepb.RenameRequest{Name: "Bo", Password: p} },

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Of a thousand who use the same recovery code at the same moment one gets in.
+// Of a thousand concurrent logins with the same recovery code, exactly one succeeds.
 func TestOneWinner(t *testing.T) {
 	const many = 1000
 	w := newWorld(t)

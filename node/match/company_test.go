@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Each ticket is told the most that a table can have within its window: here by trying all groups.
+// A ticket's company is the largest group within its rating window. The test finds that group by brute force.
 func TestCompanies(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := settingsGen.Draw(t, "settings")
@@ -85,7 +85,7 @@ func BenchmarkCompanies(b *testing.B) {
 	}
 }
 
-// Who has waited longer accepts more, also of two with equal ratings.
+// A ticket that has waited longer has a wider rating window, even than one with the same rating.
 func TestCompanyOfTheWindow(t *testing.T) {
 	tickets := []Ticket{{ID: 1}, {ID: 2, JoinedMs: 5000}, {ID: 3, Rating: 100, JoinedMs: 5000}}
 	got := Companies(tickets, 5000, Settings{Seats: 4, Window: 50, WidenPerSecond: 10, MaxWindow: 1000})

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// at makes tickets with the given ratings that joined one after the other, from 0 on.
+// at returns tickets with the given ratings and ids from 1, which all joined at time 0.
 func at(ratings ...int64) []Ticket {
 	var list []Ticket
 	for i, r := range ratings {

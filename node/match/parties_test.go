@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// offence says what a plan does that none may do; "" = nothing.
+// offence names an invariant that a plan violates, or returns "".
 func offence(plan Plan, tickets []Ticket, now uint64, s Settings) string {
 	seated := map[uint64]bool{}
 	for _, table := range plan.Tables {
@@ -54,7 +54,7 @@ func offence(plan Plan, tickets []Ticket, now uint64, s Settings) string {
 	return ""
 }
 
-// The checks find a plan that breaks each promise.
+// offence detects a violation of each invariant.
 func TestOffenders(t *testing.T) {
 	s := Settings{Seats: 4, Window: 100, BotsAfterMs: 1000}
 	tickets := []Ticket{
@@ -64,7 +64,7 @@ func TestOffenders(t *testing.T) {
 		"":                                  {{Tickets: []uint64{1, 2}}},
 		"a ticket that does not exist":      {{Tickets: []uint64{1, 9}}},
 		"a ticket at two tables":            {{Tickets: []uint64{1, 2}}, {Tickets: []uint64{1, 6}}},
-		"more or fewer people than seats":   {{Tickets: []uint64{1, 3}}}, // half of a party stands
+		"more or fewer people than seats":   {{Tickets: []uint64{1, 3}}}, // three players for four seats
 		"ratings too far apart":             {{Tickets: []uint64{1, 3, 5}}},
 		"bots before anybody has waited":    {{Tickets: []uint64{1}, Bots: 2}},
 		"a younger ticket before its equal": {{Tickets: []uint64{1, 6}}},
@@ -103,7 +103,7 @@ func TestPartiesStayTogether(t *testing.T) {
 	})
 }
 
-// Who could sit down together does, and else the plan says when: by trying all groups of those who are left.
+// Tickets that could fill a table get one, or else the plan says when they will. The test tries all groups of the remaining tickets.
 func TestNoPartyWaitsInVain(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := settingsGen.Draw(t, "settings")
@@ -179,7 +179,7 @@ func TestParties(t *testing.T) {
 	}
 }
 
-// A party changes nothing for whoever has a narrower table without it, and everybody gets the narrowest one that there is.
+// Each ticket gets the table with the narrowest rating spread. A party does not affect a ticket that has a narrower table without it.
 func TestNarrowest(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		tickets := partiesGen(9).Draw(t, "tickets")

@@ -76,7 +76,7 @@ func (s Settings) botsFor(g group) int {
 // unit is the members of a party that must share a team.
 type unit struct {
 	party, first, size int
-	sum                int64 // of their ratings
+	sum                int64 // sum of the members' ratings
 }
 
 type team struct {
@@ -90,9 +90,9 @@ func (t team) mean() int64 { return t.sum / int64(t.seats) }
 type division struct {
 	units         []unit
 	teams         []team
-	current, best []int // by unit; best is nil until all units fit
-	spread        int64 // between the highest and the lowest mean of best
-	steps         int   // left for improving best
+	current, best []int // each unit's team; best is nil until all units fit
+	spread        int64 // difference between the highest and the lowest team mean in best
+	steps         int   // search steps left for improving best
 }
 
 func newDivision(parties []Party, seats []int, steps int) *division {

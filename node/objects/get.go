@@ -141,7 +141,7 @@ func (r *parts) next() error {
 	if err != nil {
 		return err
 	}
-	if i := slices.Index(r.from, node); i > 0 { // ask the node that answered first from now on
+	if i := slices.Index(r.from, node); i > 0 { // from now on, try this node before the others
 		r.from = slices.Insert(slices.Delete(slices.Clone(r.from), i, i+1), 0, node)
 	}
 	r.size = int64(reply.Size)

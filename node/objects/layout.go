@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/ring"
 )
 
-// replicationFactor is the replication factor, in a cluster with enough nodes.
+// replicationFactor is the number of copies of each object, in a cluster with enough nodes.
 const replicationFactor = 3
 
 // layout assigns objects to nodes, for one member list. It is immutable.

@@ -50,15 +50,15 @@ func TestLayout(t *testing.T) {
 	}
 }
 
-// model is one object on many nodes that go by different member lists, and act upon what they heard long ago.
+// model simulates one object on nodes that use different member lists and act on stale replies.
 type model struct {
 	lists []*layout
-	goes  []int               // by which list a node goes
-	has   []bool              // whether it has the object
-	heard []map[string][2]int // what it was told: by node, the list that this one went by, and whether it had the object
+	goes  []int               // by node: the index of the member list that it uses
+	has   []bool              // by node: whether it has the object
+	heard []map[string][2]int // by node, then by peer: the list that the peer used, and whether it had the object
 }
 
-// TestNobodyDropsTheLast lets nodes decide at random moments, by what they were told before others have moved on.
+// TestNobodyDropsTheLast lets nodes decide at random moments, on stale replies. The last copy must never be dropped.
 func TestNobodyDropsTheLast(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
@@ -71,7 +71,7 @@ func TestNobodyDropsTheLast(t *testing.T) {
 		m := model{goes: make([]int, len(names)), has: make([]bool, len(names)), heard: make([]map[string][2]int, len(names))}
 		for number := range 4 {
 			list := members(uint64(number+1), names...)
-			for i := range list.Members { // at least three keep something
+			for i := range list.Members { // at least three members are not draining
 				list.Members[i].Draining = i >= 3 && r.IntN(2) == 0
 			}
 			r.Shuffle(len(names), func(i, j int) {
@@ -118,7 +118,7 @@ func TestNobodyDropsTheLast(t *testing.T) {
 				act(i)
 			}
 		}
-		// Once all go by the last list and hear each other, exactly its holders have the object.
+		// Once all nodes use the last list and have current replies, exactly its holders have the object.
 		for i := range names {
 			m.goes[i] = len(m.lists) - 1
 		}

@@ -31,7 +31,7 @@ type town struct {
 	mu    sync.Mutex
 	nodes map[string]*Store
 	away  map[string]bool
-	calls func(to string, m *linkpb.Object) // what happens before one
+	calls func(to string, m *linkpb.Object) // hook that runs before each request
 }
 
 func newTown(t *testing.T, n int) *town {
@@ -46,7 +46,7 @@ func newTown(t *testing.T, n int) *town {
 	return w
 }
 
-// start opens a node's disk, as after its death.
+// start opens a node's store on its existing disk, as after a restart.
 func (w *town) start(name string) *Store {
 	w.t.Helper()
 	disk, err := folder.Open(folder.Config{Dir: w.dirs[name], Free: func() (uint64, error) {
@@ -159,11 +159,11 @@ func TestContract(t *testing.T) {
 	}
 }
 
-// A node may die at any message: what was acknowledged is there, and what was not is no half object.
+// A node may die at any message of a write. The object stays readable, and repairs complete its copies after the node returns.
 func TestDeathInTheMidst(t *testing.T) {
 	for at := 1; at <= 8; at++ {
 		w := newTown(t, 4)
-		data := blobstoretest.Content(1, 600_000) // three parts
+		data := blobstoretest.Content(1, 600_000)
 		id := blobstore.Sum(data)
 		calls, victim := 0, w.nodes["node-1"].layout.holders(id)[1]
 		if victim == "node-1" {
@@ -194,7 +194,7 @@ func TestDisks(t *testing.T) {
 	w.placed("at first", objects)
 
 	w.leave("node-2", true)
-	for id, data := range w.fill(6, 100) { // written while it is away
+	for id, data := range w.fill(6, 100) { // written while one node is down
 		objects[id] = data
 	}
 	w.audit("while a node is away", objects)
@@ -212,7 +212,7 @@ func TestDisks(t *testing.T) {
 	w.audit("after the repair", objects)
 	w.placed("after the repair", objects)
 
-	// One bit of each object that a node has.
+	// Flip one bit in each object on node-3.
 	flipped := 0
 	for id := range objects {
 		name := filepath.Join(w.dirs["node-3"], id.String()[:2], id.String())
@@ -251,7 +251,7 @@ func TestDisks(t *testing.T) {
 	w.audit("with three full disks", objects)
 }
 
-// Nodes join, and leave once they keep nothing.
+// Objects follow the member list as nodes join, and a draining node ends up with none.
 func TestMembersChange(t *testing.T) {
 	w := newTown(t, 3)
 	objects := w.fill(15, 0)
@@ -289,7 +289,7 @@ func TestMembersChange(t *testing.T) {
 	}
 }
 
-// The coordinator shows its state again and again: repairs begin when the members change, not each time.
+// SetMembers is called repeatedly with the same list. Only a changed list triggers a repair.
 func TestTheSameMembersChangeNothing(t *testing.T) {
 	s := newTown(t, 3).nodes["node-1"]
 	<-s.changed

@@ -21,9 +21,9 @@ import (
 
 var errPlanned = errors.New("planned")
 
-// faults makes one call fail: before it is done, or after.
+// faults makes one call fail, either before it takes effect or, with done, afterwards.
 type faults struct {
-	calls, at int // at 0 = none
+	calls, at int // calls so far, and the number of the one that fails (0 = none)
 	done      bool
 }
 
@@ -65,7 +65,7 @@ func (o objects) Delete(ctx context.Context, id blobstore.ID) error {
 	return o.call(func() error { return o.Store.Delete(ctx, id) })
 }
 
-// rig has a clock that is ahead of the world's.
+// rig is a Keeper whose clock the test can set ahead.
 type rig struct {
 	*Keeper
 	t      *testing.T
@@ -127,7 +127,7 @@ func (r *rig) play(n int) {
 	}
 }
 
-// audit reads every hand as its player, and returns how many are in the database.
+// audit reads every hand as one of its players, and returns how many archives are still in the database.
 func (r *rig) audit() (waiting int) {
 	r.t.Helper()
 	for _, h := range r.hands {
@@ -172,13 +172,13 @@ func TestArchivesMove(t *testing.T) {
 	if s := r.Stats(); s.Waiting != 4 || s.Moved != 10 || s.Packs != 2 || s.Oldest.IsZero() {
 		t.Errorf("stats %+v", s)
 	}
-	r.ahead = 7 * time.Hour // nobody waits for others for ever
+	r.ahead = 7 * time.Hour // after so long, a pack is written even if it is not full
 	if err := r.moveAll(); err != nil || r.audit() != 0 {
 		t.Errorf("%d wait, %v", r.audit(), err)
 	}
 }
 
-// Whatever ends in the midst of it, before or after it was done: every hand can be read at any time, and in the end one object has each.
+// Whichever call fails, before or after taking effect, every hand stays readable and ends up in exactly one object.
 func TestInterrupted(t *testing.T) {
 	for at := 1; at <= 4; at++ {
 		for _, done := range []bool{false, true} {
@@ -203,7 +203,7 @@ func TestInterrupted(t *testing.T) {
 	}
 }
 
-// TestCompare plants what must be found: bytes without a row, and rows without bytes.
+// TestCompare checks that a reconciliation finds objects without a row, and rows without an object.
 func TestCompare(t *testing.T) {
 	r := newRig(t)
 	r.play(10)
@@ -243,7 +243,7 @@ func TestCompare(t *testing.T) {
 	check("put back", 2, 1, 0)
 	r.audit()
 
-	// What is old goes from the database, then from the store; a failure in between costs a day.
+	// Expired archives are deleted from the database, then from the store. After a failure in between, the next reconciliation finishes.
 	r.ahead = 100 * 24 * time.Hour
 	if _, err := r.db.Expire(t.Context(), game.Expiry{What: game.OldArchives, Before: time.Now().Add(r.ahead), Limit: 100, Term: r.term}); err != nil {
 		t.Fatal(err)
@@ -278,7 +278,7 @@ func TestSampleFindsAnEmptyStore(t *testing.T) {
 	}
 }
 
-// TestOthers leaves what others keep in the store to them, however old it is, and sees what is missing.
+// TestOthers: the objects that Config.Others lists are never deleted, however old, and missing ones are reported.
 func TestOthers(t *testing.T) {
 	r := newRig(t)
 	r.play(5)
@@ -297,7 +297,7 @@ func TestOthers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		pieces, kept = append(pieces, game.Piece{Object: id, Size: 1}), append(kept, i != 7) // the last one is still on its way
+		pieces, kept = append(pieces, game.Piece{Object: id, Size: 1}), append(kept, i != 7) // the last piece is still being uploaded
 	}
 	slices.SortFunc(pieces, func(a, b game.Piece) int { return bytes.Compare(a.Object[:], b.Object[:]) })
 	for i, p := range pieces {
@@ -320,7 +320,7 @@ func TestOthers(t *testing.T) {
 	}
 }
 
-// One that was replaced takes nothing out of the database, and deletes nothing.
+// A replaced leader neither moves archives out of the database nor deletes objects.
 func TestReplaced(t *testing.T) {
 	r := newRig(t)
 	r.play(5)

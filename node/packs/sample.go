@@ -5,7 +5,8 @@ import "context"
 // sampled is how many packs, and how many other objects, a new leader looks for at once. Their IDs are hashes, so the first are a fair sample.
 const sampled = 8
 
-// sample reports a store that lacks its objects, as after a change of --archive or an incomplete restore, long before the first comparison.
+// sample logs an error if the store lacks objects, as after a change of --archive or an incomplete restore. It runs long before the first
+// reconciliation.
 func (k *Keeper) sample(ctx context.Context) error {
 	packs, err := k.cfg.Packs.Packs(ctx, [32]byte{}, sampled)
 	if err != nil {

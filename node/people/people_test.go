@@ -161,7 +161,7 @@ func (r *rig) friends(player uint64) string {
 	return strings.Join(all, ", ")
 }
 
-// at is where a friend may be watched.
+// at formats the table at which a friend can be watched, or returns "".
 func at(f *wirepb.Friend) string {
 	if f.Table == 0 {
 		return ""
@@ -220,7 +220,7 @@ func TestFriends(t *testing.T) {
 	}
 }
 
-// Nobody learns from an answer who exists, or who has blocked him, and nobody asks for all names.
+// Replies reveal neither which names exist nor which players have blocked the caller, and a rate limit prevents trying all names.
 func TestNobodyIsEnumerated(t *testing.T) {
 	r := newRig(t)
 	if err := r.store.Block(t.Context(), 9, 7, true, 9, r.now); err != nil {

@@ -18,7 +18,7 @@ type fullPool struct{}
 
 func (fullPool) Submit(func()) error { return errors.New("full") }
 
-// oneFriend gives everybody one friend, slowly.
+// oneFriend is a slow store in which every player has one friend.
 type oneFriend struct{ *gormstore.Store }
 
 func (oneFriend) Friends(context.Context, game.PlayerID) ([]game.Friendship, error) {

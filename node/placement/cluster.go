@@ -76,7 +76,7 @@ func (s Step) Empty() bool {
 	return len(s.Replicas) == 0 && s.Retire == 0 && s.Restore == 0 && s.Close == 0 && s.Dismiss == ""
 }
 
-// Voters returns how many of n nodes should vote in the coordinator's group, given that now of them do.
+// Voters returns how many of n nodes should vote in the coordinator's group. now is the current number of voters.
 func Voters(n, now int) int {
 	switch {
 	case n >= 7, n == 6 && now >= 5: // hysteresis, so that one node joining and leaving changes nothing
@@ -116,7 +116,7 @@ type planner struct {
 	leads   map[string]load // by member: its preferred leaderships
 	filling map[string]bool // members that are receiving a replica
 	moving  int             // number of shards that are moving
-	copying int             // those of them that are not stuck
+	copying int             // number of moving shards that are not stuck
 	wanted  int             // the number of replicas that each shard should have
 }
 
@@ -207,7 +207,7 @@ func (p *planner) bestOrReserve(s Shard, others []string) string {
 	return cmp.Or(p.best(s, others), p.bestOf(p.reserve, s, others))
 }
 
-// successor returns the member that should take over a node's replica, or "". Only a failed node is worse than one on probation.
+// successor returns the member that should take over a node's replica, or "". It picks one on probation only if the node has failed.
 func (p *planner) successor(s Shard, name string) string {
 	if p.failed(name) {
 		return p.bestOrReserve(s, without(s.Replicas, name))

@@ -40,8 +40,8 @@ type Health struct {
 
 	began   time.Time // time of the first call of Look
 	looked  time.Time
-	elapsed time.Duration // between the last two looks, at most maxPause
-	names   []string      // in the order of the last look
+	elapsed time.Duration // time between the last two calls of Look, at most maxPause
+	names   []string      // the members, in the order of the last Look
 	members map[string]*history
 }
 
@@ -64,7 +64,7 @@ type history struct {
 type outage struct {
 	down, catchingUp time.Duration
 	wasInSync        bool
-	earlier          time.Duration // of a replica: downtime of its previous outages, which decays while it is in sync
+	earlier          time.Duration // for a replica: downtime of its previous outages, which decays while it is in sync
 }
 
 func (o *outage) add(d time.Duration, c Condition) {
@@ -139,7 +139,7 @@ func mostAreSlow(members []Sight) bool {
 func (s Sight) slow() bool        { return s.Report != nil && s.Report.Slow }
 func (s Sight) unreachable() bool { return s.Report == nil && !s.Answers }
 
-// score adds the time since the previous look, which m still holds, to a member's record.
+// score updates a member's record for the time since the previous Look. m still holds the previous Sight, and s is the new one.
 func (h *Health) score(m *history, s Sight, blameDisk bool) {
 	r := &m.record
 	if s.unreachable() {
@@ -203,7 +203,7 @@ func (h *Health) Assess(c *Cluster, giveUpAfter time.Duration) {
 	for i := range c.Members {
 		out := &c.Members[i]
 		m := h.members[out.Name]
-		if m == nil { // it has joined since the look
+		if m == nil { // the member has joined since the last Look
 			out.Starting = true
 			continue
 		}
@@ -270,7 +270,7 @@ func (h *Health) Gone(now time.Time, name string) time.Duration {
 	return 0
 }
 
-// Lost returns a member to evict, or "". It has been gone for after, and Assess has found that no group needs it any more.
+// Lost returns a member to evict, or "": one that has been gone for the duration after, and that Assess has found no group to need.
 // Members are evicted one at a time, and only by a leader that sees a healthy one.
 func (h *Health) Lost(now time.Time, after time.Duration) (lost string) {
 	healthy := false

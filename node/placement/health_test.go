@@ -10,7 +10,7 @@ func TestLost(t *testing.T) {
 	const after = time.Minute
 	type look struct {
 		at    time.Duration
-		looks string // a member each: . answers, x is gone, s reads a snapshot or is shown by the registry, d is gone and drains
+		looks string // one character per member: . answers, x is gone, s reads a snapshot or is in the registry, d is gone and draining
 	}
 	always := func(looks string, until time.Duration) (all []look) {
 		for at := time.Duration(0); at <= until; at += time.Second {
@@ -54,7 +54,7 @@ func TestLost(t *testing.T) {
 	}
 }
 
-// TestFit: a member is given nothing in its first moments, and after each silence.
+// TestFit: a member becomes fit only after answering for fitAfter, at first and after each outage.
 func TestFit(t *testing.T) {
 	var h Health
 	begin := time.Unix(1e9, 0)
@@ -64,7 +64,7 @@ func TestFit(t *testing.T) {
 		if got, want := h.Fit(now, "a"), i == 2 || i == 6; got != want {
 			t.Errorf("second %d: %v", i, got)
 		}
-		if knows := h.Knows(now); knows != (i >= 2) { // before, nobody can be fit
+		if knows := h.Knows(now); knows != (i >= 2) { // no member can be fit earlier
 			t.Errorf("second %d: knows %v", i, knows)
 		}
 	}

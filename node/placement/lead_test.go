@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestLead: whoever is to lead a shard does so from then on, and the planner finds nothing to take back.
+// TestLead: the chosen member becomes the shard's preferred leader, and the planner does not undo that.
 func TestLead(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &world{Cluster: Cluster{Led: rapid.IntRange(1, 3).Draw(t, "led"), Replicas: rapid.IntRange(2, 4).Draw(t, "replicas")}}
@@ -20,7 +20,7 @@ func TestLead(t *testing.T) {
 		s := rapid.SampledFrom(w.Shards).Draw(t, "shard")
 		name := rapid.SampledFrom(s.Replicas).Draw(t, "leader")
 		step := Lead(w.Cluster, s.ID, name)
-		if step.Empty() && step.Why != "" && heaviest > 1 { // it has too little weight
+		if step.Empty() && step.Why != "" && heaviest > 1 { // refused because the member's weight is too low
 			return
 		}
 		if step.Empty() != (name == s.Replicas[0]) {
@@ -36,7 +36,7 @@ func TestLead(t *testing.T) {
 	})
 }
 
-// TestMove: whoever is to keep a shard does, in the place of the one that was named, and the planner finds nothing to take back.
+// TestMove: the replica moves between the named members, and the planner does not undo that.
 func TestMove(t *testing.T) {
 	refused, moved := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -74,7 +74,7 @@ func TestMove(t *testing.T) {
 			t.Fatalf("%+v: shard %d is kept by %v", step, id, nodes)
 		}
 	})
-	if moved == 0 || refused > moved/4 { // of equal nodes each can have any shard
+	if moved == 0 || refused > moved/4 { // among equal nodes, refusals should be rare
 		t.Errorf("%d moves, and %d that were refused without need", moved, refused)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// world plays the coordinator: it does what each step says.
+// world stands in for the coordinator: it applies the planner's steps.
 type world struct {
 	Cluster
 	dismissed []string
@@ -26,7 +26,7 @@ func (w *world) shard(id uint32) *Shard {
 	return &w.Shards[i]
 }
 
-// do applies a step; what has to be moved is under way until arrive.
+// do applies a step. Its moves stay in progress until arrive is called.
 func (w *world) do(t rapid.TB, s Step) {
 	for _, r := range s.Replicas {
 		for _, name := range r.Nodes {
@@ -82,7 +82,7 @@ func (w *world) do(t rapid.TB, s Step) {
 	}
 }
 
-// arrive ends what is under way; nothing arrives at a node that does not answer.
+// arrive completes the moves in progress, except those to unresponsive nodes.
 func (w *world) arrive() {
 	w.Electing = false
 	for i := range w.Shards {
@@ -93,7 +93,7 @@ func (w *world) arrive() {
 	}
 }
 
-// rest does steps until there is none left, and returns how many there were.
+// rest applies steps until the planner has none left, and returns their number.
 func (w *world) rest(t rapid.TB, most int) int {
 	for n := 0; ; {
 		s := Next(w.Cluster)
@@ -118,7 +118,7 @@ func (w *world) rest(t rapid.TB, most int) int {
 	}
 }
 
-// spread returns the least and the most that members have of something.
+// spread returns the minimum and maximum, over the members, of the number of shards for which count is true.
 func (w *world) spread(count func(Shard, string) bool) (least, most int) {
 	least = 1 << 30
 	for _, m := range w.Members {
@@ -149,8 +149,8 @@ func grown(t testing.TB, nodes int, zones ...string) *world {
 	return w
 }
 
-// A cluster that grows and shrinks one node at a time has even loads each time, and what one node more costs does not grow
-// with the cluster.
+// A cluster that grows and shrinks one node at a time is balanced after each change, and the cost of a change does not grow with the
+// cluster.
 func TestGrowAndShrink(t *testing.T) {
 	w := grown(t, 1)
 	check := func(steps int) {
@@ -186,7 +186,7 @@ func TestGrowAndShrink(t *testing.T) {
 	}
 }
 
-// Whatever happens to a cluster, once everybody answers the planner comes to rest, and loads are even.
+// Whatever happens to a cluster, once all members respond the planner converges, and loads are even.
 func TestNextComesToRest(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		zones := rapid.SampledFrom([][]string{{""}, {"a", "b", "c"}, {"a", "b", "c", "d"}, {"a", "b"}}).Draw(t, "zones")
@@ -238,7 +238,7 @@ func TestNextComesToRest(t *testing.T) {
 		for i := range w.Members {
 			w.Members[i].Fit = true
 		}
-		for i := range w.Shards { // tables end some time
+		for i := range w.Shards { // all tables end eventually
 			w.Shards[i].Tables = 0
 		}
 		replicas := 0
@@ -274,7 +274,7 @@ func TestNextComesToRest(t *testing.T) {
 	})
 }
 
-// TestVoterDiesBeforeItVotes: another one takes its place, also while the coordinator's group still waits for it.
+// TestVoterDiesBeforeItVotes: a dead voter is replaced even while the coordinator's group is still waiting to add it.
 func TestVoterDiesBeforeItVotes(t *testing.T) {
 	c := Cluster{Led: 1, Replicas: 3, Voters: []string{"a", "b", "d"}, Electing: true, Members: []Member{
 		{Name: "a", Fit: true}, {Name: "b", Fit: true}, {Name: "c", Fit: true, Draining: true}, {Name: "d"}, {Name: "e", Fit: true},
@@ -282,7 +282,7 @@ func TestVoterDiesBeforeItVotes(t *testing.T) {
 	if s := Next(c); !s.Empty() {
 		t.Errorf("it may come back, and %+v", s)
 	}
-	c.Members[3].Draining = true // it is given up
+	c.Members[3].Draining = true // d is evicted
 	if s := Next(c); len(s.Replicas) != 1 || !slices.Equal(s.Replicas[0].Nodes, []string{"a", "b", "e"}) {
 		t.Errorf("it is given up, and %+v", s)
 	}

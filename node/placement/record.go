@@ -15,7 +15,7 @@ const (
 	shortestOutage = 2 * time.Second
 	// outageCost is added to the downtime of each outage, because even a short one costs elections.
 	outageCost = 15 * time.Second
-	// restartCost is the most that remains of a graceful restart, once the member has been healthy for excuseAfter.
+	// restartCost is the most that a graceful restart adds to the score, once the member has been healthy for excuseAfter.
 	restartCost, excuseAfter = 5 * time.Second, 20 * time.Second
 	// slowWeight is the cost of each second with a slow disk, in seconds.
 	slowWeight = 2
@@ -45,7 +45,7 @@ type Record struct {
 	Excused   time.Duration // the part of Trouble that is dropped if the member stays healthy after a graceful restart
 	Outage    time.Duration // length of the current outage; 0 = the member responds
 	Healthy   time.Duration // time since the last trouble
-	Term      time.Duration // how much Healthy ends the current probation, or ended the previous one
+	Term      time.Duration // length of the current or previous probation, as the Healthy time that ends it
 }
 
 // downtime is what an outage of this length adds to the score while it lasts.

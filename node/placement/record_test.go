@@ -25,7 +25,7 @@ func (w *watched) replicas(name string) int {
 	return newPlanner(w.Cluster).keeps[name].count + truth(slices.Contains(w.Voters, name))
 }
 
-// probationLeft passes the time until a node's probation ends, and returns it.
+// probationLeft advances the clock until a node's probation ends, and returns the time that took.
 func (w *watched) probationLeft(name string) time.Duration {
 	began := w.now
 	for w.onProbation(name) {

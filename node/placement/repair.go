@@ -62,7 +62,7 @@ func (p *planner) inGrace(m Member) bool {
 
 // evacuate moves replicas from unreliable members to healthy ones. A replica that no healthy member can take stays, and holds up nothing.
 func (p *planner) evacuate() (wait Step) {
-	if slices.ContainsFunc(p.Members, p.inGrace) { // its replicas may need the spare nodes more
+	if slices.ContainsFunc(p.Members, p.inGrace) { // keep the spare nodes for a member that may be about to fail
 		return wait
 	}
 	for _, s := range p.Shards {

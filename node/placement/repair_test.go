@@ -28,7 +28,7 @@ func watch(t *testing.T, nodes int, zones ...string) *watched {
 
 func dead(s *Sight) { s.Answers, s.Gone, s.Report = false, true, nil }
 
-// pass takes one step a second. A move takes until the next one.
+// pass advances the clock by d, with one planner step a second. Each move completes by the next step.
 func (w *watched) pass(d time.Duration) {
 	for range d / time.Second {
 		w.now = w.now.Add(time.Second)
@@ -141,7 +141,7 @@ func TestVotersSpreadOverZones(t *testing.T) {
 	}
 }
 
-// A drain right after a join reads like success.
+// For a drain right after a join, the operator sees only progress messages, and none that suggests a problem.
 func TestProgress(t *testing.T) {
 	w := watch(t, 3)
 	w.Led, w.Shards = 1, w.Shards[:3]

@@ -42,6 +42,6 @@ a deploy. It fails if the build cannot continue one. The cluster may keep runnin
 	}
 	cmd.Flags().StringVar(&dsn, "db", "", "`DSN` of the database, in the same form as for a node (required)")
 	scripts.AddFlags(cmd.Flags())
-	_ = cmd.Flags().MarkHidden("game-workers") // the flag exists; one worker is enough
+	_ = cmd.Flags().MarkHidden("game-workers") // cannot fail; hidden because the check needs only one worker
 	return cmd
 }

@@ -29,11 +29,11 @@ type Inspector interface {
 	Members(ctx context.Context, cursor string, limit int) (players []game.PlayerID, next string, err error)
 }
 
-// audit is the progress of the comparison. The zero value trusts nothing, as a new leader must.
+// audit is the progress of the comparison. In the zero value neither side is verified, which is how a new leader must start.
 type audit struct {
 	looks            int
 	database, boards scan
-	player           game.PlayerID   // the database scan continues after it
+	player           game.PlayerID   // the database scan continues after this player
 	cursor           string          // where the scan of the boards continues
 	recent           []game.PlayerID // players that were written recently, oldest first
 	revisited        int             // index into recent

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// database has players, each with as many points as he has changed.
+// database is a fake game.Standings in which each change gives a player one point.
 type database struct {
 	points  map[game.PlayerID]int64
 	changed map[game.PlayerID]int64
@@ -90,8 +90,8 @@ type memory struct {
 	writes int
 	clears int
 	fails  error
-	after  error        // the next write happens, and fails
-	turn   atomic.Int64 // what a test has done before it changes this is done before the keeper's next look
+	after  error        // the next write takes effect, but returns this error
+	turn   atomic.Int64 // orders the test's writes before the keeper's next look, for the race detector
 }
 
 func (m *memory) Mark(context.Context) (string, error) {
@@ -144,7 +144,7 @@ type rig struct {
 	*testing.T
 	db     *database
 	boards *memory
-	term   uint64 // 0 = it does not lead
+	term   uint64 // 0 = the keeper's node does not lead
 }
 
 func newRig(t *testing.T) *rig {
@@ -161,7 +161,7 @@ func (r *rig) keeper() *Keeper {
 	}
 }
 
-// looks demands that the boards show what the database knows after a look, and how often they were made anew so far.
+// looks runs one look, and checks that the boards match the database and have been rebuilt clears times in total.
 func (r *rig) looks(k *Keeper, what string, clears int) {
 	r.Helper()
 	if err := k.look(r.Context()); err != nil {
@@ -180,7 +180,7 @@ func TestKeeper(t *testing.T) {
 	for p := range game.PlayerID(2*batch + 7) {
 		r.db.change(p + 1)
 	}
-	clear(r.db.changed) // a database that was played on before there were boards
+	clear(r.db.changed) // a database from before leaderboards were enabled
 	k := r.keeper()
 	r.looks(k, "the first look", 1)
 	r.looks(k, "nothing new", 1)
@@ -226,14 +226,14 @@ func TestKeeper(t *testing.T) {
 	half()
 	writes := r.boards.writes
 	r.looks(k, "it goes on where it was", 5)
-	if n := r.boards.writes - writes; n != 2*batch/fillBatch+1 { // the one that may have failed, and the rest
+	if n := r.boards.writes - writes; n != 2*batch/fillBatch+1 { // the batch with the unknown outcome, and the remaining ones
 		t.Errorf("%d more writes", n)
 	}
 	half()
 	r.looks(r.keeper(), "somebody else finds half of the boards", 7)
 }
 
-// Who does not lead any more writes nothing over what his successor has written.
+// A deposed leader does not overwrite what its successor has written.
 func TestTwoKeepers(t *testing.T) {
 	r := newRig(t)
 	r.db.change(1, 2, 3)
@@ -249,7 +249,7 @@ func TestTwoKeepers(t *testing.T) {
 		t.Errorf("an older state of things is written: %v", err)
 	}
 	r.db.change(2)
-	r.term = 3 // as the old one still believes
+	r.term = 3 // the term in which the old keeper still believes it leads
 	if err := old.look(t.Context()); err != nil || r.boards.points[2] != 1 || r.boards.clears != 1 {
 		t.Errorf("the old one does something: %v, %+v", err, r.boards)
 	}
@@ -261,7 +261,7 @@ func TestTwoKeepers(t *testing.T) {
 	r.looks(next, "the successor", 1)
 }
 
-// An outage is told once, and work goes on by itself after it.
+// An outage is logged once, and updates resume by themselves afterwards.
 func TestOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)

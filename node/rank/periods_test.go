@@ -74,7 +74,7 @@ func TestUpdates(t *testing.T) {
 	}
 }
 
-// On each day of a leap year: what can be asked for is made anew from days that the database still has, and Redis has not forgotten it.
+// On each day of a leap year, every board that can be requested can be rebuilt from the retained days, and has not expired in Redis.
 func TestSeasons(t *testing.T) {
 	for days, want := range map[int]seasons{70: {9, 1}, 186: {12, 5}, 400: {12, 12}} {
 		kept := seasonsWithin(days)

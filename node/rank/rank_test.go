@@ -25,7 +25,7 @@ func (p pool) Submit(task func()) error {
 	return nil
 }
 
-// show demands exactly one answer.
+// show calls board.show, and fails the test unless there is exactly one answer.
 func show(t *testing.T, cfg Config, player uint64, want *wirepb.BoardRequest) (*wirepb.BoardReply, wirepb.Code, Stats) {
 	t.Helper()
 	cfg.Leads = func() (uint64, bool) { return 0, false }
@@ -68,7 +68,7 @@ func TestShow(t *testing.T) {
 	}
 }
 
-// Weeks begin at midnight where the cluster's people live.
+// Weeks begin at midnight in the cluster's time zone.
 func TestShowInAZone(t *testing.T) {
 	shanghai := time.FixedZone("Shanghai", 8*60*60)
 	reply, code, _ := show(t, Config{Standings: newRig(t).db, Boards: &memory{}, Pool: pool{}, TimeZone: shanghai}, 7, &wirepb.BoardRequest{Board: "week"})
@@ -80,7 +80,7 @@ func TestShowInAZone(t *testing.T) {
 	}
 }
 
-// Who asks for his friends sees himself among them, and not who has only asked.
+// The friends board includes the caller, but not players with only a pending friend request.
 func TestFriendsBoard(t *testing.T) {
 	cfg := Config{Standings: newRig(t).db, Boards: &memory{}, Pool: pool{}, Friends: func(context.Context, game.PlayerID) ([]game.Friendship, error) {
 		return []game.Friendship{{Player: 3, State: game.AsksFriend}, {Player: 9, State: game.Friends}}, nil
@@ -122,7 +122,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// broken panics.
+// broken is a game.Boards whose Page panics.
 type broken struct{ game.Boards }
 
 func (broken) Page(context.Context, string, game.PlayerID, int64, int64, int64) (game.BoardPage, error) {

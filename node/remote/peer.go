@@ -23,8 +23,7 @@ type Config struct {
 	Local func(game.GroupID) Handler
 	// Lost is called for each broken link to a node, see link.PoolConfig. May be nil.
 	Lost func(link.Loss)
-	// Members is called with each member list that arrives on a link; every node also has them from
-	// its own log, unless it is no longer a member. It must not block. May be nil.
+	// Members is called with each member list that arrives on a link. It must not block. May be nil.
 	Members func(*linkpb.Members)
 	// ResendAfter is how long one attempt waits for its response before the call is sent again; a
 	// new leader or a broken link ends it at once. Default 1 s.

@@ -87,7 +87,7 @@ func startPeers(t *testing.T, cfg Config, nodes ...*fakeNode) (*Peers, map[strin
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
-	addrs := map[string]string{"node-1": "127.0.0.1:1"} // never dialed: it is itself
+	addrs := map[string]string{"node-1": "127.0.0.1:1"} // never dialed: this is the node's own entry
 	for _, n := range nodes {
 		addrs[n.name] = n.addr
 	}

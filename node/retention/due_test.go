@@ -55,7 +55,7 @@ func TestAbandonedDryRunIsNotContinued(t *testing.T) {
 			t.Fatal(more, err)
 		}
 		time.Sleep(resumeWithin)
-		for _, hands := range []int64{7, 8} { // nor is one that has ended
+		for _, hands := range []int64{7, 8} { // the second round shows that a finished dry run is not continued either
 			s.set(func() { s.old[game.OldHands] = hands })
 			if due, more, err := dueWithin(t.Context(), k, time.Second); more || err != nil || due[game.OldHands] != hands {
 				t.Errorf("%v, %t, %v; want %d hands", due, more, err, hands)

@@ -15,14 +15,14 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// shelf is a game.Retention with so many old things of each kind.
+// shelf is a game.Retention that holds only a count of expired rows for each kind.
 type shelf struct {
 	mu    sync.Mutex
 	term  uint64
 	old   map[string]int64
-	asked []time.Time // begin of each batch
+	asked []time.Time // start time of each batch
 	fails error
-	// replaced lets somebody else begin to delete during the next batch.
+	// replaced simulates another leader that starts deleting during the next batch.
 	replaced bool
 }
 
@@ -48,7 +48,7 @@ func (s *shelf) Expire(ctx context.Context, e game.Expiry) (game.Expired, error)
 			return game.Expired{}, err
 		}
 	}
-	time.Sleep(10 * time.Millisecond) // of the test's clock
+	time.Sleep(10 * time.Millisecond) // simulated time
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.replaced {
@@ -127,7 +127,7 @@ func TestPasses(t *testing.T) {
 			t.Errorf("gone: %v", gone)
 		}
 		s.set(func() {
-			for i, at := range s.asked[1:] { // nine tenths of the time are for others
+			for i, at := range s.asked[1:] { // deleting takes at most a tenth of the time
 				if pause := at.Sub(s.asked[i]); pause < 100*time.Millisecond {
 					t.Errorf("two batches within %v", pause)
 				}
@@ -139,7 +139,7 @@ func TestPasses(t *testing.T) {
 		time.Sleep(5 * time.Hour)
 		wants("the next day", 0, 2)
 
-		// Who is replaced in the midst of a pass stops, whether he knows it or not.
+		// A leader that is replaced during a pass stops, even if it has not noticed.
 		s.set(func() { s.old[game.OldArchives], s.replaced = 2*batch, true })
 		time.Sleep(25 * time.Hour)
 		synctest.Wait()
@@ -163,7 +163,7 @@ func TestPasses(t *testing.T) {
 func TestDays(t *testing.T) {
 	for text, c := range map[string]struct {
 		keep Days
-		want string // in the error; "" = none
+		want string // text expected in the error; "" = no error
 	}{
 		"usual":        {nil, ""},
 		"for good":     {Days{game.OldHands: 0, game.OldGuests: 0, game.OldDays: 70}, ""},
@@ -212,7 +212,7 @@ func TestYears(t *testing.T) {
 
 	for _, step := range []struct {
 		days int
-		want map[string]int64 // what is gone then
+		want map[string]int64 // deleted rows, by kind
 	}{
 		{89, map[string]int64{}},
 		{91, map[string]int64{game.OldArchives: batch + 5, game.OldGuests: 1}},

@@ -31,7 +31,7 @@ func (r *Roster) Replicates() bool {
 	return !versions.Voters.At(r.level) || slices.Contains(r.newest.Voters, r.cfg.Node) && slices.Contains(own.Voters, r.cfg.Node)
 }
 
-// Informed reports whether Ended is reliable. It is not on a node without a replica that has not reached the coordinator since it started.
+// Informed reports whether Ended is reliable. It is false on a node that has no replica and has not fetched the revocations yet.
 func (r *Roster) Informed() bool {
 	return r.revoked.Filled() || r.Replicates()
 }

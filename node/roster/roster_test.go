@@ -26,7 +26,7 @@ func view(number uint64, voters ...string) *coordpb.View {
 	return &coordpb.View{Cluster: "c", Members: &linkpb.Members{Number: number, Level: state.LevelLists}, Voters: voters}
 }
 
-// replica knows all players by one name.
+// replica is a fake Replica that returns the same name for every player.
 type replica struct {
 	view coordinator.View
 	name string
@@ -37,12 +37,12 @@ func (*replica) Ended(_, family uint64) bool   { return family == 99 }
 func (r *replica) Who(game.PlayerID) state.Who { return state.Who{Name: r.name} }
 func (*replica) PublicQueues() []string        { return nil }
 
-// leader tells one ended login a call.
+// leader is a fake leader of the coordinator, which returns one revocation per call.
 type leader struct {
 	mu      sync.Mutex
 	away    bool
 	view    *coordpb.View
-	revoked uint64 // so many families of player 1 have ended
+	revoked uint64 // number of player 1's revoked token families
 	asked   *coordpb.Fetch
 	lookups int
 }
@@ -87,7 +87,7 @@ func config(t *testing.T, l *leader) Config {
 	}
 }
 
-// run is within a bubble, and returns when the roster has nothing to do.
+// run starts a roster and waits until it is idle. Call it in a synctest bubble.
 func run(t *testing.T, cfg Config) *Roster {
 	r, err := Open(cfg)
 	if err != nil {
@@ -110,10 +110,10 @@ func TestViewsNeverGoBack(t *testing.T) {
 		l := &leader{view: view(5)}
 		cfg := config(t, l)
 		r := run(t, cfg)
-		if l.set(func() { l.view = view(4) }); number(r) != 5 { // a leader that is none any more
+		if l.set(func() { l.view = view(4) }); number(r) != 5 { // a deposed leader's older view is ignored
 			t.Fatalf("view %d, want 5", number(r))
 		}
-		r.Offer(coordinator.ViewOf(view(3))) // a replica that replays
+		r.Offer(coordinator.ViewOf(view(3))) // an old view, from a replica that replays its log
 		if pass(fetchEvery); number(r) != 5 || l.asked.Members != 0 {
 			t.Fatalf("view %d, want 5; it says that it follows %d, which is not on its disk", number(r), l.asked.Members)
 		}
@@ -213,6 +213,6 @@ func TestNames(t *testing.T) {
 		own.view = voting
 		expect("by the replica", 3)
 		own.name = ""
-		expect("by the leader", 4) // he has just come
+		expect("by the leader", 4) // a new player, whom the replica does not know yet
 	})
 }

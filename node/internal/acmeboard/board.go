@@ -18,7 +18,7 @@ import (
 const (
 	lease      = 10 * time.Second // how long a dead or frozen gateway delays the others
 	maxDomains = 1000
-	maxBytes   = 1024 // of one challenge
+	maxBytes   = 1024 // encoded size of one challenge
 )
 
 // Board has at most one challenge per domain, because a TLS-ALPN-01 validation names nothing but the domain.
@@ -48,7 +48,7 @@ func (b *Board) apply(req *linkpb.AcmeChallenge, now time.Time) *linkpb.Response
 	held, taken := b.pending[req.Domain]
 	switch {
 	case req.KeyAuthorization == "": // a read
-	case taken && held.challenge.KeyAuthorization != req.KeyAuthorization: // another order's turn
+	case taken && held.challenge.KeyAuthorization != req.KeyAuthorization: // the domain has another order's challenge, which stays
 	case req.Withdraw:
 		delete(b.pending, req.Domain)
 	case !taken && len(b.pending) >= maxDomains:

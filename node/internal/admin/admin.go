@@ -26,7 +26,7 @@ import (
 // queryTimeout bounds the database work of one call. A database that is down must not keep a node from being drained.
 const queryTimeout = 2 * time.Second
 
-// Config is what the handlers act on.
+// Config holds the handlers' dependencies.
 type Config struct {
 	Cluster, Node   string
 	Leads           func() bool   // whether this node serves as the coordinator's leader
@@ -102,7 +102,7 @@ func (s *Service) Methods() service.Methods {
 	}
 }
 
-// atLeader sends the caller to another node unless this one leads the coordinator.
+// atLeader wraps a handler so that it answers NOT_LEADER unless this node leads the coordinator.
 func (s *Service) atLeader(handle service.Handler) service.Handler {
 	return func(from string, req *linkpb.Request, reply service.Reply) {
 		if !s.cfg.Leads() {

@@ -117,7 +117,7 @@ func (w *auditedWriter) Write(p []byte) (int, error) {
 
 func (w *auditedWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// begin completes an entry and logs it.
+// begin fills in an audit entry's cluster and time, and writes it to the process's log.
 func (s *Service) begin(d *game.Deed) {
 	d.Cluster, d.At = s.cfg.Cluster, time.Now()
 	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)

@@ -16,8 +16,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A ban without an end makes the coordinator resign all of a player's correspondence matches. After a timed one, each match's shard
-// decides by the player's deadline. A match that does not answer continues, and its deadline decides instead.
+// A ban without an end makes the coordinator resign all of a player's correspondence matches. For a timed ban, each match's shard resigns
+// the player only if a deadline could pass during the ban. If the shard does not answer, the match continues with its clock running.
 
 const forfeitsAtOnce = 16
 
@@ -32,7 +32,7 @@ type matchSeat struct {
 	table  game.TableID // 0 = the match waits for a restore
 }
 
-// keepsMatches reports whether a ban until then leaves the decision to the shards.
+// keepsMatches reports whether a ban that ends at until lets each match's shard decide whether the player resigns.
 func (s *Service) keepsMatches(until time.Time) bool {
 	view := s.cfg.Shards.View
 	return !until.IsZero() && view != nil && versions.Growth.At(state.Level(view().Members))
@@ -46,9 +46,9 @@ func (s *Service) closeAccount(ctx context.Context, player game.PlayerID, until 
 	return s.cfg.Accounts.Close(ctx, player, true)
 }
 
-// matchSeats lists the seats of some accounts or guests. It is empty while a restore is searching for them.
+// matchSeats lists the players' seats in correspondence matches. It is empty while a restore is searching for the matches.
 func (s *Service) matchSeats(ctx context.Context, players []game.Account) (seats []matchSeat) {
-	ctx, cancel := context.WithTimeout(ctx, queryTimeout/4) // the ban needs the rest
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout/4) // leaves most of the call's time for the ban itself
 	defer cancel()
 	for _, a := range players {
 		var bound linkpb.PlayerMatchesReply

@@ -13,13 +13,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Enforcement is what bans and takedowns act on.
+// Enforcement holds the dependencies of bans and content takedowns.
 type Enforcement struct {
 	Store      EnforcementStore
 	Revoke     func(game.PlayerID, token.Ban, service.Reply) // see coordinator.Coordinator.Revoke
 	AssignName func(ctx context.Context, player game.PlayerID, record func(name string, oldKeys []string) error) (string, error)
 	Online     func(context.Context, game.PlayerID) bool
-	Broadcast  func(*wirepb.Notice) // to all clients; a removal also clears the nodes' caches
+	Broadcast  func(*wirepb.Notice) // sends to all clients; a removal also clears the nodes' caches
 }
 
 // EnforcementStore is the database.
@@ -42,7 +42,7 @@ type EnforcementStore interface {
 // expireEvery is how often the coordinator's leader looks for expired bans.
 const expireEvery = 2 * time.Second
 
-// impose bans a player until then; zero = indefinitely. Every step is idempotent, so an operator can repeat a ban that has failed.
+// impose bans a player; a zero until means indefinitely. Every step is idempotent, so an operator can repeat a ban that has failed.
 func (s *Service) impose(ctx context.Context, player game.PlayerID, until time.Time) (*linkpb.BanReply, error) {
 	s.bans.Lock()
 	defer s.bans.Unlock()
@@ -90,7 +90,7 @@ func (s *Service) lockOut(ctx context.Context, player game.PlayerID, until time.
 	}
 	err = s.revoke(ctx, player, ban)
 	if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_NOT_FOUND {
-		return errors.Join(unknownPlayer(player), store.Unban(ctx, player)) // a future player may get this ID
+		return errors.Join(unknownPlayer(player), store.Unban(ctx, player)) // undo the ban: a future player may get this ID
 	}
 	return err
 }

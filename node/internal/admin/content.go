@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	maxAnnouncements = 100 // in a list
-	establishedHands = 5   // unless the operator gives another number
+	maxAnnouncements = 100 // limit of one listing
+	establishedHands = 5   // default number of hands that make a player "established" for public chat
 )
 
 func (s *Service) listMessages(c service.Call[linkpb.ListMessages]) {
@@ -92,7 +92,7 @@ func (s *Service) removeName(c service.Call[linkpb.RemoveName]) {
 		}
 		renamed := &wirepb.Moderated_Renamed{Renamed: &wirepb.Person{Player: uint64(player), Name: name}}
 		e.Broadcast(&wirepb.Notice{Body: &wirepb.Notice_Moderated{Moderated: &wirepb.Moderated{Action: renamed}}})
-		// An account's token has its name, and would bring it back once the coordinator has forgotten the player.
+		// Revoke an offline account's tokens: they carry the old name, and would restore it once the coordinator has forgotten the player.
 		if match.Account && !match.Banned && !e.Online(ctx, player) {
 			err = s.revoke(ctx, player, token.Ban{})
 		}

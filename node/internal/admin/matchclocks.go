@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// adoptWithin bounds the wait for the shards to confirm an order, so that a stalled one delays the operator only briefly.
+// adoptWithin bounds the wait for the shards to confirm a clock change, so that a stalled shard delays the operator only briefly.
 const adoptWithin = 2 * time.Second
 
 // Clocks is the coordinator's part in pausing correspondence matches and adding time to them.
@@ -50,8 +50,8 @@ func (s *Service) matchClocks(c service.Call[linkpb.SetMatchClocks]) {
 	})
 }
 
-// order waits until the coordinator has logged the orders. If the outcome is unknown, the error has a code that no client retries,
-// because a retry could add the time twice.
+// order waits until the coordinator has committed a change to the match clocks. If the outcome is unknown, the error has a code that no
+// client retries, because a retry could add the time twice.
 func (s *Service) order(ctx context.Context, orders *linkpb.MatchClocks) error {
 	logged := make(chan wirepb.Code, 1)
 	s.cfg.Clocks.OrderClocks(orders, func(r *linkpb.Response) { logged <- r.Code })
@@ -69,7 +69,7 @@ func (s *Service) order(ctx context.Context, orders *linkpb.MatchClocks) error {
 	return game.Errorf(code, "nothing has changed; try again")
 }
 
-// adopt passes the orders to all shards, and returns those that have not confirmed them.
+// adopt sends a change to the match clocks to all shards, and returns the shards that have not confirmed it.
 func (s *Service) adopt(ctx context.Context, shards []coordinator.Shard, orders *linkpb.MatchClocks) (unreachable []uint32) {
 	ctx, cancel := context.WithTimeout(ctx, adoptWithin)
 	defer cancel()

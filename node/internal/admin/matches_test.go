@@ -54,7 +54,7 @@ func (c *matchCluster) Unban(context.Context, game.PlayerID) error {
 func (c *matchCluster) call(_ context.Context, group game.GroupID, _ *linkpb.Request) (*linkpb.Response, error) {
 	switch group {
 	case game.Coordinator:
-		bound := &linkpb.PlayerMatchesReply{Matches: []*wirepb.Match{{}}} // one waits for a restore
+		bound := &linkpb.PlayerMatchesReply{Matches: []*wirepb.Match{{}}} // a match without a table, which waits for a restore
 		for _, s := range c.View().Shards {
 			bound.Matches = append(bound.Matches, &wirepb.Match{Table: uint64(game.MakeTableID(s.ID, 1))})
 		}

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Moderation is what the search, the player page, the reports inbox and the list of clips read.
+// Moderation holds the data sources of the search, the player page, the reports inbox and the list of clips.
 type Moderation struct {
 	Store   ModerationStore
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string

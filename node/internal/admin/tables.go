@@ -33,11 +33,11 @@ type Shards struct {
 	View func() coordinator.View
 	// Call sends a request to a shard's leader until it has a definite answer.
 	Call func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
-	// Owns is coordinator.Coordinator.Owns.
+	// Owns reports whether a backend has created a table, and whether the table still has players.
 	Owns func(owner string, table game.TableID) (owns, running bool)
-	// GiveUp is restore.Restorer.GiveUp. Optional.
+	// GiveUp voids a match that waits for a restore. Optional.
 	GiveUp func(ctx context.Context, match game.TableID, reason string) error
-	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
+	// MatchTable returns the table of an open correspondence match; 0 = the match waits for a restore. Optional.
 	MatchTable func(id game.TableID) (table game.TableID, open bool)
 }
 

@@ -110,7 +110,7 @@ func TestFolderInsideTheDataDirectory(t *testing.T) {
 	alias := filepath.Join(t.TempDir(), "alias")
 	n.put(filepath.Join(n.ring(), cluster), "replay")
 	n.must(os.Symlink(n.ring(), alias))
-	n.start(filepath.Join(alias, cluster), "replay") // it must not move its own objects away
+	n.start(filepath.Join(alias, cluster), "replay") // the same directory under another path: its objects must stay
 	n.start(n.ring(), "replay")
 }
 

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/panics"
 )
 
-// AdviseAuthor names those of a node's own games whose correspondence matches end for all when one of several players drops out.
+// AdviseAuthor logs each game in own whose correspondence matches end for all players when one of three or more drops out.
 // notice, if not nil, gets the same advice for a terminal.
 func (c Games) AdviseAuthor(own []game.Game, notice func(string)) {
 	const advice = "a correspondence match of three or more ends, with that seat last, when a player resigns or is late outside a timed phase"

@@ -1,4 +1,4 @@
-// Package catalog answers what a node's games offer: the first queues, and the rules and setups of queues and rooms.
+// Package catalog derives a new cluster's queues from a node's games, and checks the rules and setups of queues and rooms.
 package catalog
 
 import (
@@ -25,7 +25,8 @@ type Games struct {
 	Logger   *slog.Logger
 }
 
-// Queues returns the queues of a new cluster: those of a file, or without one the defaults for the built-in games and own.
+// Queues returns the queues of a new cluster from the file at path. With an empty path, it returns the default queues of the built-in
+// games and of the games in own.
 func (c Games) Queues(path string, own []game.Game, botsAfter time.Duration) ([]state.Queue, error) {
 	if path != "" {
 		file, err := textfile.Read(path, state.MaxQueueFile)
@@ -66,7 +67,8 @@ func (c Games) Queues(path string, own []game.Game, botsAfter time.Duration) ([]
 	return queues, nil
 }
 
-// Complete fills in the whole rules of a mode, so that players and tables see all of them, and what its game says.
+// Complete expands a mode's rules to the full set, so that players and tables see all of them. It also fills in the seats, version, risk
+// and traits from the game.
 func (c Games) Complete(m *state.Mode) error {
 	g := c.All[m.Game]
 	if g == nil || slices.Contains(c.Disabled, m.Game) {
@@ -86,7 +88,7 @@ func (c Games) Complete(m *state.Mode) error {
 	return nil
 }
 
-// Play reads the rules that people have agreed on for a room.
+// Play applies a room's rule overrides to a game, and returns the full rules and the number of seats.
 func (c Games) Play(name string, overrides []byte) (rules []byte, seats int, err error) {
 	g := c.Game(name)
 	if g == nil || slices.Contains(c.Disabled, name) {
@@ -100,7 +102,7 @@ func (c Games) Play(name string, overrides []byte) (rules []byte, seats int, err
 	return rules, g.Seats(), err
 }
 
-// Game returns the current build of a game, or nil. That of a script changes when it is reloaded.
+// Game returns the current build of a game, or nil. A script's build changes when it is reloaded.
 func (c Games) Game(name string) game.Game {
 	if g, is := c.All[name].(*script.Game); is {
 		return g.Current()
@@ -108,7 +110,7 @@ func (c Games) Game(name string) game.Game {
 	return c.All[name]
 }
 
-// Mode returns the mode whose ratings count at a table; for a game that is missing or fails, its name.
+// Mode returns the mode whose ratings count at a table, or the game's name if the game is missing or panics.
 func (c Games) Mode(name string, rules []byte) string {
 	mode := name
 	if g := c.All[name]; g != nil {

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Start is what a node would give a new cluster.
+// Start is the configuration with which this node would bootstrap a new cluster.
 type Start struct {
 	Level  uint32
 	File   string        // the path of the queue file; "" = the default queues

@@ -31,7 +31,7 @@ func TestDifferencesOfAKeptCluster(t *testing.T) {
 	for name, c := range map[string]struct {
 		first, now Start
 		level      uint32
-		want       string // the commands
+		want       string // the admin commands in the advice
 	}{
 		"unchanged":             {concluding, concluding, 13, ""},
 		"an earlier release":    {plain, plain, 12, "admin level raise"},

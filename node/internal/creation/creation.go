@@ -20,7 +20,7 @@ const (
 	Arrival
 	// Tombstone replaces a withdrawn Table. The shard voids the table if it exists, and answers with a refusal.
 	Tombstone
-	// ArrivalTombstone replaces a withdrawn Arrival. The shard ends its stays if they exist, and answers with a refusal.
+	// ArrivalTombstone replaces a withdrawn Arrival. The shard removes its players if they have arrived, and answers with a refusal.
 	ArrivalTombstone
 )
 

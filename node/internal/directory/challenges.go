@@ -30,7 +30,7 @@ type Challenges struct {
 	}
 	Cluster    string
 	Pool       home.Pool
-	Remembered func(game.PlayerID) string                           // as in Players
+	Remembered func(game.PlayerID) string                           // see Players.Remembered
 	Find       func(context.Context, string) (game.PlayerID, error) // the account with a name, or game.ErrNotFound
 }
 
@@ -62,7 +62,7 @@ func (d Challenges) describe(ctx context.Context, players []game.PlayerID) (part
 	if err != nil {
 		return nil, err
 	}
-	blocked := make(map[game.PlayerID][]game.PlayerID) // by the player that has blocked them
+	blocked := make(map[game.PlayerID][]game.PlayerID) // each player's block list
 	for _, id := range players {
 		if blocked[id], err = d.Store.Blocked(ctx, id); err != nil {
 			return nil, err

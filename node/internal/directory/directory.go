@@ -17,7 +17,7 @@ import (
 // identifyWithin limits the database lookup, so that a backend's order has time left to continue without it.
 const identifyWithin = 1500 * time.Millisecond
 
-// Players is safe for concurrent use. All fields are required.
+// Players looks up players' names and accounts. It is safe for concurrent use. All fields are required.
 type Players struct {
 	Store interface {
 		Account(context.Context, game.PlayerID) (game.Account, error)

@@ -68,7 +68,7 @@ func (p Poll) pause(failures int) time.Duration {
 func (p Poll) step(ctx context.Context, failures int) int {
 	err := p.Step(ctx)
 	switch {
-	case ctx.Err() != nil: // a shutdown is no failure
+	case ctx.Err() != nil: // an error during shutdown is not reported
 	case err != nil && failures == 0 && p.Failed != nil:
 		p.Failed(err)
 	case err == nil && failures > 0 && p.Recovered != nil:

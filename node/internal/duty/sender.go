@@ -15,13 +15,13 @@ type Sender[K comparable] struct {
 	Post  func(func())                // runs a function on the loop; called from any goroutine
 	After func(time.Duration, func()) // runs a function on the loop after a pause
 
-	Timeout time.Duration                           // of one call; 0 = none
-	Pause   func(key K, failures int) time.Duration // after so many failures in a row
+	Timeout time.Duration                           // limit for one call; 0 = none
+	Pause   func(key K, failures int) time.Duration // returns the backoff after this many consecutive failures
 	Retry   func(K)                                 // runs when a key's pause ends; optional
 
 	keys   map[K]calls // has a key only while it has open calls or failures
-	open   int         // the sum over keys
-	pauses uint64      // numbers the pauses
+	open   int         // calls without an outcome, over all keys
+	pauses uint64      // counter that gives each pause a unique number
 }
 
 type calls struct {

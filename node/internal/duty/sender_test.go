@@ -70,7 +70,7 @@ func TestSenderPauses(t *testing.T) {
 	second(errDown) // replaces the pause with a longer one
 	l.pass(20)
 	l.start("a")(nil)
-	l.start("a")(errDown) // a new series
+	l.start("a")(errDown) // starts a new series of failures
 	l.pass(10)
 	for _, key := range []string{"d", "c", "x", "b"} {
 		l.start(key)(errDown)

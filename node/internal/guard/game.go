@@ -25,8 +25,8 @@ type guarded struct {
 	reading, validating, thinking, helping atomic.Int32
 }
 
-// Wrap returns g with a time limit on its methods and those of its hands. The result implements the same optional
-// interfaces as g. The error reports a game that fails to describe itself.
+// Wrap returns g with a time limit on its methods and those of its hands. The result implements game.Adviser, game.Reviewer and
+// game.Reader only if g does. The error reports a game that fails to describe itself.
 func Wrap(g game.Game) (game.Game, error) { return WrapWithin(g, Limit) }
 
 // WrapWithin is Wrap with a longer limit for dealing, restoring and playing a hand. It ignores a limit below Limit.

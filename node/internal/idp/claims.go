@@ -58,8 +58,8 @@ func (c claims) time(name string) time.Time {
 	return time.Unix(0, 0).UTC()
 }
 
-// Times returns the age of a token that Verify has accepted. A refreshed token is new although its user has entered no
-// credentials, so iat stands for the authentication only if the token states no other time.
+// Times returns the issue and authentication times of a token that Verify has accepted. A refreshed token is new although its user has
+// entered no credentials, so iat stands for the authentication only if the token states no other time.
 func Times(jwt string) game.TokenTimes {
 	t := claimsOf(jwt).times()
 	if t.Authenticated.Unix() == 0 {
@@ -72,7 +72,7 @@ func Times(jwt string) game.TokenTimes {
 func (c claims) times() game.TokenTimes {
 	t := game.TokenTimes{Issued: c.time("iat"), Authenticated: c.time("auth_time")}
 	methods, _ := c["amr"].([]any)
-	for _, method := range methods { // Supabase dates each method instead
+	for _, method := range methods { // Supabase has a timestamp for each method instead of auth_time
 		m, _ := method.(map[string]any)
 		if at := claims(m).time("timestamp"); at.After(t.Authenticated) && claims(m).text("method") != "token_refresh" {
 			t.Authenticated = at

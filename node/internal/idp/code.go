@@ -25,9 +25,10 @@ import (
 
 const maxSecretFile = 8 << 10
 
-// The values of max_age, in seconds. Any value makes the provider state auth_time; a year asks for nothing more. Zero is avoided,
-// because some providers then reject the login that they have just completed. freshAge is as long as a login counts as recent,
-// because Entra ends an ID token at auth_time plus max_age, and dates the password, not the second factor.
+// The values of max_age, in seconds. Any value makes the provider state auth_time, and anyAge (a year) has no other effect. Zero is
+// avoided, because some providers then reject the login that they have just completed. freshAge equals the time for which a login counts
+// as recent. It is not shorter because Entra expires an ID token at auth_time plus max_age, and sets auth_time when the password is
+// entered, before the second factor.
 const anyAge, freshAge = "31536000", "600"
 
 // ReadSecret reads a client secret from a file of mode 0600. Without a file, the secret is empty.
@@ -81,7 +82,7 @@ func (p *Provider) Authorize(ctx context.Context, want *wirepb.AuthorizeRequest)
 		return nil, err
 	}
 	flow.Scopes = p.scopes(m, endpoint.Query().Get("scope"))
-	var options []oauth2.AuthCodeOption // a later one overrides
+	var options []oauth2.AuthCodeOption // a later option overrides an earlier one
 	if m.datesLogins() {
 		options = append(options, oauth2.SetAuthURLParam("max_age", anyAge))
 	}
@@ -110,7 +111,7 @@ func (p *Provider) scopes(m *metadata, chosen string) []string {
 	scopes := []string{oidc.ScopeOpenID}
 	if chosen != "" {
 		scopes = strings.Fields(chosen)
-	} else if p.cfg.NameClaim != "" { // publicName needs the address to recognize its local part
+	} else if p.cfg.NameClaim != "" { // publicName needs the email address to recognize its local part
 		scopes = append(scopes, "profile", "email")
 	}
 	if p.needsProfile(m) && !slices.Contains(scopes, "profile") {

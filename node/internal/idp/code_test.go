@@ -27,7 +27,7 @@ func TestCodeFlow(t *testing.T) {
 	for _, c := range []struct {
 		response, nonce, secret string
 		code                    wirepb.Code
-		says                    string // in the error or the log
+		says                    string // text expected in the error or the log
 	}{
 		{response: "code=good"},
 		{response: "code=good&state=other", code: invalid, says: "(state)"},

@@ -55,7 +55,7 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// User is what a valid token says.
+// User is the identity in a valid ID token.
 type User struct {
 	game.ExternalLogin
 	Name string // not checked against the name policy; may be empty
@@ -70,7 +70,7 @@ type Provider struct {
 	fetches  singleflight.Group
 	demand   *rate.Limiter // limits the key fetches that unverifiable tokens cause
 
-	dated, undated atomic.Bool // see noteDating
+	dated, undated atomic.Bool // whether tokens with and without a login time were seen; see noteDating
 
 	pairwiseWarning, nameWarning sync.Once
 }

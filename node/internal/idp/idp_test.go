@@ -25,7 +25,7 @@ const issuer = "https://id.example"
 // server is a provider in memory.
 type server struct {
 	mu        sync.Mutex
-	published []jose.JSONWebKey // nil = it is down
+	published []jose.JSONWebKey // nil = the provider is down
 	fetches   int
 	token     http.HandlerFunc
 	sendsIss  bool // its metadata promises the parameter of RFC 9207

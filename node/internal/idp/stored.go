@@ -12,12 +12,12 @@ import (
 // issuers with their settings. A player has one login per issuer, and so one alias.
 const AliasIssuer = ""
 
-// Alias returns the login under which an account is stored for its Traits.ObjectID, besides that of its first subject.
+// Alias returns the external login that maps a Traits.ObjectID to an account. It is stored in addition to the login of the first subject.
 func Alias(issuer, objectID string) game.ExternalLogin {
 	return game.ExternalLogin{Issuer: AliasIssuer, Subject: issuer + "#" + objectID}
 }
 
-// ObjectID reads the subject of an Alias. It returns "" for that of another issuer.
+// ObjectID extracts the object id from the subject of an Alias. It returns "" if the alias belongs to another issuer.
 func ObjectID(issuer, alias string) string {
 	if id, ok := strings.CutPrefix(alias, issuer+"#"); ok {
 		return id

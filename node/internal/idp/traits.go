@@ -32,7 +32,8 @@ func (p *Provider) Traits(jwt string) Traits {
 	return t
 }
 
-// fromEntra must not go by the claims alone: at other providers, oid may name an organization, whose members would share one account.
+// fromEntra reports whether Entra has issued a token. It must not rely on the claims alone: at other providers, oid may name an
+// organization, whose members would share one account.
 func (p *Provider) fromEntra(c claims) bool {
 	pairwiseTenant := p.metadata.Load().pairwise() && c.text("tid") != ""
 	return pairwiseTenant || entraIssuer.MatchString(p.cfg.Issuer)
@@ -57,8 +58,9 @@ func (c claims) anonymous() bool {
 	return atFirebase || c["is_anonymous"] == true
 }
 
-// Times is the function Times, except for the client of the code flow. A provider with a session issues that client new tokens without
-// asking for credentials, so iat proves nothing. The exception is a confirmation at a provider that cannot state auth_time.
+// Times is like the package-level Times, but does not fall back on iat for tokens of the code flow's client: a provider with a session
+// issues that client new tokens without asking for credentials. The exception is a reauthentication at a provider that cannot state
+// auth_time.
 func (p *Provider) Times(jwt string) game.TokenTimes {
 	c := claimsOf(jwt)
 	if p.cfg.ClientID == "" || !c.addresses(p.cfg.ClientID) {
@@ -70,7 +72,7 @@ func (p *Provider) Times(jwt string) game.TokenTimes {
 	return c.times()
 }
 
-// confirmation ends the nonce of a reauthentication.
+// confirmation is the suffix of a reauthentication's nonce.
 const confirmation = ".confirm"
 
 func (c claims) confirms() bool { return strings.HasSuffix(c.text("nonce"), confirmation) }

@@ -10,7 +10,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The coordinator frees a player that is out of a match, so that the match counts toward no limit. The database keeps it in the list.
+// The coordinator unbinds a player who is out of a match, so that the match counts toward none of the player's limits. match.list finds
+// such matches in the database.
 
 // maxLeft limits the matches in a list that continue without the player.
 const maxLeft = 100

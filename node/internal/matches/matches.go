@@ -68,7 +68,7 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Service is safe for concurrent use.
+// Service answers players' calls about correspondence matches. It is safe for concurrent use.
 type Service struct {
 	cfg      Config
 	calls    *home.Calls
@@ -168,7 +168,7 @@ func (s *Service) readOpen(ctx context.Context, player game.PlayerID, bound []*w
 
 // rereadMoved completes a list in which a match is unreachable because a transfer has taken it since the coordinator's answer.
 func (s *Service) rereadMoved(ctx context.Context, player game.PlayerID, open []*wirepb.Match) []*wirepb.Match {
-	missing := make(map[uint64]uint64) // tables by match
+	missing := make(map[uint64]uint64) // match id → table id
 	for _, m := range open {
 		if m.GetState() == wirepb.Match_UNREACHABLE && m.GetTable() != 0 {
 			missing[m.GetId()] = m.GetTable()

@@ -34,8 +34,8 @@ func TestListDegrades(t *testing.T) {
 		{Id: 1, Table: at(1, 1), State: wirepb.Match_OPEN, DeadlineUnixMs: 10},
 		{Id: 2, Table: at(2, 2), State: wirepb.Match_OPEN, DeadlineUnixMs: 30, YourTurn: true},
 		{Id: 3, Table: at(1, 3), State: wirepb.Match_OPEN, DeadlineUnixMs: 20, YourTurn: true},
-		{Id: 4}, // it waits for a restore
-		{Id: 5, Table: at(1, 5), State: wirepb.Match_OPEN}, // its result is stored, and the coordinator has yet to hear
+		{Id: 4}, // no table: the match waits for a restore
+		{Id: 5, Table: at(1, 5), State: wirepb.Match_OPEN}, // its result is stored, but the coordinator still lists it
 	}
 	db := storetest.NewMatches()
 	summary, err := proto.Marshal(&wirepb.Match{Id: 5, State: wirepb.Match_FINISHED})

@@ -16,7 +16,7 @@ import (
 // finishedPerPage is the number of matches in a page of match.list with finished.
 const finishedPerPage = 20
 
-// listFinished returns the page of a player's finished matches that follows the match before.
+// listFinished returns a page of a player's finished matches. before is the last match of the previous page.
 func (s *Service) listFinished(ctx context.Context, player game.PlayerID, before game.TableID) (*wirepb.MatchListReply, error) {
 	results, err := s.cfg.Store.PastMatches(ctx, player, before, finishedPerPage)
 	if err != nil {

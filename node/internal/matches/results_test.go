@@ -61,7 +61,7 @@ func TestFinishedMatchStaysReadable(t *testing.T) {
 	}
 
 	var result wirepb.MatchResultReply
-	for _, board := range []string{"", "the board"} { // an earlier release has deleted the first
+	for _, board := range []string{"", "the board"} { // "" = an earlier release has deleted the view
 		if board != "" {
 			store.result.View = encode(&wirepb.TableView{Places: []uint32{1, 2}, FinalView: []byte(board)})
 		}

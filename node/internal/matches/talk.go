@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// The rate limit of a player in one match is that of a table.
+	// A player's chat rate limit in one match, the same as at a live table.
 	talkBurst, talkEvery = 5, 2 * time.Second
 	maxSpeakers          = 50_000
 	// maxLines is the most messages that a fetch reads. Both players of a match fit.
@@ -51,7 +51,7 @@ func (s *Service) Talk(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		return
 	}
 	inner := proto.CloneOf(req)
-	inner.Payload, _ = proto.Marshal(want.GetTalk()) // it has just been decoded
+	inner.Payload, _ = proto.Marshal(want.GetTalk()) // cannot fail: it has just been decoded
 	by := speaker{game.TableID(want.GetId()), game.PlayerID(req.GetPlayer())}
 	s.talk(inner, by, reply, func(ctx context.Context) (*linkpb.Audience, error) { return s.audience(ctx, by, sends(want.GetTalk())) })
 }
@@ -93,13 +93,14 @@ func (s *Service) talk(req *linkpb.Request, by speaker, reply func(*linkpb.Respo
 	})
 }
 
-// audience finds the seats of a player's match. Only for sending does it ask the rules who may hear, which wakes a sleeping match.
+// audience finds the seats of a player's match. It asks the rules which seats receive the message only if sending is true, because that
+// wakes a sleeping match.
 func (s *Service) audience(ctx context.Context, by speaker, sending bool) (*linkpb.Audience, error) {
 	a, err := s.finishedAudience(ctx, by.match)
 	if err == nil && a == nil {
 		a, err = s.openAudience(ctx, by, sending)
 	}
-	if err == nil && a == nil { // it may have finished meanwhile
+	if err == nil && a == nil { // the match may have finished meanwhile
 		a, err = s.finishedAudience(ctx, by.match)
 	}
 	if err == nil && seatOf(a, by.player) == nil {
@@ -153,7 +154,7 @@ func (s *Service) openAudience(ctx context.Context, by speaker, sending bool) (*
 		return nil, unavailable
 	case listed:
 		return &linkpb.Audience{Seats: []*linkpb.Audience_Listener{{Player: uint64(by.player)}}}, nil
-	case s.binds(ctx, by): // it is being created or transferred
+	case s.binds(ctx, by): // the match is being created or transferred
 		return nil, unavailable
 	}
 	return nil, nil

@@ -27,10 +27,10 @@ type chatRoom struct {
 	*testing.T
 	service *Service
 
-	finished, finishes bool // finishes = during the next call to the coordinator
-	unknown, unlisted  bool // to the coordinator, and to the shard
+	finished, finishes bool // finishes = the match ends during the next call to the coordinator
+	unknown, unlisted  bool // the coordinator (unknown) or the shard (unlisted) lacks the match
 	noTable, oldShard  bool
-	down               game.GroupID // 0 = none, 9 = the coordinator
+	down               game.GroupID // the unreachable group; 0 = none, 9 = the coordinator
 	muted              bool
 
 	lines []game.MatchLine

@@ -43,7 +43,7 @@ func (n *Node) arrange(ctx context.Context) error {
 			if done {
 				delete(said, group.ID)
 				n.log.Info("a group reached its target membership", "group", group.ID)
-				// The outcomes show in the next view.
+				// The replies are ignored: the next view shows whether these commands took effect.
 				if group.Replaced {
 					n.coord.Replaced(v.Replacing.Server, group.ID, func(*linkpb.Response) {})
 				}

@@ -17,7 +17,7 @@ func TestNewcomer(t *testing.T) {
 		used   bool
 		want   bool
 	}{
-		{"a-1", false, false}, // starts the cluster
+		{"a-1", false, false}, // is in the bootstrap record
 		{"a-1", true, false},
 		{"a-2", false, true},
 		{"a-2", true, false}, // was accepted before; its vote may be needed
@@ -28,7 +28,7 @@ func TestNewcomer(t *testing.T) {
 	}
 }
 
-// TestLost: a living server is not replaced, even if it is silent for a moment.
+// TestLost: a running server is not replaced, even if it is briefly unresponsive.
 func TestLost(t *testing.T) {
 	member := func(id raftgroup.ServerID) raftgroup.Member { return raftgroup.Member{ID: id, Voter: true} }
 	st := raftgroup.Status{
@@ -38,7 +38,7 @@ func TestLost(t *testing.T) {
 		Silent:  map[raftgroup.ServerID]time.Duration{"b-1": time.Millisecond, "c-1": lostAfter, "d-1": lostAfter / 2},
 	}
 	young, alone := st, st
-	young.Silent = nil // nobody has answered in this term
+	young.Silent = nil // no follower has answered in this term
 	alone.Matched = nil
 	for _, test := range []struct {
 		name          string
@@ -63,7 +63,7 @@ func TestLost(t *testing.T) {
 }
 
 func TestDisplaced(t *testing.T) {
-	s := snapshot("a", "b") // on a-disk and b-disk
+	s := snapshot("a", "b") // with the server ids a-disk and b-disk
 	for _, test := range []struct {
 		name   string
 		server raftgroup.ServerID
@@ -75,7 +75,7 @@ func TestDisplaced(t *testing.T) {
 	}
 }
 
-// TestKeeps: a shard's leader adds this node's replica only once nothing of an older one can be deleted any more.
+// TestKeeps: a shard's leader adds this node's replica only once the node is no longer about to delete an earlier copy.
 func TestKeeps(t *testing.T) {
 	view := func(number uint64, nodes ...string) coordinator.View {
 		return coordinator.View{Cluster: "c", Members: &linkpb.Members{Number: number}, Shards: []coordinator.Shard{{ID: 3, Replicas: nodes}}}

@@ -85,8 +85,8 @@ func (n *Node) reclaim(ctx context.Context, id game.GroupID) {
 	}
 }
 
-// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can play them. If none
-// can, the preferred leader gets it, because a replica that lacks a game never asks for the leadership itself.
+// stepAside transfers the leadership of a shard with tables that this node cannot play, if another voter can play them. If none can, the
+// preferred leader gets it, because a replica that lacks a game does not reclaim its leadership.
 func (n *Node) stepAside(ctx context.Context, group *raftgroup.Group) {
 	if n.leaving.Load() || !n.Serves(group) {
 		return
@@ -106,8 +106,8 @@ func Votes(st raftgroup.Status, server raftgroup.ServerID) bool {
 	return slices.Contains(st.Members, raftgroup.Member{ID: server, Voter: true})
 }
 
-// handleTransferRequest transfers a leadership to the node that asks for it, if that is ready and the preferred leader, or reaches more gateways.
-// Preference does not count for a node on probation.
+// handleTransferRequest transfers a leadership to the requesting node. That node must be an up-to-date voter with links to all of this
+// node's gateways, and must either have more gateways or be the preferred leader. Preference does not count for a node on probation.
 func (n *Node) handleTransferRequest(c service.Call[linkpb.Yield]) {
 	m, reply := c.Body, c.Reply
 	from := c.From

@@ -12,7 +12,7 @@ import (
 
 func started(server string, boot uint64) peer.Peer { return peer.Peer{Server: server, Boot: boot} }
 
-// TestBoots goes through what may come under a known server id, with a restart of this node in between.
+// TestBoots checks which processes are admitted under a known server id, also after a restart of this node.
 func TestBoots(t *testing.T) {
 	dir := t.TempDir()
 	alive := false
@@ -28,7 +28,7 @@ func TestBoots(t *testing.T) {
 	for _, step := range []struct {
 		what  string
 		peer  peer.Peer
-		alive bool // another process of the same server
+		alive bool // another process of the same server is running
 		want  error
 	}{
 		{"the first start", started("n-1", 3), false, nil},
@@ -46,7 +46,7 @@ func TestBoots(t *testing.T) {
 		if err := b.admit(step.peer); !errors.Is(err, step.want) || (err == nil) != (step.want == nil) {
 			t.Errorf("%s: %v, want %v", step.what, err, step.want)
 		}
-		b = open() // what was admitted is on the disk
+		b = open() // the admitted boot counts survive a restart
 	}
 	if err := b.outdate("n-2"); err != nil {
 		t.Fatal(err)
@@ -58,7 +58,7 @@ func TestBoots(t *testing.T) {
 	}
 }
 
-// Whoever makes up disks is refused at the bound, and nobody else.
+// At maxServers, new server ids are refused, and known ones are still admitted.
 func TestBootsAreBounded(t *testing.T) {
 	b, err := openBoots(t.TempDir(), func(string, uint64) bool { return false })
 	if err != nil {
@@ -75,7 +75,7 @@ func TestBootsAreBounded(t *testing.T) {
 	}
 }
 
-// What cannot be written down is not admitted, and is not remembered either.
+// If a boot count cannot be saved, the peer is neither admitted nor remembered.
 func TestBootsAreSynced(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	if err := os.Mkdir(dir, 0o700); err != nil {

@@ -50,14 +50,14 @@ func snapshot(names ...string) registry.Snapshot {
 	return s
 }
 
-// TestOneBirth: every node proposes what it sees, and all get the same record.
+// TestOneBirth: every node proposes the members that it sees, and all get the same bootstrap record.
 func TestOneBirth(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := new(births)
 		records := make(chan game.Birth, 3)
 		for _, seen := range [][]string{{"c", "a", "b"}, {"b", "a", "c", "d"}, {"d", "c", "b"}} {
 			nodes := make(chan registry.Snapshot, 2)
-			nodes <- snapshot(seen[:1]...) // first too few
+			nodes <- snapshot(seen[:1]...) // too few nodes at first
 			nodes <- snapshot(seen...)
 			go func() {
 				birth, err := awaitBootstrap(t.Context(), store, nodes, "k", 3, slog.New(slog.DiscardHandler))
@@ -100,7 +100,8 @@ func TestBirthSeenInTheStore(t *testing.T) {
 	})
 }
 
-// TestFormerNodes: after "database renew" the registry may still show a node that was killed, or one that runs on. The cluster does not begin with its disk, nor beside it.
+// TestFormerNodes: after "database renew", the registry may still list an old node, dead or running. The bootstrap waits until it is
+// gone.
 func TestFormerNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store, nodes := new(births), make(chan registry.Snapshot)
@@ -113,7 +114,7 @@ func TestFormerNodes(t *testing.T) {
 			born <- birth
 		}()
 		seen := snapshot("a", "b", "c")
-		delete(seen.Instances[1].Meta, metaBootstrapping) // of before
+		delete(seen.Instances[1].Meta, metaBootstrapping) // a node of the former cluster
 		nodes <- seen
 		synctest.Wait()
 		if _, err := store.Born(t.Context()); err == nil {
@@ -139,7 +140,7 @@ func TestCandidates(t *testing.T) {
 	}
 }
 
-// A cluster is born at the highest level that all its first members know. Who does not say so knows the first.
+// A cluster is bootstrapped at the highest level that all its first members support. One that reports none counts as the first level.
 func TestBirthLevel(t *testing.T) {
 	for _, test := range []struct {
 		says []string
@@ -163,7 +164,7 @@ func TestBirthLevel(t *testing.T) {
 	}
 }
 
-// A certificate of one cluster and the database of another: the node names both, and goes no further.
+// If the certificate and the database belong to different clusters, the check fails and names both.
 func TestForeignDatabase(t *testing.T) {
 	birth := game.Birth{Cluster: "theirs", Voters: []game.Server{{Name: "a", ID: "a-1"}}}
 	err := checkBootstrap(birth, "ours")

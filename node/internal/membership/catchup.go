@@ -23,17 +23,17 @@ type catchUp struct {
 	mu       sync.Mutex
 	replicas map[raftgroup.GroupID]progress
 	held     int  // checks at which other replicas have delayed a request
-	started  bool // the node has made its first request
+	started  bool // the node has made its first leadership request
 }
 
 // progress is what catchUp remembers of one replica.
 type progress struct {
 	commit, due uint64 // the leader's commit index at the last check, and at the one before
 
-	keptUpFor, wantedFor int // checks in a row
+	keptUpFor, wantedFor int // consecutive checks at which it kept up, and at which it should have led
 }
 
-// standing is a replica at one check.
+// standing is the status of a replica at one check.
 type standing struct {
 	raftgroup.Status
 	wanted bool // this node should lead the group

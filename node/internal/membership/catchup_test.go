@@ -11,7 +11,7 @@ import (
 // entriesPerCheck is what a busy group commits between two checks. Its entries are large, so they are few.
 const entriesPerCheck = 10
 
-// following is a follower at a check, with all entries in its log and some of them not applied.
+// following returns a follower's status at a check: its log is complete, but backlog entries are not applied.
 func following(id raftgroup.GroupID, check int, backlog uint64) standing {
 	commit := uint64(1000 + entriesPerCheck*check)
 	return standing{Status: raftgroup.Status{
@@ -19,7 +19,7 @@ func following(id raftgroup.GroupID, check int, backlog uint64) standing {
 	}}
 }
 
-// until20 is a backlog that is worked off at check 20.
+// until20 returns backlog before check 20, and 0 from then on.
 func until20(check int, backlog uint64) uint64 {
 	if check < 20 {
 		return backlog
@@ -89,7 +89,7 @@ func TestLaterRequestsWaitOnlyForTheirShard(t *testing.T) {
 	}
 }
 
-// Offers and gateways without a leader come between the checks.
+// keepsUp is also called between two checks: for leadership offers, and for gateways' reports of leaderless groups.
 func TestKeepsUpBetweenChecks(t *testing.T) {
 	var up catchUp
 	for check := range 2 {

@@ -11,19 +11,18 @@ import (
 )
 
 const (
-	// maxSkew is the difference between two clocks from which one process ignores the other's registry entry, less the time that a
-	// survey may take.
+	// maxSkew is the clock difference at which processes ignore each other's registry entries, minus the time that a survey may take.
 	maxSkew = 5*time.Minute - surveyTimeout
 	// offsetFor is how long a measurement of another node's clock counts.
 	offsetFor = 10 * time.Second
 )
 
-// clocks compares this node's clock with those of the others. A node that is ahead reaches the others, which ignore its registry
-// entry, so it reads their clocks in its surveys. A node that is behind ignores their entries and reaches none, so it goes by those.
-// The zero value is ready.
+// clocks compares this node's clock with those of the other nodes. A node that is ahead still reaches them, although they ignore its
+// registry entry, so it reads their clocks in its surveys. A node that is behind ignores their entries and reaches none, so it relies on
+// the registry's ClockSkewed. The zero value is ready.
 type clocks struct {
 	mu       sync.Mutex
-	registry interface{ ClockSkewed() bool } // nil = not known
+	registry interface{ ClockSkewed() bool } // nil = the registry cannot report clock skew
 	offsets  map[string]offset               // by node
 }
 
@@ -82,7 +81,7 @@ func (c *clocks) problem(now time.Time) string {
 	return ""
 }
 
-// WithClock adds this node's clock, if that is wrong, to the reasons why the node is not ready. A node that works despite it stays ready.
+// WithClock prepends any clock skew to the reasons why the node is not ready. Skew alone does not make a node unready.
 func (n *Node) WithClock(reasons ...string) []string {
 	if len(reasons) == 0 || reasons[0] == "" {
 		return reasons

@@ -47,7 +47,7 @@ type cluster struct {
 	net      *simnet.Net
 	births   births
 	registry listing
-	level    uint32 // at which it is bootstrapped
+	level    uint32 // cluster level at bootstrap
 	founders int
 	machines map[string]*machine
 }
@@ -62,14 +62,14 @@ type machine struct {
 	process *simnet.Process
 	cancel  context.CancelFunc
 	ended   chan struct{}
-	err     error // of Serve, once ended is closed
+	err     error // Serve's result; valid once ended is closed
 }
 
 const evictAfter = 10 * time.Second
 
 var discard = slog.New(slog.DiscardHandler)
 
-// withCluster starts node-1 and the following nodes, and calls f once each leads its shard.
+// withCluster starts the given number of nodes, and calls f once each leads its shard.
 func withCluster(t *testing.T, nodes int, level uint32, f func(c *cluster)) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &cluster{T: t, net: simnet.New(1), level: level, founders: nodes, machines: make(map[string]*machine)}
@@ -77,7 +77,7 @@ func withCluster(t *testing.T, nodes int, level uint32, f func(c *cluster)) {
 			for name := range c.machines {
 				c.crash(name)
 			}
-			time.Sleep(time.Minute) // the last timeouts
+			time.Sleep(time.Minute) // lets the remaining timeouts expire
 		}()
 		for i := range nodes {
 			c.start(fmt.Sprint("node-", i+1))
@@ -197,7 +197,7 @@ func (c *cluster) stop(name string) {
 	<-c.machines[name].ended
 }
 
-// crash cuts a node off, and then ends it.
+// crash disconnects a node, and then stops it.
 func (c *cluster) crash(name string) {
 	c.machines[name].process.Kill()
 	c.stop(name)
@@ -238,7 +238,7 @@ func (c *cluster) leader(group game.GroupID) *machine {
 	return nil
 }
 
-// view is that of the coordinator's leader, or empty.
+// view returns the view of the coordinator's leader, or an empty one if there is no leader.
 func (c *cluster) view() coordinator.View {
 	if m := c.leader(game.Coordinator); m != nil {
 		return m.View()
@@ -283,7 +283,7 @@ func (c *cluster) nodes(change *linkpb.Nodes) *linkpb.NodesReply {
 	return reply
 }
 
-// gateway links a gateway that supports a level to a node.
+// gateway connects a gateway to a node. level is the cluster level that the gateway supports.
 func (c *cluster) gateway(name string, level uint32, node string) *link.Conn {
 	own := must(peer.New(peer.Config{Claim: peer.Identity{Cluster: "test", Role: peer.RoleGateway, Name: name}, Connect: c.net.Start(name).Dial}))
 	target := peer.Target{Role: peer.RoleNode, Name: node}

@@ -25,7 +25,7 @@ const (
 
 // contact records whether this node and the coordinator's leader reach each other.
 type contact struct {
-	surveyed atomic.Pointer[time.Time] // when that leader last asked for a report, while this node had a link to it
+	surveyed atomic.Pointer[time.Time] // when the coordinator's leader last asked for a report, while this node had a link to it
 	cutOff   atomic.Bool               // peers have contact and this node has none, so it should lead no shard
 }
 

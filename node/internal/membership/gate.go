@@ -37,7 +37,7 @@ func (g *gate) closed() string {
 	return "waiting for full replication: " + g.why
 }
 
-// update takes the replies of a survey of the members of v.
+// update opens the gate if a survey of v's members shows nothing to wait for, and otherwise records the reason.
 func (g *gate) update(v coordinator.View, replies map[string]*linkpb.ReplicasReply) {
 	why := v.Degraded(reportsOf(replies))
 	for _, m := range v.Members.GetMembers() {
@@ -56,7 +56,7 @@ func (g *gate) update(v coordinator.View, replies map[string]*linkpb.ReplicasRep
 	g.open, g.why = g.open || why == "", why
 }
 
-// Unready returns the reasons against readiness that this node's running replicas do not show.
+// Unready returns the reasons why this node is not ready, other than the state of its running replicas.
 func (n *Node) Unready() (reasons []string) {
 	if n.hasHalted.Load() {
 		reasons = append(reasons, "a replica halted and was rebuilt elsewhere: see the log, and restart this node with a build that can apply it")

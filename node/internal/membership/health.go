@@ -19,7 +19,8 @@ import (
 const (
 	// leaderlessAfter is longer than an election takes.
 	leaderlessAfter = 2 * time.Second
-	// deadAfter is the outage after which a member is no longer shown as on probation, so that nothing waits for that to end.
+	// deadAfter is the downtime after which a member is no longer shown as on probation, so that nothing waits for a dead node's probation to
+	// end.
 	deadAfter = time.Minute
 )
 

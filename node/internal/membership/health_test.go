@@ -52,7 +52,7 @@ func TestDeadNodeIsNotShownOnProbation(t *testing.T) {
 func TestClockProblem(t *testing.T) {
 	now := time.Unix(1e9, 0)
 	for want, others := range map[string][]time.Duration{
-		"":                  {0, time.Hour}, // the other node's fault
+		"":                  {0, time.Hour}, // one peer of two differs, so this node's clock is not blamed
 		"is 6m0s ahead":     {-6 * time.Minute, -7 * time.Minute, 0},
 		"is 2h0m0s behind":  {2 * time.Hour},
 		"differs from thos": {time.Hour, -time.Hour},

@@ -34,9 +34,9 @@ const (
 	verdictWithin = time.Second
 )
 
-// newcomer reports whether this node's disk is new, so that it may start its groups only once the cluster
-// has accepted the disk in place of the node's first one. A disk that was accepted earlier must not
-// wait, because the others may need its vote.
+// newcomer reports whether this node's disk is unused and not in the bootstrap record. The node may then start its groups only once the
+// cluster has accepted the disk, for a new member or as a replacement. A disk that was accepted earlier must not wait, because the other
+// nodes may need its vote.
 func newcomer(birth game.Birth, server string, used bool) bool {
 	return !used && !slices.ContainsFunc(birth.Voters, func(s game.Server) bool { return s.ID == server })
 }
@@ -113,7 +113,7 @@ func displaced(s registry.Snapshot, name string, server raftgroup.ServerID) bool
 	})
 }
 
-// awaitReplaced waits until a member list from a link says that this disk was replaced.
+// awaitReplaced waits until a peer reports that this disk is outdated or no longer a member's, and returns that error.
 func (n *Node) awaitReplaced(ctx context.Context) error {
 	select {
 	case <-ctx.Done():

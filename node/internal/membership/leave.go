@@ -179,8 +179,8 @@ func (n *Node) targets(ctx context.Context, group *raftgroup.Group, load map[str
 	return fit
 }
 
-// better orders targets: those that are ready first, then those that only lack a game, then those that are not on probation, then
-// the preferred leader, because it would soon ask for the leadership; the others by the fewest leaderships received, so that they share.
+// better orders targets: ready ones first, then those that only lack a game, then those that are not on probation, then the preferred
+// leader, because it would soon ask for the leadership. Among the rest, the fewest leaderships received wins, which spreads the load.
 func better(a, b target) int {
 	return cmp.Or(
 		truth(b.ready)-truth(a.ready),

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// A node that can serve at once comes before the preferred leader, and the others share.
+// A node that can serve at once comes before the preferred leader. The other nodes get leaderships evenly.
 func TestBetter(t *testing.T) {
 	// best first
 	want := []target{

@@ -16,8 +16,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// level reports the cluster's level, or raises it. It checks here, because the log cannot, that every member with a replica
-// answers now: one that does not could return with an older binary than it has reported.
+// level reports the cluster's level, or raises it. Before a raise it checks that every member with a replica is responding, which the
+// state machine cannot know. An unresponsive member could return with an older binary than it has reported.
 func (n *Node) level(c service.Call[linkpb.Level]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, format string, args ...any) {

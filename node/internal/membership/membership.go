@@ -28,7 +28,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Config is what is known before the node has any connection.
+// Config holds the settings and dependencies that exist before the node has any connection.
 type Config struct {
 	Name        string // as in the certificate
 	Server      raftgroup.ServerID
@@ -58,7 +58,7 @@ type Parts struct {
 	Transport     *peer.Transport
 	Port          *peer.Port
 	Work, Lookups *workers.Pool
-	Handlers      service.Methods           // take precedence over a group's own
+	Handlers      service.Methods           // take precedence over the handlers of the coordinator and the shards
 	CopiesObjects func(members uint64) bool // whether this node may lack objects under the member list with this number
 	Void          func(ctx context.Context, cluster string, table game.TableID) error
 	Fence         func(ctx context.Context, cluster string, table game.TableID, correspondence bool) error // as Void, without a webhook
@@ -67,7 +67,7 @@ type Parts struct {
 
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
 type Tasks struct {
-	Services []func(context.Context) error // start before the node joins
+	Services []func(context.Context) error // started before the node joins
 	Started  func()                        // called once Services have been started
 	AsMember func(context.Context) error   // starts once the node is a member
 	Ready    func()                        // called once the node is registered

@@ -19,8 +19,8 @@ const (
 	shedEvery = 5 * time.Second
 )
 
-// records is this node's copy of the members' recent trouble, as the coordinator's leader sent it last. By it, nodes keep leadership
-// away from members on probation, and the next leader of the coordinator continues from it. The zero value is ready.
+// records is this node's copy of the members' health records, as the coordinator's leader last sent them. Nodes use it to keep leadership
+// away from members on probation, and the coordinator's next leader continues from it. The zero value is ready.
 type records struct {
 	newest atomic.Pointer[linkpb.Records]
 }

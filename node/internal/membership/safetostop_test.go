@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// TestLacking: a node may go down only if a majority that is up to date stays, with somebody who can lead.
+// TestLacking: a node may stop only if an up-to-date majority remains, including a replica that can lead.
 func TestLacking(t *testing.T) {
 	other := func(id raftgroup.ServerID, matched uint64, ready bool) target {
 		return target{server: id, matched: matched, ready: ready}
@@ -45,7 +45,7 @@ func TestLacking(t *testing.T) {
 	}
 }
 
-// TestUnanswered: a leader that has just been elected does not call anybody silent.
+// TestUnanswered: a member counts as silent only after lostAfter without an answer. Until then it is only unheard.
 func TestUnanswered(t *testing.T) {
 	list := &linkpb.Members{}
 	for _, name := range []string{"a", "b", "c", "d", "e"} {

@@ -64,7 +64,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	}
 	newDisk := newcomer(n.birth, string(n.server), n.used)
 	n.gate.start(newDisk, !newDisk && !n.used)
-	restarted := self.Boot > 1 // or this is a copy of another node's data directory; see admission.go
+	restarted := self.Boot > 1 // also true for a copy of another node's data directory; see admission.go
 	if restarted {
 		run(n.port.Run) // answers probes: two nodes may have swapped addresses
 		s, err := n.awaitSole(starting, nodes, self.LinkAddr)

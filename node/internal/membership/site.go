@@ -5,8 +5,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Site implements shard.Config.Site. Players need a gateway, and the coordinator to log in. It looks only at links and leadership,
-// not at replies or latency, so rate limits and load stop no clock.
+// Site implements shard.Config.Site. The cluster counts as reachable if a gateway is linked and the coordinator, which logins need, has a
+// leader. Replies and latency are ignored, so rate limits and load never stop the clocks of matches.
 func (n *Node) Site() (reachable bool, orders *linkpb.MatchClocks) {
 	reachable = n.peers.Leader(game.Coordinator) != "" && len(n.in.Gateways()) > 0
 	return reachable, n.View().Message.GetMatchClocks()

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// watchDiskEvery is how often the disk is checked. It remembers a stall for twice as long.
+	// watchDiskEvery is how often the disk is checked. The log store remembers a stall for twice as long.
 	watchDiskEvery = 500 * time.Millisecond
 	// probeDiskEvery is the number of checks between two probes of a disk that is not under suspicion.
 	probeDiskEvery = 20
@@ -29,8 +29,8 @@ func (s *slowDisk) recent() bool {
 	return last != nil && time.Since(*last) < slowFor
 }
 
-// watchDisk keeps n.slowDisk current. It probes the disk, at each check while that is under suspicion, because a node that
-// is idle or has lost its replicas writes nothing, and would seem healthy.
+// watchDisk keeps n.slowDisk current. It also probes the disk, because a node that is idle or has lost its replicas writes nothing, and
+// would seem healthy. After a recent stall or during probation, it probes at every check.
 func (n *Node) watchDisk(ctx context.Context) error {
 	limit := raftgroup.DefaultTimings().Stall
 	for check := 1; ; check++ {

@@ -142,7 +142,7 @@ func (n *Node) report(caller string) *linkpb.ReplicasReply {
 	return out
 }
 
-// condition judges a replica by its leader's commit index. Its own log says nothing after a restart.
+// condition judges a replica by its leader's commit index, because after a restart its own log does not show how far behind it is.
 func condition(st raftgroup.Status, self raftgroup.ServerID) placement.Condition {
 	switch {
 	case st.Halted != "", st.Leader == "":

@@ -21,7 +21,7 @@ func (n *Node) Transfer(ctx context.Context, shard game.GroupID, step *linkpb.Tr
 	}()
 }
 
-// reportTransfers adds the progress of moving correspondence matches to an answer that has everything else.
+// reportTransfers adds the progress of moving correspondence matches to out, whose other fields must already be set.
 func (n *Node) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
 	healthy := len(out.Silent)+len(out.Halted)+len(out.Slow)+len(out.Probation) == 0
 	switch left := n.coord.TransfersLeft(); {
@@ -35,7 +35,7 @@ func (n *Node) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
 	}
 }
 
-// describeTransfers rounds up to two digits, so that a command which prints each change prints few lines.
+// describeTransfers rounds the count up to two significant digits, so that a command which prints each change prints few lines.
 func describeTransfers(left int) string {
 	unit := 1
 	for left > 100*unit {

@@ -21,10 +21,10 @@ type Options[K comparable, V any] struct {
 	MaximumWeight uint64
 	Weigher       func(K, V) uint32
 	Lifetime      time.Duration  // since an entry was written; 0 = unlimited. A cache with a lifetime must be closed.
-	Counter       *stats.Counter // of hits and misses; may be nil
+	Counter       *stats.Counter // counts hits and misses; may be nil
 }
 
-// Cache is safe for concurrent use. When it is full, the least used entries are evicted.
+// Cache is a bounded map that is safe for concurrent use. When it is full, the least used entries are evicted.
 type Cache[K comparable, V any] struct{ untyped }
 
 // untyped hides the otter type from importers.

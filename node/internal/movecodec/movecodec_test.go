@@ -84,7 +84,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// compare checks that decode reads what protobuf does, or nothing.
+// compare checks that decode either gives the same message as protobuf or declines the input.
 func compare[M proto.Message](t *testing.T, raw []byte, decode func([]byte, M) bool, got, want M) {
 	scratch := bytes.Clone(raw)
 	if decode(scratch, got) {

@@ -37,7 +37,7 @@ func (c *Sender) Create(ctx context.Context, table *linkpb.CreateTable, done fun
 	before, own := c.last[shard], make(chan struct{})
 	c.last[shard] = own
 	sent := sync.OnceFunc(func() { close(own) })
-	go func() { // ends with ctx, as the earlier ones do with theirs
+	go func() { // ends with ctx; the earlier creation that it waits for is bounded too
 		if before != nil {
 			<-before
 		}

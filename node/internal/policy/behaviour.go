@@ -31,7 +31,7 @@ type Banks uint8
 
 const (
 	NoBanks     Banks = iota
-	PlayerBanks       // the bank only follows a limit, and never pays for the first MaxGrace beyond it
+	PlayerBanks       // players only; the bank runs after a prompt's limit, and the first MaxGrace is free
 	ChessBanks        // bots have one too; it may run without a limit, and is then charged exactly
 )
 
@@ -53,7 +53,7 @@ const (
 	Never
 )
 
-// Takeover says what a leader change gives back.
+// Takeover says how much time players get back after a leader change.
 type Takeover uint8
 
 const (
@@ -62,7 +62,8 @@ const (
 	NothingBack                 // the table does not change, so its record does not grow with each deploy
 )
 
-// Behaviour is what a policy means. The table, its clock and the game read only these fields, whichever release created the table.
+// Behaviour is a stored policy, decoded into flags and times. The table, its clock and the game read only these fields, whichever release
+// created the table.
 type Behaviour struct {
 	Turn        uint32 // replaces the limit of the prompts in Scope; 0 = the game's
 	Reserve     uint32 // time bank per seat and hand, also at an untimed table, where it lengthens the hidden wait

@@ -42,9 +42,9 @@ type Overrides struct {
 	Aborts         *bool
 }
 
-// Problem is an override that no table can have.
+// Problem describes an invalid override.
 type Problem struct {
-	Setting    string // as in a queue file
+	Setting    string // the setting's name in a queue file
 	Text       string
 	OutOfRange bool // the value is wrong in itself, not in combination with another
 }
@@ -103,7 +103,7 @@ func CheckTime(setting string, d *time.Duration, correspondence bool) *Problem {
 	return nil
 }
 
-// SetTurnLimit reads a turn limit that a user has given, after the reserve. 0 means that only the reserve runs.
+// SetTurnLimit sets a turn limit that a user has given. Set Reserve first: a limit of 0 means that only the reserve runs.
 func (o *Overrides) SetTurnLimit(limit time.Duration) *Problem {
 	o.TurnLimit, o.NoTurnLimit = limit, limit == 0
 	hasReserve := o.Reserve != nil && *o.Reserve != 0

@@ -45,7 +45,7 @@ func TestTurnLimitOfZeroNeedsAReserve(t *testing.T) {
 	for _, c := range []struct {
 		over  Overrides
 		limit time.Duration
-		ends  string // the problem's text; "" = none
+		ends  string // expected end of the problem's text; "" = no problem
 	}{
 		{Overrides{}, time.Second, ""},
 		{Overrides{Reserve: new(time.Minute)}, 0, ""},

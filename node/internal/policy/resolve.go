@@ -17,10 +17,10 @@ const narrowSeats = 8
 // DefaultCloseAfter is how long an open table stays without any player, unless it has a time of its own.
 const DefaultCloseAfter = 2 * time.Minute
 
-// Game is what a policy depends on of a game. The zero value stands for a game that the node lacks.
+// Game holds the properties of a game that a policy depends on. The zero value stands for a game that the node lacks.
 type Game struct {
 	game.Traits
-	Seats      int  // of its largest table
+	Seats      int  // seats at the game's largest table
 	ChessClock bool // it declares a reserve and an increment, but no limit per prompt
 	Scripted   bool
 	Guarded    bool // a third party's Go game
@@ -124,7 +124,7 @@ func rounds(g Game, declared *game.Policy, spec *linkpb.CreateTable) *tablepb.Ro
 		}
 		return r
 	}
-	allowed := spec.GetKey() == "" // a backend has to allow it
+	allowed := spec.GetKey() == "" // at a backend's table (one with a key), aborts are off by default
 	if over := spec.GetTimers(); over != nil && over.Aborts != nil {
 		allowed = *over.Aborts
 	}
@@ -146,8 +146,8 @@ func waits(g Game, declared game.Absence, over *linkpb.Timers, increment uint32)
 	return g.NoBots || increment > 0
 }
 
-// correspond makes a policy that of a correspondence match. The times of the game and the node are meant for live play, so only the
-// overrides count, and the first deal waits for no player.
+// correspond adapts a policy to a correspondence match. The times of the game and the node are meant for live play, so only the overrides
+// count, and the first deal waits for no player.
 func correspond(t *tablepb.Timing, over *linkpb.Timers) {
 	t.AttachMs, t.NonceMs, t.DesertedMs = 0, 0, 0
 	c := t.Clock

@@ -8,15 +8,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// NeedsRounds reports whether a game gets no table below versions.Rounds. declared may be nil.
+// NeedsRounds reports whether a game requires the cluster level versions.Rounds. declared may be nil.
 func NeedsRounds(declared *game.Policy) bool {
 	return declared != nil && (declared.Carries || declared.EndsRound || declared.OpenSeats)
 }
 
-// Concludes reports whether a game gets no table below versions.Endings.
+// Concludes reports whether a game has an afterHand function, which requires the cluster level versions.Endings.
 func Concludes(g Game) bool { return g.Policy != nil && g.Policy.Concludes }
 
-// MostHands returns the longest round of a game, at an open table or another. declared may be nil.
+// MostHands returns the most hands that a round of a game may have. open means an open table. declared may be nil.
 func MostHands(declared *game.Policy, open bool) uint32 {
 	if open {
 		return game.MaxRoundHands

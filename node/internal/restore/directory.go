@@ -30,7 +30,7 @@ type Directory struct {
 	Restorer   *Restorer
 	History    History
 	MatchTable func(game.TableID) (table game.TableID, open bool) // see coordinator.Coordinator
-	Successor  func(game.TableID) game.TableID                    // likewise
+	Successor  func(game.TableID) game.TableID                    // the current table of a transferred match, or 0
 	Notify     func(game.PlayerID, *wirepb.MatchChanged)
 	Pool       home.Pool
 }
@@ -69,12 +69,12 @@ func (d Directory) locate(c service.Call[linkpb.Locate]) {
 			return
 		}
 	}
-	searching := d.Restorer.cfg.Coordinator.Searching() // first, because a match is bound before the search ends
+	searching := d.Restorer.cfg.Coordinator.Searching() // read before MatchTable: the search may find the match and end in between
 	table, open := d.MatchTable(id)
 	restore, older := d.History.Restores().After(id)
 	switch {
 	case open, older && searching:
-		payload, _ := proto.Marshal(&linkpb.LocateReply{Table: uint64(table)}) // it holds only a number
+		payload, _ := proto.Marshal(&linkpb.LocateReply{Table: uint64(table)}) // cannot fail: it holds only a number
 		c.Reply(&linkpb.Response{Payload: payload})
 	case older:
 		c.Reply(service.Refuse(wirepb.Code_TABLE_GONE, "%s", "The table is over. "+restore.String()))
@@ -93,11 +93,11 @@ func (d Directory) report(ctx context.Context, report *linkpb.ReportMatches) (*l
 	return &linkpb.ReportMatchesReply{Generation: d.History.Restores().Last().Generation}, nil
 }
 
-// voidIfLost gives a match that began after the dump a result that says so.
+// voidIfLost stores a voided result for a match that a restore has lost because it began after the dump, and notifies its players.
 func (d Directory) voidIfLost(ctx context.Context, m *linkpb.StartedMatch) error {
 	id := game.TableID(m.Match)
 	restore, older := d.History.Restores().After(id)
-	if !older || time.UnixMilli(m.StartedUnixMs).Before(restore.To.Add(-checkpointWithin)) { // if the database lacks it, it has expired
+	if !older || time.UnixMilli(m.StartedUnixMs).Before(restore.To.Add(-checkpointWithin)) { // a match from long before the dump was not lost: it is stored or has expired
 		return nil
 	}
 	if _, err := d.History.Lost(ctx, id); errors.Is(err, game.ErrNotFound) {

@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// history is one restore to an hour ago, before which the tables have numbers below 100. The database has match 3.
+// history is a database that was restored once, to the time to. Tables from before the restore have numbers below 100. It has match 3.
 type history struct{ to time.Time }
 
 func (h history) Restores() game.Restores { return game.Restores{{Generation: 100, To: h.to}} }
@@ -80,7 +80,7 @@ func TestOnlyAMatchThatARestoreHasLostIsVoided(t *testing.T) {
 		seats := []*wirepb.SeatInfo{{Player: 7}, {}}
 		r := ask(d, link.MethodReportMatches, &linkpb.ReportMatches{Matches: []*linkpb.StartedMatch{
 			{Match: 3, StartedUnixMs: now, Seats: seats}, // in the dump
-			{Match: 4, StartedUnixMs: 1, Seats: seats},   // expired before it
+			{Match: 4, StartedUnixMs: 1, Seats: seats},   // expired before the dump
 			{Match: 5, StartedUnixMs: now, Seats: seats},
 			{Match: 100, StartedUnixMs: now, Seats: seats}, // begun after the restore
 		}})

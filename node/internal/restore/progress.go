@@ -19,10 +19,10 @@ const (
 	loggedReasons = 100
 )
 
-// progress is what this leader knows beyond the log.
+// progress is this leader's unreplicated state of the restore.
 type progress struct {
 	mu       sync.Mutex
-	active   bool // the beginning has been logged
+	active   bool // the start of the restore has been logged
 	problem  string
 	failures map[game.TableID]failure
 	logged   map[string]bool // the failure reasons that have been logged
@@ -81,12 +81,12 @@ func (r *Restorer) report(err error) error {
 	defer p.mu.Unlock()
 	p.problem = ""
 	if err != nil {
-		p.problem = string([]rune(err.Error())) // valid UTF-8
+		p.problem = string([]rune(err.Error())) // the conversion makes it valid UTF-8
 	}
 	return err
 }
 
-// forget ends a leadership.
+// forget resets the progress when this node does not lead.
 func (r *Restorer) forget() {
 	p := &r.progress
 	p.mu.Lock()

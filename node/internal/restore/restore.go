@@ -80,7 +80,7 @@ type Config struct {
 // Restorer restores matches while its node leads the coordinator. It is safe for concurrent use.
 type Restorer struct {
 	cfg      Config
-	giving   sync.RWMutex // GiveUp excludes the attempts
+	giving   sync.RWMutex // write-locked by GiveUp, read-locked by attempt
 	progress progress
 }
 
@@ -116,7 +116,8 @@ func (r *Restorer) pass(ctx context.Context) error {
 	return nil
 }
 
-// search binds the players of all checkpoints. It waits for no shard, so that players find their matches within moments.
+// search registers the match of every checkpoint, with its players, at the coordinator. It waits for no shard, so that players find their
+// matches within moments.
 func (r *Restorer) search(ctx context.Context) error {
 	err := r.list(ctx, func(ctx context.Context, found []game.Checkpoint) error {
 		bound := func(c game.Checkpoint) bool { // true if an earlier, unfinished search has bound the match
@@ -155,7 +156,7 @@ func (r *Restorer) list(ctx context.Context, f func(context.Context, []game.Chec
 	}
 }
 
-// steps returns the commands that restore these matches. That of a damaged checkpoint has no spec.
+// steps returns the commands that restore these matches. The command for a damaged checkpoint has no spec.
 func (r *Restorer) steps(ctx context.Context, found []game.Checkpoint) (steps []*coordpb.RestoreMatch, err error) {
 	var players []game.PlayerID
 	for _, c := range found {
@@ -197,8 +198,8 @@ func (r *Restorer) departed(ctx context.Context, players []game.PlayerID) ([]gam
 	return slices.DeleteFunc(gone, func(p game.PlayerID) bool { return slices.Contains(suspended, p) }), err
 }
 
-// attempt orders tables for the first of some sorted matches, as far as one query reaches, and returns their number. It voids
-// those without a checkpoint. A shard's refusal arrives later, by Refused.
+// attempt requests tables for as long a prefix of the sorted matches as one query covers, and returns its length. It voids the matches
+// without a checkpoint. A shard's refusal arrives later, through Refused.
 func (r *Restorer) attempt(ctx context.Context, matches []game.TableID) (done int, err error) {
 	r.giving.RLock()
 	defer r.giving.RUnlock()
@@ -208,7 +209,7 @@ func (r *Restorer) attempt(ctx context.Context, matches []game.TableID) (done in
 	if err != nil {
 		return 0, err
 	}
-	if len(found) == len(matches) { // there may be more
+	if len(found) == len(matches) { // the page is full, so it may not cover the later matches
 		reached, _ := slices.BinarySearch(matches, found[len(found)-1].Match+1)
 		matches = matches[:reached]
 	}

@@ -35,8 +35,8 @@ type world struct {
 	follower  bool
 	searching bool
 	departed  []game.PlayerID
-	fail      map[string]error                       // by method
-	waiting   map[game.TableID]bool                  // bound, and without a table
+	fail      map[string]error                       // the error to return, by method name
+	waiting   map[game.TableID]bool                  // matches that the coordinator knows, but that have no table
 	ordered   map[game.TableID]*coordpb.RestoreMatch // a shard has been asked for a table
 	voided    []game.VoidedRound
 }

@@ -81,7 +81,7 @@ func (c *Copy) look(player, family uint64) memory {
 	}
 }
 
-// count returns the number of all revocations, of those by operators, and of those after a number.
+// count returns the number of all revocations, of the bans among them, and of those with a number above after.
 func (c *Copy) count(after uint64) (all, bans, later int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -30,7 +30,7 @@ type login struct {
 	store     Store
 	player    game.PlayerID
 	family    *linkpb.Family
-	known     string // the reason in memory, if any
+	known     string // the revocation's reason, if the node's memory has one
 	registers bool
 }
 

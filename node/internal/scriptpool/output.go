@@ -13,7 +13,7 @@ import (
 
 const (
 	maxLogLine     = 4 << 10 // bytes; a longer line is logged in pieces
-	linesPerSecond = 100     // of each worker
+	linesPerSecond = 100     // most lines logged per worker
 	tailLines      = 30      // kept to explain a failed start
 )
 

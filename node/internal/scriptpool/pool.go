@@ -48,7 +48,7 @@ type Pool struct {
 	cfg   Config
 	env   []string
 	log   *slog.Logger
-	life  context.Context // ends with stop
+	life  context.Context // canceled by stop
 	stop  context.CancelFunc
 	tasks sync.WaitGroup
 

@@ -230,7 +230,7 @@ func TestCrashCountsWithoutAWorkerForTheRetry(t *testing.T) {
 	f.state(request(""))
 	f.save("no replacement starts")
 	ctx, cancel := context.WithCancel(t.Context())
-	cancel() // an idle worker is taken all the same
+	cancel() // a canceled call still gets an idle worker
 	if _, err := f.Call(ctx, request("exit")); !errors.Is(err, script.ErrFailed) || !f.said("exit status 1") {
 		t.Errorf("got %v, want ErrFailed", err)
 	}
@@ -278,7 +278,7 @@ func TestKilledWorkersFailNoRequest(t *testing.T) {
 	t.Parallel()
 	f := running(t, func(c *Config) { c.Workers = 2 })
 	eventually(t, "both workers", func() bool { return f.Stats().Workers == 2 })
-	f.killAll() // idle
+	f.killAll() // kills idle workers
 	f.state(request(""))
 
 	mark, answered := filepath.Join(t.TempDir(), "pid"), make(chan string)
@@ -289,7 +289,7 @@ func TestKilledWorkersFailNoRequest(t *testing.T) {
 		pid, _ = strconv.Atoi(string(text))
 		return pid != 0
 	})
-	syscall.Kill(pid, syscall.SIGTERM) // busy
+	syscall.Kill(pid, syscall.SIGTERM) // kills a busy worker
 	if got := <-answered; got != "v1" || f.Stats().Failures != 0 {
 		t.Errorf("got %q and %+v", got, f.Stats())
 	}
@@ -422,7 +422,7 @@ func TestReload(t *testing.T) {
 		t.Errorf("the builds answer %q", got)
 	}
 
-	// The first build cannot be started again, so its tables move on.
+	// The first build's workers cannot be restarted, so its tables switch to the current build.
 	f.save(described + "\nv2")
 	f.killAll()
 	if got := at(first); got != "v2" {

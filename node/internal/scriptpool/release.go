@@ -13,7 +13,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// maxChecksummed bounds the bytes that the start of a worker reads.
+// maxChecksummed limits the total size of the files that are hashed each time a worker starts.
 const maxChecksummed = 64 << 20
 
 // settings are the extensions of files beside a script that it may read, or that stand for the packages that it imports.

@@ -19,7 +19,7 @@ type twins struct {
 	mu      sync.Mutex // held during a call; locked before Pool.mu
 	started bool       // the pair has been started and has not expired, even if it has failed
 	workers []*worker
-	seed    int // the last one used
+	seed    int // the last hash seed used
 }
 
 // CallTwins runs a request in two new processes, so that a script.Trial can tell which parts of a reply depend on the process.
@@ -44,7 +44,7 @@ func (p *Pool) CallTwins(r *script.Request) (replies []*script.Reply) {
 // startTwins starts a pair and schedules its end. The caller holds twins.mu.
 func (p *Pool) startTwins() {
 	t := &p.twins
-	p.mu.Lock() // Close ends the pool's life under it, and then waits for the tasks
+	p.mu.Lock() // Close cancels p.life under this lock, so no task is added once it waits
 	t.started = p.life.Err() == nil
 	if t.started {
 		p.tasks.Go(func() { p.expireTwins(p.life) })

@@ -46,7 +46,7 @@ func (d *death) Unwrap() error { return d.cause }
 type worker struct {
 	pid               int
 	description       *script.Description
-	release           uint64 // as in script.Position
+	release           uint64 // checksum of the script, for script.Position.Release; 0 = unknown
 	requests, replies *os.File
 	death             atomic.Pointer[death] // the first cause; set before done is closed
 	done              chan struct{}         // closed once the group is killed and its output is logged

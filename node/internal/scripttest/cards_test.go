@@ -36,7 +36,7 @@ type cards struct {
 
 type cardsView struct {
 	Hand, Card int
-	Last       game.EndReason // of the hand before
+	Last       game.EndReason // why the previous hand ended
 	Scores     []int64        // nil = the rules have no result
 }
 

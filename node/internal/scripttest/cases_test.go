@@ -2,15 +2,15 @@ package scripttest
 
 import "strings"
 
-// variant is one definition of the puppet.
+// variant is one configuration of the puppet game (puppet_test.go).
 type variant struct {
-	settings  string // as in a description
+	settings  string // in the format of a worker's description
 	functions []string
 	traits    string // see describe
 	cases     map[string]story
 }
 
-// story is a hand: pairs of an action and what follows from it; see perform and summary.
+// story is the script of a hand: pairs of an action and its expected outcome; see perform and summary.
 type story []string
 
 const (

@@ -23,7 +23,7 @@ import (
 
 const web = "../../../gateway/web"
 
-// worker returns the pool of a script, or skips the test.
+// worker returns the pool configuration for a script, or skips the test if the interpreter is missing.
 func worker(t *testing.T, interpreter string, arguments ...string) scriptpool.Config {
 	t.Helper()
 	if _, err := exec.LookPath(interpreter); err != nil {
@@ -219,7 +219,7 @@ func (tb *table) start(verb string, seats int, data string) string {
 		for seat := range seats {
 			tb.setup.Players[seat].Chair = 2*seat + 2
 		}
-	case "fixed", "open": // the others are below cluster level 13
+	case "fixed", "open": // the other verbs set up tables below cluster level 13
 		tb.setup.Hand, tb.setup.Endings, tb.setup.OpenSeats = 1, true, verb == "open"
 	case "deal":
 		tb.setup.Totals = slices.Repeat([]int64{5}, seats)

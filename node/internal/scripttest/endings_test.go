@@ -109,15 +109,15 @@ type round struct {
 	rng     *rand.Rand
 	table   *nodetable.Table
 	now     uint64
-	players uint64            // so far; they are numbered from 1
-	numbers map[uint64]uint64 // of their last moves
-	asked   game.Ending       // the last one that the rules got
+	players uint64            // number of players so far; their ids start at 1
+	numbers map[uint64]uint64 // each player's last move number
+	asked   game.Ending       // the last ending that was passed to the rules
 
 	// What the players have seen.
 	events             int
-	resigned, finished map[uint32]int // when, by seat
+	resigned, finished map[uint32]int // by seat: the event count at which it resigned or finished
 	lastFinish         int            // the hand in which a seat has last finished
-	dealtIn            map[int]int    // the hand, by card
+	dealtIn            map[int]int    // by card: the hand in which it was dealt
 	hands              []*wirepb.HandEnded
 	end                *wirepb.RoundEnded
 }
@@ -424,7 +424,7 @@ func (r *round) checkPlaces() {
 	}
 }
 
-// outlasts reports whether a seat or its partner was still playing when another resigned. Two partners that resign do so with the later one.
+// outlasts reports whether a seat or its partner was still playing when another resigned. If both partners resign, the later time counts.
 func (r *round) outlasts(seat, other uint32) bool {
 	const never = math.MaxInt
 	partner := func(seat uint32) uint32 {

@@ -31,7 +31,7 @@ type hand struct {
 	worker  script.Worker
 	seed    [32]byte
 	opening []game.Event
-	elapsed time.Duration // for the next move
+	elapsed time.Duration // the player's thinking time, passed to the next action
 }
 
 func deal(ctx context.Context, g *script.Game, s game.Setup) (*hand, error) {
@@ -93,7 +93,7 @@ func (h *hand) run(task *script.Task, w script.Worker) (script.Result, error) {
 	return task.Run(ctx, w)
 }
 
-// check has a worker show the state again, as a node does that finds it stored.
+// check has a worker recompute the position from the state, as a node does for a stored match.
 func (h *hand) check(w script.Worker) error { return h.Check("test")(h.ctx, w, false) }
 
 // BotMove returns the move that the game's bot chooses for a seat, without making it.

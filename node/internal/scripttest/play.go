@@ -27,7 +27,7 @@ type player struct {
 
 	second      script.Worker // another process of the script
 	checked     int           // positions that have had a node's check
-	viewFinding error         // the first result of that check other than nil
+	viewFinding error         // the first error from such a check
 }
 
 func newPlayer(g direct, second script.Worker, cfg Config) *player {
@@ -55,12 +55,12 @@ func (p *player) randomRules() string {
 				values[o.Key] = p.Rand.IntN(2) == 0
 			case game.OptionChoice:
 				values[o.Key] = o.Values[p.Rand.IntN(len(o.Values))].Value
-			default: // near the least, because larger numbers tend to make longer hands
+			default: // near the minimum, because larger numbers tend to make longer hands
 				values[o.Key] = o.Range.Min + int64(p.Rand.Uint64N(min(uint64(o.Range.Max-o.Range.Min), 20)+1))
 			}
 		}
 	}
-	text, _ := json.Marshal(values) // the catalogue is JSON
+	text, _ := json.Marshal(values) // cannot fail: all values are valid JSON
 	return string(text)
 }
 

@@ -24,18 +24,18 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// helperAdvice is part of each warning in which a library says that it takes a function for a helper. The game may well mean that,
-// so the test passes.
+// helperAdvice identifies a worker library's warnings about a function that it treats as a helper. The author may intend that, so they do
+// not fail the test.
 const helperAdvice = "If it is a helper, rename it."
 
 // Config describes a test. Its strings are JSON, and may be empty.
 type Config struct {
-	Hands    int // for each table size
+	Hands    int // hands to play at each table size
 	Seed     uint64
-	Rules    string   // options; empty = the defaults and random values in turn
-	Data     string   // for the table
-	SeatData []string // for the seats, in turn
-	Moves    []string // to try where the game lists none and has no bot
+	Rules    string   // options; empty = alternate between the defaults and random values
+	Data     string   // the table's setup data
+	SeatData []string // the seats' setup data, assigned round-robin
+	Moves    []string // moves to try where the game lists none
 	Cases    string   // a directory, not JSON, with cases to replay first; empty = gamecase.Dir
 }
 

@@ -28,7 +28,7 @@ func TestRunFindsMistakes(t *testing.T) {
 	for _, c := range []struct {
 		members string
 		cfg     Config
-		want    string // in the output or the error
+		want    string // text expected in the output or the error
 	}{
 		{listed, Config{}, "counting: ok"},
 		{"", Config{}, "--move"},

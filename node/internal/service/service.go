@@ -34,7 +34,7 @@ type Service[S any] struct {
 	// Another service may take one of them over.
 	Group      Methods
 	GroupScope wirepb.Scope
-	Run        func(context.Context) error // until the context ends; an error stops the node
+	Run        func(context.Context) error // runs until the context ends; an error stops the node
 	Status     func(*S)                    // fills in the service's part
 	// Off makes the service's methods answer UNKNOWN_METHOD. Run and Status are not called.
 	Off bool
@@ -46,7 +46,7 @@ type Auditor func(link.Method, Handler) Handler
 // Set is a node's services. It is immutable.
 type Set[S any] struct {
 	Handlers Methods
-	Running  []Service[S] // those that are not off
+	Running  []Service[S] // the services without Off
 }
 
 // scopes maps the target of a cluster method to the scope of the client methods that the same groups execute.

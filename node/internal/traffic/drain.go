@@ -58,7 +58,7 @@ func (f fleet) find(name string) *linkpb.GatewayLoad {
 	return nil
 }
 
-// headroom is what the other gateways offer to the clients of one.
+// headroom is the capacity that the other gateways have for the clients of one gateway.
 type headroom struct {
 	free, waiting int64    // totals over the gateways that take new clients
 	drains        int64    // drained gateways that still have clients
@@ -87,7 +87,7 @@ func (f fleet) without(name string) (h headroom) {
 	return h
 }
 
-// decide returns the response to a request, if the log accepts it.
+// decide checks a drain request. It returns a refusal, or the response to send once the change is committed.
 func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
 	g := f.find(m.Gateway)
 	if g == nil {

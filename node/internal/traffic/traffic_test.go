@@ -97,7 +97,7 @@ func TestCheckForRoom(t *testing.T) {
 	}
 }
 
-// Three gateways are drained at once. The last stays, and so does the second unless the last has room for all clients.
+// Three drains race. The third is refused, and so is the second unless the last gateway has room for all clients.
 func TestRacingDrains(t *testing.T) {
 	for clients, want := range map[uint32]string{33: "OK OK UNAVAILABLE 34 5", 34: "OK UNAVAILABLE UNAVAILABLE 132 10"} {
 		synctest.Test(t, func(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 
 const (
 	saveEvery  = 500 * time.Millisecond
-	saveWithin = 10 * time.Second // one batch
+	saveWithin = 10 * time.Second // timeout for one batch
 	batch      = 500
-	// maxGuests bounds the unsaved visits, and those remembered as saved. A visit beyond it is saved at the guest's next one.
+	// maxGuests limits the sizes of Book.pending and Book.noted. A visit that does not fit is dropped, and the guest's next one is saved.
 	maxGuests = 100_000
 	// listedMark is 1 once the guests from before cluster level 12 are saved.
 	listedMark = "guests_listed"

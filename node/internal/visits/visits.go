@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// nameWithin limits the lookup of a name that the token also has, and neededWithin that of any other.
+	// nameWithin limits a name lookup that the request can do without, and neededWithin one that it depends on.
 	nameWithin   = 500 * time.Millisecond
 	neededWithin = 2 * time.Second
 )
@@ -46,7 +46,7 @@ type Config struct {
 	// Everybody lists the players in this node's replica of the coordinator.
 	Everybody func(yield func(game.PlayerID, string) bool)
 	Leads     func() bool   // whether this node serves as the coordinator's leader
-	Level     func() uint32 // of the cluster
+	Level     func() uint32 // returns the cluster level
 	Logger    *slog.Logger
 }
 
@@ -57,7 +57,7 @@ type Book struct {
 
 	mu      sync.Mutex
 	pending map[game.PlayerID]string
-	noted   map[game.PlayerID]struct{} // since notedAt, to save one visit a day
+	noted   map[game.PlayerID]struct{} // guests seen since notedAt, so that each is saved once a day
 	notedAt time.Time
 }
 

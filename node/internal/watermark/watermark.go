@@ -54,7 +54,7 @@ type Store interface {
 type Config struct {
 	Store  Store
 	Data   string // the node's data directory
-	Disk   string // identifies the data in it; a stamp of other data does not count
+	Disk   string // the data directory's id; a stamp with another id is ignored
 	Log    uint64 // game.Birth.Log of the cluster's bootstrap record
 	Logger *slog.Logger
 }
@@ -172,7 +172,7 @@ func (w *Watermark) stamp(ctx context.Context) (problem string, err error) {
 }
 
 func (w *Watermark) save() {
-	text, _ := json.Marshal(w.last) // it holds only numbers and strings
+	text, _ := json.Marshal(w.last) // cannot fail: it holds only plain values
 	err := durable.Replace(w.file(), text, 0o600)
 	if err != nil && !w.unsaved {
 		w.cfg.Logger.Warn("cannot record the database's stamp; will retry", "error", err)

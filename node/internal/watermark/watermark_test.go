@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// database is written to all the time.
+// database is a fake Store that behaves as if the node wrote to it constantly.
 type database struct {
 	location string
 	held     int64

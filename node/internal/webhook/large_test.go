@@ -29,7 +29,7 @@ func TestTooLargeEventIsSentWithoutItsView(t *testing.T) {
 	for _, c := range []struct {
 		kind, format, view string
 		limit              int64
-		want               string // the requests, and the error
+		want               string // the expected requests and error
 	}{
 		{game.RoundEnded, game.ViewJSON, `{}`, 100 << 10, "view <nil>"},
 		{game.RoundEnded, game.ViewJSON, large, 100 << 10, "view omitted <nil>"},

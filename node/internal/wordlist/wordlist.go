@@ -19,10 +19,10 @@ type List struct {
 	path string
 	log  *slog.Logger
 	now  atomic.Pointer[chat.Words]
-	seen fs.FileInfo // when it was read last; owned by Run
+	seen fs.FileInfo // the file's metadata at the last read; owned by Run
 }
 
-// Open reads a file; "" = there is none.
+// Open loads the list from a file. With an empty path, the list stays empty.
 func (l *List) Open(path string, log *slog.Logger) error {
 	l.path, l.log = path, log
 	if path == "" {
@@ -59,7 +59,7 @@ func (l *List) Run(ctx context.Context) error {
 	for l.path != "" && retry.Sleep(ctx, 2*time.Second) {
 		info, err := os.Stat(l.path)
 		if err != nil || os.SameFile(info, l.seen) && info.Size() == l.seen.Size() && info.ModTime().Equal(l.seen.ModTime()) {
-			continue // it may be about to be replaced
+			continue // unchanged, or missing because it is being replaced
 		}
 		if err := l.read(); err != nil {
 			l.log.Error("word list reload failed; keeping the current list", "error", err)

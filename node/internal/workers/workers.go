@@ -137,7 +137,7 @@ func (w *Pool) Answer(reply func(*linkpb.Response), job func(reply func(*linkpb.
 		}
 		returned := false
 		defer func() {
-			if !returned { // the panic goes on, to the pool's log
+			if !returned { // the job is panicking; Pool.run recovers and logs it
 				once(&linkpb.Response{Code: wirepb.Code_INTERNAL})
 			}
 		}()

@@ -134,7 +134,7 @@ func TestAnswer(t *testing.T) {
 	}
 }
 
-// No job that owes somebody a reply is submitted without a care for its panic.
+// A job that must send a reply may be submitted only if it also handles its own panic.
 func TestJobsOweNoReply(t *testing.T) {
 	files, _ := filepath.Glob("../*/*.go")
 	host, _ := filepath.Glob("../../host/*.go")
@@ -160,7 +160,7 @@ func TestJobsOweNoReply(t *testing.T) {
 	}
 }
 
-// mentions reports whether a name stands in the code, other than in what is deferred.
+// mentions reports whether code uses an identifier outside defer statements.
 func mentions(code ast.Node, name string) (found bool) {
 	ast.Inspect(code, func(node ast.Node) bool {
 		if id, ok := node.(*ast.Ident); ok && id.Name == name {
