@@ -325,7 +325,7 @@ func TestOneNameAtOnce(t *testing.T) {
 	for i := range 1000 {
 		all.Go(func() {
 			want := &wirepb.RegisterRequest{Name: "Ann", Password: strings.Repeat("p", minPassword+i%2)}
-			code := wirepb.Code_BUSY // if this goroutine is not scheduled within home.MaxWait; a client retries
+			code := wirepb.Code_BUSY // BUSY occurs if this goroutine is not scheduled within home.MaxWait; retry as a client does
 			for try := 0; code == wirepb.Code_BUSY && try < 10; try++ {
 				code = w.call("auth.register", nil, uint64(i+1), want, nil)
 			}

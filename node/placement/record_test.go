@@ -41,7 +41,7 @@ func TestFlappingNodeIsRepaired(t *testing.T) {
 	for _, c := range []struct {
 		down, up time.Duration // in seconds
 		graceful bool
-		within   int // outages
+		within   int // number of outages after which the node must be on probation
 	}{{15, 6, false, 2}, {20, 6, false, 2}, {15, 6, true, 2}, {0, 6, false, 5}, {3, 20, false, 4}, {40, 10, false, 2}, {15, 30, true, 12}} {
 		w := watch(t, 4)
 		had := w.replicas("node-2")

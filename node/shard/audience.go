@@ -41,7 +41,7 @@ func (s *Shard) audience(id game.TableID, player game.PlayerID, epoch uint64) (*
 	return a, nil
 }
 
-// talkInMatch passes table.talk at a correspondence match on, because the database has its messages.
+// talkInMatch forwards table.talk at a correspondence match to Config.TalkInMatch, because such chat is stored in the database.
 func (s *Shard) talkInMatch(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	a, err := s.audience(game.TableID(req.GetTable()), game.PlayerID(req.GetPlayer()), req.GetEpoch())
 	if err == nil {

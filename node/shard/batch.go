@@ -48,7 +48,7 @@ type openMove struct {
 	replies []func(*linkpb.Response)
 	span    *tracing.Span // the tracing span of the first request; nil = not traced
 
-	scripted *tablepb.Command // the move, if it needs a worker; then putMove gets no bytes
+	scripted *tablepb.Command // set for a move that needs a script worker; putMove's command is then nil
 }
 
 // The steps of a traced command.
@@ -60,7 +60,7 @@ const (
 // maxJoined bounds the resends that wait for one answer.
 const maxJoined = 16
 
-// put queues an item, and returns OK, NOT_LEADER or BUSY. Only commands count against Config.Mailbox.
+// put queues an item, and returns OK, NOT_LEADER or BUSY. Only commands are refused at Config.Mailbox.
 func (s *Shard) put(it item) game.Code {
 	if it.command == nil {
 		return s.runtime.Note(it)

@@ -88,7 +88,7 @@ func TestBatchesKeepTheirBounds(t *testing.T) {
 	})
 }
 
-// The mailbox's bound counts requests only, not functions that wait behind them.
+// The mailbox limit refuses only commands, not functions.
 func TestMailboxBound(t *testing.T) {
 	s := (&cluster{t: t, results: &fakeResults{}}).newShard(0, func(c *Config) { c.Mailbox = 3 })
 	refused := 0
@@ -117,7 +117,7 @@ func TestMailboxBound(t *testing.T) {
 	put(request, wirepb.Code_NOT_LEADER)
 }
 
-// What waits between requests, such as the ends of sessions, does not cut their batch, and is called behind it.
+// Functions that wait between commands, such as those for closed sessions, do not split the batch, and are called after it.
 func TestFunctionsCutNoBatch(t *testing.T) {
 	var waiting []item
 	var called []int

@@ -15,7 +15,7 @@ func (c *Config) maxMove() int {
 	return budget.Move
 }
 
-// budgetOldTables puts the tables from below level 11 under the limits, once per term.
+// budgetOldTables applies the size limits of package budget to the live tables created below level 11, once per term.
 func (l *leadership) budgetOldTables() {
 	if l.budgeted || !l.tookOver || l.takeover.running() || !l.s.cfg.allows(versions.Budgets) {
 		return

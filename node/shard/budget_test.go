@@ -28,7 +28,7 @@ import (
 // its own worker.
 type bulky struct {
 	state, view int // bytes
-	moves       int // of a hand
+	moves       int // moves per hand
 }
 
 type bulkyState struct {
@@ -217,7 +217,7 @@ func TestScriptedMoveLogsDeltas(t *testing.T) {
 				t.Fatalf("an entry has %d bytes", len(e.Data))
 			}
 		}
-		c.lead(1) // it has built the state from the deltas
+		c.lead(1) // the new leader has built the state from the deltas
 		time.Sleep(time.Second)
 		c.play(1, "")
 		c.wantScores(1, 0, 0)
@@ -279,7 +279,7 @@ func TestTableBeyondALimitEndsWithAReason(t *testing.T) {
 func TestOldLimitsHoldBelowTheLevel(t *testing.T) {
 	bulky{view: typed.MaxView - 5, moves: 99}.run(t, "typed scripted", versions.LevelOpen, 2, func(t *testing.T, c *bulkyTable) {
 		c.want(c.call("table.move", tableID(1), 1, 1, c.scriptedMove(1, 1, `"`+strings.Repeat("m", typed.MaxMove)+`"`)), wirepb.Code_MOVE_MALFORMED)
-		if strings.HasSuffix(t.Name(), "scripted") { // it does not spend five more bytes on an escape
+		if strings.HasSuffix(t.Name(), "scripted") { // a script's view does not escape "<", so it has five bytes to spare
 			c.play(5, "grow")
 		}
 		if code := c.move("grow"); code != wirepb.Code_INTERNAL || len(c.results.voids()) > 0 {

@@ -78,11 +78,11 @@ func (s *Shard) obstacle(id game.TableID, f state.Facts) string {
 	return f.Failure
 }
 
-// addPaused counts a paused match. It has no reason while it is about to be checked or resumed.
+// addPaused counts a paused match. why is empty while the match is about to be checked or resumed.
 func addPaused(use *linkpb.GameUse, id game.TableID, why string) {
 	use.PausedMatches++
 	use.Paused = append(use.Paused, uint64(id))
-	if end := strings.IndexFunc(why, unicode.IsControl); end >= 0 { // a stack follows
+	if end := strings.IndexFunc(why, unicode.IsControl); end >= 0 { // cut off the stack trace
 		why = why[:end]
 	}
 	why = fmt.Sprintf("%.300s", strings.ToValidUTF8(why, "?"))

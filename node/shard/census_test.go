@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// wantVerdict waits as a deploy tool does, and expects the match to be paused for a reason; "" = to be running.
+// wantVerdict waits as a deploy tool does, and expects the match to be paused with this reason, or running if reason is "".
 func (d *deploying) wantVerdict(reason string) {
 	d.t.Helper()
 	s := d.shards[d.leading()]

@@ -45,7 +45,7 @@ type cluster struct {
 	leader  int // -1 = none
 	term    uint64
 	entries []raftgroup.Entry
-	fates   []fate        // of the next proposals
+	fates   []fate        // outcomes of the next proposals
 	stopped chan struct{} // not nil: proposals wait until it is closed
 
 	results  *fakeResults
@@ -56,7 +56,7 @@ type cluster struct {
 	said     []string // announcements
 }
 
-// proposal is one in the fake log; it is its own Future.
+// proposal is a proposal to the fake log, and its own Future.
 type proposal struct {
 	done        chan struct{}
 	index, term uint64
@@ -78,7 +78,7 @@ type nodeLog struct {
 func (l nodeLog) Propose(data []byte) leader.Future {
 	p := &proposal{done: make(chan struct{})}
 	l.c.runs.Go(func() {
-		time.Sleep(time.Millisecond) // fake time: what the disk takes
+		time.Sleep(time.Millisecond) // simulated disk latency
 		l.c.mu.Lock()
 		if stopped := l.c.stopped; stopped != nil {
 			l.c.mu.Unlock()
@@ -120,7 +120,7 @@ func (c *cluster) appendLocked(data []byte) (index, term uint64) {
 	for _, s := range c.shards {
 		lent := bytes.Clone(e.Data)
 		s.Apply(raftgroup.Entry{Index: e.Index, Term: e.Term, Data: lent})
-		clear(lent) // shows a replica that keeps the slice, which it may not
+		clear(lent) // exposes a replica that wrongly retains the slice
 	}
 	return e.Index, e.Term
 }
@@ -179,7 +179,7 @@ func (c *cluster) newShard(n int, change func(*Config)) *Shard {
 	return s
 }
 
-// Go is the pool.
+// Go implements Pool.
 func (c *cluster) Go(f func()) error {
 	c.runs.Go(f)
 	return nil
@@ -278,7 +278,7 @@ func createTable(seq uint64, queue, rules string, hands uint32, players ...uint6
 	return m
 }
 
-// create makes a table and checks that it is (not) refused.
+// create requests a table, and checks that it is refused if and only if refused is true.
 func (c *cluster) create(m *linkpb.CreateTable, refused bool) {
 	c.t.Helper()
 	r := c.call("cluster.create", 0, 0, 0, m)

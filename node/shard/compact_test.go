@@ -42,7 +42,7 @@ func compacted(t testing.TB, cfg Config, snapshot []byte) []byte {
 	return dump(t, s)
 }
 
-// indexesOf describes what a replica that does not run knows without decoding a match, and then how many tables are ever due.
+// indexesOf describes the indexes of a replica that is not running, followed by the number of tables with a deadline.
 func indexesOf(s *Shard) string {
 	due, _ := s.state.NextDeadline()
 	text := fmt.Sprintln(due, s.state.Counts(), s.state.MatchBytes(), s.state.Lagging(), s.state.Awake(), s.known.pausedMatches(true), s.LacksScript())

@@ -18,24 +18,24 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// watchedWindow is what a seat sees of a window of a discard or a bu-gang, and what it would like to know.
+// watchedWindow is a claim window after a discard or a bu-gang: what a seat can observe, and the hidden facts that it wants to infer.
 type watchedWindow struct {
-	ms           uint64  // until the next event
-	claimed      bool    // which everybody sees
-	may          [4]bool // be asked, as far as everybody sees
-	people, bots int     // that were asked
+	ms           uint64  // time until the next event
+	claimed      bool    // the tile was claimed, which is public
+	may          [4]bool // by seat: public information allows that it was prompted
+	people, bots int     // how many of each were prompted, which is hidden
 }
 
-// company plays a round of mahjong on the table's own clock, as people do. Seat 3 watches.
+// company plays a round of mahjong in the table's log time, with human response times. Seat 3 is the observer.
 type company struct {
 	t       testing.TB
 	g       game.Game
 	table   *table.Table
 	rng     *rand.Rand
 	now     uint64
-	bots    int        // they have the first seats
-	slow    [4]float64 // how much longer than others a person takes
-	number  [4]uint64  // of the last move
+	bots    int        // number of bots, which take the first seats
+	slow    [4]float64 // by seat: factor on the response time
+	number  [4]uint64  // by seat: number of the last move
 	answers [4]struct {
 		prompt, due uint64
 		move        []byte
@@ -43,11 +43,11 @@ type company struct {
 
 	seen         []watchedWindow
 	open         *watchedWindow
-	since, began uint64   // when the window opened, and the hand
-	hands        []uint64 // how long they lasted
+	since, began uint64   // start times of the window and of the hand
+	hands        []uint64 // durations of the hands, in ms
 }
 
-// gather makes a table, whose people attach.
+// gather creates a table and attaches its human players.
 func gather(t testing.TB, seed uint64, rules string, timing *tablepb.Timing, bots int) *company {
 	t.Helper()
 	g, err := tablegame.New(tablegame.Config{})
@@ -83,7 +83,7 @@ func (p *company) thinks(seat int, passes bool) uint64 {
 	if passes {
 		s *= 0.6
 	}
-	return uint64(1000 * min(s*p.slow[seat], 7.5)) // whoever wants to claim does so in time
+	return uint64(1000 * min(s*p.slow[seat], 7.5)) // capped, so that no claim times out
 }
 
 func (p *company) apply(c *tablepb.Command) {
@@ -111,7 +111,7 @@ func (p *company) apply(c *tablepb.Command) {
 	}
 }
 
-// ask lets a seat decide; its answer comes later, a bot's after the pause.
+// ask chooses a seat's move and schedules it. A bot's move comes after pause.
 func (p *company) ask(seat int, number uint64, question []byte, pause time.Duration) {
 	p.t.Helper()
 	move, err := p.g.Think(p.table.Rules(), p.table.Hand().View(seat), question, game.Middle)
@@ -137,7 +137,7 @@ func (p *company) ask(seat int, number uint64, question []byte, pause time.Durat
 	}
 }
 
-// watch takes what seat 3 is told.
+// watch records an event that seat 3 receives.
 func (p *company) watch(e *wirepb.TableEvent) {
 	p.t.Helper()
 	switch {
@@ -153,7 +153,7 @@ func (p *company) watch(e *wirepb.TableEvent) {
 	if err := proto.Unmarshal(e.GetGame(), &m); err != nil {
 		p.t.Fatal(err)
 	}
-	if m.GetAnswered() != nil { // its own answer, which nobody else is told
+	if m.GetAnswered() != nil { // seat 3's own answer, which no other seat receives
 		return
 	}
 	if w := p.open; w != nil {

@@ -47,7 +47,7 @@ func (c *cluster) answer(seq, player uint64, move string) game.Code {
 	return c.call("table.move", tableID(seq), player, 1, &wirepb.MoveRequest{Number: v.NextNumber, Prompt: v.GetPrompt().GetNumber(), Move: []byte(move)}).Code
 }
 
-// wantLeft checks the time that a player has left, give or take some.
+// wantLeft checks a player's remaining time, within slack.
 func (c *cluster) wantLeft(seq, player uint64, paused bool, want, slack time.Duration) {
 	c.t.Helper()
 	v := c.visit(seq, player)
@@ -295,7 +295,7 @@ func TestBrokenScriptAndBots(t *testing.T) {
 	})
 }
 
-// A match of a Go game outlives builds that cannot play it: on one replica while it goes on, and on all while its clock stands still.
+// A Go game's match survives builds that cannot play it. It continues if one replica has such a build, and is paused if all do.
 func TestRollbackPausesMatches(t *testing.T) {
 	v2 := secondRelease(countMoves)
 	rollouts(t, v2, func(t *testing.T, r *rollout) {

@@ -10,7 +10,7 @@ const (
 	// A leader whose shard has only correspondence matches sleeps for 1/dozeShare of the time until the next deadline, and at most for
 	// Config.MaxDoze. That is also the most that a leader change adds to their clocks, and that a pause of the process takes from them.
 	dozeShare = 100
-	maxDoze   = 10 * time.Second // the default
+	maxDoze   = 10 * time.Second // default of Config.MaxDoze
 )
 
 // doze returns the longest wait between two turns while log time must pass.

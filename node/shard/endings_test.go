@@ -19,7 +19,7 @@ import (
 // golf is a tally with afterHand. It carries a secret, ends the round after hand 2, and places seat 0 first.
 type golf struct {
 	*tally
-	down *atomic.Bool // for conclusions
+	down *atomic.Bool // makes only Conclude requests fail
 }
 
 func (w golf) Call(ctx context.Context, r *script.Request) (*script.Reply, error) {

@@ -26,7 +26,7 @@ import (
 type buggyGame struct {
 	tabletest.Game
 	bug   func(method string)
-	bonus int64 // moves from seat 1 to seat 0 in every result
+	bonus int64 // points moved from seat 1 to seat 0 in every result
 }
 
 func (g buggyGame) Deal(s game.Setup) (game.Hand, error) {

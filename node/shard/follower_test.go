@@ -1,6 +1,6 @@
 //go:build !race
 
-// The race detector allocates, too.
+// These tests count allocations, so they do not run under the race detector, which adds its own.
 
 package shard
 
@@ -19,10 +19,10 @@ import (
 	"teahouse/pkg/raftgroup"
 )
 
-// followed is a log of mahjong, as the standard queue plays it with four people.
+// followed is the Raft log of a mahjong table with four human players and the standard queue's settings.
 type followed struct {
 	entries [][]byte
-	moves   int // of people
+	moves   int // number of the players' moves
 }
 
 // newFollower makes a replica that leads nothing.
@@ -50,7 +50,7 @@ func (s *Shard) follow(entries [][]byte) {
 	}
 }
 
-// play plays hands at a table until people have made as many moves, and returns the log.
+// play plays hands at a table until the players have made the given number of moves, and returns the log.
 func play(t testing.TB, moves int) followed {
 	t.Helper()
 	s := newFollower(t)
@@ -115,8 +115,8 @@ func play(t testing.TB, moves int) followed {
 	return log
 }
 
-// mostAllocations of a follower for a move, with what timers do between two moves and a part of dealing and
-// settling. A leader's work (replies, pushes, what bots see) is more than that again.
+// mostAllocations limits a follower's allocations per move, including the timers between two moves and a share of dealing and settling. A
+// leader's work (replies, pushes, bots' views) more than doubles that.
 const mostAllocations = 45
 
 func TestFollowersDoLittle(t *testing.T) {
@@ -145,7 +145,7 @@ func BenchmarkFollow(b *testing.B) {
 	b.ReportMetric(allocs/float64(log.moves), "allocs/move")
 }
 
-// A snapshot is of its moment, whatever is applied and whichever snapshots are taken before it is written.
+// A snapshot holds the state from when it was taken, even if entries are applied or other snapshots taken before it is written.
 func TestSnapshotIsOfItsMoment(t *testing.T) {
 	take := func(s *Shard) func() []byte {
 		w, err := s.Snapshot()

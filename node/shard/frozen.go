@@ -19,8 +19,8 @@ func (s *Shard) mayMove(req *linkpb.Request) bool {
 	return match || s.transfersNow().Awaits(id)
 }
 
-// handleMovable handles such a request. It waits while the table is frozen. If the match then has left, the answer is TABLE_GONE,
-// and the coordinator already knows its new table.
+// handleMovable handles a request for which mayMove is true. It waits while the table is frozen. If the match has then left the shard,
+// the answer is TABLE_GONE, and the coordinator already knows its new table.
 func (s *Shard) handleMovable(m method, from string, req *linkpb.Request, reply func(*linkpb.Response), until time.Time) {
 	wait := func() {
 		if !s.cfg.Now().Before(until) {
@@ -35,7 +35,7 @@ func (s *Shard) handleMovable(m method, from string, req *linkpb.Request, reply 
 		return
 	}
 	answered := func(r *linkpb.Response) {
-		if r.GetCode() == wirepb.Code_MOVED { // the freeze has overtaken it
+		if r.GetCode() == wirepb.Code_MOVED { // the table was frozen before the request was applied
 			wait()
 			return
 		}

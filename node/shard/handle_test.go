@@ -18,7 +18,7 @@ import (
 
 var errConflict = game.ErrResultConflict
 
-// sitDown makes table 1 with four people and attaches them with epoch 1.
+// sitDown creates table 1 with four players and attaches them with epoch 1.
 func sitDown(t *testing.T, c *cluster, rules string) {
 	t.Helper()
 	c.create(createTable(1, "bench", rules, 1, 11, 12, 13, 14), false)
@@ -92,7 +92,7 @@ func TestLeaderMayRefuseTables(t *testing.T) {
 		c.create(createTable(1, "bench", ``, 1, 1, 2, 3, 4), true)
 		full.Store(false)
 		c.create(createTable(2, "bench", ``, 1, 1, 2, 3, 4), false)
-		c.create(createTable(3, "bench", ``, 1, 5, 6, 7, 8), true) // MaxTables
+		c.create(createTable(3, "bench", ``, 1, 5, 6, 7, 8), true) // refused at MaxTables
 		c.create(createTable(3, "bench", ``, 1, 5, 6, 7, 8), true) // a repeat
 		if n := c.shards[0].Status().Refused; n != 2 {
 			t.Errorf("%d refusals are counted, want 2", n)
@@ -148,7 +148,7 @@ func TestOneUnansweredMoveASeat(t *testing.T) {
 		c.mu.Lock()
 		c.stopped = make(chan struct{})
 		c.mu.Unlock()
-		// In flight, while the log makes no progress.
+		// Resend the move while it is in flight and the log makes no progress.
 		first := c.send(0, "table.move", tableID(1), 11, 1, m)
 		synctest.Wait()
 		again := c.send(0, "table.move", tableID(1), 11, 1, m)
@@ -234,7 +234,7 @@ func TestSessionClosedDetachesAfterTenSeconds(t *testing.T) {
 		time.Sleep(9 * time.Second)
 		c.want(c.call("table.attach", tableID(1), 11, 2, &wirepb.AttachRequest{}), wirepb.Code_OK)
 		time.Sleep(10 * time.Second)
-		c.shards[0].SessionClosed(closed) // of the older epoch
+		c.shards[0].SessionClosed(closed) // closes the session of the older epoch
 		time.Sleep(11 * time.Second)
 		if n := count[*wirepb.TableEvent_AutoPlay](c, 1201); n != 0 {
 			t.Fatalf("%d AutoPlayChanged though the player came back", n)

@@ -13,14 +13,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// advised is a game whose advice is what it was asked from.
+// advised is a game whose advice echoes the view and the prompt.
 type advised struct{ tabletest.Game }
 
 func (advised) Advise(_, view, prompt []byte) ([]byte, error) {
 	return append(bytes.Clone(view), prompt...), nil
 }
 
-// Who is alone with bots and has no clock gets hints, made from his own view. They leave nothing in the log.
+// A player alone with bots at an untimed table gets hints, computed from the player's own view. Hints write nothing to the log.
 func TestHints(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, func(cfg *Config) { cfg.Games = map[string]game.Game{"tiny": advised{}} })
@@ -73,7 +73,7 @@ func TestHints(t *testing.T) {
 			t.Errorf("%d entries for hints", n-entries)
 		}
 
-		c.create(createTable(2, "bench", `{}`, 1, 21, 0, 0, 0), false) // with a clock
+		c.create(createTable(2, "bench", `{}`, 1, 21, 0, 0, 0), false) // a timed table
 		hint(2, 21, 2, asked(2, 21), wirepb.Code_NOT_PRACTICE)
 		company := createTable(3, "bench", `{}`, 1, 31, 32, 0, 0)
 		company.Untimed = true

@@ -31,7 +31,7 @@ type jobLine struct {
 	sender duty.Sender[*job] // queues a failed job again after its pause
 }
 
-// jobKey identifies a job; hand 0 is the outbox item of an ended table.
+// jobKey identifies a job. hand is set only for a settlement, and a key with only table is the report of that table's end.
 type jobKey struct {
 	table game.TableID
 	hand  uint32

@@ -46,7 +46,7 @@ func (k *known) init(games map[string]game.Game) {
 
 // knownTable is small, because there is one for each sleeping match.
 type knownTable struct {
-	players []game.PlayerID // see table.Table.Guests
+	players []game.PlayerID // the players whose requests the table answers; see table.Table.Guests
 	facts   unique.Handle[state.Facts]
 	checked verdict
 }
@@ -183,7 +183,7 @@ func (s *Shard) Incompatible() (n int) {
 	return n
 }
 
-// IncompatibleGames names the games of those tables, with commas between them.
+// IncompatibleGames names the games of the tables that Incompatible counts, separated by commas.
 func (s *Shard) IncompatibleGames() string {
 	s.known.mu.RLock()
 	defer s.known.mu.RUnlock()

@@ -92,7 +92,7 @@ func TestWhichPositionsAreCheckedAndInWhatOrder(t *testing.T) {
 		k.put(id, knownTable{facts: unique.Make(f), checked: checked})
 	}
 	add(1, state.Facts{Match: true, Scripted: true}, passed)
-	add(2, state.Facts{Match: true, Scripted: true}, running) // on the position before
+	add(2, state.Facts{Match: true, Scripted: true}, running) // its check of the previous position is still running
 	add(3, state.Facts{Match: true, Scripted: true}, failed)
 	add(4, state.Facts{Match: true, Scripted: true, Version: 3}, passed)
 	add(5, state.Facts{Match: true, Scripted: true, Over: true}, passed)
@@ -117,7 +117,7 @@ func TestWhichPositionsAreCheckedAndInWhatOrder(t *testing.T) {
 			t.Errorf("the node is ready during the check of table %d", id)
 		}
 	}
-	if want := []game.TableID{1, 2, 2, 1}; !slices.Equal(order, want) || s.Checking() { // the latest deadline first, then the first queue
+	if want := []game.TableID{1, 2, 2, 1}; !slices.Equal(order, want) || s.Checking() { // urgent checks first, newest first, then the original queue
 		t.Errorf("the checks are %v, want %v; then more are due: %t", order, want, s.Checking())
 	}
 }

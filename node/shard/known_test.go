@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whoever has no seat writes nothing into the log: what no state can allow is refused at once, and all questions for
-// tables that are not there share a few entries.
+// Callers without a seat cannot fill the log: requests that no state could allow are refused at once, and all requests for unknown tables
+// share a few entries.
 func TestStrangersWriteNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, nil)
@@ -40,15 +40,14 @@ func TestStrangersWriteNothing(t *testing.T) {
 		for _, a := range answers {
 			c.want(<-a, wirepb.Code_TABLE_UNAVAILABLE)
 		}
-		// What is due at the table of people is written too.
+		// The allowance includes the entries for the real table's deadlines.
 		if n := c.entryCount(); n > before+25 {
 			t.Errorf("%d entries for %d made-up tables in a second", n-before, len(answers))
 		}
 	})
 }
 
-// A leader that has been replaced without knowing it says of no table that it is gone which was made since, and
-// nothing that waits for it stays without an answer.
+// A leader that has been replaced without noticing never reports a newer table as gone, and leaves no waiting request unanswered.
 func TestReplacedLeaderRefusesNothingNew(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 2, nil)
@@ -56,7 +55,7 @@ func TestReplacedLeaderRefusesNothingNew(t *testing.T) {
 		c.lead(0)
 		sitDown(t, c, ``)
 		old, next := c.shards[0], c.shards[1]
-		c.mu.Lock() // the old one neither hears of it nor gets entries
+		c.mu.Lock() // the old leader is not notified, and gets no more entries
 		c.shards, c.leader, c.term = []*Shard{next}, 1, c.term+1
 		term := c.term
 		c.mu.Unlock()

@@ -35,7 +35,7 @@ const (
 type leadership struct {
 	*leader.Reign
 	s   *Shard
-	ctx context.Context // for its jobs; ends with the leadership term
+	ctx context.Context // context of the leader's jobs; ends with the leadership term
 
 	takeover  takeover
 	matchTime matchTime
@@ -48,7 +48,7 @@ type leadership struct {
 
 	tick time.Time // the next commit tick; zero while the shard does not batch
 
-	commands []item                                  // the leader's own; they are proposed before requests
+	commands []item                                  // the leader's own commands, which are proposed before requests
 	timers   duty.Timers                             // in log time: the pauses of bots, detaches, retries
 	detachAt uint64                                  // log time of the latest detach timer
 	thinking map[game.TableID]*[game.MaxSeats]uint64 // prompts that bots were given, by seat
@@ -67,7 +67,7 @@ type leadership struct {
 
 	lookups []lookup
 	looking bool      // an entry for the lookups is scheduled or in flight
-	looked  time.Time // when the last one was applied
+	looked  time.Time // when the last entry for lookups was applied
 }
 
 func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {

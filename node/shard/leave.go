@@ -49,7 +49,7 @@ func (l *leadership) holdLeave(held heldLeave) {
 func (l *leadership) answerLeaves() {
 	l.leaves = slices.DeleteFunc(l.leaves, func(held heldLeave) bool {
 		l.s.mu.Lock()
-		t := l.s.state.Decoded(held.table) // a match with such a player is awake
+		t := l.s.state.Decoded(held.table) // Decoded is enough: a match with a leaving player is awake
 		leaving := t != nil && t.Leaving(held.player)
 		l.s.mu.Unlock()
 		switch {

@@ -25,8 +25,8 @@ const (
 // matchTime is the leader's record of the periods that do not count for correspondence matches.
 type matchTime struct {
 	looked  time.Time
-	stopped bool          // at the last check
-	outage  time.Duration // the length of the current one
+	stopped bool          // match time was stopped at the last check
+	outage  time.Duration // how long players have been unable to reach the cluster
 	pending time.Duration // stopped time that is in no entry yet
 	ordered uint64        // the newest revision of the orders that this leader has proposed
 }

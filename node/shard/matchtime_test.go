@@ -18,14 +18,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// site is a cluster of two replicas with a match of one-hour turns, in which the test decides what the nodes know of the rest.
+// site is a cluster of two replicas with a match of one-hour turns. The test controls what Config.Site returns.
 type site struct {
 	*cluster
 	down   atomic.Bool
 	orders atomic.Pointer[linkpb.MatchClocks]
 }
 
-// dozed is what the turns at the start and the end of a stop may add.
+// dozed is the tolerance for the leader's sleeps at the start and the end of a period with stopped clocks.
 const dozed = 2*maxDoze + time.Second
 
 func newSite(t *testing.T, level uint32) *site {

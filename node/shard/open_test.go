@@ -24,8 +24,8 @@ type outboxes struct {
 	rounds  []game.VoidedRound
 	freed   []*linkpb.TableEnded
 	notices map[game.PlayerID]*wirepb.Notice
-	down    bool // the coordinator
-	noStays bool // the database refuses them
+	down    bool // the coordinator is unreachable
+	noStays bool // the database refuses arrivals and departures
 }
 
 func (o *outboxes) locked(f func()) {
@@ -126,7 +126,7 @@ func TestRaceForTheLastChair(t *testing.T) {
 		c.attachTo1(15, wirepb.Code_NOT_SEATED)
 
 		c.want(c.call("table.leave", tableID(1), 11, 1, &wirepb.LeaveRequest{}), wirepb.Code_OK)
-		c.create(arrival(3, 15, 15), true) // although a chair is free now
+		c.create(arrival(3, 15, 15), true) // refused, although a chair is free now
 		withdrawn := arrival(2, 14, 14)
 		withdrawn.Withdrawn = true
 		c.create(withdrawn, true)

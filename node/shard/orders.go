@@ -21,9 +21,9 @@ const (
 // ordering passes the operators' orders from the shard to its matches, in entries whose size does not depend on the shard's. A match
 // gets them right before its next command, or from a sweep. None of this is replicated: the next leader lists what is left.
 type ordering struct {
-	orders  *linkpb.MatchClocks // for which rest was listed
-	rest    []game.TableID      // for the sweep
-	pausing bool                // between two steps
+	orders  *linkpb.MatchClocks // the orders for which rest was listed
+	rest    []game.TableID      // matches that the sweep has yet to visit
+	pausing bool                // the sweep is waiting between two steps
 }
 
 // passOrders returns the batch with the Clocks commands that its commands, the due deadlines and the sweep's next step need.
@@ -47,7 +47,7 @@ func (l *leadership) passOrders(batch []item, deadlines [][]byte) []item {
 			items = append(items, item{command: raw})
 		}
 	}
-	for _, it := range batch { // each in its place, so that a freeze stays first
+	for _, it := range batch { // insert each Clocks right before its command, so that a freeze stays first
 		reach(tableOf(it.command))
 		items = append(items, it)
 	}

@@ -18,7 +18,7 @@ type Pace uint8
 // The paces.
 const (
 	PaceNone  Pace = iota // at once
-	PaceHuman             // like a player: usually 1 to 2 s of a 15 s limit, sometimes more
+	PaceHuman             // like a player: usually 0.6 to 1.9 s of a 15 s limit, sometimes more
 )
 
 var paceNames = [...]string{"none", "human"}

@@ -16,7 +16,7 @@ type paddingParams struct {
 	asked uint32  // percentage of the holds with a secret prompt that are padded too
 }
 
-// usual returns the parameters for queues with Conceal. TestTimeTells has the trade-off curve that they were chosen from.
+// usual returns the parameters for queues with Conceal. BenchmarkTimeTells measures the trade-off curve that they were chosen from.
 func usual() paddingParams { return paddingParams{below: 0.90, rest: 0.10, asked: 10} }
 
 const (

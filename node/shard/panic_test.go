@@ -63,8 +63,8 @@ func (l *shownLog) String() string {
 	return l.buf.String()
 }
 
-// TestJobsThatPanic: whatever runs in the pool may panic. Its job is done all the same, a bot's by the
-// deadline, and nobody reads the value.
+// TestJobsThatPanic: any job in the pool may panic. Its work still gets done (for a bot, by the prompt's deadline), and the panic's value
+// is not logged.
 func TestJobsThatPanic(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var thinking, settling, ending seldom

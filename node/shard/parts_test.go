@@ -46,7 +46,7 @@ func TestConfigIsChecked(t *testing.T) {
 	}
 }
 
-// What level 1 does not know is not written before the cluster is at level 2.
+// The fields that level 2 adds (clocks and lag) are not written at level 1.
 func TestLevelBoundsWhatIsWritten(t *testing.T) {
 	level := uint32(1)
 	cfg := Config{Level: func() uint32 { return level }, DefaultQueue: People()}
@@ -76,7 +76,7 @@ func TestFullPool(t *testing.T) {
 			}
 			return c.Go(f)
 		})
-		c.shards[0].cfg.Pool = pool // before anything leads
+		c.shards[0].cfg.Pool = pool // safe, because no replica leads yet
 		c.lead(0)
 		c.create(createTable(1, "bench", `{"limit_ms":60000}`, 2, 0, 0, 0, 0), false)
 		time.Sleep(time.Minute)

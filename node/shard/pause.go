@@ -37,11 +37,11 @@ type tending struct {
 }
 
 type scriptHealth struct {
-	down     time.Time // when the last worker was found missing; zero = one is running
+	down     time.Time // since when the script has had no worker; zero = one is running
 	probing  bool
 	probed   game.TableID // the last match whose probe has failed; the next probe starts after it
-	failures int          // of probes, in a row
-	next     time.Time    // of the next probe
+	failures int          // consecutive failed probes
+	next     time.Time    // earliest time of the next probe
 }
 
 func pausing(id game.TableID, p *tablepb.Pause) *tablepb.Command {

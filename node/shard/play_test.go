@@ -284,8 +284,8 @@ func TestOutageIsLoggedTwice(t *testing.T) {
 	})
 }
 
-// The database holds a different result: one alarm a hand, and a few retries a minute. Once a person has
-// removed that result, the same leader settles the hand, and the table's players are free.
+// If the database holds a different result, there is one alarm per hand, and a few retries a minute. Once an operator has removed that
+// result, the same leader settles the hand, and the table's players are free.
 func TestConflictIsTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var lines strings.Builder
@@ -382,7 +382,7 @@ func TestVoidTableLeavesTheOthersAlone(t *testing.T) {
 		if c.endings(1) != 1 || c.shards[0].Status().Voided != 1 {
 			t.Errorf("told of the end %d times, status %+v", c.endings(1), c.shards[0].Status())
 		}
-		// Its players, and nobody else, may read the earlier hands.
+		// The database marks the table void, so that its players, and no others, may read the earlier hands.
 		if got := c.results.voids(); !slices.Equal(got, []game.TableID{tableID(1)}) {
 			t.Errorf("void in the database: %v", got)
 		}

@@ -24,7 +24,7 @@ func (c *Config) timing(spec *linkpb.CreateTable) *tablepb.Timing {
 	return t
 }
 
-// describeGame returns what a policy depends on of g, which may be nil.
+// describeGame returns the properties of g that a policy depends on. g may be nil.
 func describeGame(g game.Game) policy.Game {
 	if g == nil {
 		return policy.Game{}

@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// groupLog adapts a group to Log, as package host does.
+// groupLog adapts a Raft group to leader.Propose.
 type groupLog struct{ group *raftgroup.Group }
 
 func (l groupLog) Propose(data []byte) leader.Future { return l.group.Propose(data) }

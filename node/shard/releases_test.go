@@ -107,7 +107,7 @@ func renamedRace() release {
 	return releaseOf(raceOf(func(s *state) (*int, *int) { return &s.Heap, &s.Turn }, raceMove{1}))
 }
 
-// panickingRace fails on the move that makes the pile so high.
+// panickingRace panics on the move that brings the pile to the given height.
 func panickingRace(pile int) release {
 	return afterMove(raceOf(raceFields, raceMove{1}), func(_ typed.Table, s *raceState) {
 		if s.Pile == pile {
@@ -123,7 +123,7 @@ type deploying struct {
 	log *shownLog
 }
 
-// Where a match is when a release comes.
+// Where a match's state comes from when a release is deployed: the log, a snapshot, or a transfer from another shard.
 const inLog, inSnapshot, moved = "log", "snapshot", "moved"
 
 // deployments starts the first release, and makes two moves.
@@ -229,7 +229,7 @@ func (d *deploying) wantFinished(moves int) game.HandResult {
 	return result
 }
 
-// checkBeforeDeploy is check-matches.
+// checkBeforeDeploy checks the match with g, as the command check-matches does.
 func (d *deploying) checkBeforeDeploy(g game.Game) error {
 	s := d.shards[0]
 	s.mu.Lock()
@@ -352,7 +352,7 @@ func deployChanges(t *testing.T, only ...string) {
 						d.race(d.seq, 3, 5)
 						made = 5
 					}
-					d.snapshots = 0b011 // what the next release has written, and on one replica the log
+					d.snapshots = 0b011 // two replicas restart from the next release's snapshots, and one from the log
 					d.everywhere("first", firstRace())
 					time.Sleep(2 * tendEvery)
 					for node := range 3 {

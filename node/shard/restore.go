@@ -78,7 +78,7 @@ func (s *Shard) restore(spec *linkpb.CreateTable, arrived time.Time, req *linkpb
 	}
 	create := &tablepb.Create{Spec: spec}
 	if now, before := s.known.has(game.TableID(spec.GetTable())); now || before {
-		create.Refuse = "a repetition" // the state gives its first answer again
+		create.Refuse = "a repetition" // the state machine repeats its answer to the first request
 	} else if err := s.load(create, arrived); err != nil {
 		create = &tablepb.Create{Spec: spec, Refuse: validText(err), Permanent: errors.Is(err, game.ErrNotFound)}
 	}
@@ -126,7 +126,7 @@ func (s *Shard) load(create *tablepb.Create, arrived time.Time) error {
 	defer cancel()
 	match := game.TableID(spec.GetRestores())
 	stored, err := s.cfg.Checkpoints.Checkpoint(ctx, s.cfg.Cluster, match)
-	if errors.Is(err, game.ErrNotFound) { // that ends the match, so make sure that it has not just lost its state
+	if errors.Is(err, game.ErrNotFound) { // ErrNotFound ends the match, so rule out that only its state is missing
 		if open, failed := s.cfg.Checkpoints.OpenMatches(ctx, s.cfg.Cluster, match-1, 1); failed != nil || len(open) > 0 && open[0].Match == match {
 			err = failed
 		}

@@ -22,7 +22,7 @@ const (
 // saver writes the checkpoints of changed correspondence matches, one transaction at a time and beside the other jobs.
 // Its queue holds only ids: a checkpoint is taken when its turn comes, so an outage costs no memory for them.
 type saver struct {
-	matches map[game.TableID]*saving // the unsaved ones
+	matches map[game.TableID]*saving // the matches with unsaved changes
 	queue   []game.TableID
 
 	armed bool // a timer will set due
@@ -109,7 +109,7 @@ type write struct {
 	tables []game.TableID
 	now    table.Moment
 
-	visited    int // the tables after these did not fit
+	visited    int // number of tables handled; the rest did not fit into the transaction
 	taken      map[game.TableID]checkpointed
 	superseded []game.TableID
 }
@@ -117,7 +117,7 @@ type write struct {
 // checkpointed is what a checkpoint covers.
 type checkpointed struct {
 	changes uint64
-	hand    uint32 // the last pending one; 0 = none
+	hand    uint32 // the last unsettled hand; 0 = none
 }
 
 // save takes checkpoints and stores them, in the pool. It holds the lock for one table at a time, and encodes without it.

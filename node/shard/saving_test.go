@@ -21,7 +21,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// mailroom is two replicas with a database of matches. It records what they do to the outside, in order.
+// mailroom is two replicas with a database of matches. It records their external effects, in order.
 type mailroom struct {
 	*rollout
 	db *storetest.Matches
@@ -178,7 +178,7 @@ func TestMatchIsSavedBeforeItIsSettled(t *testing.T) {
 		}
 
 		m.play(1, 3)
-		m.expect(2*time.Second, &m.steps, "save") // one for three moves within a second
+		m.expect(2*time.Second, &m.steps, "save") // one save for three moves within a second
 		m.play(1, 1)
 		m.expect(0, &m.steps, "save, settle, finish, ended")
 		m.expect(0, &m.notices, "11 YOUR_TURN, 10 YOUR_TURN, 11 YOUR_TURN, 10 FINISHED, 11 FINISHED")
@@ -246,7 +246,7 @@ func TestSavingCatchesUpAfterAnOutage(t *testing.T) {
 		m.open(2, 1, 1, ``)
 		time.Sleep(3 * time.Second)
 		m.play(2, 4)
-		m.expect(0, &m.steps, "settle, ended") // of the live table
+		m.expect(0, &m.steps, "settle, ended") // both steps belong to the live table
 		m.lead(1)
 		m.expect(10*time.Minute, &m.steps, "")
 		if st := m.shards[1].Status(); st.Unsaved != 1 || !about(began.Add(st.OldestUnsaved), time.Now()) {

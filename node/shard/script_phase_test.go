@@ -60,7 +60,7 @@ func TestScriptedPhaseAndForfeit(t *testing.T) {
 		synctest.Wait()
 		c.want(c.call("table.move", tableID(1), 1, 1, c.scriptedMove(1, 1, "1")), wirepb.Code_OK)
 		c.want(<-first, wirepb.Code_OK)
-		c.wantLog("move 7") // without the second that it has waited behind the other move
+		c.wantLog("move 7") // the elapsed time excludes the second spent waiting behind the other move
 		time.Sleep(10 * time.Second)
 		c.wantLog("move 7")
 		time.Sleep(2500 * time.Millisecond)

@@ -325,7 +325,7 @@ func TestPendingStepsSurviveASnapshotAndALeader(t *testing.T) {
 		c.want(c.call("table.move", tableID(1), 3, 1, &wirepb.MoveRequest{Number: 1, Resign: true}), wirepb.Code_OK)
 		failOver(0)
 		calls := workers[0].calls()
-		order := []int{calls[len(calls)-4].Seat, calls[len(calls)-3].Seat, calls[len(calls)-2].Seat} // random
+		order := []int{calls[len(calls)-4].Seat, calls[len(calls)-3].Seat, calls[len(calls)-2].Seat} // simultaneous timeouts apply in random order
 		if c.wantLog(fmt.Sprintf("setup0 move%d move%d move%d resign2", order[0], order[1], order[2])); !slices.Equal(slices.Sorted(slices.Values(order)), []int{0, 1, 2}) {
 			t.Errorf("the timeouts are those of the seats %v", order)
 		}

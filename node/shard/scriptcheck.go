@@ -28,12 +28,12 @@ const (
 	tryMovesFor = 10 * time.Minute
 )
 
-// verdict is what this replica knows of a table's position.
+// verdict is the state of this replica's script check of a table's position.
 type verdict uint8
 
 const (
 	passed      verdict = iota // the check has passed, or there is nothing to check
-	uncheckable                // the worker does not have the request, or the result is script.Unchecked
+	uncheckable                // the worker does not support checks, or the result is script.Unchecked
 	failed
 	queued
 	urgent // queued again, because a deadline waits
@@ -47,7 +47,7 @@ var errMisfit = fmt.Errorf("%w: this node's script cannot continue the match", s
 
 // scriptChecks is the work of the background check. It is part of known.
 type scriptChecks struct {
-	queue     []game.TableID        // the last one is next
+	queue     []game.TableID        // matches to check, taken from the end
 	postponed map[game.TableID]bool // matches whose check has found no worker
 	failed    map[game.TableID]bool
 	reasons   map[game.TableID]string // why each failed check has failed
@@ -120,7 +120,8 @@ func (k *known) markUncheckedLocked(id game.TableID) {
 	}
 }
 
-// holdsDeadline reports whether a match's deadline has to wait for its check, and moves that to the front.
+// holdsDeadline reports whether a match's deadline must wait because its check is pending or has failed. A queued check moves to the
+// front.
 func (k *known) holdsDeadline(id game.TableID) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -195,7 +196,7 @@ func (k *known) hasRechecks() bool {
 	return len(k.checks.postponed)+len(k.checks.failed) > 0
 }
 
-// recheck queues the postponed checks, and repeats one that has failed. If that passes, as after a timeout, it queues all that have.
+// recheck queues the postponed checks, and repeats one failed check. If that passes, as after a timeout, it queues all failed checks.
 func (s *Shard) recheck(ctx context.Context) {
 	k := &s.known
 	var sample game.TableID
@@ -222,7 +223,7 @@ func (s *Shard) ensureChecked(ctx context.Context, id game.TableID) error {
 	case v == failed:
 		return errMisfit
 	case v.pending():
-		defer s.known.checks.signal() // to repeat it after a failure
+		defer s.known.checks.signal() // lets the background check schedule a retry after a failure
 		return s.checkMatch(ctx, id)
 	}
 	return nil

@@ -176,7 +176,7 @@ func TestReadinessWaitsForASampleOfChecks(t *testing.T) {
 		if !s.Checking() || s.Status().Unchecked < matches-1 {
 			t.Errorf("at first: %+v", s.Status())
 		}
-		d.race(1, 2, 3) // it does not wait for its turn in the queue
+		d.race(1, 2, 3) // the move does not wait for the background check to reach its match
 		if n := w.checks.Load(); n > 5 {
 			t.Errorf("the move has waited for %d checks", n)
 		}

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestSeat: an operator hears through which gateway a player plays, and only from the leader.
+// TestSeat: an operator can look up the gateway through which a player is attached. Only the leader answers.
 func TestSeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 2, nil)

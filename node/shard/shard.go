@@ -38,8 +38,8 @@ type Shard struct {
 	output        []outgoing // replies and pushes of the entry that is being applied
 	habits        responseTimes
 	said          chat.Circles[game.TableID]
-	spectatorChat chat.Circles[game.TableID] // spectator chat
-	touched       []game.TableID             // tables that may have work for the leader; only while pushing
+	spectatorChat chat.Circles[game.TableID]
+	touched       []game.TableID // tables that may have work for the leader; only while pushing
 
 	creations creationQueue
 	faultLog  faultLog
@@ -50,7 +50,7 @@ type Shard struct {
 	proposed proposed
 	known    known
 	progress progress
-	scripts  atomic.Pointer[scripts] // of the newest leadership term
+	scripts  atomic.Pointer[scripts] // the scripted work of the newest leadership term
 
 	transfers atomic.Pointer[tablepb.Transfers] // as of the last entry
 	cargo     atomic.Pointer[cargo]             // the data of the open transfer of matches, once it has been read
@@ -111,7 +111,7 @@ func New(cfg Config) (*Shard, error) {
 // Status describes a replica for health pages, metrics and tests.
 type Status struct {
 	Leading      bool          // its TookOver is applied and it has not stepped down
-	Term         uint64        // of the leadership, 0 without one
+	Term         uint64        // the term in which it leads; 0 = it does not
 	Tables       int           // live tables
 	Matches      int           // correspondence matches
 	Paused       int           // matches that are paused until their game is available

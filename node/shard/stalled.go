@@ -22,7 +22,7 @@ import (
 var (
 	// errStalled is retried by clients, because another leader may play the match.
 	errStalled = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "this node cannot play the match's game")
-	// errSuspended is not retried.
+	// errSuspended answers requests once the match is paused. Clients do not retry it.
 	errSuspended = game.Errorf(wirepb.Code_INTERNAL, "the game is failing or missing; the match and its clocks are paused until it is repaired")
 )
 
@@ -126,7 +126,7 @@ func (s *Shard) resignStalled(
 	if len(v.Resigned) == 0 {
 		v.Resigned = make([]bool, len(v.Totals))
 	}
-	if v.Resigned[v.Seat] { // a repetition
+	if v.Resigned[v.Seat] { // the seat has already resigned
 		reply(accepted)
 		return nil
 	}

@@ -23,8 +23,8 @@ const (
 type takeover struct {
 	deferred bool
 	created  uint64                // tables with a higher sequence number were created in this term
-	reached  map[game.TableID]bool // their TookOver is proposed; nil = no sweep is running
-	rest     []game.TableID        // for the sweep; nil = not listed yet
+	reached  map[game.TableID]bool // tables whose TookOver is proposed; nil = no sweep is running
+	rest     []game.TableID        // tables that the sweep has yet to visit; nil = not listed yet
 	due      bool                  // the next entry carries a step of the sweep
 }
 
@@ -41,7 +41,8 @@ func (l *leadership) beginTakeover() {
 	}}, nil)
 }
 
-// continueTakeover runs once that command is applied. Correspondence matches need no TookOver, and the sleeping ones are not visited.
+// continueTakeover runs once the term's first TookOver is applied. Correspondence matches need no TookOver of their own, and the sleeping
+// ones are not visited.
 func (l *leadership) continueTakeover() {
 	awake := l.awakeMatches()
 	l.awaitReturn(awake, 0, anyAttachment)

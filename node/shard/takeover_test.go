@@ -86,7 +86,7 @@ func TestEachTableIsTakenOverOnceBeforeItsFirstCommand(t *testing.T) {
 		seatMany(c, 20, `{"limit_ms":1000}`)
 		due, _ := c.shards[0].state.NextDeadline()
 		time.Sleep(time.Duration(due)*time.Millisecond - c.shards[0].Status().Now - 8*time.Millisecond)
-		c.create(createTable(21, "bench", ``, 1, 211, 212, 213, 214), false) // logs the time: table 1 is about to time out
+		c.create(createTable(21, "bench", ``, 1, 211, 212, 213, 214), false) // advances log time to just before table 1's deadline
 		from := c.entryCount()
 		c.lead(1)
 		c.want(c.call("table.leave", tableID(20), 201, 1, &wirepb.LeaveRequest{}), wirepb.Code_NOT_OVER)
@@ -301,7 +301,7 @@ func BenchmarkSleepingLeaderChange(b *testing.B) {
 
 func benchmarkTakeover(b *testing.B, tables, matches uint64) {
 	announced := make(chan struct{}, 1)
-	var prompts [4]uint64 // of table 1
+	var prompts [4]uint64 // prompt numbers at table 1
 	s, err := New(Config{
 		Group: 7, Cluster: "c", Node: "n", Games: map[string]game.Game{"tiny": tabletest.Game{}}, MaxTables: 8192,
 		Results: &fakeResults{}, Reports: &fakeResults{}, Pool: goPool{}, DetachAfter: time.Hour,
@@ -346,7 +346,7 @@ func benchmarkTakeover(b *testing.B, tables, matches uint64) {
 		call(link.MethodCreate, 0, 0, matchSpec(seq, 0, 1, 2, 3, 4))
 	}
 	if matches > 0 {
-		time.Sleep(5 * time.Second) // their first deals and checkpoints
+		time.Sleep(5 * time.Second) // wait for the matches' first deals and checkpoints
 	}
 	for n := uint64(0); b.Loop(); n++ {
 		s.mu.Lock()

@@ -26,7 +26,8 @@ type wonHand struct{ game.Hand }
 
 func (wonHand) Left(seat int) bool { return seat == 1 }
 
-// What a player says reaches the others at once, but from who is out only who is out too; each may read again what he may know.
+// A chat message reaches the other players at once, but one from a player who is out of the hand reaches only those who are out too.
+// Players can fetch again only the messages that they may see.
 func TestTalk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, func(cfg *Config) {

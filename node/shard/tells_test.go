@@ -1,6 +1,6 @@
 //go:build !race
 
-// Rounds played by the state alone, without a goroutine that the race detector could watch.
+// These tests drive the table's state on one goroutine, so the race detector would have nothing to check.
 
 package shard
 
@@ -14,10 +14,10 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// sample holds how long windows lasted: those in which somebody was asked, and those in which nobody was.
+// sample holds the durations of claim windows: those in which a seat was prompted, and the others.
 type sample struct{ asked, others []uint64 }
 
-// auc is the probability that one of the former lasted longer than one of the latter. 0.5 = nobody can tell.
+// auc is the probability that a window with a prompt lasted longer than one without. 0.5 = the duration reveals nothing.
 func (s sample) auc() float64 {
 	others := slices.Sorted(slices.Values(s.others))
 	sum := 0.0
@@ -29,7 +29,7 @@ func (s sample) auc() float64 {
 	return sum / float64(max(len(s.asked)*len(others), 1))
 }
 
-// samples are those of windows between which everybody can tell anyway: who discarded, and who may be asked.
+// samples groups windows by public information: the set of seats that may have been prompted.
 type samples map[[4]bool]sample
 
 func (s samples) add(may [4]bool, asked bool, ms uint64) {
@@ -42,7 +42,7 @@ func (s samples) add(may [4]bool, asked bool, ms uint64) {
 	s[may] = one
 }
 
-// auc is what who compares like with like finds out on average.
+// auc is the mean AUC within the groups, weighted by their numbers of windows with a prompt.
 func (s samples) auc() float64 {
 	sum, n := 0.0, 0
 	for _, one := range s {
@@ -54,17 +54,17 @@ func (s samples) auc() float64 {
 	return sum / float64(max(n, 1))
 }
 
-// told is what the times of some rounds tell.
+// told measures how much the timing of some rounds reveals.
 type told struct {
-	alike  float64 // AUC of who compares windows that look alike otherwise
-	plain  float64 // and of who looks only at the time, where somebody may have been asked
-	all    float64 // and of who also counts the windows in which, as everybody sees, nobody can have been
-	bots   float64 // and of who would like to know whether bots were asked
+	alike  float64 // AUC among windows with the same public information
+	plain  float64 // AUC over the windows in which a human player may have been prompted
+	all    float64 // AUC over all unclaimed windows
+	bots   float64 // like alike, but for whether a bot was prompted
 	asked  int
-	median float64 // of the hands, in milliseconds
+	median float64 // median duration of a hand, in milliseconds
 }
 
-// observe plays rounds with the same deals and the same people for each set of padding parameters; none = as without the setting.
+// observe plays rounds with the given padding (nil = none). The deals and the players are the same for every padding.
 func observe(t testing.TB, rounds uint64, rules string, slow [4]float64, bots int, conceal *paddingParams) told {
 	t.Helper()
 	var plain, all sample
@@ -102,8 +102,8 @@ func observe(t testing.TB, rounds uint64, rules string, slow [4]float64, bots in
 
 const peoplesRules = `{"min_claim_ms":700}`
 
-// TestTimeTells is an attack: who watches how long it takes from a discard to the next event would like to know
-// whether somebody was offered it and passed. Without the setting he nearly always does.
+// TestTimeTells simulates a timing attack: an observer uses the time from a discard to the next event to infer whether a player could
+// have claimed the tile and passed. Without padding, that nearly always works.
 func TestTimeTells(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
@@ -129,7 +129,7 @@ func TestTimeTellsNothingOfBots(t *testing.T) {
 	}
 }
 
-// BenchmarkTimeTells is the curve that usual was chosen from: what is found out, and how much longer hands last. By hand:
+// BenchmarkTimeTells measures the curve that usual was chosen from: how much timing reveals, and how much longer hands last. Run:
 //
 //	go test ./node/shard -run '^$' -bench TimeTells -benchtime 1x
 func BenchmarkTimeTells(b *testing.B) {

@@ -28,7 +28,7 @@ const (
 
 // departures is the leader's choice of matches to transfer to another shard.
 type departures struct {
-	rest    []game.TableID // not looked at in this pass, oldest first
+	rest    []game.TableID // tables not yet examined in this pass, oldest first
 	offered []game.TableID
 	freeze  *freezeRequest // waits for the next entry
 	probed  time.Time

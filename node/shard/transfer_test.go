@@ -181,7 +181,7 @@ func TestCancelledTransfer(t *testing.T) {
 	})
 }
 
-// Neither a live table nor a match with a player or with unsaved changes moves, also if the player comes after the offer.
+// Live tables do not move, nor do matches with unsaved changes or an attached player, even one who attaches after the offer.
 func TestOnlySleepingMatchesMove(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := shardOn(t, storetest.NewMatches(), tabletest.Game{})

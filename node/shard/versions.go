@@ -39,8 +39,8 @@ func (c *Config) prepare(g game.Game, create *tablepb.Create) (unknown string) {
 // validText returns a game's error as valid UTF-8, for a protobuf string.
 func validText(err error) string { return string([]rune(err.Error())) }
 
-// lacks reports whether a node with these games could not play a table as leader. That includes a match that only this replica may have
-// quarantined: leaders change many times in its life.
+// lacks reports whether a node with these games could not play a table as leader. That includes a Go game's match that this replica has
+// quarantined, because other replicas may still be able to play it.
 func lacks(games map[string]game.Game, f state.Facts) bool {
 	if !f.Scripted {
 		stopped := f.Match && f.Quarantined

@@ -181,7 +181,7 @@ func TestCompatibleReleaseKeepsTables(t *testing.T) {
 		r.open(1, 1, 2, ``)
 		r.play(1, 1)
 		r.deploy(v2, 0, 0)
-		r.open(2, 1, 2, `{"double":false}`) // as a room on the new build completes its rules
+		r.open(2, 1, 2, `{"double":false}`) // a room on the new build adds the new option to its rules
 		r.play(2, 1)
 		for step, g := range []game.Game{v2, v2, v2, v1, v1, v1} {
 			r.deploy(g, step%3, step%3)

@@ -18,7 +18,7 @@ import (
 type gateway struct {
 	c     *cluster
 	hand  uint32
-	items []*wirepb.WatchedItem // of that hand
+	items []*wirepb.WatchedItem // the items received for the current hand
 	over  bool
 	asked int
 }
@@ -42,10 +42,10 @@ func (g *gateway) ask(seq uint64) {
 	g.items, g.over = append(g.items, m.Watched.Items...), m.Watched.Over
 }
 
-// slowly is a table at which a hand takes about four minutes.
+// slowly holds rules with which a hand takes about four minutes.
 const slowly = `{"turns":30,"hold_ms":8000}`
 
-// What happens at a table is shown three minutes later, to all alike, also by the next leader, and leaves nothing in the log.
+// All spectators see the same events three minutes late, also under the next leader. Watching writes nothing to the log.
 func TestWatch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 2, nil)
@@ -79,7 +79,7 @@ func TestWatch(t *testing.T) {
 		synctest.Wait()
 		c.lead(1)
 		c.want(<-waiting, wirepb.Code_NOT_LEADER)
-		for !first.over { // ask demands that there is no gap and no repetition
+		for !first.over { // ask checks that there is no gap and no repetition
 			first.ask(1)
 		}
 		if last := first.items[len(first.items)-1].GetView(); first.hand != 2 || !last.GetRoundEnded() {
@@ -89,7 +89,7 @@ func TestWatch(t *testing.T) {
 	})
 }
 
-// A hand that is over is shown at once, and the next one as late as ever.
+// A finished hand is shown at once, and the next hand is delayed again.
 func TestWatchUntilTheEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, nil)
@@ -115,7 +115,7 @@ func TestWatchUntilTheEnd(t *testing.T) {
 	})
 }
 
-// A show ends once nobody has asked for a while, and with it what the table keeps for it.
+// A show ends after a while without requests, and the table then drops its recordings.
 func TestNobodyWatches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, func(cfg *Config) { cfg.WatchDelay = time.Millisecond })
@@ -140,7 +140,7 @@ func TestNobodyWatches(t *testing.T) {
 	})
 }
 
-// Tables that are watched cost others nothing: there is a bound, and what is asked of tables that never were waits for one entry.
+// A shard serves spectators at no more than maxShows tables, and answers BUSY for further ones.
 func TestTooManyShows(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, nil)
@@ -157,7 +157,7 @@ func TestTooManyShows(t *testing.T) {
 	})
 }
 
-// What those who watch say to each other goes out with what gateways ask for, and neither to the seats nor from them.
+// Spectator chat is delivered in the replies to gateways' long polls. Seated players can neither read it nor post to it.
 func TestCheer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 2, func(cfg *Config) {

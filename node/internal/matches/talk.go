@@ -21,7 +21,7 @@ const (
 	// A player's chat rate limit in one match, the same as at a live table.
 	talkBurst, talkEvery = 5, 2 * time.Second
 	maxSpeakers          = 50_000
-	// maxLines is the most messages that a fetch reads. Both players of a match fit.
+	// maxLines is the most messages that a fetch reads. A match keeps 100 per player, so that covers all of a two-player match.
 	maxLines = 200
 )
 
