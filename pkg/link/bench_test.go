@@ -38,8 +38,7 @@ func BenchmarkPush(b *testing.B) {
 	b.ReportMetric(float64(b.N)/float64(n.Stats().Out.Writes), "pushes/write")
 }
 
-// BenchmarkPushPaced sends 25,000 pushes a second in bursts, and reports the processor time of
-// each, both ends together.
+// BenchmarkPushPaced sends 25,000 pushes a second in bursts, and reports the CPU time per push for both ends together.
 func BenchmarkPushPaced(b *testing.B) {
 	const burst = 25
 	var received atomic.Int64
@@ -69,7 +68,7 @@ func BenchmarkPushPaced(b *testing.B) {
 	b.ReportMetric(float64(b.N)/float64(n.Stats().Out.Writes), "pushes/write")
 }
 
-// cpuTime is the processor time of this process so far.
+// cpuTime returns the CPU time that this process has used.
 func cpuTime(b *testing.B) time.Duration {
 	var use syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &use); err != nil {

@@ -84,8 +84,7 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// WithDefaults fills in zero fields and refuses values that cannot work. Dial, Accept, Serve and
-// NewPool call it themselves.
+// WithDefaults fills in zero fields and refuses values that cannot work. Dial, Serve and NewPool call it themselves.
 func (c Config) WithDefaults() (Config, error) {
 	setDefault(&c.Versions, versions.Link())
 	setDefault(&c.PingEvery, 50*time.Millisecond)

@@ -44,7 +44,7 @@ type Conn struct {
 	nc      *peer.Conn
 	peer    peer.Peer
 	handler Handler
-	dialed  bool         // by this end
+	dialed  bool         // this end dialed the connection
 	born    time.Time    // when the handshake completed
 	in      *wire.Reader // owned by read
 	filled  bool         // owned by read; a call of Handler.Drained is due
@@ -56,7 +56,7 @@ type Conn struct {
 	ignored  atomic.Uint64
 	overdue  atomic.Bool          // see Overdue
 	stopping atomic.Bool          // see Stopping
-	level    atomic.Uint32        // see linkpb.Ping
+	level    atomic.Uint32        // the dialing peer's Config.Level, from its first ping
 	window   atomic.Int64         // Config.FlushWindow, or the value that the dialing end has sent
 	cpu      func() time.Duration // CPU time of this process
 
@@ -64,7 +64,7 @@ type Conn struct {
 	err     error          // written before closing is closed
 	closing chan struct{}  // closed by end
 	done    chan struct{}  // closed when all goroutines are gone
-	writers sync.WaitGroup // write and keepAlive
+	writers sync.WaitGroup // the write and keepAlive goroutines
 }
 
 // Stats counts what happened on a link.
@@ -328,7 +328,7 @@ func (c *Conn) hear(now time.Time, before uint64) uint64 {
 // quiet measures how long a peer has been silent, excluding pauses of this process.
 type quiet struct {
 	every, deadAfter time.Duration
-	last             time.Time // of the last tick
+	last             time.Time // time of the last tick
 	heard            uint64    // value of Conn.received at the last tick
 	silence          time.Duration
 }

@@ -11,7 +11,7 @@ import (
 
 // Limits on remembering peers that have no link.
 const (
-	forgetAfter = 10 * time.Minute // for a lost gateway
+	forgetAfter = 10 * time.Minute // how long a gateway without a link stays listed
 	maxLost     = 256              // per role; beyond it the longest-silent peer is forgotten
 )
 

@@ -23,7 +23,7 @@ func meet(t *testing.T, dialer, acceptor Config, stop <-chan struct{}) (d, a *Co
 	return d, a
 }
 
-// shows wants that the contacts are these, with a silence from less to most.
+// shows checks that got equals want, and that the time since each last contact is between less and most.
 func shows(t *testing.T, when string, got []Contact, less, most time.Duration, want ...Contact) {
 	t.Helper()
 	for i := range got {
@@ -47,7 +47,7 @@ func TestContactsOfANode(t *testing.T) {
 			t.Errorf("of nobody: %#v, want an empty list", list)
 		}
 
-		// The other node's link to this one, and this one's to it.
+		// Two links between the nodes, one dialed by each.
 		mute := make(chan struct{})
 		theirs, accepted := meet(t, other, self, mute)
 		time.Sleep(3 * time.Second)
@@ -65,14 +65,14 @@ func TestContactsOfANode(t *testing.T) {
 			t.Errorf("the gateways' levels are %v", levels)
 		}
 
-		// One way falls silent: the other one still says that there is contact.
+		// One link times out. The other keeps the contact time fresh.
 		close(mute)
 		<-accepted.Done()
 		<-theirs.Done()
 		shows(t, "one way silent", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond,
 			Contact{Name: "node-2", Role: peer.RoleNode, Linked: true}, Contact{Name: "gateway-1", Role: peer.RoleGateway, Linked: true})
 
-		// Both are lost: the time grows, and both stay.
+		// The node and the gateway lose their links. Both stay listed, and the time since contact grows.
 		mine.Close()
 		gate.Close()
 		<-mine.Done()
@@ -88,7 +88,7 @@ func TestContactsOfANode(t *testing.T) {
 	})
 }
 
-// TestHeard: silence counts from the last word, not from the last look, and an end is no word.
+// Heard follows the last data received. Neither a keep-alive check nor the closing of the link counts as contact.
 func TestHeard(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, n := pipePair(t, plain, Handler{})
@@ -122,7 +122,7 @@ func TestHeard(t *testing.T) {
 	})
 }
 
-// TestNewestContactCounts: of two links that end it is no matter which one ends last.
+// The latest contact on either of a peer's two links counts, whichever link closes last.
 func TestNewestContactCounts(t *testing.T) {
 	for _, staleLast := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
@@ -146,8 +146,7 @@ func TestNewestContactCounts(t *testing.T) {
 	}
 }
 
-// TestContactsAreBounded: whoever comes and goes under ever new names, little stays, and what stays
-// is the newest.
+// When peers keep connecting under new names, Contacts retains only a limited number of them, the most recent.
 func TestContactsAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var contacts Contacts

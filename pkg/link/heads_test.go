@@ -10,17 +10,17 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// FuzzHeads: what is read and written by hand is what protobuf reads and writes. The seeds are each field that there may ever be, alone.
+// FuzzHeads compares the hand-written codec with package proto. The seeds try each field number alone, including unused ones.
 func FuzzHeads(f *testing.F) {
 	for number := protowire.Number(1); number < 24; number++ {
 		for _, field := range [][]byte{
 			protowire.AppendVarint(protowire.AppendTag(nil, number, protowire.VarintType), 1<<63|1<<31|5),
 			protowire.AppendFixed64(protowire.AppendTag(nil, number, protowire.Fixed64Type), 7),
-			protowire.AppendString(protowire.AppendTag(nil, number, protowire.BytesType), "\x08\x01"), // a text, and a message too
+			protowire.AppendString(protowire.AppendTag(nil, number, protowire.BytesType), "\x08\x01"), // valid both as a string and as a message
 			protowire.AppendString(protowire.AppendTag(nil, number, protowire.BytesType), "\xff"),
 		} {
 			f.Add(field)
-			f.Add(protowire.AppendBytes(protowire.AppendTag(nil, 12, protowire.BytesType), field)) // in a Family
+			f.Add(protowire.AppendBytes(protowire.AppendTag(nil, 12, protowire.BytesType), field)) // nested in Request.Family
 		}
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {

@@ -68,7 +68,7 @@ func TestNodesPingEachOtherSlowly(t *testing.T) {
 	})
 }
 
-// Whichever end falls silent.
+// An operator's link has a longer heartbeat timeout, at both ends.
 func TestAnOperatorsLinkIsPatient(t *testing.T) {
 	for _, roles := range [][2]string{{peer.RoleAdmin, peer.RoleNode}, {peer.RoleNode, peer.RoleAdmin}} {
 		synctest.Test(t, func(t *testing.T) {
@@ -166,13 +166,12 @@ func TestSilentPeerIsDead(t *testing.T) {
 	})
 }
 
-// However long this process does not run, it is the peer's silence that counts: the time that
-// passed between two ticks which came in time, and no more than two of them for one that came late.
+// A pause of this process must not time the peer out: a late tick counts as at most two tick intervals of silence.
 func TestOwnPauseIsNotThePeersSilence(t *testing.T) {
 	const every, deadAfter = 50 * time.Millisecond, 300 * time.Millisecond
 	for name, c := range map[string]struct {
-		ticks []time.Duration // since the tick before; negative = the peer was heard meanwhile
-		dead  int             // the tick at which it is called dead; -1 = never
+		ticks []time.Duration // time since the previous tick; negative = data arrived in that time
+		dead  int             // the tick at which the peer times out; -1 = never
 	}{
 		"silent from the start":             {[]time.Duration{50e6, 50e6, 50e6, 50e6, 50e6, 50e6}, 5},
 		"never silent":                      {[]time.Duration{-50e6, -50e6, -50e6, -50e6, -50e6, -50e6, -50e6, -50e6}, -1},

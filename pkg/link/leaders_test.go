@@ -51,7 +51,7 @@ func TestLeaders(t *testing.T) {
 func TestLeadersProperties(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var l Leaders
-		highest := map[uint32]uint64{} // by group
+		highest := map[uint32]uint64{} // highest term of each group
 		said := map[Route]bool{}       // announcements for any group
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			before, copied := l, maps.Clone(l.routes)

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// TestOrders: what changes something is noted as the command is written, and questions and dry runs are not.
+// A mutating call is described for the audit log as the operator's command. Queries and dry runs get no description.
 func TestOrders(t *testing.T) {
 	for _, c := range []struct {
 		method string

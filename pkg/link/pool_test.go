@@ -27,7 +27,7 @@ func serve(t testing.TB, ln net.Listener, cfg Config, h Handler) (stop func()) {
 		}
 	})
 	running.Go(func() {
-		// The end of the port ends it, so the listener is closed before the links.
+		// Serve stops when the port closes, not with ctx, so the listener is closed before the links.
 		if err := Serve(context.WithoutCancel(ctx), port, cfg, h); ctx.Err() == nil {
 			t.Errorf("Serve: %v", err)
 		}
@@ -114,8 +114,7 @@ func TestPoolReportsRefusal(t *testing.T) {
 	expect(t, events, "up node-1")
 }
 
-// A process that dies right after its start is as dead as an old one, even though a young link that
-// broke is not replaced at once.
+// The pool reports Loss.Refused even for a short-lived link, which it does not redial at once.
 func TestPoolReportsRefusalOfAYoungLink(t *testing.T) {
 	ln := listen(t)
 	conns := make(chan *Conn, 16)
@@ -173,7 +172,7 @@ func TestPoolTargets(t *testing.T) {
 	}
 	for _, addr := range []string{addrs[0], addrs[0]} { // back at another address, back at the same one
 		p.SetTargets(nil)
-		p.SetTargets(map[string]string{"node-1": addr}) // waits for the end of the old one
+		p.SetTargets(map[string]string{"node-1": addr}) // the new target dials only after the old one has stopped
 		expect(t, events, "down node-1", "up node-1")
 	}
 	p.Close()
@@ -315,7 +314,7 @@ func TestServeEnds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stranger, err := net.Dial("tcp", ln.Addr().String()) // says nothing
+	stranger, err := net.Dial("tcp", ln.Addr().String()) // never sends a handshake
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,11 +21,11 @@ const keepBuffer = 1 << 20
 type queue struct {
 	// Immutable.
 	maxFrame, maxFrames, maxBytes int
-	wake                          chan struct{} // capacity 1: something is pending
+	wake                          chan struct{} // capacity 1; signals the writer that frames are pending
 
 	mu      sync.Mutex
-	room    sync.Cond // for awaitRoom
-	stalled bool      // awaitRoom waits
+	room    sync.Cond // wakes awaitRoom when the queue is emptied or closed
+	stalled bool      // awaitRoom is blocked
 	closed  bool
 	buf     []byte // encoded frames that wait to be written
 	scratch []byte // the message that is being added
@@ -37,7 +37,7 @@ type queue struct {
 type QueueStats struct {
 	Frames uint64 // frames queued for writing
 	Bytes  uint64 // bytes queued for writing
-	Writes uint64 // system calls
+	Writes uint64 // batches handed to the writer
 	Full   uint64 // frames refused with ErrFull
 	Stalls uint64 // times that reading requests paused until the peer had read its answers
 }

@@ -78,7 +78,7 @@ func TestFlushWindow(t *testing.T) {
 	}
 }
 
-// Who does not read his answers gets no more requests read, for longer than silence may last, and loses nothing by it.
+// A node stops reading requests from a peer that does not read its responses. The stall may outlast DeadAfter, and no call is lost.
 func TestUnreadAnswersStopRequests(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const calls = 1000

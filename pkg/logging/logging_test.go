@@ -80,7 +80,7 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// TestFile: whatever happens to the file, the next line stands in the one that has the name.
+// Whatever happens to the log file, the next line goes to the file at the configured path.
 func TestFile(t *testing.T) {
 	for name, harm := range map[string]func(t *testing.T, path string){
 		"renamed": func(t *testing.T, path string) {
@@ -137,7 +137,7 @@ func TestFile(t *testing.T) {
 	}
 }
 
-// TestFolderGone: nothing can be written for a while, and what was lost is said.
+// Lines are lost while the log directory is missing, and the loss is reported afterwards.
 func TestFolderGone(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "logs")
 	path := filepath.Join(dir, "log")
@@ -181,7 +181,7 @@ func TestFullDisk(t *testing.T) {
 	}
 }
 
-// TestHalfLine: what a full disk cut off is not glued to the next line.
+// After a partial write, as on a full disk, the next entry starts on a new line.
 func TestHalfLine(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "log")
 	f := &file{path: path}
@@ -195,7 +195,7 @@ func TestHalfLine(t *testing.T) {
 	if _, err := f.open.WriteString("tw"); err != nil {
 		t.Fatal(err)
 	}
-	f.torn = true // as write notes it
+	f.torn = true // as after a partial write
 	if err := f.write([]byte("three\n")); err != nil {
 		t.Fatal(err)
 	}
@@ -209,7 +209,7 @@ func TestHalfLine(t *testing.T) {
 
 // gate is a sink that blocks while it is shut, and may fail.
 type gate struct {
-	mu   sync.Mutex // held = shut
+	mu   sync.Mutex // writes block while it is held
 	fail error
 	text bytes.Buffer
 }
@@ -223,18 +223,17 @@ func (g *gate) Write(p []byte) (int, error) {
 	return g.text.Write(p)
 }
 
-// TestBlocked: a sink that takes nothing delays nobody; the bounds hold, and every line is
-// either there or counted.
+// A blocked sink does not block callers. The queue stays within its limits, and every line is written or counted as lost.
 func TestBlocked(t *testing.T) {
 	for _, c := range []struct {
 		name, line string
-		all, lost  int // lost: at least
+		all, lost  int // lines logged, and the minimum that must be lost
 	}{
 		{"lines", "x", maxLines + 1000, 999},
 		{"bytes", strings.Repeat("x", 64<<10), maxBytes>>16 + 50, 49},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) { // where Close has all the time it needs
+			synctest.Test(t, func(t *testing.T) { // in fake time, a slow machine cannot make Close time out
 				var g gate
 				l := open(t, Config{Out: &g})
 				synctest.Wait() // a writer that starts late would report the loss in two parts
@@ -263,7 +262,7 @@ func TestBlocked(t *testing.T) {
 	}
 }
 
-// TestBack: the loss is said once writing works, even if nobody logs any more, and once.
+// Lost lines are reported exactly once when writing works again, even if nothing more is logged.
 func TestBack(t *testing.T) {
 	for name, fail := range map[string]error{"full": syscall.ENOSPC, "broken pipe": syscall.EPIPE, "closed": os.ErrClosed} {
 		t.Run(name, func(t *testing.T) {
@@ -291,7 +290,7 @@ func TestBack(t *testing.T) {
 	}
 }
 
-// TestCloseBlocked: the end of a process does not wait for a sink that takes nothing.
+// Close gives up on a blocked sink, so that the process can exit.
 func TestCloseBlocked(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, w := io.Pipe()
@@ -309,7 +308,7 @@ func TestCloseBlocked(t *testing.T) {
 	})
 }
 
-// TestPipeWithoutReader: a named pipe that nobody reads is no log file.
+// Open rejects a named pipe that has no reader.
 func TestPipeWithoutReader(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "pipe")
 	if err := syscall.Mkfifo(path, 0o600); err != nil {
@@ -321,7 +320,7 @@ func TestPipeWithoutReader(t *testing.T) {
 	}
 }
 
-// TestVary: another level holds for a time, unless the settings say something else meanwhile.
+// A level override lasts for its duration, unless the level is set again meanwhile.
 func TestVary(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, err := Open(Config{Out: io.Discard})
@@ -346,7 +345,7 @@ func TestVary(t *testing.T) {
 		time.Sleep(20 * time.Second)
 		is("debug", 40*time.Second)
 		l.Vary("warn", time.Minute)
-		time.Sleep(50 * time.Second) // the first minute is over, and does not count
+		time.Sleep(50 * time.Second) // past the expiry of the first override, which was replaced
 		is("warn", 10*time.Second)
 		time.Sleep(11 * time.Second)
 		is("info", 0)

@@ -27,8 +27,7 @@ func (g *gate) lines() []string {
 	return lines
 }
 
-// faked runs f with a log in fake time; wrote wants that just these lines were written since it
-// was called last.
+// faked runs f with a log in fake time. wrote checks that exactly the given lines were written since its previous call.
 func faked(t *testing.T, f func(t *testing.T, l *Log, wrote func(want ...string))) {
 	synctest.Test(t, func(t *testing.T) {
 		g := new(gate)
@@ -67,7 +66,7 @@ func TestRepeats(t *testing.T) {
 		time.Sleep(time.Nanosecond)
 		wrote(`level=WARN msg="no heartbeat" repeated=8 group=4 backoff=7s`)
 
-		// What goes on is said once a window, and the last word is not lost.
+		// A warning that keeps repeating is summarized once per window, including its final repeats.
 		time.Sleep(time.Second / 2)
 		for range 15 {
 			beat(4, time.Minute)
@@ -77,7 +76,7 @@ func TestRepeats(t *testing.T) {
 		time.Sleep(window)
 		wrote(`level=WARN msg="no heartbeat" repeated=5 group=4 backoff=1m0s`)
 
-		// What has been quiet for a window is news again.
+		// After a window without repeats, the warning is written immediately again.
 		time.Sleep(window)
 		wrote()
 		beat(4, time.Second)
@@ -150,8 +149,7 @@ func TestEqual(t *testing.T) {
 	}
 }
 
-// TestRepeatedLine: the line that counts is the same one, wherever its attributes come from, and
-// says what held when it was logged.
+// The summary line has the attributes of both the logger and the call, with the values that they had when they were logged.
 func TestRepeatedLine(t *testing.T) {
 	faked(t, func(t *testing.T, l *Log, wrote func(want ...string)) {
 		owned := map[string]int{"n": 1}
@@ -166,11 +164,11 @@ func TestRepeatedLine(t *testing.T) {
 	})
 }
 
-// TestSiblings: loggers made from one logger keep apart, and what a caller passes stays his.
+// Loggers derived from one parent do not share attributes, and the caller's arguments are not modified.
 func TestSiblings(t *testing.T) {
 	faked(t, func(t *testing.T, l *Log, wrote func(want ...string)) {
 		parent := l.Logger
-		for i := range 5 { // whatever the capacities of slices then are
+		for i := range 5 { // vary the slices' spare capacity, to expose aliasing by append
 			parent = parent.With("p", i)
 			one, two := parent.With("x", 1), parent.With("y", 2)
 			for range 2 {
@@ -196,7 +194,7 @@ func TestSiblings(t *testing.T) {
 	})
 }
 
-// TestManyKinds: beyond the bound lines are written as they come, and nobody is forgotten for them.
+// Beyond maxKinds, new lines are written as they come and do not evict the tracked ones.
 func TestManyKinds(t *testing.T) {
 	faked(t, func(t *testing.T, l *Log, wrote func(want ...string)) {
 		var want []string
@@ -271,7 +269,7 @@ func TestEveryLineCounts(t *testing.T) {
 	})
 }
 
-// TestNoteInAValue: a value that logs when it is asked does not hang the log.
+// A value that logs while it is being formatted does not deadlock the log.
 func TestNoteInAValue(t *testing.T) {
 	faked(t, func(t *testing.T, l *Log, wrote func(want ...string)) {
 		l.Warn("w", "v", chatty{l.Logger})
@@ -289,7 +287,7 @@ func (c chatty) LogValue() slog.Value {
 	return slog.StringValue("value")
 }
 
-// TestHandler: the log keeps what slog asks of handlers.
+// The log's handler meets the slog.Handler contract.
 func TestHandler(t *testing.T) {
 	var out bytes.Buffer
 	var l *Log

@@ -139,7 +139,7 @@ func TestAuto(t *testing.T) {
 	}
 }
 
-// TestMinClaim checks that with a least time every discard's window, whether it has offers or not,
+// TestMinClaim checks that with min_claim_ms every discard's claim window, whether it has offers or not,
 // is held until it is released, and that nothing else in the game changes.
 func TestMinClaim(t *testing.T) {
 	with, without := mustRules(t, `{"min_claim_ms":700}`), mahjong.DefaultRules()

@@ -32,7 +32,7 @@ func FuzzUnmarshal(f *testing.F) {
 	})
 }
 
-// TestFirstOptionsArePinned: hands that are in play, or in an archive, are read by the place of each option.
+// Options are encoded by position, so reordering them would corrupt running and archived hands.
 func TestFirstOptionsArePinned(t *testing.T) {
 	rules := mustRules(t, `{"mode":"xueliu","base":2,"cap":3,"swap":false,"zimo":"fan","jiangdui":false,"daiyaojiu":4,"jingoudiao":true,`+
 		`"menqing":true,"zhongzhang":false,"haidi":true,"tiandihu":5,"qianggang":false,"multi_hu":true,"transfer":"none","late_bugang":"pay",`+
@@ -44,8 +44,8 @@ func TestFirstOptionsArePinned(t *testing.T) {
 	}
 }
 
-// TestLaterOptions: a hand without later options has the bytes and rules of builds that know none, and
-// what such builds cannot know has a version that they refuse.
+// A hand that uses none of the newer options is encoded exactly as in older builds. One that does gets a format version that
+// older builds reject.
 func TestLaterOptions(t *testing.T) {
 	plainHand := mustMarshal(t, mustNew(t, mahjong.DefaultRules(), testDeal(1)))
 	if v, size := plainHand[0], len(plainHand); v != 2 || size != 1+80+2+mahjong.NumTiles {

@@ -246,7 +246,7 @@ func TestEvaluatorAgreesWithBacktracking(t *testing.T) {
 			if ok {
 				wins++
 			}
-			more := 0 // by a self-draw
+			more := 0 // extra fan for a self-draw
 			if ok && r.MenQing && r.MenQingZimo && !hasOpenMeld(s.Melds) {
 				more = 1
 			}
@@ -285,7 +285,7 @@ func TestJiangQiDui(t *testing.T) {
 			}
 		}
 	}
-	if hands != 126 { // one root 6, two 60, three 60
+	if hands != 126 { // 6 hands with one root (four of a kind), 60 with two, 60 with three
 		t.Fatalf("%d hands", hands)
 	}
 }
@@ -334,7 +334,7 @@ func ready(s *mahjong.Shape) bool { return s.Waits() != 0 }
 func anyShape(s *mahjong.Shape) bool {
 	for k := range s.Concealed {
 		if held(s, k) < 4 {
-			s.Concealed[k]++ // to fourteen
+			s.Concealed[k]++ // add the fourteenth tile
 			return true
 		}
 	}

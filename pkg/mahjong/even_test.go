@@ -8,11 +8,11 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// deviations is how far a shuffle is from an even one, each in standard deviations of a χ² sum: of
-// the tiles over the places, of the pairs of neighbours, and of the directions of the swap.
+// deviations measures how far a shuffle is from uniform, in standard deviations of three χ² statistics: tile positions,
+// pairs of adjacent tiles, and swap directions.
 type deviations struct{ places, neighbours, directions float64 }
 
-// most is the bound for an even shuffle: the chance of exceeding it is less than one in a million,
+// most is the deviation allowed for a uniform shuffle: the chance of exceeding it is less than one in a million,
 // and seeds are fixed, so the test always gives the same result.
 const most = 5
 
@@ -20,7 +20,7 @@ func (d deviations) even() bool {
 	return math.Abs(d.places) < most && math.Abs(d.neighbours) < most && d.directions < 3*most
 }
 
-// measure counts over many deals.
+// measure computes the deviations over the given number of deals.
 func measure(deals uint64, deal func(n uint64) mahjong.Deal) (d deviations) {
 	const tiles = mahjong.NumTiles
 	var at, next [tiles][tiles]int
@@ -60,7 +60,7 @@ func measure(deals uint64, deal func(n uint64) mahjong.Deal) (d deviations) {
 
 func square(x float64) float64 { return x * x }
 
-// TestDealIsEven looks at the walls and directions of many seeds.
+// TestDealIsEven checks that walls and swap directions are uniformly distributed over many seeds.
 func TestDealIsEven(t *testing.T) {
 	deals := slowly(evenDeals, manyEvenDeals)
 	d := measure(deals, func(n uint64) mahjong.Deal { return mahjong.DealFromSeed(seeded(n), 0) })
@@ -114,7 +114,7 @@ func shuffled(index func(i int) int, direction int) mahjong.Deal {
 	return d
 }
 
-// TestUnevenDealsAreFound checks that each is found, and that an even one passes.
+// TestUnevenDealsAreFound checks that measure detects each shuffle in unfair, and passes a uniform one.
 func TestUnevenDealsAreFound(t *testing.T) {
 	const deals = 4_000
 	measured := func(deal func(rng *rand.Rand) mahjong.Deal) deviations {

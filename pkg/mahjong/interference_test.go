@@ -15,7 +15,7 @@ type onlooker struct {
 	h      *mahjong.Hand
 	viewer int
 	told   []*mahjong.Event
-	// leak, if not nil, shows something more, to check that it would be found.
+	// leak, if not nil, exposes hidden information on purpose, to check that the test detects it.
 	leak func(h *mahjong.Hand, viewer int) any
 }
 
@@ -95,8 +95,8 @@ func compare(t *testing.T, pair *mahjongtest.Pair, leak func(*mahjong.Hand, int)
 			sum.events++
 		}
 		one, two := a.look(), b.look()
-		// Without a least time a window closes when nobody is left to answer, and the time of that
-		// gives something away. What is told stays the same.
+		// Without MinClaimMs a claim window closes as soon as no answer is pending, so its timing may differ between the two
+		// hands. The events are still the same.
 		if pair.Rules.MinClaimMs == 0 && (inWindow(&one.View) || inWindow(&two.View)) {
 			continue
 		}
@@ -174,7 +174,7 @@ var leaks = map[string]func(h *mahjong.Hand, viewer int) any{
 	},
 }
 
-// other is a seat that viewer sees little of.
+// other returns a seat that is not the viewer's.
 func other(viewer int) int { return (viewer + 1) % mahjong.Seats }
 
 func waits(h *mahjong.Hand, seat int) mahjong.KindSet {
@@ -203,7 +203,7 @@ func TestLeaksAreFound(t *testing.T) {
 			pair := pairOf(t, n, func(rules *mahjong.Rules) { rules.HideAnGang, rules.ShowWinners = true, false })
 			found = compare(t, pair, leak, newTally()) != ""
 		}
-		if !found && hiddenHands > 100 { // some need one hand in hundreds
+		if !found && hiddenHands > 100 { // some leaks show in only one of several hundred hands
 			t.Errorf("%s: not found", name)
 		}
 	}

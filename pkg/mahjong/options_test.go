@@ -128,8 +128,8 @@ func TestPresets(t *testing.T) {
 	}
 }
 
-// TestOptions holds the list of options and the fields of Rules together. What is accepted beside each value, the
-// contract tests of package tablegame try.
+// TestOptions checks that Options matches the fields of Rules. The contract tests of package tablegame check which values
+// are accepted.
 func TestOptions(t *testing.T) {
 	standard := plain(t, mahjong.DefaultRules()).(map[string]any)
 	for _, o := range mahjong.Options() {

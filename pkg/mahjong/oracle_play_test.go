@@ -8,7 +8,7 @@ import (
 
 // How the oracle plays: turns, windows, gangs and the end. Numbers refer to RULES.md.
 
-func (o *oracle) begin() { // 4.1
+func (o *oracle) begin() { // RULES.md 4.1
 	o.turn, o.tile, o.opening, o.lastGang = o.deal.Dealer, mahjong.NoTile, true, -1
 	if o.settled() {
 		return
@@ -37,20 +37,20 @@ func (o *oracle) draw(i int, replaced bool, gang int) {
 	o.turn, o.tile, o.replaced, o.lastGang = i, o.takeTile(), replaced, gang
 	o.afterPeng, o.opening, o.firstDraw = false, false, !s.drew
 	s.drew = true
-	s.lock, s.passed = -1, map[mahjong.Kind]bool{} // 6.2
+	s.lock, s.passed = -1, map[mahjong.Kind]bool{} // RULES.md 6.2
 	o.give(i, o.tile)
 	o.event++
 	o.mustWin()
 }
 
-func (o *oracle) mustWin() { // 5.8
+func (o *oracle) mustWin() { // RULES.md 5.8
 	if o.MustHuLast4 && o.wall() <= 4 && o.turnHu() {
 		o.selfDraw()
 	}
 }
 
 func (o *oracle) turnHu() bool {
-	if o.afterPeng { // 4.2
+	if o.afterPeng { // RULES.md 4.2
 		return false
 	}
 	_, ok := o.value(o.shape(o.turn), 0)
@@ -62,7 +62,7 @@ func (o *oracle) turnOffer() (hu bool, an, bu []mahjong.Kind, discard []mahjong.
 	i := o.turn
 	s := &o.seat[i]
 	hu = o.turnHu()
-	sameWaits := func(k mahjong.Kind, change func(*mahjong.Shape)) bool { // 13.4
+	sameWaits := func(k mahjong.Kind, change func(*mahjong.Shape)) bool { // RULES.md 13.4
 		if !o.locked(i) {
 			return true
 		}
@@ -93,9 +93,9 @@ func (o *oracle) turnOffer() (hu bool, an, bu []mahjong.Kind, discard []mahjong.
 		}
 	}
 	switch {
-	case o.locked(i): // 13.2
+	case o.locked(i): // RULES.md 13.2
 		discard = []mahjong.Tile{o.tile}
-	case o.holdsVoid(i): // 3.2
+	case o.holdsVoid(i): // RULES.md 3.2
 		for _, t := range s.hand {
 			if t.Kind().Suit() == s.void {
 				discard = append(discard, t)
@@ -127,7 +127,7 @@ func (o *oracle) selfDraw() {
 		extra++
 	}
 	fan, _ := o.value(o.shape(i), extra)
-	if o.xueliu() { // 13.2
+	if o.xueliu() { // RULES.md 13.2
 		if o.opening {
 			o.tile = slices.Max(s.hand)
 		}
@@ -143,7 +143,7 @@ func (o *oracle) selfDraw() {
 		}
 	}
 	points := o.Base << fan
-	if o.lastGang >= 0 && o.gangs[o.lastGang].feeder >= 0 && o.DianGangHua == "dianpao" { // 7.6
+	if o.lastGang >= 0 && o.gangs[o.lastGang].feeder >= 0 && o.DianGangHua == "dianpao" { // RULES.md 7.6
 		payers = []int{o.gangs[o.lastGang].feeder}
 	} else if o.Zimo == "di" {
 		points += o.Base
@@ -159,7 +159,7 @@ func (o *oracle) selfDraw() {
 	}
 }
 
-// openWindow offers a discard or a declared bu-gang to the others: 5.1, 7.4.
+// openWindow offers a discard or a declared bu-gang to the other seats (RULES.md 5.1, 7.4).
 func (o *oracle) openWindow(t mahjong.Tile, rob bool) {
 	o.open, o.rob, o.claimed, o.hold = true, rob, t, o.MinClaimMs > 0
 	o.offers, o.answer = [4]oracleOffer{}, [4]mahjong.Action{}
@@ -198,7 +198,7 @@ func (o *oracle) openWindow(t mahjong.Tile, rob bool) {
 				offer.gang = slowWaits(o.shape(i)) == slowWaits(after)
 			}
 		}
-		if wins && o.MustHuLast4 && o.wall() <= 4 { // 5.8
+		if wins && o.MustHuLast4 && o.wall() <= 4 { // RULES.md 5.8
 			o.answer[i] = mahjong.ActHu
 			offer.gang, offer.peng = false, false
 		}
@@ -212,7 +212,7 @@ func (o *oracle) asked(i int) bool {
 	return o.open && o.answer[i] == 0 && (f.hu || f.gang || f.peng)
 }
 
-// close decides the window once the missing answers no longer matter: 5.3-5.6.
+// close resolves the claim window once the missing answers no longer matter (RULES.md 5.3-5.6).
 func (o *oracle) close() {
 	var winners []int
 	meld, missing, missingHu := -1, false, false
@@ -235,7 +235,7 @@ func (o *oracle) close() {
 		winners = winners[:1]
 	}
 	k, from := o.claimed.Kind(), o.turn
-	for i := range 4 { // 6
+	for i := range 4 { // RULES.md, section 6
 		s := &o.seat[i]
 		if !o.offers[i].hu || o.answer[i] == mahjong.ActHu {
 			continue
@@ -288,7 +288,7 @@ func (o *oracle) claimWins(winners []int) {
 		o.seat[i].wins++
 		o.pay(mahjong.WhyHu, from, i, o.Base<<o.offers[i].fan)
 	}
-	if !o.rob && o.replaced && o.lastGang >= 0 && o.Transfer != "none" { // 7.5
+	if !o.rob && o.replaced && o.lastGang >= 0 && o.Transfer != "none" { // RULES.md 7.5
 		moving := []int{o.lastGang}
 		for n := o.lastGang - 1; n >= 0 && o.TransferAll; n-- {
 			if o.gangs[n].seat == from && !o.gangs[n].moved {
@@ -381,13 +381,13 @@ func (o *oracle) buGang() {
 	i, k := o.turn, o.claimed.Kind()
 	o.drop(i, o.claimed)
 	g := oracleGang{seat: i, feeder: -1}
-	if o.LateBuGang == "pay" || o.tile != mahjong.NoTile && o.tile.Kind() == k { // 7.2
+	if o.LateBuGang == "pay" || o.tile != mahjong.NoTile && o.tile.Kind() == k { // RULES.md 7.2
 		g = o.others(g, o.Base)
 	}
 	o.gang(g, mahjong.BuGang, k, mahjong.WhyGangBu)
 }
 
-// wallOut settles the end of the wall: 11, 13.6.
+// wallOut settles the hand when the wall is empty (RULES.md 11, 13.6).
 func (o *oracle) wallOut() {
 	o.event += 2
 	end := &mahjong.End{Reason: mahjong.WallEmpty}

@@ -10,7 +10,7 @@ import (
 )
 
 // oracle is a second engine, written only from the text of the rules: slow and plain, with the
-// backtracking evaluator, sharing nothing with the engine but its nouns. It takes the same
+// backtracking evaluator, sharing nothing with the engine but its types. It takes the same
 // commands, and its offers and items must equal the engine's.
 type oracle struct {
 	mahjong.Rules
@@ -35,9 +35,9 @@ type oracle struct {
 	afterPeng bool
 	opening   bool
 	firstDraw bool
-	lastGang  int // index into gangs, of this turn; -1
+	lastGang  int // index in gangs of this turn's latest gang; -1 = none
 
-	// The window.
+	// The claim window.
 	open    bool
 	rob     bool
 	hold    bool
@@ -77,7 +77,7 @@ func newOracle(r mahjong.Rules, d mahjong.Deal) *oracle {
 		o.seat[i].void, o.seat[i].lock = mahjong.NoSuit, -1
 		o.seat[i].passed = map[mahjong.Kind]bool{}
 	}
-	for n := 0; n < 53; n++ { // 1.5
+	for n := 0; n < 53; n++ { // RULES.md 1.5
 		i := n / 4 % 4
 		if n >= 48 {
 			i = n % 4
@@ -147,7 +147,7 @@ func (o *oracle) pay(why mahjong.Why, from, to, points int) int {
 	return points
 }
 
-// settled is called after an event's payments: 12.3, 10.3 a.
+// settled runs after an event's payments, and reports whether the hand has ended (RULES.md 12.3, 10.3 a).
 func (o *oracle) settled() (ended bool) {
 	left, won := 0, 0
 	for i := range 4 {
@@ -173,7 +173,7 @@ func (o *oracle) settled() (ended bool) {
 	return true
 }
 
-// fewest returns the suit with the fewest tiles among those with at least least: 2.4, 3.5.
+// fewest returns seat i's shortest suit, ignoring suits with fewer tiles than least (RULES.md 2.4, 3.5).
 func (o *oracle) fewest(i, least int) (suit mahjong.Suit) {
 	best := 99
 	for x := mahjong.Wan; x <= mahjong.Tiao; x++ {
@@ -185,7 +185,7 @@ func (o *oracle) fewest(i, least int) (suit mahjong.Suit) {
 	return suit
 }
 
-// timeout returns what is done for a seat: 14.2, 14.3.
+// timeout returns the command that is played for a seat that times out (RULES.md 14.2, 14.3).
 func (o *oracle) timeout(i int) mahjong.Command {
 	c := mahjong.Command{Seat: i}
 	switch {
@@ -255,7 +255,7 @@ func (o *oracle) apply(c mahjong.Command) {
 	}
 }
 
-func (o *oracle) swap() { // 2.2
+func (o *oracle) swap() { // RULES.md 2.2
 	dir := o.deal.SwapDir
 	if o.SwapDir > 0 {
 		dir = o.SwapDir
@@ -322,7 +322,7 @@ func richDeal(rng *rand.Rand) mahjong.Deal {
 func pairsDeal(rng *rand.Rand) mahjong.Deal {
 	d := richDeal(rng)
 	nth, tong := rng.IntN(mahjong.Seats), rng.IntN(2)
-	var pairs []int // the lower tile of each
+	var pairs []int // the lower tile ID of each pair
 	for i := range 6 {
 		k := i/3*9*(1+tong) + i%3*3 + 1
 		pairs = append(pairs, 4*k, 4*k+2)

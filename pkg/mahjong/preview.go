@@ -6,7 +6,7 @@ package mahjong
 type Preview struct {
 	Action Action // ActHu, ActGang, ActAnGang or ActBuGang
 	Kind   Kind   // kind of the gang, or of the winning tile
-	Score  Score  // of a win
+	Score  Score  // set only for ActHu
 	Pays   []Pays // actual payments, in order; omits seats that cannot pay
 	Later  bool   // a gang's money is paid at the end, if the seat has won or is ready then
 }

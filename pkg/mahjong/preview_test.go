@@ -9,10 +9,10 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// What a preview promises is what the answer brings, if nobody else claims anything.
+// A preview matches the actual payout of its action, provided that the other seats pass.
 func TestPreviewsComeTrue(t *testing.T) {
 	const hands, actions = 150, 5
-	kept := make([][actions]int, hands) // by hand: promises of each action
+	kept := make([][actions]int, hands) // previews verified, per hand and action
 	inParallel(t, hands, func(t *testing.T, n uint64) {
 		rng := rand.New(rand.NewPCG(n, 6))
 		h := mustNew(t, randomRules(t, rng), testDeal(n))
@@ -42,7 +42,7 @@ func TestPreviewsComeTrue(t *testing.T) {
 	}
 }
 
-// checkOffers checks that exactly the answers that can bring something have a preview.
+// checkOffers checks that exactly the offered wins and gangs have a preview.
 func checkOffers(t *testing.T, h *mahjong.Hand, seat int) {
 	t.Helper()
 	p := h.Prompt(seat)
@@ -71,7 +71,7 @@ func checkOffers(t *testing.T, h *mahjong.Hand, seat int) {
 	}
 }
 
-// keepsPromise gives the answer in a copy of the hand, lets the others pass, and compares what it brings.
+// keepsPromise plays p's action in a copy of the hand, lets the other seats pass, and compares the payout with p.
 func keepsPromise(t *testing.T, h *mahjong.Hand, seat int, p mahjong.Preview) {
 	t.Helper()
 	var twin mahjong.Hand
@@ -94,7 +94,7 @@ func keepsPromise(t *testing.T, h *mahjong.Hand, seat int, p mahjong.Preview) {
 	}
 	var paid []mahjong.Pays
 	for _, item := range e.Items {
-		// Gang money that passes on with the discard comes besides.
+		// A preview omits gang money that is transferred to the winner of a discard.
 		if item.Why != mahjong.WhyTransfer && (e.Kind == mahjong.EventGang || item.Why == mahjong.WhyHu) {
 			paid = append(paid, mahjong.Pays{From: item.From, Points: item.Points})
 		}
@@ -110,7 +110,7 @@ func keepsPromise(t *testing.T, h *mahjong.Hand, seat int, p mahjong.Preview) {
 	}
 }
 
-// brings reports whether the events hold what an action is for.
+// brings reports whether the events include the action's result: a win for ActHu, otherwise a gang.
 func brings(events []mahjong.Event, a mahjong.Action) bool {
 	return slices.ContainsFunc(events, func(e mahjong.Event) bool {
 		return a == mahjong.ActHu && e.Kind == mahjong.EventHu || a != mahjong.ActHu && e.Kind == mahjong.EventGang

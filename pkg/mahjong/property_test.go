@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// ruleSets are for tests that need only a few.
+// ruleSets is a small fixed sample of rule sets, as JSON.
 var ruleSets = []string{
 	`{}`,
 	`{"mode":"xueliu"}`,
@@ -125,7 +125,7 @@ func slowly(few, many uint64) uint64 {
 // inParallel runs check for the numbers below count, on all cores.
 func inParallel(t *testing.T, count uint64, check func(t *testing.T, n uint64)) {
 	workers := uint64(runtime.GOMAXPROCS(0))
-	t.Run("workers", func(t *testing.T) { // waits for them
+	t.Run("workers", func(t *testing.T) { // returns when its parallel subtests are done
 		for w := range workers {
 			t.Run("", func(t *testing.T) {
 				t.Parallel()
@@ -367,8 +367,8 @@ func (c *checker) end() {
 	}
 }
 
-// gangMoney checks that who is not ready at the end keeps nothing of his gangs where they are only paid to
-// who is ready, or where the money goes back.
+// gangMoney checks that a seat that is not ready at the end keeps no gang money, under rules that pay gangs only to ready seats
+// or refund them.
 func (c *checker) gangMoney(r *mahjong.Result) {
 	var kept [mahjong.Seats]int
 	for _, it := range r.Items {

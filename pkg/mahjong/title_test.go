@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// TestTitles pins the sums of the named hands, and their names (9.2). Melds are written like
+// TestTitles pins the fan totals and titles of the named hands (RULES.md 9.2). Melds are written like
 // "zhi-1m".
 func TestTitles(t *testing.T) {
 	for _, c := range []struct {

@@ -61,7 +61,7 @@ type walk struct {
 	name   string
 	path   string
 	help   string   // the field's help tag
-	labels []string // names
+	labels []string // label names, parallel to values
 	values []string
 }
 

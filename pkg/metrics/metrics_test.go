@@ -44,7 +44,7 @@ type page struct {
 	None     *Inner           `json:"none"`
 }
 
-// What a status says is told in the field's own form, and nothing else.
+// Each status field is exported according to its type and tag, and no others appear.
 func TestMetrics(t *testing.T) {
 	var took latency.Histogram
 	took.Observe(100 * time.Microsecond)

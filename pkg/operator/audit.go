@@ -38,7 +38,7 @@ func (l *Links) Note(ctx context.Context, done string) error {
 
 type asker struct{}
 
-// As returns a context for calls on behalf of a user without a certificate. The audit log records who.
+// As returns a context for calls on behalf of a user without a certificate. who identifies that user in the audit log.
 func As(ctx context.Context, who string) context.Context {
 	return context.WithValue(ctx, asker{}, who)
 }

@@ -15,7 +15,7 @@ import (
 // lookEvery is Await's polling interval.
 const lookEvery = 250 * time.Millisecond
 
-// Missing says why the cluster is not balanced: what is in progress or to be done, or which node is slow or on probation. "" = it is.
+// Missing says why the cluster is not balanced: pending rebalancing, or a node that is slow or on probation. "" = balanced.
 func (n Nodes) Missing() string { return cmp.Or(n.pending(), n.trouble()) }
 
 func (n Nodes) trouble() string {

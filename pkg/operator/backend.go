@@ -75,7 +75,7 @@ func (l *Links) OpenTable(ctx context.Context, o TableOrder) (OpenedTable, error
 		*f.to = new(uint32(d.Milliseconds()))
 	}
 	if closeAfter != nil {
-		m.CloseAfterMs = max(*closeAfter, 1) // 0 is the default
+		m.CloseAfterMs = max(*closeAfter, 1) // 0 would select the default
 	}
 	return l.order(ctx, m)
 }
@@ -147,7 +147,7 @@ type Outbox struct {
 	Pending uint64         `json:"pending"`
 	Limit   uint64         `json:"limit"`
 	Dropped uint64         `json:"dropped"`
-	Oldest  time.Time      `json:"oldest,omitzero"` // of the pending events
+	Oldest  time.Time      `json:"oldest,omitzero"` // when the oldest pending event was created
 	Events  []WebhookEvent `json:"events"`
 }
 

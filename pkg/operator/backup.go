@@ -52,7 +52,7 @@ type listedNames struct {
 // backupWriter adds each entry's checksum to the header of the next.
 type backupWriter struct {
 	*tar.Writer
-	sum hash.Hash // of the current entry; nil before the first
+	sum hash.Hash // checksum of the current entry; nil before the first
 }
 
 func (w *backupWriter) begin(h *tar.Header) error {

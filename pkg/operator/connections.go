@@ -87,7 +87,7 @@ func (l *Links) askGateways(ctx context.Context, player game.PlayerID) (gatewayA
 				answers = make(gatewayAnswers)
 			}
 			answers.merge(reply)
-			if len(reply.Gateways) > 0 { // a node that has just started knows none
+			if len(reply.Gateways) > 0 { // a node that has just started knows no gateways
 				time.AfterFunc(hedgeAfter, cancel)
 			}
 		})
@@ -100,7 +100,7 @@ func (l *Links) askGateways(ctx context.Context, player game.PlayerID) (gatewayA
 }
 
 func (l *Links) listConnections(ctx context.Context, addr string, player game.PlayerID) (*linkpb.ListConnectionsReply, error) {
-	payload, _ := proto.Marshal(&linkpb.ListConnections{Player: uint64(player)}) // it has only a number
+	payload, _ := proto.Marshal(&linkpb.ListConnections{Player: uint64(player)}) // cannot fail for one integer field
 	r, _, err := l.call(ctx, addr, &linkpb.Request{Method: link.MethodConnections, Payload: payload})
 	switch {
 	case err != nil:

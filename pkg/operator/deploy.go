@@ -24,7 +24,7 @@ const (
 	pauseLasts = 3 * time.Second
 	// unreportedChecks is the wait for nodes up to release 0.6.0, which do not report their checks. They pause a match after 5 s.
 	unreportedChecks = 10 * time.Second
-	// shownPaused is how many matches a line names.
+	// shownPaused is the most match IDs that DescribePaused lists.
 	shownPaused = 10
 )
 

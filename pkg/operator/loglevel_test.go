@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What does not fit into the question is refused, and not cut: an hour too many would be seconds.
+// A duration that overflows the request's uint32 of milliseconds is rejected, instead of wrapping around to a short one.
 func TestLogLevelForTooLong(t *testing.T) {
 	l := &Links{
 		Name: "gateway-1", Addresses: func() map[string]string { return nil },

@@ -11,7 +11,7 @@ import (
 // Nodes is the membership and shard placement, as the coordinator's leader sees it.
 type Nodes struct {
 	Nodes  []Node  `json:"nodes"`
-	Shards []Shard `json:"shards"`          // by id; 0 is the coordinator
+	Shards []Shard `json:"shards"`          // sorted by group id; 0 is the coordinator
 	Level  uint32  `json:"level,omitempty"` // the cluster version; 0 = not reported
 	Plan
 	Admission
@@ -22,7 +22,7 @@ type Nodes struct {
 	Restoring *Restoring `json:"restoring,omitempty"` // nil = no correspondence match waits for a restore
 	Loss      *Loss      `json:"loss,omitempty"`      // set by a dry run of declaring a shard lost
 
-	Gateways []Gateway `json:"gateways,omitempty"` // by name
+	Gateways []Gateway `json:"gateways,omitempty"` // sorted by name
 }
 
 // Admission says how new nodes join.
@@ -34,7 +34,7 @@ type Admission struct {
 // Join is a node's request to join the cluster.
 type Join struct {
 	Name   string `json:"name"`
-	Server string `json:"server"` // includes its disk ID
+	Server string `json:"server"` // Raft server ID, which includes the node's disk ID
 	Zone   string `json:"zone"`
 }
 

@@ -15,7 +15,7 @@ func members(names ...string) *linkpb.NodesReply {
 	return r
 }
 
-// TestNodesOfReply counts what each node keeps.
+// newNodes counts the shards that each node hosts and leads.
 func TestNodesOfReply(t *testing.T) {
 	r := members("node-10", "node-9")
 	r.Silent, r.Halted, r.Next = []string{"node-9"}, []string{"node-10"}, "a move"
@@ -27,7 +27,7 @@ func TestNodesOfReply(t *testing.T) {
 	}
 	n := newNodes(r)
 	want := []Node{
-		{Name: "node-9", Weight: 1, Silent: true, Votes: true, Keeps: 2}, // a dead node leads nothing,
+		{Name: "node-9", Weight: 1, Silent: true, Votes: true, Keeps: 2}, // a silent node counts as leading no shard
 		{Name: "node-10", Weight: 1, Halted: true, Leads: 2, Keeps: 3, Tables: 10},
 	}
 	if !slices.Equal(n.Nodes, want) {

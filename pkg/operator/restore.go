@@ -36,7 +36,7 @@ func (b Buckets) Restore(ctx context.Context, bucket string, r io.Reader) (done 
 		if err = in.err; err != nil {
 			break
 		}
-		if want, is := h.PAXRecords[record+"objects"]; is { // an object may have the name of the last entry, too
+		if want, is := h.PAXRecords[record+"objects"]; is { // the end marker; its name would not identify it, since an object may share that
 			if want != fmt.Sprint(done.Objects+skipped) {
 				err = fmt.Errorf("the backup is damaged: it has %d objects and should have %q", done.Objects+skipped, want)
 			}
@@ -73,7 +73,7 @@ func (b Buckets) Restore(ctx context.Context, bucket string, r io.Reader) (done 
 type backupReader struct {
 	*tar.Reader
 	next *tar.Header
-	err  error // why there is no next
+	err  error // why the next header could not be read
 }
 
 func (r *backupReader) advance() {

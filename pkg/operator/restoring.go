@@ -27,7 +27,7 @@ type RestoreFailure struct {
 // Loss is the effect of declaring a shard lost.
 type Loss struct {
 	Voided   int `json:"voided"`   // live tables, and correspondence matches without a checkpoint
-	Restored int `json:"restored"` // correspondence matches
+	Restored int `json:"restored"` // correspondence matches that have a checkpoint
 }
 
 func newRestoring(m *linkpb.Restoring) *Restoring {

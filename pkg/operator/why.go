@@ -16,7 +16,7 @@ import (
 type Whereabouts struct {
 	Player  game.PlayerID `json:"player,string"`
 	Name    string        `json:"name"`
-	Gateway string        `json:"gateway"` // of the player's newest session
+	Gateway string        `json:"gateway"` // gateway of the player's newest session
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
 	Says    string        `json:"says"`    // a summary of all but Connections
@@ -55,8 +55,8 @@ type Ticket struct {
 	Away     bool   `json:"away"`
 	WaitedMS uint32 `json:"waited_ms"`
 	People   uint32 `json:"people"`     // players who could be seated together now, including this one
-	Seats    uint32 `json:"seats"`      // of a table
-	BotsInMS uint32 `json:"bots_in_ms"` // when bots fill the table; 0 = never
+	Seats    uint32 `json:"seats"`      // seats per table
+	BotsInMS uint32 `json:"bots_in_ms"` // time until bots fill the table; 0 = never
 }
 
 // Table is where a player sits.
@@ -65,7 +65,7 @@ type Table struct {
 	Shard     game.GroupID `json:"shard"`
 	Leader    string       `json:"leader"`    // node that runs it; "" = no reachable leader
 	Confirmed bool         `json:"confirmed"` // its shard has created it
-	Attached  string       `json:"attached"`  // the player's gateway; "" = disconnected, and auto-play has the seat
+	Attached  string       `json:"attached"`  // the player's gateway; "" = disconnected, or the shard did not answer
 	Phase     string       `json:"phase"`     // such as playing, between or settling
 	Unsettled uint32       `json:"unsettled"` // finished hands that are not in the database yet
 }

@@ -13,7 +13,7 @@ type hidden struct{ tiles string }
 
 func deal(value any) { panic(value) }
 
-// clean calls what panics from a deferred function, as code that cleans up does.
+// clean panics inside a deferred function, as cleanup code might.
 func clean(value any) {
 	defer func() { deal(value) }()
 }

@@ -22,13 +22,13 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// town is some nodes that serve one file, and take what they are sent.
+// town is a set of test nodes that serve one file and accept uploads.
 type town struct {
 	*passage.Nodes
 	mu        sync.Mutex
 	addresses map[string]string
 	asked     atomic.Int64
-	dies      atomic.Int64 // so many answers break off
+	dies      atomic.Int64 // number of upcoming responses that are aborted midway
 	tag       atomic.Int64
 	taken     []string
 }
@@ -70,7 +70,7 @@ func newTown(t *testing.T, nodes ...string) *town {
 	return w
 }
 
-// mortal writes half of what it is to write.
+// mortal is a reader that fails once it is past the middle of file.
 type mortal struct{ io.ReadSeeker }
 
 func (m mortal) Read(p []byte) (int, error) {
@@ -127,7 +127,7 @@ func (w *town) get(t *testing.T, ranges string) ([]byte, error) {
 	return io.ReadAll(resp.Body)
 }
 
-// TestGoesOn has nodes die in the middle of what they show.
+// A download resumes on another node if its node dies mid-response.
 func TestGoesOn(t *testing.T) {
 	w := newTown(t, "node-1", "node-2", "node-3")
 	for _, c := range []struct {
@@ -140,17 +140,17 @@ func TestGoesOn(t *testing.T) {
 			t.Errorf("%s: %d bytes, %v; %d answers were gone on with", c.ranges, len(got), err, w.Resumed()-before)
 		}
 	}
-	w.dies.Store(1) // each node puts other words between the parts of such an answer
+	w.dies.Store(1) // a multipart response cannot resume, because its boundary differs each time
 	if got, err := w.get(t, "bytes=0-99,1000000-2999999"); err == nil {
 		t.Errorf("%d bytes of two answers count as one", len(got))
 	}
-	w.dies.Store(100) // there is nobody left who could
+	w.dies.Store(100) // every attempt to resume fails too
 	if got, err := w.get(t, ""); err == nil {
 		t.Errorf("%d bytes count as all", len(got))
 	}
 }
 
-// TestAnother: what is there now is not what the client has begun to read.
+// A download does not resume if the file has changed since it began.
 func TestAnother(t *testing.T) {
 	w := newTown(t, "node-1", "node-2")
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://any/file", nil)
@@ -169,7 +169,7 @@ func TestAnother(t *testing.T) {
 	}
 }
 
-// TestDeadNodes passes over who does not answer, also with a body; and says so if nobody does.
+// A request skips unreachable nodes, even if it has a body, and fails if no node is reachable.
 func TestDeadNodes(t *testing.T) {
 	w := newTown(t, "node-1")
 	w.addresses["node-0"], w.addresses["node-2"] = "127.0.0.1:1", "127.0.0.1:1"

@@ -38,7 +38,7 @@ type Credentials struct {
 	mu     sync.Mutex
 	now    *material
 	stamp  string    // stampOf(dir) when the files were last read
-	looked time.Time // when they were last checked
+	looked time.Time // when the files were last checked for changes
 	warned time.Time // when the last expiry warning was logged
 
 	revoked map[string]bool // serial numbers, hexadecimal; replaced, never changed

@@ -44,7 +44,7 @@ func TestAuthorityFiles(t *testing.T) {
 	}
 }
 
-// TestRenewed changes the files under running credentials, first to what cannot be used.
+// TestRenewed replaces the files of loaded credentials, first with unusable ones and then with valid ones.
 func TestRenewed(t *testing.T) {
 	old, dir := authority(t, "ours"), t.TempDir()
 	if err := issue(t, old, "n1").Write(dir); err != nil {
@@ -54,7 +54,7 @@ func TestRenewed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	look := func() string { // as if the last look had been some time ago
+	look := func() string { // rechecks the files without waiting for lookEvery
 		c.mu.Lock()
 		c.looked = time.Time{}
 		c.mu.Unlock()
@@ -73,7 +73,7 @@ func TestRenewed(t *testing.T) {
 	if look() != first {
 		t.Error("a broken key is taken")
 	}
-	// A new authority beside the old one, as in a change of authorities.
+	// Trust a new CA alongside the old one, as during a CA rotation.
 	next := authority(t, "ours")
 	b := issue(t, next, "n1")
 	b.roots = append(b.roots, encode(certBlock, old.cert.Raw)...)
@@ -138,7 +138,7 @@ func TestSignatures(t *testing.T) {
 	}
 }
 
-// TestKeysAreNotPrinted covers what logs and panics do with values.
+// Printing Credentials must not reveal the private key.
 func TestKeysAreNotPrinted(t *testing.T) {
 	c, err := issue(t, authority(t, "ours"), "n1").Credentials()
 	if err != nil {

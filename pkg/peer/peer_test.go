@@ -86,7 +86,7 @@ func serve(t *testing.T, tr *Transport, protocols ...Protocol) *Port {
 
 func TestHandshake(t *testing.T) {
 	ours, theirs := authority(t, "ours"), authority(t, "theirs")
-	namesake := authority(t, "ours") // another authority that says to be ours
+	namesake := authority(t, "ours") // a different CA with the same cluster id
 	for _, test := range []struct {
 		name   string
 		dialer Config
@@ -150,7 +150,7 @@ func TestHandshake(t *testing.T) {
 	}
 }
 
-// TestServerOfAnother refuses a node that says to be on another node's disk.
+// A node that claims another node's Raft server id is refused.
 func TestServerOfAnother(t *testing.T) {
 	a := authority(t, "ours")
 	port := serve(t, transport(t, as(t, a, RoleNode, "n2")), speak)
@@ -178,7 +178,7 @@ func TestExpired(t *testing.T) {
 	}
 }
 
-// TestWithoutCertificates needs both sides to agree on it.
+// A connection without certificates works only if neither side uses them.
 func TestWithoutCertificates(t *testing.T) {
 	plain := func(cluster, name string) Config { return Config{Claim: Identity{cluster, RoleNode, name}} }
 	port := serve(t, transport(t, plain("ours", "n2")), speak)
@@ -200,7 +200,7 @@ func TestWithoutCertificates(t *testing.T) {
 	}
 }
 
-// TestNobodyThere keeps the reason, which tells a dead process from a slow one.
+// Dial's error keeps its cause, so that callers can distinguish a dead process from a slow one.
 func TestNobodyThere(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -213,7 +213,7 @@ func TestNobodyThere(t *testing.T) {
 	}
 }
 
-// TestSilentStrangers fills the port with connections that say nothing; peers come in all the same.
+// Peers can still connect while the port is full of idle unauthenticated connections.
 func TestSilentStrangers(t *testing.T) {
 	a := authority(t, "ours")
 	port := serve(t, transport(t, as(t, a, RoleNode, "n2")), speak)
@@ -236,7 +236,7 @@ func TestSilentStrangers(t *testing.T) {
 		}
 		c.Close()
 	}
-	for port.Stats().Accepted != 4 { // the dialer is sometimes faster
+	for port.Stats().Accepted != 4 { // Dial may return before the port has counted the connection
 		runtime.Gosched()
 	}
 	if s := port.Stats(); s.Crowded < maxUnproven || s.Refused != 0 {
@@ -244,7 +244,7 @@ func TestSilentStrangers(t *testing.T) {
 	}
 }
 
-// TestRevoked ends the connections of one certificate and refuses it, on both sides, while another one of the same process is fine.
+// Revoking a certificate closes its connections and refuses new ones, in both directions. Another certificate of that process still works.
 func TestRevoked(t *testing.T) {
 	a := authority(t, "ours")
 	acceptor := transport(t, as(t, a, RoleNode, "n2"))
@@ -266,7 +266,7 @@ func TestRevoked(t *testing.T) {
 		t.Fatal(err)
 	}
 	acceptor.Revoke([]string{serial})
-	if _, err := io.ReadAll(c); err != nil { // to the end
+	if _, err := io.ReadAll(c); err != nil { // returns once the peer has closed the connection
 		t.Error(err)
 	}
 	if _, err := dial(stolen); !errors.Is(err, ErrRefused) || !strings.Contains(err.Error(), "revoked") {
@@ -285,7 +285,7 @@ func TestRevoked(t *testing.T) {
 		t.Errorf("the dialer believes a revoked acceptor: %v", err)
 	}
 	acceptor.Revoke(nil)
-	// All have ended by now, but the acceptor closes its side only once it has read that.
+	// All connections are closed by now, but the acceptor forgets each one only after it has read the EOF.
 	kept := func() int {
 		acceptor.live.mu.Lock()
 		defer acceptor.live.mu.Unlock()
@@ -298,7 +298,7 @@ func TestRevoked(t *testing.T) {
 	}
 }
 
-// FuzzHandshake: whatever a stranger says, he does not get in, and nobody crashes.
+// FuzzHandshake checks that arbitrary bytes from an unauthenticated client neither pass the handshake nor cause a panic.
 func FuzzHandshake(f *testing.F) {
 	a, err := NewAuthority("ours")
 	if err != nil {
@@ -323,7 +323,7 @@ func FuzzHandshake(f *testing.F) {
 		if _, _, err := proven.secure(t.Context(), script{in: bytes.NewReader(said)}, tls.Server); err == nil {
 			t.Error("a stranger got through")
 		}
-		// What stands behind TLS reads what any holder of a certificate may say.
+		// After TLS, an authenticated peer can send an arbitrary Hello. That must not let it assume another identity.
 		who := Peer{Identity: Identity{"ours", RoleNode, "n1"}}
 		c, err := proven.answer(script{in: bytes.NewReader(said)}, who, func(name string) (Protocol, bool) { return speak, name == speak.Name })
 		if err == nil && (c.Peer.Identity != who.Identity || c.Peer.Server != "" && !OwnsServer("n1", c.Peer.Server)) {
@@ -332,7 +332,7 @@ func FuzzHandshake(f *testing.F) {
 	})
 }
 
-// script is a connection whose peer says fixed bytes and reads nothing.
+// script is a connection that returns fixed bytes and discards writes.
 type script struct {
 	net.Conn
 	in *bytes.Reader

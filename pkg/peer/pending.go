@@ -23,7 +23,7 @@ const (
 // pendingHandshakes limits the connections that are in their handshake, so that neither idle connections nor floods lock peers out. When it
 // is full, it closes the oldest connection from the address that has the most.
 type pendingHandshakes struct {
-	crowded *atomic.Uint64 // connections that were closed for lack of room
+	crowded *atomic.Uint64 // connections that were evicted or rate-limited
 
 	mu       sync.Mutex
 	waiting  []*visitor // oldest first

@@ -20,7 +20,7 @@ func (c *caller) RemoteAddr() net.Addr {
 }
 func (c *caller) Close() error { c.closed = true; return nil }
 
-// TestLobbyMakesRoom lets the busiest address pay for a newcomer's place, whoever he is.
+// At the limit of pending handshakes, any new connection evicts one from the address that has the most.
 func TestLobbyMakesRoom(t *testing.T) {
 	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	known := func(addr string) {
@@ -57,7 +57,7 @@ func TestLobbyMakesRoom(t *testing.T) {
 	}
 }
 
-// TestLobbyCountsStrangers bounds what they may start in a second, apart from known addresses.
+// New connections per second are limited, except from addresses at which a peer has authenticated.
 func TestLobbyCountsStrangers(t *testing.T) {
 	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	try := func(addr string, times int) (in int) {
@@ -86,7 +86,7 @@ func TestLobbyCountsStrangers(t *testing.T) {
 	for i := range 1000 {
 		all += try(fmt.Sprintf("2001:db8:1:%x::1", i+1), 1)
 	}
-	if all != maxFromStrangers-2*maxFromStranger-1 { // 10.0.0.1 was one at first
+	if all != maxFromStrangers-2*maxFromStranger-1 { // -1: the first connection from 10.0.0.1 counted as unknown too
 		t.Errorf("strangers at many addresses get %d", all)
 	}
 	if len(l.fresh) > maxFromStrangers {
@@ -109,7 +109,7 @@ func TestLobbyCountsStrangers(t *testing.T) {
 	}
 }
 
-// TestLobbyForgetsTheOldest keeps the addresses that were proven last.
+// Beyond maxProven, only the most recently authenticated addresses are remembered.
 func TestLobbyForgetsTheOldest(t *testing.T) {
 	l, now := newPendingHandshakes(), time.Unix(1000, 0)
 	addr := func(i int) string { return fmt.Sprintf("10.1.%d.%d", i/256, i%256) }

@@ -45,7 +45,7 @@ type Process struct {
 
 	command  func(*Process) *cobra.Command
 	args     []string
-	settings *settings // nil = there are flags only
+	settings *settings // nil without a Role: settings then come only from flags
 
 	log atomic.Pointer[logging.Log] // nil before the flags are read; SIGHUP may come at any time
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// TestMain lets the test binary be a program.
+// TestMain runs the test binary as a child program if TEAHOUSE_TEST_PROGRAM is set.
 func TestMain(m *testing.M) {
 	switch os.Getenv("TEAHOUSE_TEST_PROGRAM") {
 	case "":
@@ -31,8 +31,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// program says "ready", and when it is asked to end "ending"; then it takes its time. It
-// logs a line for each that it reads.
+// program prints "ready", and "ending" once it is signalled to stop, but does not exit at once. It logs each line of its input.
 func program(p *Process) *cobra.Command {
 	p.Renamed = map[string]string{"secret": "secret-file"}
 	cmd := &cobra.Command{Use: "program [flags]", Short: "A program", Args: NoArgs, RunE: func(cmd *cobra.Command, _ []string) error {
@@ -92,7 +91,7 @@ func (r *child) reads(t *testing.T, want string) {
 	}
 }
 
-// status ends standard input and waits.
+// status closes the child's standard input, waits for it to exit and returns its exit status.
 func (r *child) status() int {
 	r.in.Close()
 	r.Wait()
@@ -126,8 +125,7 @@ func TestSignals(t *testing.T) {
 	}
 }
 
-// TestExit: the log is written by a goroutine of its own, and who ends the process at once
-// waits for that.
+// The log is written asynchronously, so Exit must flush it before it terminates the process.
 func TestExit(t *testing.T) {
 	for range 20 {
 		r := start(t, nil)
@@ -157,7 +155,7 @@ func TestHangup(t *testing.T) {
 	}
 }
 
-// TestClosed: nobody reads what it says, and it lives.
+// The process survives writing to an output that has no reader.
 func TestClosed(t *testing.T) {
 	broken := func(t *testing.T) *os.File {
 		r, w, err := os.Pipe()
@@ -201,7 +199,7 @@ func TestCommandLine(t *testing.T) {
 	for _, c := range []struct {
 		args   []string
 		status int
-		says   string // on standard error
+		says   string // text expected on standard error
 	}{
 		{[]string{"--help"}, 0, ""},
 		{[]string{"--version"}, 0, ""},

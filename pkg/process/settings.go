@@ -35,7 +35,7 @@ type settings struct {
 	flags   *pflag.FlagSet
 	from    map[string]string // source by flag name; missing = the default
 	hold    map[string]string // value by flag name
-	ignored []string          // empty variables whose settings come from the file
+	ignored []string          // empty environment variables that were ignored in favour of the configuration file
 }
 
 // sections lists the roles that have a section in the configuration file.
@@ -73,7 +73,7 @@ func (s *settings) settle(environment []string) error {
 			variables[name] = strings.TrimSuffix(text, "\r") // from an environment file with CRLF
 		}
 	}
-	empty := make(map[string]string) // variables by their flags
+	empty := make(map[string]string) // names of empty environment variables, by flag name
 	for _, variable := range slices.Sorted(maps.Keys(variables)) {
 		name, text := strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(variable, envPrefix)), "_", "-"), variables[variable]
 		// Other tools use this prefix too, so an unknown name is an error only if it resembles a setting.

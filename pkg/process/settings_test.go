@@ -38,7 +38,7 @@ func serving(p *Process) *cobra.Command {
 	return cmd
 }
 
-// say runs the program with --print-config and returns what holds, or the error.
+// say runs the program with --print-config and returns the printed settings, or the error.
 func say(t *testing.T, file string, environment []string, args ...string) (string, error) {
 	t.Helper()
 	for _, one := range environment {
@@ -75,10 +75,10 @@ node:
   db: mysql:teahouse:swordfish@tcp(db:3306)/teahouse
 `
 
-// What comes first is said, and what is said reads back as the same.
+// --print-config shows each value from the source of highest precedence, and its output reads back as the same settings.
 func TestSettings(t *testing.T) {
 	var got string
-	t.Run("said", func(t *testing.T) { // the environment is its own
+	t.Run("said", func(t *testing.T) { // a subtest, so that its environment variables are reset afterwards
 		environment := []string{"TEAHOUSE_LIMIT=13", "TEAHOUSE_WAIT=2s", "TEAHOUSE_TEST_OF_OTHERS=1"}
 		var err error
 		if got, err = say(t, everything, environment, "--wait", "3s"); err != nil {
@@ -106,7 +106,7 @@ func TestSettings(t *testing.T) {
 	}
 }
 
-// lineOf returns what is said of a setting, with one space before the remark and any file as FILE.
+// lineOf returns a setting's printed value and source, with one space before the # and any file name replaced by FILE.
 func lineOf(text, name string) string {
 	_, rest, _ := strings.Cut(text, "\n  "+name+": ")
 	line, _, _ := strings.Cut(rest, "\n")
@@ -146,7 +146,7 @@ func TestPrintedPasswords(t *testing.T) {
 	}
 }
 
-// Images and tools have variables of such names.
+// TEAHOUSE_ variables that are not settings are ignored, because container images and other tools set them too.
 func TestVariablesOfOthers(t *testing.T) {
 	if _, err := say(t, "", []string{"TEAHOUSE_VERSION=1.4", "TEAHOUSE_HELP=https://help.example", "TEAHOUSE_PORT=tcp://10.0.0.1:7700"}); err != nil {
 		t.Error(err)
@@ -160,7 +160,7 @@ func TestEnvironmentLists(t *testing.T) {
 	}
 }
 
-// Whoever makes a mistake is told where, and nothing begins.
+// An invalid setting fails the start with an error that says where it is.
 func TestWrongSettings(t *testing.T) {
 	for _, c := range []struct{ file, variable, says string }{
 		{"node: {limit: many}", "", "node.limit"},
@@ -192,7 +192,7 @@ func TestWrongSettings(t *testing.T) {
 	}
 }
 
-// A number or time below zero, or no number at all, is refused by its flag's name, in subcommands too. A text may begin with a dash.
+// Negative numbers and durations, and NaN, are rejected with the flag's name, in subcommands too. A string may begin with a dash.
 func TestImpossibleNumbers(t *testing.T) {
 	for arg, refused := range map[string]bool{
 		"--number=-1": true, "--bytes=-1": true, "--share=-0.5": true, "--time=-1s": true,
@@ -224,7 +224,7 @@ func TestImpossibleNumbers(t *testing.T) {
 	}
 }
 
-// Wrong arguments end with the status of a wrong command line, however deep the command and whatever checks them.
+// Invalid arguments give exit status 2, at any depth of subcommand and with any validator.
 func TestWrongArguments(t *testing.T) {
 	program := func(*Process) *cobra.Command {
 		root, sub := &cobra.Command{Args: NoArgs, Run: func(*cobra.Command, []string) {}}, &cobra.Command{Use: "sub"}
@@ -244,7 +244,7 @@ func TestWrongArguments(t *testing.T) {
 	}
 }
 
-// SIGHUP reads the file again: what can change does, the rest is named, and a broken file changes nothing.
+// SIGHUP reloads the file: live settings apply, those that need a restart are logged, and an invalid file changes nothing.
 func TestChangedSettings(t *testing.T) {
 	dir := t.TempDir()
 	file, log := filepath.Join(dir, "teahouse.yaml"), filepath.Join(dir, "log")
@@ -264,7 +264,7 @@ func TestChangedSettings(t *testing.T) {
 		{"node: {log-level: info, limit: 2, data: b}", []string{`msg="setting changed" name=limit`, `msg="setting changed; restart the process to apply it" name=data`}},
 		{"node: {limit: ", []string{"configuration reload failed"}},
 		{"node: {log-level: error, limit: -2, data: b}", []string{"--limit -2: the value must not be negative"}},
-		{"node: {log-level: error, limit: 2, data: impossible}", []string{"err=impossible"}}, // the next lines are still written
+		{"node: {log-level: error, limit: 2, data: impossible}", []string{"err=impossible"}}, // rejected, so log-level stays and later lines still appear
 		{"node: {log-level: debug, limit: 2, data: b}", []string{`msg="setting changed" name=log-level`}},
 	} {
 		write(c.file)

@@ -38,7 +38,7 @@ func newSlowDisk(mem *vfs.MemFS) *slowDisk {
 
 func (nd *node) syncsTake(d time.Duration) { nd.fs.(*slowDisk).sync.Store(int64(d)) }
 
-// powerCut ends nodes at one moment; their disks keep only what was synced.
+// powerCut stops the nodes simultaneously; their disks keep only what was synced.
 func (c *cluster) powerCut(nodes ...*node) {
 	synctest.Wait()
 	left := make(map[*node]*slowDisk)
@@ -73,7 +73,7 @@ func TestProposalWaitsForOneSync(t *testing.T) {
 	})
 }
 
-// Both followers are a majority, but a leader that counted on it could apply what its own log loses.
+// The two followers form a majority, but a leader that committed before its own sync could apply an entry that its log then loses.
 func TestNothingCommitsBeforeTheLeadersSync(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		const sync = 200 * time.Millisecond
@@ -92,7 +92,7 @@ func TestNothingCommitsBeforeTheLeadersSync(t *testing.T) {
 	})
 }
 
-// What was sent ahead and has not arrived counts for nothing.
+// An early append that is lost does not count as replicated, and its entries are sent again.
 func TestLostEarlyAppendIsSentAgain(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		nodes[0].syncsTake(20 * time.Millisecond)
@@ -109,7 +109,7 @@ func TestLostEarlyAppendIsSentAgain(t *testing.T) {
 	})
 }
 
-// Of long entries that raft writes together, the line may take only the first one ahead.
+// The transport may cut an early append of large entries to the first one. Only the entries that were sent count as replicated.
 func TestOnlyWhatWentAheadCounts(t *testing.T) {
 	t.Parallel()
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
@@ -124,12 +124,12 @@ func TestOnlyWhatWentAheadCounts(t *testing.T) {
 			if has := max(nodes[1].group(1).Status().LastIndex, nodes[2].group(1).Status().LastIndex); err != nil || has < index {
 				t.Fatalf("entry %d: %v, and followers have %d at most", index, err, has)
 			}
-			time.Sleep(time.Second) // both are level again
+			time.Sleep(time.Second) // let both followers catch up
 		}
 	})
 }
 
-// A voter with the shorter log would not be elected without the stalled leader.
+// A stalled leader must hand over to the voter with the longest log. The other one could not win without the stalled leader's vote.
 func TestStalledLeaderGoesToWhoGotMost(t *testing.T) {
 	for behind := 1; behind <= 2; behind++ {
 		simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
@@ -147,7 +147,7 @@ func TestStalledLeaderGoesToWhoGotMost(t *testing.T) {
 	}
 }
 
-// The leader, and whoever else, loses power while entries are on some disks and not on others.
+// The leader, and possibly followers, lose power while entries are on some disks and not on others.
 func TestPowerCutsBetweenTheSyncs(t *testing.T) {
 	t.Parallel()
 	const perCluster = 20
@@ -183,7 +183,7 @@ func TestPowerCutsBetweenTheSyncs(t *testing.T) {
 				}
 				dead := append([]*node{leader}, others[:dice.IntN(3)]...)
 				for _, nd := range c.nodes {
-					nd.syncsTake(0) // those under way take their time; a vote is written under a mutex, which would stop the clock
+					nd.syncsTake(0) // affects only new syncs; a vote is synced under a mutex, where sleeping would block synctest's clock
 				}
 				c.powerCut(dead...)
 				for _, nd := range dead {

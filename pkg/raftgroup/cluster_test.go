@@ -195,13 +195,13 @@ type cluster struct {
 type node struct {
 	c         *cluster
 	dir       string
-	fs        vfs.FS // of its log stores; nil = the default
+	fs        vfs.FS // file system of the node's log stores; nil = the default
 	id        ServerID
 	host      *Host
 	machines  map[GroupID]*tally
-	unknown   string         // for the machines of this node
-	levels    versions.Range // of this node's binary; zero = the default
-	closePort func()         // as the end of the process would
+	unknown   string         // entry at which this node's machines halt; see tally.unknown
+	levels    versions.Range // cluster versions that this node's binary supports; zero = the default
+	closePort func()         // closes the node's listener, as a process exit would
 }
 
 // newCluster starts n hosts, all of which are members of every group.
@@ -374,7 +374,7 @@ func (c *cluster) leader(id GroupID) *node {
 				continue
 			}
 			g, runs := nd.host.Group(id)
-			if !runs || len(g.members()) == 0 { // it waits to be added
+			if !runs || len(g.members()) == 0 { // not a member yet
 				continue
 			}
 			changed := g.watch()

@@ -16,7 +16,7 @@ type Counters struct {
 	// Syncs counts syncs of the log store's files and directories that reach the file system. With the policy nosync, those
 	// are only the syncs of the coordinator's log.
 	Syncs       uint64
-	Snapshots   uint64 // sent to followers
+	Snapshots   uint64 // snapshots sent to followers
 	LeftBehind  uint64 // times that compaction deleted entries that a follower still needed; see Config.TrailingBytes
 	SilentLinks uint64 // connections closed because the peer stopped answering
 	LateTicks   uint64 // pauses of this process of a tenth of Timings.Heartbeat or more, which do not count as a peer's silence

@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// step changes the members until it has succeeded, whoever leads.
+// step retries a membership change on the current leader until it succeeds.
 func (c *cluster) step(id GroupID, change Change) {
 	c.t.Helper()
 	deadline := time.Now().Add(testTimeout)
@@ -31,7 +31,7 @@ func (c *cluster) step(id GroupID, change Change) {
 	}
 }
 
-// reach returns a peer once it answers: after its restart a dial that has failed is not repeated at once. A pre-vote changes nothing.
+// reach probes a peer with harmless pre-votes until it answers. After a restart that takes a while, because failed dials back off.
 func reach(t *testing.T, from, to *node, id GroupID) *transport.Peer {
 	t.Helper()
 	peer := from.host.net.Peer(to.id)
@@ -199,8 +199,8 @@ func TestOneVoteATerm(t *testing.T) {
 	}
 }
 
-// TestNewcomerDoesNotVote: a replica that waits to be added does not know the voters. Nor does its successor,
-// which does not begin a group of its own.
+// A replica that waits to be added does not know the voters, so it does not vote. If it is deleted and started again, it still
+// does not vote, and does not bootstrap a group of its own.
 func TestNewcomerDoesNotVote(t *testing.T) {
 	c := newCluster(t, 2, false, nil)
 	c.nodes[1].start(1, nil)

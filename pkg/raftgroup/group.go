@@ -345,7 +345,7 @@ type Status struct {
 	// may be silent.
 	RoundTrip, Timeout time.Duration
 	InFlight           int    // proposals without an outcome
-	Level              uint32 // of new proposals
+	Level              uint32 // cluster version that new proposals carry
 	Halted             string // why the replica is halted, see Halt; "" = it is not
 	// LeaderCommit is the leader's commit index. It is 0 while a follower does not know it: after its start, and
 	// while it catches up on a backlog, when Commit covers only the entries received so far.

@@ -94,7 +94,7 @@ func TestComesBackWithAHigherTerm(t *testing.T) {
 	c.step(1, Change{Kind: DropMember, Server: away.id})
 	c.propose(1, "three")
 
-	c.nodes = slices.Delete(c.nodes, i, i+1) // nobody tells it who leads
+	c.nodes = slices.Delete(c.nodes, i, i+1) // a dropped server never learns the leader, so c.leader must not wait for it
 	away.open()
 	defer away.close()
 	g := away.start(1, nil)
@@ -119,7 +119,7 @@ func TestComesBackWithAHigherTerm(t *testing.T) {
 	}
 }
 
-// TestSilenceBeginsWithMembership: a server that has just been added has not been silent for as long as its leader leads.
+// Status.Silent counts from when a server was added, not from the start of the leader's term.
 func TestSilenceBeginsWithMembership(t *testing.T) {
 	c := newCluster(t, 3, false, nil)
 	c.startAll(1)
@@ -134,7 +134,7 @@ func TestSilenceBeginsWithMembership(t *testing.T) {
 	const added = ServerID("new-1")
 	g := c.leader(1).group(1)
 	for !slices.Contains(g.Status().Members, Member{ID: added}) {
-		g.Align(t.Context(), append(c.members(), Member{ID: added, Voter: true})) // an error means that another one leads by now
+		g.Align(t.Context(), append(c.members(), Member{ID: added, Voter: true})) // an error means that the leader has changed
 		g = c.leader(1).group(1)
 	}
 	if silent := g.Status().Silent; silent[added] > silent[other.id] {

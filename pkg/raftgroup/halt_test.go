@@ -39,7 +39,7 @@ func (c *cluster) others(nd *node) (rest []*node) {
 	return rest
 }
 
-// reopen restarts a node as with another binary, which does not know unknown and has these levels.
+// reopen restarts a node as if with another binary, which halts at the entry given by unknown and supports these levels.
 func (nd *node) reopen(unknown string, levels versions.Range, ids ...GroupID) {
 	nd.c.t.Helper()
 	nd.close()
@@ -214,7 +214,7 @@ func TestLevelAboveAMember(t *testing.T) {
 	}
 	for _, nd := range c.others(old) {
 		nd.host.SetLevel(2)
-		nd.host.SetLevel(1) // never lowered
+		nd.host.SetLevel(1) // no effect: the level is never lowered
 	}
 	c.fill(1, "second", 10)
 	for _, nd := range c.others(old) {
@@ -229,7 +229,7 @@ func TestLevelAboveAMember(t *testing.T) {
 	if why := old.group(1).Status().Halted; why != "" {
 		t.Fatalf("the old member, which was refused nothing that it holds, is halted: %s", why)
 	}
-	// Nor does it accept a snapshot of that level.
+	// The old binary also rejects a snapshot of the higher level.
 	for _, nd := range c.others(old) {
 		if err := nd.group(1).Snapshot(t.Context()); err != nil {
 			t.Fatal(err)
@@ -265,7 +265,7 @@ func TestLevelAboveAMember(t *testing.T) {
 			t.Fatalf("%s proposes at level %d after the restart", nd.id, got)
 		}
 	}
-	// An old binary on a folder that holds more than it knows halts.
+	// An old binary halts if its directory holds data of a level that it does not support.
 	old.reopen("", versions.Range{Min: 1, Max: 1}, 1)
 	if why := old.awaitHalt(1); !strings.Contains(why, "level 2") {
 		t.Fatalf("halted: %q", why)

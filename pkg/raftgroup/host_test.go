@@ -30,7 +30,7 @@ func TestCommitOnAll(t *testing.T) {
 	}
 }
 
-// TestAlone: the only voter waits for nobody, neither at the beginning nor after a restart.
+// A sole voter leads without waiting for an election timeout, both at bootstrap and after a restart.
 func TestAlone(t *testing.T) {
 	c := newCluster(t, 1, false, func(cfg *Config) { cfg.Timings.Heartbeat, cfg.Timings.Election = time.Hour, time.Hour })
 	for i := range 2 {
@@ -84,8 +84,7 @@ func TestProposeResult(t *testing.T) {
 	if _, _, _, err := leader.group(1).Propose(make([]byte, MaxEntry+1)).Result(); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("a large entry gets %v, want ErrTooLarge", err)
 	}
-	// Retry until a leader accepts it: so much data takes a slow machine longer than a leader may be without
-	// an answer.
+	// Retry until a leader accepts the entry: on a slow machine, replicating this much data can outlast the leader's lease.
 	leader, _, _, _, _ = c.accepted(1, func(int) []byte { return make([]byte, MaxEntry) })
 	g := leader.group(1)
 	if err := g.Stop(); err != nil {
@@ -433,7 +432,7 @@ func TestHeartbeatLeftOut(t *testing.T) {
 	if err := beat(g, "other", term); err != nil {
 		t.Errorf("right after an append: %v", err)
 	}
-	// Not by Status: on a busy machine the only member may be in a newer term by now.
+	// Do not use Status here: on a busy machine the only member may be in a newer term by now.
 	if matched, _ := g.answers(term, nil); matched["other"] != 7 {
 		t.Errorf("matched %v, want other at 7", matched)
 	}
@@ -459,7 +458,7 @@ func beat(g *Group, to ServerID, term uint64) error {
 	return sender{g}.AppendEntries(raft.ServerID(to), raft.ServerAddress(to), &raft.AppendEntriesRequest{Term: term}, &raft.AppendEntriesResponse{})
 }
 
-// Snapshots follow the bytes of the log, and a large one makes the next one wait.
+// Log growth in bytes triggers snapshots, and a large snapshot raises the threshold for the next.
 func TestSnapshotBytes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, false, func(cfg *Config) { cfg.SnapshotBytes, cfg.Timings.Snapshot = 10_000, 10*time.Millisecond })

@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// TestRewoundMember puts an older copy of a follower's folder in its place, in one term of its leader: the leader does not
-// count on it again.
+// A follower's directory is replaced by an older copy within one term. The leader must notice, and stop relying on that follower.
 func TestRewoundMember(t *testing.T) {
 	t.Parallel()
 	rewound := make(chan ServerID, 16)

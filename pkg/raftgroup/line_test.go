@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// These tests have the timings of production, on a network and by a clock that are simulated: so they may say how long something takes.
+// These tests use production timings with a simulated network and clock, so they can assert on durations.
 
 // simulated starts group 1 on three hosts, and calls f with the leader first.
 func simulated(t *testing.T, seed uint64, modify func(*Config), f func(t *testing.T, c *cluster, nodes []*node)) {
@@ -29,20 +29,20 @@ func simulated(t *testing.T, seed uint64, modify func(*Config), f func(t *testin
 		}}).begin(3)
 		c.startAll(1)
 		c.propose(1, "first")
-		time.Sleep(3 * time.Second) // all links are made and measured
+		time.Sleep(3 * time.Second) // let all hosts connect and measure their round trips
 		leader := c.leader(1)
 		f(t, c, append([]*node{leader}, c.others(leader)...))
 	})
 }
 
-// around changes the lines between a node and all others.
+// around sets the network conditions between a node and all others.
 func (c *cluster) around(nd *node, l simnet.Line) {
 	for _, other := range c.others(nd) {
 		c.net.Between(string(nd.id), string(other.id), l)
 	}
 }
 
-// term is the highest of group 1.
+// term returns the highest term of group 1 on any running node.
 func (c *cluster) term() (term uint64) {
 	for _, nd := range c.nodes {
 		if nd.host != nil {
@@ -52,7 +52,8 @@ func (c *cluster) term() (term uint64) {
 	return term
 }
 
-// play proposes an entry to each who leads, every 20 ms, and returns the longest time in which none was committed. each is called as often.
+// play keeps proposing entries on every node that claims to lead, in steps of 20 ms, and returns the longest time without a commit.
+// The callback each runs at every step.
 func (c *cluster) play(lasts time.Duration, each func()) (gap time.Duration) {
 	open := make(map[*node]*Future)
 	for began, last := time.Now(), time.Now(); time.Since(began) < lasts; gap = max(gap, time.Since(last)) {
@@ -77,7 +78,7 @@ func (c *cluster) play(lasts time.Duration, each func()) (gap time.Duration) {
 	return gap
 }
 
-// until polls what has no event.
+// until polls ok until it returns true, for conditions that have no event to wait on.
 func until(t testing.TB, what string, ok func() bool) {
 	t.Helper()
 	for began := time.Now(); !ok(); time.Sleep(2 * time.Millisecond) {
@@ -87,7 +88,7 @@ func until(t testing.TB, what string, ok func() bool) {
 	}
 }
 
-// deposes reports whether a leader is replaced because of one follower's line to it.
+// deposes reports whether breaking the network between the leader and one follower gets the leader replaced.
 func deposes(t *testing.T, kind simnet.Break) (deposed bool) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		term := c.term()
@@ -106,7 +107,7 @@ func TestOneRefusedFollowerDeposesNobody(t *testing.T) {
 	}
 }
 
-// A voter that cannot be asked is no evidence against the leader.
+// An unreachable voter does not count as confirming that the leader has failed.
 func TestNoAnswerIsNoEvidence(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		term := c.term()
@@ -117,7 +118,7 @@ func TestNoAnswerIsNoEvidence(t *testing.T) {
 	})
 }
 
-// A leader that falls silent is replaced before raft's timeouts pass, but not for time in which its followers did not run.
+// A silent leader is replaced before raft's timeouts expire. Time for which the followers were paused does not count as silence.
 func TestSilentLeader(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		term := c.term()
@@ -146,10 +147,10 @@ func TestDeadLeader(t *testing.T) {
 	})
 }
 
-// greyRuns is how often grey plays: what a lossy line does is chance, so only sums say something.
+// greyRuns is the number of seeds that grey runs. Packet loss is random, so only totals are meaningful.
 const greyRuns = 4
 
-// grey has the leader's lines lose a third for 30 s, and it asks its place back whenever it is steady, as its node would.
+// grey drops a third of the leader's packets for 30 s. As a real node would, that replica reclaims leadership whenever it is Steady.
 func grey(t *testing.T) (terms uint64, asked int) {
 	for seed := range uint64(greyRuns) {
 		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
@@ -179,7 +180,7 @@ func TestGreyLeader(t *testing.T) {
 	}
 }
 
-// Two that are left, far from each other, elect one of them and keep it.
+// Two surviving voters with high latency between them elect a leader and keep it.
 func TestTwoFar(t *testing.T) {
 	for seed := range uint64(3) {
 		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
@@ -194,7 +195,7 @@ func TestTwoFar(t *testing.T) {
 	}
 }
 
-// Beside hosts of before control links a dead leader is replaced too, and one follower's silence does not count as that of all.
+// With protocol versions that have no control links, a dead leader is still replaced, and one cut-off follower cannot depose a live one.
 func TestOldVoters(t *testing.T) {
 	simulated(t, 1, func(cfg *Config) { cfg.Versions = versions.Range{Min: 2, Max: 3} }, func(t *testing.T, c *cluster, nodes []*node) {
 		term := c.term()
@@ -208,7 +209,7 @@ func TestOldVoters(t *testing.T) {
 	})
 }
 
-// Entries that a follower is about to get outlast a snapshot, up to a bound.
+// Compaction keeps the entries that a follower still needs, up to Config.TrailingBytes.
 func TestTrailingBytes(t *testing.T) {
 	for bound, snapshots := range map[int]uint64{1 << 20: 0, 100: 1} {
 		simulated(t, 1, func(cfg *Config) { cfg.TrailingEntries, cfg.TrailingBytes = 5, bound }, func(t *testing.T, c *cluster, nodes []*node) {
@@ -263,7 +264,7 @@ func TestTimeoutsFollowTheRoundTrip(t *testing.T) {
 	})
 }
 
-// A follower that lacks much comes back by a line of 125 kB/s, of which new entries take two fifths.
+// A follower that is far behind catches up over a 125 kB/s link, of which new entries take two fifths.
 func TestSlowLine(t *testing.T) {
 	t.Run("2MB", func(t *testing.T) { catchUp(t, 2<<20) })
 	t.Run("20MB", func(t *testing.T) {
@@ -294,7 +295,7 @@ func catchUp(t *testing.T, backlog int) {
 	})
 }
 
-// The power fails in the midst of play, at all hosts at once: what was not synced is gone, and all that was acknowledged is there.
+// All hosts lose power at once under load. Unsynced writes are lost, but every acknowledged entry survives.
 func TestPowerCut(t *testing.T) {
 	for seed := range uint64(5) {
 		simulated(t, seed, nil, func(t *testing.T, c *cluster, nodes []*node) {
@@ -326,7 +327,7 @@ func TestPowerCut(t *testing.T) {
 	}
 }
 
-// A lead that is offered again and again to a follower whose entries crawl leaves nothing behind that would stop the group when this host leads again.
+// Repeated leadership transfers to a lagging follower must not block proposals when this host leads again; see mayOffer.
 func TestTransferToOneWhoIsBehind(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		leader, slow := nodes[0], nodes[1]

@@ -20,7 +20,7 @@ const leader ServerID = "leader"
 type toyGroup struct {
 	leader  ServerID
 	members []Member
-	away    map[ServerID]bool // does not answer
+	away    map[ServerID]bool // members that do not answer
 	behind  map[ServerID]bool
 }
 
@@ -55,7 +55,7 @@ func (g *toyGroup) voters() (voters, answering int) {
 	return voters, answering
 }
 
-// quorate reports whether the leader would stay one.
+// quorate reports whether a majority of the voters answers.
 func (g *toyGroup) quorate() bool {
 	voters, answering := g.voters()
 	return answering > voters/2
@@ -78,8 +78,8 @@ func (g *toyGroup) apply(c Change) {
 	}
 }
 
-// TestSteps shows the way from one set of members to another. The first member leads at first, and who is in
-// lower case has no vote.
+// TestSteps pins the sequence of changes from one set of members to another. Each letter is a member: the first is the initial
+// leader, and lower case means a non-voter.
 func TestSteps(t *testing.T) {
 	for _, test := range []struct{ name, members, want, away, steps string }{
 		{"nothing", "ABC", "CAB", "", "none"},

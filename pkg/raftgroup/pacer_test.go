@@ -9,7 +9,7 @@ func TestPacerFollowsTheLoad(t *testing.T) {
 	p, now := NewPacer(DefaultCommitInterval), time.Unix(1000, 0)
 	for _, step := range []struct {
 		name           string
-		sources, batch [2]int // of groups 1 and 2
+		sources, batch [2]int // active sources and expected batch size, for groups 1 and 2
 	}{
 		{"a few fast tables", [2]int{8, 7}, [2]int{0, 0}},
 		{"the groups' load adds up", [2]int{8, 8}, [2]int{minBatch, minBatch}},

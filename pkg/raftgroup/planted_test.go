@@ -9,7 +9,8 @@ import (
 	"teahouse/pkg/simnet"
 )
 
-// The simulation finds none of these bugs: it knows no disks and no links between replicas, and its leaders without a majority step down before they change anything.
+// The cluster simulation cannot find these planted bugs: it models neither disks nor connections between replicas, and its leaders
+// without a majority step down before they change anything.
 
 // TestPlantedVote shows that TestOneVoteATerm can fail.
 func TestPlantedVote(t *testing.T) {
@@ -20,7 +21,7 @@ func TestPlantedVote(t *testing.T) {
 	}
 }
 
-// TestPlantedChange: three of five voters answer, and one of them is to go. Without the bug that waits.
+// Three of five voters answer, and one of the three is to be removed. Without the planted bug, the removal waits.
 func TestPlantedChange(t *testing.T) {
 	defer planted.Choose(planted.None)
 	for bug, lost := range map[planted.Bug]bool{planted.None: false, planted.ChangesBlind: true} {

@@ -213,8 +213,8 @@ func shortStall(c *cluster, leader *node, gate *gate) error {
 	return nil
 }
 
-// TestStallOfAll: where all stores stall at once, as on one disk, nobody else could lead, and nobody tries. As in TestShortStall one of several tries
-// has to show it.
+// If all log stores stall at once, as on a shared disk, the leader stays, because no other replica could commit either. As in
+// TestShortStall, one successful try out of several is enough.
 func TestStallOfAll(t *testing.T) {
 	t.Parallel()
 	c, shared := newCluster(t, 3, true, nil), &gate{store: logDir}

@@ -28,7 +28,7 @@ type Step [2][]mahjong.Command
 func NewPair(rules mahjong.Rules, deal mahjong.Deal, inputs []mahjong.Command, viewer int, rng *rand.Rand) (*Pair, error) {
 	few := rng.IntN(len(inputs) + 1)
 	if rng.IntN(8) == 0 {
-		few = rng.IntN(min(8, len(inputs))) // swap and void
+		few = rng.IntN(min(8, len(inputs))) // a moment during the swap or the choice of void suits
 	}
 	p, err := follow(rules, deal, inputs, viewer, few)
 	if err != nil {

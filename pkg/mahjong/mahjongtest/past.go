@@ -17,14 +17,14 @@ type past struct {
 	inputs []mahjong.Command // all inputs, with the other seats' timeouts replaced by the resulting answers
 
 	swap    *mahjong.Event                // nil before the swap
-	voids   *mahjong.Event                // nil while they are secret
+	voids   *mahjong.Event                // nil while the void suits are secret
 	base    [mahjong.Seats][]mahjong.Tile // held after the swap, or as dealt
 	now     [mahjong.Seats][]mahjong.Tile // each seat's concealed tiles at that moment
 	got     [mahjong.NumTiles]int         // number of the input at which the holder got the tile
 	free    [mahjong.Seats]int            // last input that the seat could not have made while holding a tile of its void suit
 	won     [mahjong.Seats]bool
 	pengs   []peng
-	anGangs []mahjong.Event // those hidden from the viewer
+	anGangs []mahjong.Event // concealed gangs whose tiles the viewer cannot see
 }
 
 // follow plays all inputs, and records the history of the first few.

@@ -52,7 +52,7 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-// hands draws any hand that can be written.
+// hands generates a random hand that the notation can express.
 func hands(t *rapid.T) *notation.Hand {
 	h := &notation.Hand{
 		Win: mahjong.NoKind, Void: mahjong.NoSuit,

@@ -27,7 +27,7 @@ func TestScenarioMistakes(t *testing.T) {
 	}
 }
 
-// FuzzScenario demands that the engine takes whatever was read.
+// FuzzScenario checks that the engine accepts the rules and deal of every scenario that parses.
 func FuzzScenario(f *testing.F) {
 	f.Add(dealt + "void mpss\nwall 5m1s\nlast 55m\n> 0 swap 119m, end\n")
 	f.Fuzz(func(t *testing.T, text string) {

@@ -12,8 +12,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// audited plays a hand and counts, in everything that seats are told, the tiles that they may not
-// know. distort may change who is told what.
+// audited plays a hand and counts the hidden tiles that leak in messages to the seats. distort may alter each event first.
 func audited(t *testing.T, n uint64, rules string, distort func(game.Event)) (hidden int) {
 	var audit tablegame.Audit
 	g := newGame(t, tablegame.Config{Observe: audit.Observe})
@@ -26,7 +25,7 @@ func audited(t *testing.T, n uint64, rules string, distort func(game.Event)) (hi
 				}
 			}
 		}
-		for seat := range mahjong.Seats { // whoever only watches is told no more than any of them
+		for seat := range mahjong.Seats { // a spectator may see only what every seat knows
 			for _, e := range events {
 				if e.Public != nil {
 					hidden += audit.Hidden(seat, unmarshal(t, e.Public, &mahjongpb.Event{}))
@@ -61,7 +60,7 @@ func TestNoHiddenTile(t *testing.T) {
 	}
 }
 
-// TestAuditCatches tells seats what only another seat may know.
+// TestAuditCatches gives seats another seat's private events, and expects the audit to notice.
 func TestAuditCatches(t *testing.T) {
 	for name, mix := range map[string]func(a, b []byte) []byte{
 		"everything of the next seat": func(_, b []byte) []byte { return b },
@@ -88,7 +87,7 @@ func TestAuditCatches(t *testing.T) {
 	}
 }
 
-// TestAuditKnows compares with what can be counted by hand.
+// TestAuditKnows checks how many tiles Audit.Knows reports for each seat.
 func TestAuditKnows(t *testing.T) {
 	count := func(a *tablegame.Audit, seat int) (n int) {
 		for tile := range mahjong.Tile(mahjong.NumTiles) {
@@ -131,9 +130,9 @@ func TestAuditKnows(t *testing.T) {
 func TestAuditFields(t *testing.T) {
 	one := proto.Uint32(1)
 	some := []uint32{0, 1}
-	meld := &mahjongpb.Meld{Kind: one}           // 1
-	win := &mahjongpb.Win{Tile: one, Hand: some} // 3
-	view := &mahjongpb.View{                     // 2+6 and a seat's 1+2+2+3 = 16
+	meld := &mahjongpb.Meld{Kind: one}           // 1 tile
+	win := &mahjongpb.Win{Tile: one, Hand: some} // 3 tiles
+	view := &mahjongpb.View{                     // 16 tiles: 2+6 in the view itself, 1+2+2+3 in its seat
 		Open: one, Drawn: one, Hand: some, Given: some, Received: some,
 		Seats: []*mahjongpb.SeatView{{Melds: []*mahjongpb.Meld{meld}, River: some, Hand: some, Wins: []*mahjongpb.Win{win}}},
 	}

@@ -18,7 +18,7 @@ type sitting struct {
 	h     game.Hand
 	rng   *rand.Rand
 	now   time.Duration
-	other int // what anybody was told while only one seat had answered
+	other int // events that reached a seat other than the answering one during a claim window
 }
 
 // below is a random time within d.
@@ -38,8 +38,8 @@ func (s *sitting) answer(seat int) game.Step {
 	return step
 }
 
-// window waits for the end of a hold that began at opened, with all asked seats answering in time,
-// and returns their number. Nobody else may be told anything before it ends.
+// window plays a claim window that began at opened, with all prompted seats answering in time, and returns their number.
+// Until the window closes, only the answering seat may receive an event.
 func (s *sitting) window(opened time.Duration) (asked int) {
 	s.t.Helper()
 	due := opened + s.h.Hold()
@@ -65,13 +65,12 @@ func (s *sitting) window(opened time.Duration) (asked int) {
 	return asked
 }
 
-// TestWindowsCloseAlike answers every prompt of a window within its least time: each window of a
-// discard or bu-gang closes exactly then, whatever was offered to whom, and others are told nothing
-// before.
+// If all seats answer within min_claim_ms, the claim window of a discard or bu-gang closes exactly at that time, whatever was
+// offered. Other seats receive no event before it closes.
 func TestWindowsCloseAlike(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	const least = 700 * time.Millisecond
-	met := make(map[string]int) // windows by kind and number of those asked
+	met := make(map[string]int) // counts windows by kind and by number of prompted seats
 	for n := range uint64(40) {
 		rules := []string{`{"min_claim_ms":700}`, `{"min_claim_ms":700,"must_hu_last4":true,"multi_hu":false}`}[n%2]
 		s := &sitting{t: t, g: g, h: deal(t, g, n, rules), rng: rand.New(rand.NewPCG(n, 12))}
@@ -120,7 +119,7 @@ func TestForced(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if h, err = g.Restore(h.Snapshot()); err != nil { // it keeps to its version
+		if h, err = g.Restore(h.Snapshot()); err != nil { // a restored hand must keep its game version
 			t.Fatal(err)
 		}
 		for over := false; !over; _, over = h.Result() {

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// contract is what the suite needs to know of mahjong.
+// contract configures the gametest suite for mahjong.
 func contract() gametest.Config {
 	cfg := gametest.Config{
 		Legal: legal, Twins: anyTwins, OptionsFile: "options.json",
@@ -30,7 +30,7 @@ func contract() gametest.Config {
 	return cfg
 }
 
-// TestContract runs the suite that every game runs. Built with the leak, it is found where secrets are kept.
+// TestContract runs the suite that every game runs. With -tags leak, the suite's secrecy check must find the leak.
 func TestContract(t *testing.T) {
 	g, cfg := newGame(t, tablegame.Config{}), contract()
 	if tablegame.LeakDraws {
@@ -58,7 +58,7 @@ func TestContract(t *testing.T) {
 	}
 }
 
-// legal lists the answers to a prompt; of a swap, some.
+// legal lists the legal answers to a prompt. For a swap it lists only a sample.
 func legal(rules, view, prompt []byte, rng *rand.Rand) (moves [][]byte, err error) {
 	r, err := mahjong.ParseRules(rules)
 	if err != nil {
@@ -112,7 +112,7 @@ func legal(rules, view, prompt []byte, rng *rand.Rand) (moves [][]byte, err erro
 	return moves, err
 }
 
-// anyTwins draws hands in which tiles that a viewer may not know are elsewhere, or the other tiles of their kinds.
+// anyTwins returns two hands that must look the same to a viewer. They differ in hidden tiles, or in which copy of a kind lies where.
 func anyTwins(g game.Game, rules []byte, rng *rand.Rand) (*gametest.Twins, error) {
 	if rng.IntN(4) == 0 {
 		return kindTwins(g, rules, rng)
@@ -120,12 +120,11 @@ func anyTwins(g game.Game, rules []byte, rng *rand.Rand) (*gametest.Twins, error
 	return hiddenTwins(g, rules, rng)
 }
 
-// randomDeal deals.
 func randomDeal(rng *rand.Rand) mahjong.Deal {
 	return mahjong.DealFromSeed(seedOf(rng.Uint64()), rng.IntN(mahjong.Seats))
 }
 
-// dealt puts a hand with this deal on a table of g, by the newest version.
+// dealt returns a hand of g with the given deal, at the newest game version.
 func dealt(g game.Game, rules mahjong.Rules, deal mahjong.Deal) (game.Hand, error) {
 	played, err := mahjong.New(rules, deal)
 	if err != nil {
@@ -138,7 +137,7 @@ func dealt(g game.Game, rules mahjong.Rules, deal mahjong.Deal) (game.Hand, erro
 	return g.Restore(append([]byte{newest}, snapshot...))
 }
 
-// hiddenTwins draws a pair of package mahjongtest.
+// hiddenTwins builds two hands that differ only in hidden tiles, from a random mahjongtest.Pair.
 func hiddenTwins(g game.Game, text []byte, rng *rand.Rand) (*gametest.Twins, error) {
 	rules, err := mahjong.ParseRules(text)
 	if err != nil {
@@ -163,8 +162,8 @@ func hiddenTwins(g game.Game, text []byte, rng *rand.Rand) (*gametest.Twins, err
 			return nil, err
 		}
 	}
-	// Without a least time a window closes when nobody is left to answer, and the time of that gives something away.
-	// What is told stays the same, so it is compared when both windows are closed.
+	// Without MinClaimMs a claim window closes as soon as no answer is pending, so its timing may differ between the two hands.
+	// The events are the same, so they are compared once both windows have closed.
 	var acts [2][]gametest.Act
 	for _, step := range pair.Steps {
 		open := false
@@ -186,7 +185,7 @@ func hiddenTwins(g game.Game, text []byte, rng *rand.Rand) (*gametest.Twins, err
 	return twins, nil
 }
 
-// actByID does to a hand on a table what a command does to one of the engine, with the same tiles.
+// actByID converts an engine command to an action on a game.Hand, naming the tiles by ID.
 func actByID(c mahjong.Command) gametest.Act {
 	return func(h game.Hand) (game.Step, error) {
 		var m *mahjongpb.Move
@@ -195,7 +194,7 @@ func actByID(c mahjong.Command) gametest.Act {
 			if h.Prompt(c.Seat).Serial != 0 {
 				return h.Timeout(c.Seat)
 			}
-			return h.Release() // it has no choice
+			return h.Release() // a forced discard, which has no prompt
 		case mahjong.ActRelease:
 			return h.Release()
 		case mahjong.ActSwap:
@@ -224,7 +223,7 @@ func actByID(c mahjong.Command) gametest.Act {
 	}
 }
 
-// kindTwins deals a hand twice: the walls have the same kinds in the same places, but other tiles of them. Nobody can tell.
+// kindTwins deals a hand twice, with the same kinds in the same wall positions but different tile IDs. No viewer may see a difference.
 func kindTwins(g game.Game, text []byte, rng *rand.Rand) (*gametest.Twins, error) {
 	rules, err := mahjong.ParseRules(text)
 	if err != nil {
@@ -262,7 +261,7 @@ func kindTwins(g game.Game, text []byte, rng *rand.Rand) (*gametest.Twins, error
 	return twins, nil
 }
 
-// choice is something that may happen to h now.
+// choice picks a random action that is valid in h's current state.
 func choice(g game.Game, h game.Hand, rules []byte, rng *rand.Rand) (gametest.Act, error) {
 	seats := open(h)
 	if h.Hold() > 0 && (len(seats) == 0 || rng.IntN(4) == 0) {

@@ -193,7 +193,7 @@ func encodeKind(k mahjong.Kind) *uint32 { return present(uint32(k), k.Valid()) }
 
 func encodeTile(t mahjong.Tile) *uint32 {
 	if !t.Valid() {
-		return nil // it has no kind
+		return nil // a hidden or absent tile
 	}
 	kind := uint32(t.Kind())
 	return &kind

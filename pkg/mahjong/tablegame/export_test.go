@@ -10,7 +10,7 @@ import (
 // LeakDraws reports whether the leak is built in.
 const LeakDraws = leakDraws
 
-// EncodeEvent is what a viewer is told of an event, by the generated code; nil = nothing.
+// EncodeEvent encodes an event for a viewer with the generated protobuf code. It returns nil if the viewer gets no event.
 func EncodeEvent(e mahjong.Event, viewer, wall int) []byte {
 	seen := e.For(viewer)
 	if seen == nil {
@@ -19,7 +19,7 @@ func EncodeEvent(e mahjong.Event, viewer, wall int) []byte {
 	return marshal(encodeEvent(seen, wall))
 }
 
-// EncodePrompt is a question as the generated code encodes it.
+// EncodePrompt encodes a prompt with the generated protobuf code.
 func EncodePrompt(p mahjong.Prompt, previews []mahjong.Preview) []byte {
 	return marshal(&mahjongpb.Prompt{
 		Kind: mahjongpb.Prompt_Kind(p.Kind), Hu: p.Hu, AnGang: encodeKinds(p.An), BuGang: encodeKinds(p.Bu),

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Prompts are asked more often than anything else is told, so they say only what is asked.
+// Prompts are sent very often, so their encoding must stay small.
 func TestPromptsAreSmall(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	var sizes, questions []int // with and without previews
@@ -50,7 +50,7 @@ func TestPromptsAreSmall(t *testing.T) {
 	}
 }
 
-// FuzzFollow: whatever a server tells is taken in or refused, and the view stays one that can be read.
+// FuzzFollow feeds arbitrary events to a follower. It must apply or reject each one, and its view must stay decodable.
 func FuzzFollow(f *testing.F) {
 	g := newGame(f, tablegame.Config{})
 	for n, rules := range []string{``, `{"mode":"xueliu","show_winners":true}`} {
@@ -85,7 +85,7 @@ func FuzzFollow(f *testing.F) {
 	})
 }
 
-// Tiles that are none, as a server of protocol 1 shows them, are refused by name, wherever they stand.
+// A follower rejects tile IDs, which a protocol 1 server sends in place of kinds, with an error that names the field.
 func TestFollowRefusesIDs(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	h := deal(t, g, 1, "")

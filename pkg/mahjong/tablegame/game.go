@@ -106,7 +106,7 @@ func (*sichuan) Seats() int { return mahjong.Seats }
 // Traits implements game.Described.
 func (*sichuan) Traits() game.Traits { return game.Traits{Policy: &policy} }
 
-// policy shows the clocks, because secret prompts use no reserve.
+// policy leaves the players' clocks visible. They reveal nothing, because secret prompts use no reserve time.
 var policy = game.Policy{
 	Title: "Sichuan mahjong", Help: "Give up one suit, then complete four sets and a pair, or seven pairs. Play goes on after the first win.",
 	Absence:      game.AbsenceAutoPlay, // three players must not wait for one

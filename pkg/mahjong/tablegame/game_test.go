@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// TestRules: rules mean to a table what they mean to the engine. How they are read, TestContract says.
+// Game.Rules yields the same rules as the engine's parser. TestContract covers the details of parsing.
 func TestRules(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	for name, overrides := range ruleSets {
@@ -82,7 +82,7 @@ func TestHold(t *testing.T) {
 	}
 }
 
-// TestEnums compares the numbers of the wire with the engine's.
+// TestEnums checks that the protobuf enums use the same numbers as the engine's.
 func TestEnums(t *testing.T) {
 	for _, c := range []struct {
 		enum  protoreflect.EnumDescriptor

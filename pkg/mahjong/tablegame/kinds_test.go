@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// Moves of protocol 1, as logs hold them, name tiles by ids; they do what the same move by kinds does.
+// Protocol 1 moves, which remain in logs, name tiles by ID. They must have the same effect as moves that name kinds.
 func TestMovesByID(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	var met [2]int

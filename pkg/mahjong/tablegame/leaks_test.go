@@ -1,6 +1,6 @@
 //go:build !race
 
-// What a view gives away takes many hands to see, and goroutines have no part in it.
+// These tests are excluded from race builds: finding a leak takes many hands, and involves no concurrency.
 
 package tablegame_test
 
@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame"
 )
 
-// leaky is mahjong whose views say something more.
+// leaky is a mahjong game whose views leak hidden information.
 type leaky struct {
 	game.Game
 	leak func(h *mahjong.Hand, viewer int) any
@@ -39,7 +39,7 @@ type leakyHand struct {
 	leak func(h *mahjong.Hand, viewer int) any
 }
 
-// View has the leak in a field that nobody knows.
+// View adds the leak as an unknown protobuf field.
 func (h leakyHand) View(viewer int) []byte {
 	played, err := engine(h)
 	if err != nil {
@@ -49,8 +49,8 @@ func (h leakyHand) View(viewer int) []byte {
 	return protowire.AppendBytes(view, fmt.Append(nil, h.leak(played, viewer)))
 }
 
-// TestLeaksAreFound: what a careless view could show, of hidden tiles and of which of its kind a tile is, is found by the suite, where
-// it keeps secrets or, if only the public is shown it, there. (Built with the leak, everything is.)
+// The contract suite detects views that leak hidden tiles or tile IDs: in its secrecy check, or in its public-view check if only
+// spectators get the leak. With -tags leak every case would be detected anyway, so the test is skipped.
 func TestLeaksAreFound(t *testing.T) {
 	if tablegame.LeakDraws {
 		t.Skip("built with a leak of its own")

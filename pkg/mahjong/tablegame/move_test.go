@@ -43,7 +43,7 @@ func call(c mahjongpb.Call) *mahjongpb.Move {
 	return &mahjongpb.Move{Answer: &mahjongpb.Move_Call{Call: c}}
 }
 
-// refuse demands a refusal with a code that changes nothing.
+// refuse checks that the move is rejected with the code want, and leaves the hand unchanged.
 func refuse(t *testing.T, h game.Hand, seat int, move []byte, want wirepb.Code) {
 	t.Helper()
 	before := h.Snapshot()
@@ -120,7 +120,7 @@ func TestRefusals(t *testing.T) {
 	for seat := range mahjong.Seats {
 		step(t, h, seat)
 	}
-	for seat := range mahjong.Seats { // nobody's void suit is one that the dealer wants to keep
+	for seat := range mahjong.Seats { // each seat voids a suit that makes up part of its hand
 		counts := [3]int{}
 		for _, tile := range view(t, h, seat).Hand {
 			counts[tile/9]++

@@ -42,7 +42,7 @@ func deal(t testing.TB, g game.Game, n uint64, overrides string) game.Hand {
 	return h
 }
 
-// ruleSets are played by every test that plays whole hands.
+// ruleSets holds rule overrides by name, for tests that play whole hands.
 var ruleSets = map[string]string{
 	"default":    ``,
 	"people":     `{"min_claim_ms":700}`,
@@ -54,10 +54,10 @@ var ruleSets = map[string]string{
 	"all coins":  `{"mode":"xueliu","bankrupt":"clip","balances":[0,99,9,9],"hide_angang":true,"show_winners":true,"swap_suits":"any"}`,
 }
 
-// newest marks snapshots of hands that are played by version 6.
+// newest is the first byte of a snapshot at game version 6.
 const newest = 0x86
 
-// engine is the hand with all its tiles, whatever version is played.
+// engine decodes h's snapshot into an engine hand, which exposes all tiles.
 func engine(h game.Hand) (*mahjong.Hand, error) {
 	hand := new(mahjong.Hand)
 	return hand, hand.UnmarshalBinary(bytes.TrimPrefix(h.Snapshot(), []byte{newest}))
@@ -141,7 +141,7 @@ func unmarshal[M proto.Message](t testing.TB, data []byte, m M) M {
 	return m
 }
 
-// TestResult: the items of a hand make its scores, and the last event says the same as the result.
+// A hand's payment items add up to its scores, and its last event agrees with Result.
 func TestResult(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	for n := range uint64(20) {

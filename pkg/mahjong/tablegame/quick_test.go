@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame"
 )
 
-// What is encoded by hand has the bytes of the generated code.
+// The hand-written encoders produce the same bytes as the generated protobuf code.
 func TestQuickBytes(t *testing.T) {
 	if tablegame.LeakDraws {
 		t.Skip("built with a leak of its own")
@@ -69,7 +69,7 @@ func TestQuickBytes(t *testing.T) {
 	}
 }
 
-// A field that is sent twice means the same as once, and is left to the generated code.
+// quickMove must agree with the generated decoder. Repeating a move's field keeps its meaning but bypasses quickMove.
 func TestQuickMoves(t *testing.T) {
 	h, err := engine(deal(t, newGame(t, tablegame.Config{}), 1, ""))
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// The strong bot finds nothing wrong with its own play, and less with that of better bots.
+// Review finds no mistakes in the strong bot's play, and rates stronger bots higher than weaker ones.
 func TestReview(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	rules, err := g.Rules(nil)

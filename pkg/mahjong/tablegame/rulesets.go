@@ -15,7 +15,7 @@ const (
 // ruleSets caches parsed rules. The zero value is empty.
 type ruleSets struct {
 	mu   sync.RWMutex
-	kept map[string]mahjong.Rules // by the text
+	kept map[string]mahjong.Rules // keyed by the rules' JSON text
 }
 
 func (r *ruleSets) of(text []byte) (mahjong.Rules, error) {

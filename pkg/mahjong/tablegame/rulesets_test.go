@@ -9,7 +9,7 @@ import (
 func TestRoomsDoNotKeepTheUsualRulesOut(t *testing.T) {
 	var sets ruleSets
 	for base := 1; base <= 3*maxRuleSets; base++ {
-		for range 2 { // read, then remembered
+		for range 2 { // first parsed, then from the cache
 			if r, err := sets.of(fmt.Appendf(nil, `{"base":%d}`, base)); err != nil || r.Base != base || len(sets.kept) > maxRuleSets {
 				t.Fatalf("base %d: got %d, %v; %d are kept", base, r.Base, err, len(sets.kept))
 			}

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// From a prompt's bytes a bot decides as it does from its seat's view, by the table's rules.
+// Given the encoded view, prompt and rules, Think chooses the same move as a bot that has the engine's view.
 func TestThinkKnowsTheView(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	for name, text := range map[string]string{
