@@ -52,14 +52,14 @@ type standing struct {
 	found   bool
 }
 
-// Stats counts since the start of the process.
+// Stats holds the cache's size, and its hits and misses since the process started.
 type Stats struct {
 	Players int    `json:"players"` // currently cached profiles
 	Hits    uint64 `json:"hits"`
 	Misses  uint64 `json:"misses"`
 }
 
-// New checks cfg.
+// New validates cfg and returns an empty cache.
 func New(cfg Config) (*Cache, error) {
 	if cfg.Source == nil || cfg.Tell == nil {
 		return nil, errors.New("cache: source and tell are required")

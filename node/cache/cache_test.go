@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// source counts what it is asked.
+// source is a fake Source that counts its reads.
 type source struct {
 	mu     sync.Mutex
 	score  map[game.PlayerID]int64
@@ -79,7 +79,7 @@ func TestCache(t *testing.T) {
 		t.Errorf("the others hear of %v", told)
 	}
 	c.Forget(1)
-	// It changes while it is read.
+	// The profile changes while the cache is loading it.
 	s.during = func() { s.set(1, 4); c.Forget(1) }
 	wants("what was read before it changed counts no more", 4, 4)
 	c.Clear()
@@ -111,8 +111,8 @@ func TestCache(t *testing.T) {
 	}
 }
 
-// BenchmarkProfiles reads 100,000 players, some much more often than others, from a cache that holds a tenth, beside a sync.Map that
-// holds all: neither asks the source for whom it has.
+// BenchmarkProfiles reads 100,000 players with a Zipf distribution. It compares a cache that holds a tenth of them with an unbounded
+// sync.Map.
 func BenchmarkProfiles(b *testing.B) {
 	const players = 100_000
 	s := &source{score: make(map[game.PlayerID]int64)}

@@ -37,8 +37,8 @@ import (
 const (
 	freeLines    = 6
 	linesEvery   = 2 * time.Second
-	maxSpeakers  = 50_000 // players with a rate limiter; the least active are evicted
-	freeLooks    = 10     // burst of messages to check for tables and rooms, which have their own delivery limits
+	maxSpeakers  = 50_000 // limit on per-player rate limiters; the least active are evicted
+	freeLooks    = 10     // burst of table and room messages that Line checks for one player; delivery has its own limits
 	looksEvery   = time.Second
 	defaultLines = 50
 	maxLines     = 100
@@ -46,7 +46,7 @@ const (
 	maxBlocked   = 500
 	maxReason    = 500
 
-	tellWithin = time.Second // limit for pushing a private message, during which the sender waits; the recipient can fetch a lost one
+	tellWithin = time.Second // timeout for pushing a private message or a mute notice; the caller waits, and the recipient can fetch a lost one
 
 	newest = 1<<64 - 1 // a number above that of every message
 )
@@ -78,12 +78,12 @@ type Config struct {
 	Logger  *slog.Logger     // default none
 }
 
-// Stats counts since the start of the process.
+// Stats holds counters since the process started.
 type Stats struct {
 	Said     uint64 `json:"said"`     // lobby messages
 	Unkept   uint64 `json:"unkept"`   // lobby messages that were not saved to the database
 	Whispers uint64 `json:"whispers"` // private messages
-	Refused  uint64 `json:"refused"`  // messages over a player's or the lobby's rate limit
+	Refused  uint64 `json:"refused"`  // messages and reports refused by a rate limit or a full lobby queue
 }
 
 // Service is safe for concurrent use.
@@ -105,7 +105,7 @@ func newLimiters() limiters {
 	return memo.New(memo.Options[game.PlayerID, *rate.Limiter]{MaximumSize: maxSpeakers})
 }
 
-// New checks cfg.
+// New validates cfg and returns the service.
 func New(cfg Config) (*Service, error) {
 	if cfg.Talks == nil || cfg.Blocks == nil || cfg.Names.Remembered == nil || cfg.Names.Stored == nil {
 		return nil, errors.New("chat: talks, blocks and names are required")

@@ -45,12 +45,12 @@ type rig struct {
 	told   map[game.PlayerID][]*wirepb.Said
 }
 
-// paused lets nobody through while it is held: calls wait until their context ends.
+// paused is a store that can be made to hang: while held is set, calls block until their context ends.
 type paused struct {
 	*gormstore.Store
 	mu    sync.Mutex
 	held  bool
-	reads int // of lines
+	reads int // number of message history reads
 }
 
 func (p *paused) hold(held bool) {
@@ -151,7 +151,7 @@ func newRig(t *testing.T, now func() time.Time) *rig {
 	return r
 }
 
-// call demands exactly one answer.
+// call invokes a method and requires exactly one reply.
 func (r *rig) call(player uint64, method string, want, to proto.Message) wirepb.Code {
 	r.t.Helper()
 	payload, err := proto.Marshal(want)
@@ -189,7 +189,7 @@ func (r *rig) heard(player game.PlayerID) []*wirepb.Said {
 	return slices.Clone(r.told[player])
 }
 
-// All who come back at once, because a gateway has ended, cost the database one look.
+// Clients that enter at the same time, as after a gateway failure, share one database read.
 func TestCrowdEnters(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	r := newRig(t, func() time.Time { return now })
@@ -244,7 +244,7 @@ func TestLobby(t *testing.T) {
 	}
 }
 
-// One player floods the lobby with 1,000 lines. Six come through, and others are heard.
+// One player floods the lobby with 1,000 messages. Six are accepted, and other players can still post.
 func TestFlood(t *testing.T) {
 	now := time.Now()
 	r := newRig(t, func() time.Time { return now })
@@ -259,7 +259,7 @@ func TestFlood(t *testing.T) {
 	if _, code := r.say(8, &wirepb.SayRequest{Text: "hello", Key: 1}); code != wirepb.Code_OK {
 		t.Errorf("another one: %v", code)
 	}
-	// Many at once fill the node's share.
+	// Many players together exhaust the node's rate limit.
 	codes = make(map[wirepb.Code]int)
 	for i := range uint64(1000) {
 		_, code := r.say(100+i, &wirepb.SayRequest{Text: "hello", Key: 1})
@@ -289,7 +289,7 @@ func TestWhispers(t *testing.T) {
 		t.Errorf("to nobody: %v", code)
 	}
 
-	// Who is blocked is told the same as before.
+	// A blocked sender gets the same reply as before the block.
 	if code := r.call(8, "chat.block", &wirepb.BlockRequest{Player: 7}, nil); code != wirepb.Code_OK {
 		t.Fatal(code)
 	}
@@ -327,7 +327,7 @@ func TestWhispers(t *testing.T) {
 	}
 }
 
-// At tables and in rooms a flood is not even looked at, and what a library does not bear ends nothing.
+// Table and room messages over the rate limit are refused before the blocklist check, and a panic in that check is recovered.
 func TestLinesOfFew(t *testing.T) {
 	now := time.Now()
 	r := newRig(t, func() time.Time { return now })
@@ -359,7 +359,7 @@ func TestPushLost(t *testing.T) {
 	last := uint64(0)
 	for i, p := range r.lobbyPushes() {
 		if i%2 == 1 {
-			continue // lost on its way
+			continue // simulate a lost push
 		}
 		for last+1 < p.Line.Number {
 			missed := new(wirepb.LinesReply)
@@ -388,7 +388,7 @@ func TestPushLost(t *testing.T) {
 	}
 }
 
-// While the database hangs, the lobby talks on, is not kept, and remembers; private words are refused. Then all is as before.
+// While the database hangs, lobby chat continues from memory without being stored, and private messages are refused. Both recover afterwards.
 func TestDatabasePaused(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
@@ -427,7 +427,7 @@ func TestDatabasePaused(t *testing.T) {
 	}
 }
 
-// refusing is a database that is gone.
+// refusing is a database that is down.
 type refusing struct{ talks }
 
 type talks = game.Talks
@@ -443,7 +443,7 @@ func (refusing) Muted(context.Context, time.Time, int) ([]game.PlayerID, error) 
 	return nil, errors.New("gone")
 }
 
-// Nobody waits for a database that is known to be away, and it is asked seldom.
+// Lobby messages are not delayed by a database that is down.
 func TestAwayCostsNothing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, err := New(Config{

@@ -44,7 +44,7 @@ type lobby struct {
 	newest *wirepb.EnterChatReply // cached briefly, because all clients of a failed gateway enter at once
 	looked time.Time              // when newest was read from the database
 	recent []game.Line            // the last messages that this node published; the history while the database is unreachable
-	muted  map[game.PlayerID]bool // as last read from the database
+	muted  map[game.PlayerID]bool // muted players, as last read from the database
 }
 
 // queuedMessage is a queued message with its pending call.
@@ -135,7 +135,7 @@ func (l *lobby) publish(ctx context.Context, batch []queuedMessage) {
 	}
 }
 
-// keep stores messages if it can, and returns them as they are to be published. Those of muted players are zero.
+// keep stores messages if it can, and returns them ready to publish. A muted player's message is returned as a zero Line.
 func (l *lobby) keep(ctx context.Context, lines []game.Line) []game.Line {
 	if len(lines) == 0 {
 		return nil
@@ -206,7 +206,7 @@ func (l *lobby) watch(ctx context.Context) {
 			if l.databaseDown.Swap(false) {
 				l.s.cfg.Logger.Info("lobby messages are being saved again")
 			}
-			l.s.admission(ctx) // refreshes the limit
+			l.s.admission(ctx) // called only to refresh the cached limit on public chat
 		}
 		if !retry.Sleep(ctx, pause) {
 			return

@@ -19,7 +19,7 @@ type Restrictions interface {
 	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
 }
 
-// Mute mutes a player until then, and notifies the player. The zero time lifts a mute.
+// Mute mutes a player until the given time, and notifies the player. The zero time lifts a mute.
 func (s *Service) Mute(ctx context.Context, player game.PlayerID, until time.Time) error {
 	if err := s.cfg.Talks.Mute(ctx, player, until); err != nil {
 		return err
@@ -31,7 +31,7 @@ func (s *Service) Mute(ctx context.Context, player game.PlayerID, until time.Tim
 	return nil
 }
 
-// wireEnd converts a mute's end to Moderated.muted_until_ms. An indefinite mute is stored as one of a century.
+// wireEnd converts a mute's end to Moderated.muted_until_ms. An indefinite mute is stored as lasting a century.
 func (s *Service) wireEnd(until time.Time) int64 {
 	switch {
 	case until.IsZero():
@@ -96,7 +96,7 @@ func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(
 	}
 }
 
-// MayPost calls then once, with nil if the player may post to public chat. It does not block.
+// MayPost calls the callback once, with nil if the player may post to public chat. It does not block.
 func (s *Service) MayPost(player game.PlayerID, then func(error)) {
 	if game.ChatLimit(s.limit.Load()) == game.ChatForEveryone {
 		then(nil)

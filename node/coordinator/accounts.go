@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ofAccount returns the reader for an account call from the player's home (owner) node. That node has checked the password, which
-// the coordinator never sees.
+// ofAccount returns the reader for an account call from the player's home (owner) node. That node checks passwords, which the
+// coordinator never sees.
 func ofAccount[M any, P message[M]](read func(call, P) (*coordpb.Command, error)) reader {
 	return decoded(func(c call, m P) (*coordpb.Command, error) {
 		switch {

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// fromHome is what a home node asks about an account's player.
+// fromHome builds an account request as the player's home (owner) node sends it.
 func fromHome(method string, player uint64, family *linkpb.Family, m proto.Message) *linkpb.Request {
 	payload, err := proto.Marshal(m)
 	if err != nil {
@@ -41,7 +41,7 @@ func TestWhatHomesMustNotAsk(t *testing.T) {
 	}
 }
 
-// An account logs in after all that has ended its tokens, and has its name wherever it is remembered.
+// An account can log in again after its tokens were revoked, and the coordinator's record carries the account's name.
 func TestAccountsInTheLog(t *testing.T) {
 	s := newStepped(t, func(c *Config) { c.Limits.Idle = 1 })
 	s.lead(true)

@@ -25,7 +25,7 @@ const maxRecentBlocks = 1024
 type recentBlocks struct {
 	mu    sync.Mutex
 	count int
-	last  []*coordpb.Block // oldest first
+	last  []*coordpb.Block // the most recent blocks, oldest first
 }
 
 func (b *recentBlocks) add(block *coordpb.Block) {

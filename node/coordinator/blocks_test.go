@@ -52,7 +52,7 @@ func TestRematchLooksUpBlocks(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit  func([]*coordpb.ChallengeParty)
 		meets bool
-		told  int // notices of a decline
+		told  int // expected number of decline notices
 	}{
 		"no block":   {nil, true, 1},
 		"blocking":   {func(p []*coordpb.ChallengeParty) { p[1].Blocked = true }, false, 1},

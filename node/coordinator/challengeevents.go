@@ -16,12 +16,12 @@ const (
 	eventsAgain  = time.Second // pause after a write has failed
 )
 
-// eventSaver is the duty of expiring challenges, and of copying their webhooks from the state to the database. The state keeps an event
-// until the log says that it is saved, so a new leader may write it again. Its id stays the same.
+// eventSaver is the leader's task of expiring challenges, and of copying their webhook events from the state to the database. The
+// state keeps an event until the log says that it is saved, so a new leader may write it again, with the same id.
 type eventSaver struct {
 	*leadership
 	sender duty.Sender[struct{}]
-	saved  uint64 // the number up to which the database has the events
+	saved  uint64 // number of the last event that this leader has saved
 }
 
 func newEventSaver(l *leadership) *eventSaver {
@@ -73,7 +73,7 @@ func challengeEvent(e *coordpb.ChallengeEvent) game.ChallengeEvent {
 	return out
 }
 
-// expiresAt returns when a challenge expires next; zero = never.
+// expiresAt returns when the next challenge, or the next record of a past one, expires; zero = never.
 func (sv *eventSaver) expiresAt() time.Time {
 	if due := sv.agenda.Challenges.DueUnixMs; due != 0 {
 		return time.UnixMilli(int64(due))

@@ -26,10 +26,10 @@ const (
 type challengeCall struct {
 	call
 	act  *coordpb.ChallengeAct
-	mark int // see recentBlocks
+	mark int // recentBlocks.mark from before the database lookups
 }
 
-// challenge makes the handler of a call about a challenge, which begins with the step first.
+// challenge returns the handler of a challenge method. first is the first step of the call.
 func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(call) error {
 	return func(c call) (err error) {
 		steps := &challengeCall{c, &coordpb.ChallengeAct{Player: c.req.GetPlayer(), Epoch: c.req.GetEpoch()}, c.blocks.mark()}
@@ -54,7 +54,7 @@ func challenge[M any, P message[M]](first func(*challengeCall, P) error) func(ca
 
 func (c *challengeCall) player() game.PlayerID { return game.PlayerID(c.act.Player) }
 
-// refuse answers the call. An error without a code is the database's.
+// refuse answers the call with an error. An error without a code is treated as a database failure.
 func (c *challengeCall) refuse(err error) {
 	refusal, coded := errors.AsType[*game.Error](err)
 	if !coded {
@@ -242,7 +242,7 @@ func (c *challengeCall) lookUp(challenge *coordpb.Challenge, names []string) {
 			others = append(others, game.PlayerID(seat.Player))
 		}
 	}
-	if len(others)+len(names) == 0 && !challenge.Rated { // a link works during a database outage
+	if len(others)+len(names) == 0 && !challenge.Rated { // no lookup is needed, so a challenge by link works during a database outage
 		c.act.Parties = []*coordpb.ChallengeParty{{Player: c.act.Player}}
 		c.rate(challenge.Play)
 		return

@@ -26,7 +26,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// What package state promises.
+// Copies of the intervals and limits of package state.
 const (
 	overviewEvery, repeatProgress  = time.Second, 5 * time.Second
 	maxStake, maxHands, maxChoices = 1_000_000, 1000, 64
@@ -51,7 +51,7 @@ func upTo(n uint32) (all []uint32) {
 	return all
 }
 
-// kept is all that a replica keeps.
+// kept returns a replica's whole state as a decoded snapshot.
 func kept(c *Coordinator) *coordpb.Snapshot {
 	var b bytes.Buffer
 	m := new(coordpb.Snapshot)
@@ -148,7 +148,7 @@ func (l *fakeLog) lead(r *replica) {
 	}
 }
 
-// slow makes the log slow.
+// slow sets the delay between a proposal and its application.
 func (l *fakeLog) slow(delay time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -195,7 +195,7 @@ type fakeShards struct {
 	tables  map[game.TableID]*linkpb.CreateTable
 	refuse  map[game.GroupID]bool
 	down    map[game.GroupID]bool
-	lossy   func() bool // the answer is lost
+	lossy   func() bool // decides whether an answer is lost
 	calls   int
 	gaps    int
 	open    int
@@ -283,7 +283,7 @@ func newCluster(t *testing.T, n int, edit func(*Config)) *cluster {
 			Signer:  fakeSigner{},
 			Push: func(gateway string, p *linkpb.Push) {
 				if n := (&wirepb.Notice{}); proto.Unmarshal(p.Payload, n) == nil && n.GetProgress() != nil {
-					return // see progress_test.go
+					return // ignore progress notices, which progress_test.go covers
 				}
 				r.mu.Lock()
 				defer r.mu.Unlock()
@@ -327,7 +327,7 @@ func newCluster(t *testing.T, n int, edit func(*Config)) *cluster {
 func (cl *cluster) stop() {
 	cl.end()
 	cl.wg.Wait()
-	pass(time.Minute) // creations that are open come to an end
+	pass(time.Minute) // let table creations in flight finish
 	for _, r := range cl.nodes[1:] {
 		if !bytes.Equal(r.image(cl.t), cl.nodes[0].image(cl.t)) {
 			cl.t.Error("replicas differ")
@@ -404,8 +404,7 @@ func (r *replica) binding(t *testing.T, p *wirepb.LoginReply) *wirepb.BindingRep
 	return reply
 }
 
-// pushed returns what the replica has pushed so far.
-// attend tells a leader what gateways tell it every two seconds: that everybody who waits is there.
+// attend reports every player with a ticket as connected, as gateways do every two seconds.
 func attend(c *Coordinator) {
 	for _, p := range kept(c).GetPlayers() {
 		if p.Ticket != 0 {

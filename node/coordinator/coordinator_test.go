@@ -50,7 +50,7 @@ func TestLeaderBeginsTheClusterAndAnnounces(t *testing.T) {
 			again.Player != p.Player || again.Epoch != 2 || again.Token == "" {
 			t.Errorf("resume: %v %v", code, again)
 		}
-		// Lost and won again, but only the last change was reported.
+		// Leadership is lost and regained, but only the last change is reported.
 		cl.log.mu.Lock()
 		cl.log.term++
 		term := cl.log.term
@@ -331,7 +331,7 @@ func TestStoppingAnswersEverybody(t *testing.T) {
 				t.Fatalf("request %d has %d answers", i, len(a))
 			}
 			want := wirepb.Code_NOT_LEADER
-			if i == 0 { // it was proposed
+			if i == 0 { // only the first request was already proposed
 				want = wirepb.Code_OUTCOME_UNKNOWN
 			}
 			if r := <-a; r.Code != want {

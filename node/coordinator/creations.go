@@ -39,7 +39,7 @@ type creations struct {
 // call is open, and starts over with the lowest number without an answer, because the shard accepts a number only after the one below it.
 type stream struct {
 	next      uint64                    // the lowest item number that was not sent since the stream last started over
-	answered  map[game.TableID]struct{} // answered, but the answer is not applied yet
+	answered  map[game.TableID]struct{} // items that the shard has answered, but whose answer is not applied yet
 	startOver bool
 }
 
@@ -49,7 +49,7 @@ func newCreations(l *leadership) *creations {
 }
 
 func (cr *creations) send() {
-	for _, shard := range slices.Sorted(maps.Keys(cr.streams)) { // the same order in every run
+	for _, shard := range slices.Sorted(maps.Keys(cr.streams)) { // sorted, so that runs are deterministic
 		st, idle := cr.streams[shard], cr.sender.Ready(shard, 1)
 		if st.startOver && idle {
 			st.startOver, st.next = false, 0

@@ -12,11 +12,12 @@ import (
 const (
 	forfeitsAtOnce = 16
 	forfeitAgain   = 250 * time.Millisecond // pause after a call has failed
-	regroupEvery   = time.Second            // between two plans for the stranded tables, which depend on all tickets and tables
+	regroupEvery   = time.Second            // interval between regrouping plans for open tables with too few players; a plan depends on all tickets and tables
 )
 
-// forfeits is the duty of resigning the seats of banned and deleted players, removing players from open tables, and closing or regrouping those.
-// No answer is logged: the state lists a seat until its shard releases it, and each leader sends it until that succeeds once.
+// forfeits is the leader's task of resigning the seats of banned and deleted players, removing players from open tables, and closing
+// or regrouping open tables. No answer is logged: the state lists a seat until its shard releases it, and each leader sends the
+// request until it succeeds once.
 type forfeits struct {
 	*leadership
 	sender   duty.Sender[struct{}]
@@ -59,7 +60,7 @@ func (f *forfeits) send() {
 	}
 }
 
-// dueAt returns when to plan for the stranded tables again; zero = there are none.
+// dueAt returns when to plan again for the open tables with too few players; zero = there are none.
 func (f *forfeits) dueAt() time.Time {
 	if !f.agenda.Stranded || f.c.cfg.SendForfeit == nil {
 		return time.Time{}

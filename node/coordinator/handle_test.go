@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestJoinRequest: a node's request becomes the right command.
+// A node's join request becomes a Replace command.
 func TestJoinRequest(t *testing.T) {
 	c, err := read("node-2", requestOf(link.MethodJoin, nil, &linkpb.Join{Name: "node-2", Server: "s"}), newest)
 	if err != nil || c.GetReplace().GetName() != "node-2" || c.GetReplace().GetServer() != "s" {

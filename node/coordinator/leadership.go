@@ -23,8 +23,8 @@ type leadership struct {
 	began time.Time
 
 	duties []leaderDuty
-	timers duty.Timers  // in nanoseconds since began
-	agenda state.Agenda // as of this term's last applied entry
+	timers duty.Timers  // retry timers; their times are nanoseconds since began
+	agenda state.Agenda // pending background work, as of this term's last applied entry
 
 	tookOver  bool      // this term's first TookOver is applied
 	announced bool      // the cluster exists, and this leader takes requests
@@ -35,16 +35,16 @@ type leadership struct {
 	traces    traces
 }
 
-// leaderDuty is something that the leader does on its own. All of its functions are optional, and none may block.
+// leaderDuty is a background task of the leader. All of its functions are optional, and none may block.
 type leaderDuty struct {
-	// send runs in every turn, and starts the calls that are due.
+	// send runs in every turn of the leader's loop, and starts the calls that are due.
 	send func()
 	// beforeRequests and afterRequests return commands for the next entry.
 	beforeRequests func() []*coordpb.Command
 	afterRequests  func([]request) []*coordpb.Command
 	// applied runs after each entry of this term.
 	applied func([]*coordpb.Command, *state.Effects)
-	// due returns when the duty needs a turn even if nothing happens; zero = never. A Sender's retries need no mention.
+	// due returns when the task needs a turn even if nothing happens; zero = never. A Sender schedules its own retries.
 	due func() time.Time
 }
 
@@ -127,7 +127,7 @@ func (l *leadership) Next() *leader.Entry {
 		return nil
 	}
 	if commands[0].GetBirth() != nil {
-		commands = append(commands, l.c.cfg.Birth().Commands...) // after the takeover, whose settings they need
+		commands = append(commands, l.c.cfg.Birth().Commands...) // these follow the TookOver command, because they need its settings
 	}
 	l.pace()
 	data, err := proto.Marshal(&coordpb.Batch{AdvanceMs: uint32(l.Advance()), Commands: commands})
@@ -220,7 +220,7 @@ func (l *leadership) Wait() time.Duration {
 		wait = min(wait, leader.TickEvery)
 	}
 	switch {
-	case l.Proposing(): // its outcome causes a turn
+	case l.Proposing(): // the proposal's outcome wakes the loop
 	case l.Now().Before(l.commitAt):
 		until(l.commitAt)
 	case !l.announced:

@@ -20,14 +20,14 @@ import (
 
 // stepped is one replica whose loop, log, clock and shards the test controls.
 type stepped struct {
-	logins    []*wirepb.LoginReply // of queue, with their tickets
+	logins    []*wirepb.LoginReply // guests that the queue method has logged in, in the order of tickets
 	tickets   []uint64
 	t         *testing.T
 	c         *Coordinator
 	steps     leader.Step
 	now       time.Time
 	term      uint64
-	proposed  []*asked // oldest first
+	proposed  []*asked // proposals without an outcome, oldest first
 	index     uint64
 	created   []*sentCreation
 	announced []string
@@ -84,7 +84,7 @@ func (s *stepped) lead(leading bool) {
 	s.step()
 }
 
-// land ends the oldest proposal that has no outcome: applied, or with err.
+// land completes the oldest pending proposal: it applies the proposal, or fails it with err.
 func (s *stepped) land(err error) {
 	s.t.Helper()
 	f := s.proposed[0]
@@ -153,8 +153,8 @@ func commandsOf(t *testing.T, data []byte) []*coordpb.Command {
 	return b.Commands
 }
 
-// A leadership ignores answers to creations of an earlier one: it sends them again and keeps its own
-// count of open ones, whatever arrives late, in whatever order and with whatever outcome.
+// A leader ignores answers to table creations from an earlier term. It resends the creations and keeps its own count of calls in
+// flight, whatever arrives late, in whatever order and with whatever outcome.
 func TestAnswersOfAnotherReign(t *testing.T) {
 	for name, late := range map[string]struct {
 		reply *linkpb.CreateTableReply
@@ -205,8 +205,8 @@ func TestAnswersOfAnotherReign(t *testing.T) {
 	}
 }
 
-// After an error, a shard's outbox waits for the open creations, pauses, and starts over with the lowest
-// number without an answer: neither sooner nor with a number that has one.
+// After an error, a shard's outbox waits for the calls in flight, pauses, and starts over with the lowest unanswered number. It
+// neither retries early nor resends an answered item.
 func TestOutboxAfterAnError(t *testing.T) {
 	s := newStepped(t, func(c *Config) {
 		c.MaxCreations, c.RetryEvery, c.Limits.Stuck = 3, time.Second, time.Minute
@@ -245,7 +245,7 @@ func TestOutboxAfterAnError(t *testing.T) {
 	}
 	first[0].done(&linkpb.CreateTableReply{}, nil)
 	first[1].done(nil, errTest)
-	for range 30 { // the third is open
+	for range 30 { // the third creation is still in flight
 		s.now = s.now.Add(100 * time.Millisecond)
 		s.step()
 		for len(s.proposed) > 0 {
@@ -327,7 +327,7 @@ func TestHeldEntry(t *testing.T) {
 			if wait := s.step(); wait > s.c.cfg.RetryEvery {
 				t.Errorf("sleeps %v", wait)
 			}
-			later := s.ask(&linkpb.Request{Method: "auth.guest", Session: 8}) // waits behind it
+			later := s.ask(&linkpb.Request{Method: "auth.guest", Session: 8}) // waits behind the held entry
 			c.after(s, data)
 			s.step()
 			if len(*got) != 1 || (*got)[0].Code != c.want {

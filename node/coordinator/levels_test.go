@@ -10,8 +10,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// A cluster begins at the level that its birth names; one that names none writes no field that a binary of the
-// first level does not know.
+// A cluster starts at the level in its bootstrap record. If the record names none, the leader writes no field that a level 1 binary
+// does not know.
 func TestLevelAtBirth(t *testing.T) {
 	for _, level := range []uint32{0, 1, 2} {
 		s := newStepped(t, func(c *Config) {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The requests around families, as gateways and operators send them to a leader.
+// This covers the requests about token families that gateways and operators send to the leader.
 func TestFamiliesOverLinks(t *testing.T) {
 	for level := uint32(state.LevelFamilies - 1); level <= state.LevelFamilies; level++ {
 		signer := new(recorder)
@@ -51,7 +51,7 @@ func TestFamiliesOverLinks(t *testing.T) {
 			want = wirepb.Code_UNAVAILABLE
 		}
 		l.wants(player("auth.logout", &wirepb.LogoutRequest{}), want, nil)
-		if level == state.LevelFamilies { // it must not pass for an operator's
+		if level == state.LevelFamilies { // a logout without epoch and family must not be mistaken for an operator's revocation of all logins
 			l.wants(&linkpb.Request{Method: "auth.logout", Player: login.Player}, wirepb.Code_BAD_REQUEST, nil)
 		}
 		l.wants(player(link.MethodBan, &linkpb.Ban{Player: login.Player}), want, nil)
@@ -99,7 +99,7 @@ func (s *stepped) wants(req *linkpb.Request, want wirepb.Code, reply proto.Messa
 	var got *linkpb.Response
 	answer := func(r *linkpb.Response) { got = r }
 	switch {
-	case req.Method == link.MethodRenew && s.c.Ended(req.Player, req.Family.GetNumber()): // as a node does it
+	case req.Method == link.MethodRenew && s.c.Ended(req.Player, req.Family.GetNumber()): // a node checks for a revocation before it calls Renew
 		got = &linkpb.Response{Code: wirepb.Code_LOGGED_OUT}
 	case req.Method == link.MethodRenew:
 		got = s.c.Renew(req, s.c.Who(game.PlayerID(req.Player)).Name)
@@ -127,7 +127,7 @@ func TestAccountsEndByThemselves(t *testing.T) {
 	}
 }
 
-// recorder signs nothing and keeps the claims.
+// recorder is a fake signer that records the last claims.
 type recorder struct{ last token.Claims }
 
 func (r *recorder) Sign(c token.Claims, _ time.Time) (string, error) {

@@ -5,7 +5,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Tables lists a shard's tables, including pending ones, by id.
+// Tables lists the ids of a shard's live tables, including those that it has not confirmed yet.
 func (c *Coordinator) Tables(group game.GroupID) []game.TableID {
 	c.mu.Lock()
 	defer c.mu.Unlock()

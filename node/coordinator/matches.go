@@ -78,7 +78,8 @@ func (c *Coordinator) MatchTable(id game.TableID) (table game.TableID, open bool
 	return c.state.MatchTable(id)
 }
 
-// identify puts the names of its players into the order of a correspondence match, so that forgotten ones can be seated too.
+// identify adds the players' names to a backend's order for a correspondence match, so that players that the coordinator has
+// forgotten can be seated too.
 func (c *Coordinator) identify(ctx context.Context, order *coordpb.Order) error {
 	if c.cfg.Identify == nil {
 		return nil
@@ -96,8 +97,8 @@ func (c *Coordinator) identify(ctx context.Context, order *coordpb.Order) error 
 	return err
 }
 
-// Readmit passes a request with a guest's lapsed family (linkpb.Family.Lapsed) to next as an ordinary one, or refuses it. It does
-// not block, and calls one of the functions once, from any goroutine.
+// Readmit handles a request from a guest whose token family has expired through absence (linkpb.Family.Lapsed). It passes the request
+// to next as an ordinary one, or refuses it. It does not block, and calls one of the two functions once, from any goroutine.
 func (c *Coordinator) Readmit(req *linkpb.Request, refuse func(*linkpb.Response), next func(*linkpb.Request)) {
 	guest, family := game.PlayerID(req.GetFamily().GetLapsed()), req.GetFamily().GetNumber()
 	serves := c.serves()

@@ -22,7 +22,7 @@ func (c *challengeCall) rematch(m *wirepb.MatchRematchRequest) error {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0")
 	}
 	id := game.TableID(m.Id)
-	_, open := c.MatchTable(id) // first, because the database has a result before the coordinator drops its match
+	_, open := c.MatchTable(id) // read before the database, which has the result before the coordinator drops the match
 	c.cfg.Challenges.Finished(c.player(), id, func(r game.MatchResult, err error) {
 		var draft *coordpb.Challenge
 		switch {
@@ -52,7 +52,7 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) 
 	players := slices.DeleteFunc(slices.Clone(r.Players), func(id game.PlayerID) bool { return id == 0 })
 	seats := uint32(len(r.Players))
 	asked := &wirepb.RoomPlay{Game: cmp.Or(last.Game, summary.Game), Hands: summary.Hands, Bots: len(players) < len(r.Players)}
-	if len(r.Settings) == 0 { // an earlier release has finished it, or a backend has passed data. Only a queue can tell its settings
+	if len(r.Settings) == 0 { // an earlier release finished the match, or it had a backend's data; only its queue can supply the settings
 		asked.Queue, asked.Mode = summary.Queue, c.modeOf(summary.Queue, asked.Game, nil).GetName()
 		if asked.Mode == "" {
 			return nil, invalid("the settings of this match are not available for a rematch; send a challenge instead")
@@ -74,7 +74,7 @@ func (c *Coordinator) readRematch(challenger game.PlayerID, r game.MatchResult) 
 	if play.Seats != seats {
 		return nil, invalid("%s no longer has a table of %d seats", play.Game, seats)
 	}
-	draft.Rematch, draft.Rated = uint64(r.Match), draft.Queue != "" && !last.Unrated // the state decides whether it may be
+	draft.Rematch, draft.Rated = uint64(r.Match), draft.Queue != "" && !last.Unrated // the state machine decides whether the rematch may be rated
 
 	var teams []uint32
 	for _, seat := range summary.Seats {

@@ -11,7 +11,7 @@ import (
 )
 
 // Arrange logs a planner step that was computed for the member list with this number. Leader only; done is called exactly
-// once, from any goroutine, with OK, or UNAVAILABLE if the list has changed since.
+// once, from any goroutine. The code is UNAVAILABLE if the list has changed since, and BAD_REQUEST for an invalid step.
 func (c *Coordinator) Arrange(step placement.Step, members uint64, done func(*linkpb.Response)) {
 	c.command(state.Arrangement(step, members), done)
 }
@@ -23,8 +23,8 @@ func (c *Coordinator) Arranged(group game.GroupID, members uint64, done func(*li
 }
 
 // Tend logs an operator's command for a node or the planner. Leader only; done is called exactly once, from any goroutine, with OK,
-// NOT_FOUND (no such member or shard), BAD_REQUEST (a weight above 100) or UNAVAILABLE (shards would have fewer replicas, no node
-// would be left, or the cluster's level is below LevelNodes).
+// NOT_FOUND (no such member or shard), BAD_REQUEST (a weight, zone or voter count above its limit) or UNAVAILABLE (shards would have
+// fewer replicas, no node would be left, the shard to retire is still opening, or the cluster's level is too low).
 func (c *Coordinator) Tend(t *coordpb.Tend, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_Tend{Tend: t}}, done)
 }

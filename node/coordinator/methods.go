@@ -98,7 +98,7 @@ func Methods() []string { return slices.Sorted(maps.Keys(methods)) }
 // call is a request that the coordinator is executing.
 type call struct {
 	*Coordinator
-	from  string // the link's peer
+	from  string // name of the process that sent the request
 	req   *linkpb.Request
 	reply func(*linkpb.Response)
 }

@@ -144,7 +144,7 @@ func (c *Coordinator) readOrder(m *linkpb.OpenTable, players []uint64) (*coordpb
 		if !policy {
 			return nil, c.levelLow("a table with its own settings or data", versions.Policies)
 		}
-		timers, _ := json.Marshal(play.Timers) // unlike protobuf's encodings, the same in every build
+		timers, _ := json.Marshal(play.Timers) // JSON, because protobuf encodings may differ between builds
 		request = fmt.Appendf(request, " %t %s %q %q", play.Untimed, timers, play.Data, play.Order.SeatData)
 	}
 	if play.Open {
@@ -183,7 +183,7 @@ func readTableSize(play *coordpb.RoomPlay, m *linkpb.OpenTable, listed uint32) e
 	return nil
 }
 
-// readBackendSettings checks the rating and reads the data of the seats, which a room lacks.
+// readBackendSettings validates the settings that only a backend has: the rated flag and the per-seat data, which it copies to play.
 func readBackendSettings(play *coordpb.RoomPlay, m *linkpb.OpenTable) error {
 	switch {
 	case m.Rated && m.Untimed:
@@ -274,7 +274,7 @@ func (c *Coordinator) BackendKey(table game.TableID) string {
 	return c.state.BackendKey(table)
 }
 
-// Owns reports whether a backend has created a table, and whether that still has players. An empty owner stands for all backends.
+// Owns reports whether a backend has created a table, and whether the table still has players. An empty owner stands for all backends.
 func (c *Coordinator) Owns(owner string, table game.TableID) (owns, running bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

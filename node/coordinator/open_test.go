@@ -103,7 +103,7 @@ func TestUntimedRoomsAreTimedBelowTheirLevel(t *testing.T) {
 func TestOrderNeedsALeaderAtItsLevel(t *testing.T) {
 	bubble(t, 1, func(c *Config) {
 		withQuiz(state.LevelWide - 1)(c)
-		c.Play, c.Traits = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }, nil // a room could play it
+		c.Play, c.Traits = func(string, []byte) ([]byte, int, error) { return []byte("{}"), 2, nil }, nil // a game that needs no higher level itself
 	}, func(t *testing.T, cl *cluster) {
 		for _, want := range []wirepb.Code{wirepb.Code_NOT_LEADER, wirepb.Code_LEVEL_LOW} {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)

@@ -96,11 +96,11 @@ func (c *Coordinator) progress(ticket uint64, now time.Time) *wirepb.Progress {
 func (c call) list(*wirepb.ListRequest) *linkpb.Response {
 	c.lists.Add(1)
 	payload, err := c.currentOverview(c.cfg.Now()).list()
-	if err != nil { // a name that is not UTF-8
+	if err != nil { // only a name with invalid UTF-8 can cause this
 		return &linkpb.Response{Code: wirepb.Code_INTERNAL, Detail: err.Error()}
 	}
 	return &linkpb.Response{Code: wirepb.Code_OK, Payload: payload}
 }
 
-// Waited returns the distribution of tickets' waiting times, over the entries that this process has applied.
+// Waited returns the distribution of waiting times in live queues, over the entries that this process has applied.
 func (c *Coordinator) Waited() latency.Snapshot { return c.waited.Snapshot() }

@@ -46,7 +46,7 @@ func TestListShowsWhatIsPlayed(t *testing.T) {
 	})
 }
 
-// listed asks for the list, once the figures are due to be made anew.
+// listed advances the clock until the cached overview expires, and then requests the queue list.
 func (s *stepped) listed() *wirepb.ListReply {
 	s.t.Helper()
 	s.now = s.now.Add(overviewEvery)
@@ -63,7 +63,7 @@ func (s *stepped) listedNow() *wirepb.ListReply {
 	return m
 }
 
-// figures shows the modes in which somebody is or was.
+// figures formats the modes that have players or a recent waiting time.
 func figures(m *wirepb.ListReply) string {
 	var lines []string
 	for _, q := range m.Queues {
@@ -133,7 +133,7 @@ func TestListLeavesOutWhatCannotBePlayed(t *testing.T) {
 	}
 }
 
-// However many ask, the queues are looked through once a second at most, and the answer is encoded once.
+// However many clients ask, the queues are scanned at most once a second, and the reply is encoded once.
 func TestListIsCheap(t *testing.T) {
 	s := newStepped(t, nil)
 	s.lead(true)
@@ -166,13 +166,13 @@ func TestListIsCheap(t *testing.T) {
 	}
 }
 
-// When the level rises, the leader writes its settings again, with what the old level could not say. Nothing of it
-// is in the log before.
+// When the cluster level rises, the leader rewrites its settings with the fields that the old level lacked. None of these fields is
+// in the log before.
 func TestSettingsFollowTheLevel(t *testing.T) {
 	s := newStepped(t, func(c *Config) {
 		c.Birth = func() Birth { return Birth{Cluster: "c1", Members: members("node-1", "node-2", "node-3")} }
 	})
-	var written []*coordpb.Settings // by TookOver
+	var written []*coordpb.Settings // the settings in TookOver commands
 	run := func() {
 		t.Helper()
 		for range 20 {

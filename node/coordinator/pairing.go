@@ -14,7 +14,7 @@ import (
 // Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when one is worth an entry, and gives
 // it a random seed. It follows the requests of its entry, so that it includes the entry's joins.
 
-// livePairing is the duty of pairing live tickets.
+// livePairing is the leader's task of pairing live tickets.
 type livePairing struct {
 	*leadership
 	progress   state.Teller
@@ -60,7 +60,7 @@ func (p *livePairing) pair([]request) []*coordpb.Command {
 	return []*coordpb.Command{{Body: &coordpb.Command_Match{Match: &coordpb.Match{Seed: seed}}}}
 }
 
-// pushProgress tells waiting players how far their tickets have come. It needs no timer, because the loop ticks while tickets wait.
+// pushProgress pushes queue progress to waiting players. It needs no timer, because the loop ticks while tickets wait.
 func (p *livePairing) pushProgress() {
 	if p.agenda.Waiting && p.progress.Due(p.Now()) {
 		pushes := p.progress.Tell(p.c.currentOverview(p.Now()).Overview, p.Now())
@@ -73,10 +73,10 @@ func (p *livePairing) pushProgress() {
 // whose ticket was paired can then join again at once.
 const fewTickets = 256
 
-// correspondencePairing is the duty of pairing correspondence tickets, which wait by the wall clock.
+// correspondencePairing is the leader's task of pairing correspondence tickets, whose waits are measured by the wall clock.
 type correspondencePairing struct {
 	*leadership
-	checked    state.Revision // at the last check
+	checked    state.Revision // the state's revision at the last check
 	pairableAt time.Time      // when to check again without a change
 	notBefore  time.Time      // the earliest time of the next check
 }
@@ -105,7 +105,7 @@ func (p *correspondencePairing) pair(requests []request) []*coordpb.Command {
 	return []*coordpb.Command{{Body: &coordpb.Command_MatchTickets{MatchTickets: &coordpb.MatchTickets{Seed: seed, UnixMs: p.c.unixMs()}}}}
 }
 
-// check asks the state, if that is due, and reports whether it has tickets to pair or to expire.
+// check reports whether the state has tickets to pair or to expire. Before dueAt it returns false without asking the state.
 func (p *correspondencePairing) check() bool {
 	now := p.Now()
 	if at := p.dueAt(); at.IsZero() || now.Before(at) {
@@ -116,7 +116,7 @@ func (p *correspondencePairing) check() bool {
 	due, next := p.c.state.TicketsDue(p.logNow(), unixMs)
 	p.c.mu.Unlock()
 	p.notBefore, p.checked = now.Add(p.c.cfg.MatchEvery), p.agenda.Revision
-	// A check that is due is repeated, in case its command fails. The limit notices a step of the wall clock.
+	// If tickets are due, check again soon, in case the command fails. The wait is capped at leader.Idle, because the wall clock may jump.
 	p.pairableAt = now.Add(time.Duration(min(next-min(next, unixMs), uint64(leader.Idle.Milliseconds()))) * time.Millisecond)
 	return due
 }

@@ -115,7 +115,8 @@ func (c *Coordinator) readPrivate(m *wirepb.RoomPlay, from origin) (*coordpb.Roo
 	return play, readSeats(play, m, traits)
 }
 
-// readOpen reports whether a private table is open. A game's declaration yields to the settings that exclude it.
+// readOpen reports whether a private table is open, which means that players come and go between hands. Settings that rule out
+// open seats override the game's default.
 func readOpen(m *wirepb.RoomPlay, from origin, declared *game.Policy) (bool, error) {
 	var excludedBy string
 	switch {

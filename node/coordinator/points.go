@@ -96,8 +96,8 @@ func (c *Coordinator) lacksPointsLocked(r request) bool {
 // fullBatchBytes is the size at which an entry takes no further request, which keeps it well below raftgroup.MaxEntry.
 const fullBatchBytes = 1 << 20
 
-// selectLocked splits the waiting requests into those for the next entry, those that lack points, and those that wait on. All earlier entries
-// are applied by now, so only this entry could still change which points a command needs: such a command waits for the next one.
+// selectLocked splits the waiting requests into those for the next entry, those that lack points, and those that keep waiting. All
+// earlier entries are applied by now, so only this entry could change which points a command needs: such a command waits for the next.
 // The caller holds c.mu.
 func (c *Coordinator) selectLocked(own []*coordpb.Command, waiting []request) (selected, lacking, left []request) {
 	var queuesChange, roomsChange bool

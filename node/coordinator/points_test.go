@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A command that fails for want of points succeeds when the client repeats it under the same number.
+// A command that fails because the points lookup failed succeeds when the client repeats it under the same number.
 func TestFailedLookupIsNotFinal(t *testing.T) {
 	for _, c := range []struct {
 		lookup game.Code
@@ -75,7 +75,7 @@ func TestStakeRisesAfterTheCheck(t *testing.T) {
 		s.wants(requestOf("room.create", p, &wirepb.RoomCreateRequest{Number: 1, Play: &wirepb.RoomPlay{Queue: "standard", Stake: 1}}), wirepb.Code_OK, new(wirepb.RoomReply))
 
 		failure = game.Errorf(wirepb.Code_UNAVAILABLE, "")
-		if sameEntry { // both wait behind this one
+		if sameEntry { // the next two requests queue behind this one, so they are taken together
 			s.ask(&linkpb.Request{Method: "auth.guest", Session: 8})
 		}
 		s.ask(requestOf("room.change", p, &wirepb.RoomChangeRequest{Number: 2, Play: &wirepb.RoomPlay{Queue: "standard", Stake: 5}}))

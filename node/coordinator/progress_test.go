@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// told returns the progress that was pushed since the last call, by ticket.
+// told returns the progress that was pushed since the last call, keyed by the ticket's position in s.tickets, from 1.
 func (s *stepped) told() map[uint64]*wirepb.Progress {
 	s.t.Helper()
 	all := make(map[uint64]*wirepb.Progress)
@@ -22,7 +22,7 @@ func (s *stepped) told() map[uint64]*wirepb.Progress {
 			s.t.Fatalf("pushed %v", p)
 		}
 		if m := n.GetProgress(); m != nil {
-			nth := uint64(slices.Index(s.tickets, m.Ticket) + 1) // as queue made them
+			nth := uint64(slices.Index(s.tickets, m.Ticket) + 1) // position in order of joining, from 1
 			if all[nth] != nil {
 				s.t.Errorf("ticket %d told twice", m.Ticket)
 			}
@@ -95,7 +95,7 @@ func TestProgressIsTold(t *testing.T) {
 	}
 }
 
-// Where bots fill the tables, a ticket is told when; nobody is said to wait longer than that.
+// In a queue with bots, the progress says when they will fill the table, and no estimated wait is longer than that.
 func TestProgressWithBots(t *testing.T) {
 	s := newStepped(t, nil)
 	s.lead(true)
@@ -137,7 +137,7 @@ func TestProgressWithBots(t *testing.T) {
 	}
 }
 
-// Whatever happens, a ticket is told once a second at most, and what is told was true a second ago.
+// Under random joins and cancellations, a ticket gets at most about one progress push per second, and its last push is accurate.
 func TestProgressProperties(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := newStepped(t, nil)
@@ -206,7 +206,7 @@ func TestProgressProperties(t *testing.T) {
 			}
 			check()
 		}
-		for range 25 { // then everybody who waits has been told the truth
+		for range 25 { // long enough for every waiting ticket to get its current progress
 			s.pass(100 * time.Millisecond)
 			check()
 		}

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// tellRecalled notifies recalled players of their new tables.
+// tellRecalled delivers the notices of new tables and challenges to players for whom the coordinator knows no session.
 func (c *Coordinator) tellRecalled(done *state.Effects) {
 	if c.cfg.Tell == nil {
 		return

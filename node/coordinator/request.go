@@ -16,7 +16,7 @@ type request struct {
 	encode    encoder        // nil = the reply has only a code
 	checked   bool           // the points that the command's stake needs were looked up, with or without success
 	reply     func(*linkpb.Response)
-	trace     string        // empty = it is not traced
+	trace     string        // trace context; "" = the request is not traced
 	span      *tracing.Span // tracing span of the step that the request is waiting for
 }
 

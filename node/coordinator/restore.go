@@ -13,10 +13,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// stillSearching refuses a request whose answer depends on knowing all matches.
+// stillSearching is the error text for a request that cannot be answered until a restored cluster has found all its matches.
 const stillSearching = "the cluster is still restoring its correspondence matches; retry shortly"
 
-// Searching reports whether the database of a renewed cluster may hold correspondence matches that this replica does not know yet.
+// Searching reports whether the database of a restored cluster may hold correspondence matches that this replica does not know yet.
 func (c *Coordinator) Searching() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

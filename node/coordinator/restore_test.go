@@ -21,12 +21,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// backup is the database of a renewed cluster. Match n has the players 2n and 2n+1.
+// backup is the database of a restored cluster. Match n has the players 2n and 2n+1.
 type backup struct {
 	*storetest.Matches
 	down     atomic.Bool
 	departed []game.PlayerID
-	voided   sync.Map // the reasons, by match
+	voided   sync.Map // reason for voiding, by match id
 }
 
 func (b *backup) save(t *testing.T, match game.TableID, changes uint64, spec []byte) {
@@ -219,7 +219,7 @@ func TestFailedRestoresAreKept(t *testing.T) {
 	})
 }
 
-// A renewed cluster does not know the families of its matches' players.
+// A restored cluster does not know the token families of its matches' players.
 func TestLapsedGuestReturnsAfterRenewal(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const guest, registered, unreadable, loggedOut, kicked, idle = 2, 3, 4, 5, 6, 1

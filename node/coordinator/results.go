@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// resultsPerGeneration limits recentResults to twice as many players.
+// resultsPerGeneration limits each of the two maps in recentResults.
 const resultsPerGeneration = 16_384
 
 // recentResults holds the last result of the players whose rounds have ended most recently. A table learns of a lost connection
@@ -19,7 +19,7 @@ type recentResults struct {
 
 type recentResult struct {
 	result *wirepb.RoundResult // shared by the table's players
-	family uint64              // of the login that played: no other device can know whether the player has seen the end
+	family uint64              // token family of the login that played: no other device can know whether the player has seen the end
 }
 
 func (r *recentResults) put(id game.PlayerID, one recentResult) {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What the cluster's level lacks is refused so that no client asks again.
+// A feature that needs a higher cluster level is refused with a code that clients do not retry.
 func TestRoomsBelowTheirLevel(t *testing.T) {
 	for _, level := range []uint32{state.LevelRooms - 1, state.LevelWatchers - 1} {
 		old := func(c *Config) {
@@ -37,7 +37,7 @@ func TestRoomsBelowTheirLevel(t *testing.T) {
 	}
 }
 
-// Whom a backend has placed is told until his gateway says that he is there.
+// The room is pushed repeatedly to a player that a backend has placed, until the gateway reports the player as connected.
 func TestPlacedWhilePushesAreLost(t *testing.T) {
 	bubble(t, 1, nil, func(t *testing.T, cl *cluster) {
 		r := cl.nodes[0]

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// roomListEvery is how long the leader reuses its list. Gateways keep it as long again.
+	// roomListEvery is how long the leader caches the room list. Gateways cache it for the same time.
 	roomListEvery = time.Second
 	// maxListedOptions limits the options of one listed room, in bytes.
 	maxListedOptions = 512
@@ -29,7 +29,7 @@ type roomList struct {
 	mu      sync.Mutex // locked before Coordinator.mu
 	made    time.Time
 	payload []byte
-	options map[ruleSet]options // of the rooms in payload, so that the next list need not parse their rules again
+	options map[ruleSet]options // options of the rooms in payload, cached so that the next list need not parse their rules again
 }
 
 type ruleSet struct{ game, rules string }
@@ -51,7 +51,7 @@ func (c *Coordinator) refuseRoomList() error {
 	return nil
 }
 
-// listRooms answers room.list with the whole list, whatever the request asks for. The gateway shares it and cuts the pages.
+// listRooms answers room.list with the whole list, whatever the request asks for. The gateway caches and paginates it.
 func (c call) listRooms(*wirepb.RoomListRequest) *linkpb.Response {
 	if err := c.refuseRoomList(); err != nil {
 		return refusal(err)
@@ -113,7 +113,7 @@ func changedOptions(rules, defaults []byte) (o options) {
 		}
 	}
 	if len(shown) > 0 {
-		o.shown, _ = json.Marshal(shown) // the values have just been parsed
+		o.shown, _ = json.Marshal(shown) // cannot fail: the values have just been parsed
 	}
 	return o
 }

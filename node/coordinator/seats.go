@@ -27,7 +27,7 @@ func openDetail(code game.Code) string {
 	return "players come and go at this table, which every player's client must support; it may need an update"
 }
 
-// remind is state.State.Reminder for the ticket with which a room has answered, if any.
+// remind resends the notice of the open table to which a ticket has led a player; see state.State.Reminder. Ticket 0 is ignored.
 func (c *Coordinator) remind(player game.PlayerID, ticket uint64) {
 	if ticket == 0 {
 		return

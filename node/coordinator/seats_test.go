@@ -233,7 +233,7 @@ func TestForgottenPlayerIsRecalled(t *testing.T) {
 	})
 }
 
-// A table's attendance reaches the state, whose answer the leader sends to the table.
+// An open table's report about its players reaches the state machine, and the leader sends the resulting regrouping plan to the table.
 func TestStrandedTablesAreRegrouped(t *testing.T) {
 	studioBubble(t, func(s *studio, c *Config) {
 		q := &c.Queues[0]

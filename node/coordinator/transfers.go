@@ -22,19 +22,19 @@ const (
 	transferStepWithin = 2 * time.Second
 	// Backoff of the shards after a failed transfer. The target's is longer, so that the source tries another target.
 	sourceRest, targetRest = time.Second, 3 * time.Second
-	// exhaustedAfter is how long a shard may give no match before its matches no longer count as waiting to move. It is longer
-	// than a match takes to fall asleep after a visit.
+	// exhaustedAfter is how long a shard may have no match to transfer before its matches no longer count as waiting to move. It is
+	// longer than a match takes to go to sleep (become idle) after a player's visit.
 	exhaustedAfter = 15 * time.Second
 )
 
-// transfers is the duty of moving matches between shards, one batch at a time. Any failure before the decision cancels the batch, as
-// does a new leader. The decision is sent to both shards until each has confirmed it.
+// transfers is the leader's task of moving matches between shards, one batch at a time. Any failure before the decision cancels the
+// batch, as does a leader change. The decision is sent to both shards until each has confirmed it.
 type transfers struct {
 	*leadership
 	sender    duty.Sender[transferPart]
-	batch     *batch                     // nil = none is being prepared
+	batch     *batch                     // the batch being prepared; nil = none
 	nextAt    time.Time                  // the earliest start of the next batch, by the rate limit
-	resting   map[game.GroupID]time.Time // by shard: until when it takes part in no batch
+	resting   map[game.GroupID]time.Time // end of each shard's backoff, during which it takes part in no batch
 	current   bool                       // nothing has changed since the state was read
 	readAgain time.Time                  // when to read the state again; zero = only after a change
 }
@@ -47,13 +47,13 @@ type transferPart struct {
 
 // batch is the transfer that this leader is preparing.
 type batch struct {
-	number         uint64 // 0 = it has not begun in the log
+	number         uint64 // transfer number; 0 until the Begin step is proposed
 	source, target game.GroupID
 	began          time.Time
 	copying        bool
 
 	cargo *linkpb.Cargo // the last part that was read
-	bytes uint64        // copied to the target so far
+	bytes uint64        // bytes copied to the target so far
 }
 
 func newTransfers(l *leadership) *transfers {
@@ -146,7 +146,7 @@ func (ts *transfers) nextTransfer() (begin *coordpb.TransferStep_Begin, number u
 	}
 	begin = ts.c.state.NextTransfer(ts.logNow(), ts.rests)
 	if begin == nil {
-		ts.reachedOrWakeAt(ts.Now().Add(sourceRest)) // a target may accept again without a change
+		ts.reachedOrWakeAt(ts.Now().Add(sourceRest)) // poll, because a target's pause can end without a new log entry
 	}
 	return begin, ts.c.state.LastTransfer() + 1
 }
@@ -294,7 +294,7 @@ func (ts *transfers) finish(t *coordpb.Transfer, shard game.GroupID, tableOf fun
 				done(err)
 				return
 			}
-			ts.Post(func() { confirm(ctx, done) }) // only within this term
+			ts.Post(func() { confirm(ctx, done) }) // Post runs the confirmation only within this leadership term
 		})
 	}
 	ts.sender.Send(ts.ctx, part, call, func(err error) bool {

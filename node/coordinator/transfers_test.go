@@ -71,7 +71,7 @@ func TestTransferSteps(t *testing.T) {
 	})
 }
 
-// A batch that fails is cancelled, and its shards rest before the next one.
+// A batch that fails is cancelled, and its shards back off before the next one.
 func TestTransferAfterAFailure(t *testing.T) {
 	const twoParts = "Offer Freeze Read0 Load Read1 Load Finish Finish"
 	for fault, want := range map[string]string{

@@ -24,14 +24,14 @@ const (
 
 var errRoomTries = game.Errorf(wirepb.Code_ROOM_TRIES, "too many room codes tried; retry later")
 
-// tries counts the codes that are tried, right or wrong.
+// tries holds the rate limiters for attempts at room codes.
 type tries struct {
 	mu  sync.Mutex
 	who map[tried]*rate.Limiter
 }
 
 type tried struct {
-	addresses int // number of addresses whose allowance it gets; 0 = id is a player
+	addresses int // multiple of the per-address allowance that id gets; 0 = id is a player
 	id        uint64
 }
 

@@ -4,5 +4,5 @@ package coordinator
 
 import "time"
 
-// roomAbsence is state.Attendance.RoomAbsence.
+// roomAbsence returns the override for state.Attendance.RoomAbsence. Normal builds have none.
 func roomAbsence() time.Duration { return 0 }

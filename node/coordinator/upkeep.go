@@ -19,7 +19,7 @@ type settings struct {
 	bootstrapRefused bool
 	bootstrapAt      time.Time // time of the next attempt to bootstrap; zero = now, or never after a refusal
 
-	level      uint32                 // of the settings that this leader has written; 0 = none yet
+	level      uint32                 // cluster level of the settings that this leader has written; 0 = none yet
 	declared   []*coordpb.Declaration // the games in those settings
 	comparedAt time.Time              // when declared was last compared with the node's games
 }

@@ -22,7 +22,7 @@ func TestWanted(t *testing.T) {
 	for id, want := range map[game.GroupID][]raftgroup.Member{
 		0: {{ID: "a-1", Voter: true}, {ID: "b-2", Voter: true}, {ID: "c-1", Voter: true}, {ID: "d-1"}, {ID: "e-1"}},
 		1: {{ID: "b-2", Voter: true}, {ID: "c-1", Voter: true}, {ID: "d-1", Voter: true}},
-		3: nil, // has ended
+		3: nil, // a closed shard
 		2: {{ID: "e-1", Voter: true}, {ID: "a-1", Voter: true}, {ID: "b-2", Voter: true}},
 	} {
 		if got := v.Wanted(id); !slices.Equal(got, want) {
@@ -31,7 +31,7 @@ func TestWanted(t *testing.T) {
 	}
 }
 
-// TestSurplus: a node deletes what others keep, once nobody needs its copy any more, and nothing before it knows the cluster.
+// A node deletes a replica that is no longer assigned to it once the group has moved, and deletes nothing before it knows the cluster.
 func TestSurplus(t *testing.T) {
 	disk := []raftgroup.GroupID{0, 1, 2, 3, 4}
 	v := View{Cluster: "c", Shards: []Shard{

@@ -46,7 +46,7 @@ type Config struct {
 	Game     string               // the game of the daily hand; default mahjong
 	Pool     home.Pool            // required
 	Now      func() time.Time     // required
-	TimeZone *time.Location       // in which days begin; nil = UTC
+	TimeZone *time.Location       // time zone of the day boundaries; nil = UTC
 	Names    home.Names           // looks up players' names
 	Thinkers *home.Thinkers       // default: a limit that is not shared with other services
 	Timeout  time.Duration        // limit for one call; default 3 s
@@ -59,7 +59,7 @@ type Service struct {
 	calls *home.Calls
 }
 
-// New checks cfg.
+// New validates cfg and returns the service.
 func New(cfg Config) (*Service, error) {
 	if cfg.Dailies == nil || len(cfg.Games) == 0 || cfg.Now == nil {
 		return nil, errors.New("daily: store, games and a clock are required")
@@ -305,7 +305,7 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 		g, ok := s.cfg.Games[name]
 		return g, ok
 	}, a.Player)
-	if err != nil { // a newer build has continued it, or it is damaged
+	if err != nil { // a newer build wrote the stored state, or the state is corrupt
 		s.calls.Logger().Error("cannot resume a daily hand", "day", a.Day, "player", a.Player, "err", err)
 		return nil, game.Errorf(wirepb.Code_INTERNAL, "")
 	}

@@ -29,7 +29,7 @@ type pool struct{}
 
 func (pool) Submit(task func()) error { task(); return nil }
 
-// shelf is a store in memory.
+// shelf is an in-memory store.
 type shelf struct {
 	deals    map[int32]game.Daily
 	attempts map[game.PlayerID]map[int32]game.Attempt
@@ -102,7 +102,7 @@ type house struct {
 
 func newHouse(t *testing.T) *house {
 	t.Helper()
-	cryptotest.SetGlobalRandom(t, 1) // the deals: some are over before a player has had a choice
+	cryptotest.SetGlobalRandom(t, 1) // fix the deals, because some random ones end before the player has a choice
 	g, err := tablegame.New(tablegame.Config{})
 	if err != nil {
 		t.Fatal(err)
@@ -150,7 +150,7 @@ func (h *house) get(player uint64, day uint32) *wirepb.DailyReply {
 	return r
 }
 
-// seat is a player who follows his hand by what he is told.
+// seat is a test player that tracks its hand from the events it receives.
 type seat struct {
 	h      *house
 	player uint64
@@ -211,7 +211,7 @@ func (s *seat) send(want *wirepb.DailyPlayRequest) wirepb.Code {
 	return code
 }
 
-// answer gives what a bot of some strength would.
+// answer returns the move that a bot of the given strength would make.
 func (s *seat) answer(strength game.Strength) *wirepb.DailyPlayRequest {
 	s.h.t.Helper()
 	move, err := s.h.game.Think(s.rules, s.view.View(), s.asked, strength)
@@ -221,7 +221,7 @@ func (s *seat) answer(strength game.Strength) *wirepb.DailyPlayRequest {
 	return &wirepb.DailyPlayRequest{Number: s.number, Prompt: s.prompt, Move: move}
 }
 
-// TestDay: everybody gets the same hand, once, and nobody learns of its wall before the day is open.
+// Every player gets the same hand, once, and the wall (the tile order) stays secret until the day's hand is public.
 func TestDay(t *testing.T) { synctest.Test(t, testDay) }
 
 func testDay(t *testing.T) {
@@ -251,7 +251,7 @@ func testDay(t *testing.T) {
 		return s
 	}
 	first, other, third := play(1, game.Strong), play(2, game.Strong), play(3, game.Weak)
-	if !slices.Equal(first.told[1:], other.told[1:]) { // the first event says who sits there
+	if !slices.Equal(first.told[1:], other.told[1:]) { // skip the first event, which names the players
 		t.Error("who answers alike is told something else")
 	}
 	if slices.Equal(first.told[1:], third.told[1:]) {
@@ -304,7 +304,7 @@ func testDay(t *testing.T) {
 	}
 }
 
-// TestAnswers: none can be taken back, and who repeats one gets the same.
+// A move cannot be taken back, and a resent move gets the same reply.
 func TestAnswers(t *testing.T) { synctest.Test(t, testAnswers) }
 
 func testAnswers(t *testing.T) {
@@ -343,7 +343,7 @@ func testAnswers(t *testing.T) {
 	}
 }
 
-// diary is a shelf that several goroutines use.
+// diary is a shelf that is safe for concurrent use.
 type diary struct {
 	shelf
 	mu sync.Mutex
@@ -355,7 +355,7 @@ func (d *diary) Daily(ctx context.Context, one game.Daily) (game.Daily, error) {
 	return d.shelf.Daily(ctx, one)
 }
 
-// Nobody has played for days, and yet each hand was there the day before.
+// Each day's hand is created the day before, even if no player asks for it.
 func TestMadeTheDayBefore(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		mahjong, err := tablegame.New(tablegame.Config{})

@@ -43,7 +43,7 @@ type Calls struct {
 	cfg Config
 }
 
-// New checks cfg.
+// New validates cfg and returns a Calls.
 func New(cfg Config) (*Calls, error) {
 	if cfg.Pool == nil {
 		return nil, errors.New("home: a pool is required")
@@ -60,7 +60,7 @@ func New(cfg Config) (*Calls, error) {
 	return &Calls{cfg}, nil
 }
 
-// Logger is where the calls log.
+// Logger returns the configured logger.
 func (c *Calls) Logger() *slog.Logger { return c.cfg.Logger }
 
 // Answer reads the request into want, runs look in the pool and replies once.

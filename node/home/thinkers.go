@@ -26,10 +26,10 @@ type Thinkers struct {
 
 	mu  sync.Mutex
 	all int
-	of  map[game.PlayerID]int // calls by player; without zeros
+	of  map[game.PlayerID]int // number of running or waiting calls by player; no entry is 0
 }
 
-// NewThinkers makes Thinkers for this machine.
+// NewThinkers returns a limit sized for this machine's CPUs.
 func NewThinkers() *Thinkers {
 	return &Thinkers{turns: semaphore.NewWeighted(int64(max(1, runtime.GOMAXPROCS(0)/4))), of: make(map[game.PlayerID]int)}
 }

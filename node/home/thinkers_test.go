@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestThinkers: one player can neither keep others from thinking, nor can all together keep a pool's jobs.
+// One player cannot lock others out of bot computation, and all players together cannot occupy a whole worker pool.
 func TestThinkers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		thinkers := home.NewThinkers()
@@ -29,7 +29,7 @@ func TestThinkers(t *testing.T) {
 			time.Sleep(time.Second)
 			leave()
 		}
-		for range 32 { // as many as a connection may have open
+		for range 32 { // as many calls as one connection may have in flight
 			go think(1)
 			synctest.Wait()
 		}
@@ -44,7 +44,7 @@ func TestThinkers(t *testing.T) {
 		if synctest.Wait(); entered != 16 {
 			t.Errorf("%d have had a turn, want 16", entered)
 		}
-		// Who waits for too long gives his place back.
+		// A call that times out while waiting releases its slot.
 		var leaves []func()
 		late := game.PlayerID(100)
 		enter := func() error {

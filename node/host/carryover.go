@@ -20,7 +20,7 @@ func (n *node) saveCarryover(ctx context.Context) error {
 	saver := carryoverSaver{write: n.store.SaveCarryover}
 	return duty.Poll{
 		Every: storeEvery, Leads: n.member.ServesCoordinator,
-		Idle: func() { saver.saved = gormstore.Carryover{} }, // another leader may overwrite it
+		Idle: func() { saver.saved = gormstore.Carryover{} }, // another leader may overwrite the saved record
 		Step: func(ctx context.Context) error {
 			return saver.save(ctx, carryoverOf(n.coord.View()), n.watermark.Behind())
 		},
@@ -34,7 +34,7 @@ func (n *node) saveCarryover(ctx context.Context) error {
 type carryoverSaver struct {
 	write  func(context.Context, gormstore.Carryover) error
 	saved  gormstore.Carryover
-	behind string // what the watermark reported then; a change means that the database has lost writes, or is another one
+	behind string // Watermark.Behind at the last save; a change means that the database has lost writes or was replaced
 }
 
 func (s *carryoverSaver) save(ctx context.Context, current gormstore.Carryover, behind string) error {
@@ -63,13 +63,14 @@ func (n *node) loadCarryover(ctx context.Context) error {
 	return err
 }
 
-// carryoverCommands puts the revocations and the admission mode in force. The level is in the bootstrap record.
+// carryoverCommands returns the commands that restore the revoked certificates and the admission mode. The cluster level is in the
+// bootstrap record.
 func carryoverCommands(c gormstore.Carryover, now time.Time) (commands []*coordpb.Command) {
 	if c.ManualAdmission {
 		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Tend{Tend: &coordpb.Tend{Manual: new(true)}}})
 	}
 	for _, serial := range slices.Sorted(maps.Keys(c.Revoked)) {
-		cert := &linkpb.Certificate{Serial: serial, UntilS: c.Revoked[serial], NowS: now.Unix()} // the state skips it if it has expired
+		cert := &linkpb.Certificate{Serial: serial, UntilS: c.Revoked[serial], NowS: now.Unix()} // the state machine ignores an expired certificate
 		commands = append(commands, &coordpb.Command{Body: &coordpb.Command_Distrust{Distrust: cert}})
 	}
 	return commands

@@ -23,7 +23,7 @@ const (
 	namedFailures = 5
 )
 
-// errUnchecked is the result for a match whose worker does not have the check request.
+// errUnchecked is the result for a match whose script worker does not support the check request.
 var errUnchecked = errors.New("its worker library cannot check matches; update that")
 
 // checkedGame is one game's part of the report.
@@ -59,7 +59,7 @@ func (s Scripts) CheckMatches(ctx context.Context, own []game.Game, store game.C
 		for _, listed := range page {
 			after = listed.Match
 			stored, err := store.Checkpoint(ctx, cluster, listed.Match)
-			if errors.Is(err, game.ErrNotFound) { // it has just finished
+			if errors.Is(err, game.ErrNotFound) { // the match has finished since it was listed
 				continue
 			} else if err != nil {
 				return err

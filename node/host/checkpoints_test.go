@@ -17,7 +17,7 @@ import (
 // checkpoints lists one match on each page. A match without a state has just finished.
 type checkpoints struct {
 	game.Checkpoints
-	states [][]byte // from match 1 on
+	states [][]byte // states[i] belongs to match i+1
 }
 
 func (c checkpoints) OpenMatches(_ context.Context, _ string, after game.TableID, _ int) ([]game.Checkpoint, error) {

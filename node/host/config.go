@@ -86,9 +86,10 @@ type Config struct {
 	Redis, RedisPasswordFile string
 	RedisAccess              redisstore.Access // TLS and ACL settings
 	PasswordCost             login.Cost
-	// HiddenWords is the chat blocklist, a file with one word per line (see chat.Parse); "" = none. It is reloaded when it changes.
+	// HiddenWords is the blocklist for chat and player names, a file with one word per line (see chat.Parse); "" = none. It is reloaded
+	// when it changes.
 	HiddenWords string
-	Sync        bool // whether each write of the shards' logs is synced to disk
+	Sync        bool // whether each write to the shards' logs is synced to disk; the coordinator's log always is
 
 	// Unsettled is the number of finished hands not in the database yet at which a shard accepts no
 	// tables and deals no hands; default 256.
@@ -97,7 +98,7 @@ type Config struct {
 	// MaxTables limits the cluster's tables while this node leads the coordinator; default 100,000. MaxShardTables limits those
 	// of each shard that it leads; default 8192 with one shard per node, otherwise 4096.
 	MaxTables, MaxShardTables int
-	// MatchLimits are the same for correspondence matches, which count against neither.
+	// MatchLimits limit correspondence matches, which count against neither MaxTables nor MaxShardTables.
 	MatchLimits MatchLimits
 
 	Commit Commit // group commit; on by default
@@ -156,7 +157,7 @@ type Config struct {
 	LogFile string
 
 	// callShards returns the function with which the coordinator's leader sends its outboxes. The default calls the shards' leaders;
-	// the measurement of the coordinator calls stand-ins.
+	// the coordinator's benchmark substitutes fake shards.
 	callShards func(*node) outbox.OrderedCall
 }
 

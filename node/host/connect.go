@@ -73,7 +73,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	n.backend, err = backend.New(n.cfg.Backend, backend.Node{
 		Store: n.cached, RPCs: n.cfg.RPCs, Leads: n.member.ServesCoordinator, Logger: n.log,
 		OpenTable: func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error) {
-			return n.coord.OpenTable(ctx, m, players) // made below
+			return n.coord.OpenTable(ctx, m, players) // n.coord is set below
 		},
 		RemovePlayer: func(ctx context.Context, owner string, table game.TableID, player game.PlayerID) (bool, error) {
 			return n.coord.RemovePlayer(ctx, owner, table, player)
@@ -117,7 +117,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	n.matches, err = matches.New(matches.Config{
 		Results: n.store, Store: n.store, Pool: n.talks, Online: n.topics.Here, Tell: n.topics.Tell, Logger: n.log,
 		Chat:  matches.Chat{Off: n.off("chat"), Line: n.line, Report: n.chat.ReportNearby, Push: func(gateway string, p *linkpb.Push) { n.in.Push(gateway, p) }},
-		Level: func() uint32 { return n.raft.Level() }, // opened later, before any link
+		Level: func() uint32 { return n.raft.Level() }, // n.raft is opened later, but before any link
 		Call: func(ctx context.Context, group game.GroupID, method string, req, reply proto.Message) error {
 			return n.member.Call(ctx, group, method, 0, req, reply)
 		},
@@ -153,7 +153,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Challenges:  directory.Challenges{Store: n.store, Cluster: n.birth.Cluster, Pool: n.talks, Remembered: players.Remembered, Find: n.accounts.Find},
 		Renewed:     n.birth.Log > 0,
 		IsGuest:     players.IsGuest,
-		Unrestored:  func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // made below
+		Unrestored:  func(match game.TableID, why string) { n.restorer.Refused(match, why) }, // n.restorer is set below
 		NoRoomList:  n.off("room-list"),
 		Line:        n.line,
 		ReportLine:  n.chat.ReportNearby,

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// storeEvery is how often a starting node retries its database.
+// storeEvery is the interval of database retries at startup, and of the polls in saveCarryover and endInterrupted.
 const storeEvery = 500 * time.Millisecond
 
 // awaitDatabase repeats a step of the start while the database is down, overloaded or read-only: after a power cut it may start later than

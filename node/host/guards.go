@@ -45,7 +45,7 @@ func (n *node) newGuards(keeper *revocation.Keeper) guards {
 
 func (g guards) wrap(next ingress.Handler) ingress.Handler { return g.gate.Guard(g.visits.Guard(next)) }
 
-// tell implements coordinator.Config.Tell. A failure is like a lost notice.
+// tell implements coordinator.Config.Tell. Errors are ignored, because notices may be lost anyway.
 func (n *node) tell(player game.PlayerID, m *wirepb.Notice) {
 	workers.Within(n.talks, 2*time.Second, func(ctx context.Context) ([]game.PlayerID, error) {
 		return n.topics.Tell(ctx, []game.PlayerID{player}, m), nil

@@ -69,14 +69,14 @@ type node struct {
 
 	// immutable once Run has built them
 	cfg      Config
-	name     string // as in the certificate
+	name     string // node name, from the certificate
 	log      *slog.Logger
 	server   raftgroup.ServerID
 	birth    game.Birth
 	store    *gormstore.Store
 	cached   *cached // store, with a cache of profiles and names
 	signer   *token.Signer
-	redis    *redisstore.Store // nil = there is none
+	redis    *redisstore.Store // nil = Redis is not configured
 	pools    workers.Pools
 	pool     *workers.Pool
 	lookup   *workers.Pool
@@ -104,14 +104,14 @@ type node struct {
 	games    map[string]game.Game
 	scripts  scripts
 	creds    *peer.Credentials
-	port     *peer.Port // for links and Raft
+	port     *peer.Port // the port that links and Raft share
 
 	catalog        catalog.Games
 	queues         []state.Queue // the queues with which a new cluster starts
 	noMahjongQueue bool          // turns off the features that need mahjong
 
 	transport *peer.Transport
-	tracer    *tracing.Tracer // nil = off
+	tracer    *tracing.Tracer // nil = tracing is off
 	raft      *raftgroup.Host
 	in        *ingress.Ingress
 	peers     *remote.Peers

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestListen: a node tells the others an address that they can dial.
+// A node advertises an address that other nodes can dial.
 func TestListen(t *testing.T) {
 	for _, c := range []struct{ listen, advertise, want string }{
 		{"127.0.0.1:0", "", "127.0.0.1"}, {"0.0.0.0:0", "node-1", "node-1"}, {"127.0.0.1:0", "::1", "::1"}, {":0", "", ""},

@@ -9,11 +9,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// named passes a player's name, or "" if it is unknown, to the callback then. It does so at once, or from a worker after a lookup.
+// named calls the callback with a player's name, or "" if it is unknown. It does so at once, or from a worker after a lookup.
 func (n *node) named(player game.PlayerID, then func(name string)) {
 	name, known := n.roster.Name(player)
 	ask := func() {
-		defer func() { then(name) }() // after a panic too
+		defer func() { then(name) }() // deferred, so that the callback also runs after a panic
 		name = n.roster.Names(context.Background(), player)[player]
 	}
 	if known || n.lookup.Submit(ask) != nil {

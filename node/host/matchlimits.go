@@ -9,7 +9,7 @@ import (
 // MatchLimits bound correspondence matches while this node leads the coordinator. Zero fields take the defaults of state.Limits.
 type MatchLimits struct {
 	Cluster, Shard, Address int
-	TransferRate            int   // matches that move between shards in a second
+	TransferRate            int   // limit on the matches moved between shards per second
 	ShardBytes              int64 // see shard.Config.MaxMatchBytes; the value of a shard's leader applies
 }
 

@@ -30,7 +30,7 @@ func (n *node) enforcement() admin.Enforcement {
 	}
 }
 
-// forgetContent drops removed messages and announcements from this node's memory. The players of m have had their names withdrawn.
+// forgetContent drops removed messages and announcements from this node's memory. m.Players are players that a moderator has renamed.
 func (n *node) forgetContent(m *linkpb.Stale) {
 	for _, player := range m.Players {
 		n.roster.ForgetName(game.PlayerID(player))

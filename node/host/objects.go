@@ -60,7 +60,7 @@ func prepareFolder(archive string, loopback bool) error {
 	return nil
 }
 
-// openObjects opens the cluster's part of the store that Config.Archive names; nil = there is none.
+// openObjects opens the cluster's part of the store that Config.Archive names. It returns nil if archives stay in the database.
 func (n *node) openObjects(ctx context.Context, cluster string) (blobstore.Store, error) {
 	c := n.cfg
 	earlier := adopt.Config{Data: c.Data, Cluster: cluster, Logger: n.log, Places: func(ctx context.Context) ([]string, error) {

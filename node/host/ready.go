@@ -60,7 +60,7 @@ func (n *node) missing() []string {
 // restart it may have applied all of it while the leader is far ahead.
 func lagging(st raftgroup.Status) string {
 	switch {
-	case st.Leading, st.Leader == "", st.Halted != "": // unready covers these
+	case st.Leading, st.Leader == "", st.Halted != "": // the function unready reports these cases
 		return ""
 	case st.LeaderCommit == 0:
 		return fmt.Sprintf("group %d has not caught up with its leader yet", st.ID)

@@ -38,7 +38,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		Members: func() *linkpb.Members { return n.coord.View().Members },
 		Linked:  func() []string { return n.in.Gateways() }, // the ingress is made later
 	})
-	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // blocks also stop friend requests
+	blocks, messages := split(n.chat.Handlers(), wirepb.MethodChatBlock, wirepb.MethodChatReport) // kept without chat: blocks also stop friend requests
 	messages[wirepb.MethodMatchTalk] = n.matches.Talk
 	friends, others := split(n.people.Handlers(), "friend.")
 	all := []service.Service[Status]{

@@ -36,9 +36,9 @@ type Status struct {
 	Node     string        `json:"node"`
 	Server   string        `json:"server"`  // Raft server id
 	Cluster  string        `json:"cluster"` // "" = not known yet
-	Groups   int           `json:"groups"`  // in the whole cluster, including the coordinator's; 0 = not known yet
+	Groups   int           `json:"groups"`  // Raft groups in the whole cluster, including the coordinator's; 0 = not known yet
 	Replicas []GroupStatus `json:"replicas"`
-	Losses   []Loss        `json:"losses"` // newest last, at most maxLosses
+	Losses   []Loss        `json:"losses"` // recently lost links to other nodes, newest last; at most maxLosses
 	// Replacing is the node whose new disk is not yet a member of all its groups, "" = none.
 	Replacing string `json:"replacing"`
 	Disk      Space  `json:"disk"`
@@ -100,8 +100,8 @@ type PoolStatus struct {
 // Queues describes the coordinator's queues as this node's replica has them, and counts this process's work to show them to
 // players since its start.
 type Queues struct {
-	Waiting int `json:"waiting"` // tickets
-	Tables  int `json:"tables"`  // in the whole cluster
+	Waiting int `json:"waiting"` // live tickets waiting in a queue
+	Tables  int `json:"tables"`  // live tables in the whole cluster
 	// MaxTables is the replicated limit on Tables; 0 = none, or this node has no replica of the coordinator.
 	MaxTables int `json:"max_tables"`
 	// Lists counts the replies to queue.list, Progress the notices of a ticket's progress, and Overviews the scans of the
@@ -131,8 +131,8 @@ type MemberStatus struct {
 
 // Space describes the file system of the data directory.
 type Space struct {
-	Free uint64 `json:"free_bytes" metric:"gauge"`     // as of the last second
-	Min  uint64 `json:"min_free_bytes" metric:"gauge"` // below it this node's shards take no new tables
+	Free uint64 `json:"free_bytes" metric:"gauge"`     // free bytes, as of the last second
+	Min  uint64 `json:"min_free_bytes" metric:"gauge"` // with fewer free bytes, this node's shards accept no new tables
 	Low  bool   `json:"low"`
 	// StalledMS is for how long writes to the log store have been running without any of them finishing;
 	// 0 = no write is running.
@@ -162,7 +162,7 @@ type Raft struct {
 
 // GroupStatus is this node's replica of one group.
 type GroupStatus struct {
-	Group   uint32 `json:"group" metric:"label=group"` // 0 = the coordinator's
+	Group   uint32 `json:"group" metric:"label=group"` // Raft group id; 0 = the coordinator's group
 	Members int    `json:"members"`
 	Voting  bool   `json:"voting"`
 	// Halted names what this binary does not understand in the group's log, which has halted the replica; "" = not halted.
@@ -170,7 +170,7 @@ type GroupStatus struct {
 	Term      uint64 `json:"term" metric:"gauge"`
 	Leader    string `json:"leader"` // server id, "" = unknown
 	Leading   bool   `json:"leading"`
-	Serving   bool   `json:"serving"` // it leads, and has applied its TookOver entry, the first of its term
+	Serving   bool   `json:"serving"` // this replica leads, and has applied TookOver, the first entry of its term
 	Preferred bool   `json:"preferred"`
 	Applied   uint64 `json:"applied" metric:"gauge"`
 	Last      uint64 `json:"last" metric:"gauge"`
@@ -189,7 +189,7 @@ type GroupStatus struct {
 	// CatchingUp is true for a follower that has not heard from its leader since it started, or is far behind.
 	CatchingUp   bool `json:"catching_up" metric:"-"`
 	Incompatible int  `json:"incompatible_tables" help:"Running tables of an earlier build that this node's build has failed to continue, without paused matches."`
-	// IncompatibleGames names their games.
+	// IncompatibleGames names the games of the tables that Incompatible counts.
 	IncompatibleGames string `json:"incompatible_games,omitempty" metric:"-"`
 	// Checking is true until the node's scripts have checked a sample of the shard's matches.
 	Checking bool `json:"checking_matches,omitempty" metric:"-"`

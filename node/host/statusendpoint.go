@@ -17,7 +17,7 @@ import (
 type statusEndpoint struct {
 	*status.Page
 	waitsFor atomic.Value // a string that says what the startup waits for; "" = the node has started
-	failed   chan error   // capacity 1
+	failed   chan error   // receives the result of Serve; capacity 1
 	end      context.CancelFunc
 }
 

@@ -89,9 +89,9 @@ func (c *Claim) Body(r *http.Request) (io.Reader, int64, error) {
 type body struct {
 	r         io.Reader
 	left      int64
-	whole     hash.Hash // nil = the chunks are signed, or the body is unsigned
+	whole     hash.Hash // SHA-256 of the whole body; nil if the body is chunked or unsigned
 	wholeWant string
-	sums      map[string]hash.Hash // by the names of their headers
+	sums      map[string]hash.Hash // running checksums, by header name
 	want      [][2]string          // pairs of header name and base64 checksum
 	end       error
 }

@@ -10,7 +10,7 @@ import (
 	md5simd "github.com/minio/md5-simd"
 )
 
-// hasher is what the signer of minio-go wants of a hash.
+// hasher adapts a hash.Hash to the interface that minio-go's signer requires.
 type hasher struct{ hash.Hash }
 
 func (hasher) Close() {}

@@ -48,12 +48,12 @@ const (
 
 	algorithm = "AWS4-HMAC-SHA256"
 	stamp     = "20060102T150405Z"
-	mostNames = 64 // signed headers
+	mostNames = 64 // limit on the number of signed headers
 )
 
 // Claim is the signer that a request claims. It must not be trusted until Verify has succeeded.
 type Claim struct {
-	Access string // the id of the key
+	Access string // access key id
 	URL    bool   // the signature is in the URL, not in a header
 
 	at        string // the time of signing, in the format stamp

@@ -16,7 +16,7 @@ import (
 
 const secret = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"
 
-// request is a signed one, as a server reads it off the wire.
+// request returns a signed request, as a server would read it from the wire.
 func request(t testing.TB, verb, path, body string, sign func(*http.Request) *http.Request) *http.Request {
 	t.Helper()
 	r, err := http.NewRequest(verb, "http://gateway:7700"+path, strings.NewReader(body))
@@ -44,7 +44,7 @@ func inURL(r *http.Request) *http.Request {
 	return signer.PreSignV4(*r, "KEY", secret, "", "eu", 60)
 }
 
-// verify does all that a server does with a request.
+// verify runs all of a server's checks on a request.
 func verify(r *http.Request, now time.Time, secret string) error {
 	c, err := Read(r, now)
 	if err != nil {
@@ -60,7 +60,7 @@ func verify(r *http.Request, now time.Time, secret string) error {
 	return err
 }
 
-// TestAttacks changes a good request a little, each time so that nobody may believe it any more.
+// TestAttacks tampers with a valid request in small ways, each of which must make verification fail.
 func TestAttacks(t *testing.T) {
 	const path = "/clips/a%20b?partNumber=1&uploadId=7"
 	for _, c := range []struct {
@@ -111,7 +111,7 @@ func TestAttacks(t *testing.T) {
 	}
 }
 
-// TestBodies changes one byte after the other of what was signed.
+// TestBodies flips a bit in a signed body, and truncates the body, at about 100 offsets. Verification must fail each time.
 func TestBodies(t *testing.T) {
 	content := strings.Repeat("tea ", 30_000)
 	for what, sign := range map[string]func(*http.Request) *http.Request{

@@ -45,7 +45,7 @@ func (s *State) keepLineup(t *tables.Table) {
 }
 
 // repeatAborted gives one player of a new table the oldest position that the player has aborted in the mode. If the seats are fixed,
-// it changes nothing. Each player that then has the position owes it no longer.
+// it moves no player. The aborted position is then forgotten for each player that has it at this table.
 func (s *State) repeatAborted(create *linkpb.CreateTable, mode queueconfig.ModeKey, fixed bool) {
 	seats := uint32(len(create.Seats))
 	for _, seat := range slices.Clone(create.Seats) {

@@ -38,7 +38,7 @@ func (s *State) removeAbsent(p *players.Player, e *Effects) {
 	s.leaveRoom(p, wirepb.Code_WAS_AWAY, e)
 }
 
-// endClaim stops keeping a room, which may be nil, for its absent host.
+// endClaim stops keeping room r for its absent host. r may be nil.
 func (s *State) endClaim(r *rooms.Room, e *Effects) {
 	if r == nil {
 		return

@@ -46,7 +46,7 @@ func (p *people) disconnect(of ...int) {
 	p.one(&coordpb.Command{Body: &coordpb.Command_Presence{Presence: &coordpb.Presence{Away: p.holders(of)}}})
 }
 
-// timeOut has members stay away for too long, and continues from a snapshot.
+// timeOut simulates members that stay disconnected for too long, and continues from a snapshot.
 func (p *people) timeOut(of ...int) {
 	p.t.Helper()
 	p.disconnect(of...)
@@ -234,7 +234,7 @@ func TestExpelledHostKeepsNoRoom(t *testing.T) {
 	host, code := p.host(1)
 	p.ask(host, start, ok)
 	p.do(0, matchWith(1))
-	p.one(revoke(p.all[host], p.all[host].Epoch, 0)) // the room is seating, so the host stays
+	p.one(revoke(p.all[host], p.all[host].Epoch, 0)) // the room's table is being created, so the host stays
 	table := p.unconfirmed()[0].ID()
 	p.one(ended(table, p.all[host].Player))
 	p.timeOut(host)

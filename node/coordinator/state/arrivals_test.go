@@ -26,7 +26,7 @@ func setQueues(queues []*coordpb.Queue) *coordpb.Command {
 	return &coordpb.Command{Body: &coordpb.Command_Queues{Queues: &coordpb.Queues{Queues: queues}}}
 }
 
-// capable makes a login that of a client which understands open tables.
+// capable marks a login as coming from a client that supports open tables.
 func capable(c *coordpb.Command) *coordpb.Command {
 	for _, place := range []*coordpb.Place{c.GetGuest().GetPlace(), c.GetResume().GetPlace()} {
 		if place != nil {
@@ -58,7 +58,7 @@ func staysEnd(table game.TableID, continues bool, seats ...*linkpb.Seat) *coordp
 	return &coordpb.Command{Body: &coordpb.Command_Ended{Ended: m}}
 }
 
-// casino is guests with capable clients, and the queues "cash" and "bench".
+// casino is a fixture with the queues "cash" and "bench", and guests whose clients support open tables.
 type casino struct{ *people }
 
 func newCasino(t *testing.T, n int) casino {
@@ -251,7 +251,7 @@ func TestArrivalAtAStalledShard(t *testing.T) {
 	c.item()
 	c.at(2, 0)
 
-	// The shard is given up.
+	// The shard is abandoned as lost.
 	if tables := c.Tables(table.Shard()); !slices.Equal(tables, []game.TableID{table}) {
 		t.Fatalf("the tables to void are %v", tables)
 	}

@@ -30,7 +30,7 @@ type Attendance struct {
 	RoomAbsence time.Duration // overrides stayAway, unless it is 0
 
 	now    time.Duration    // log time of this term
-	visits map[uint64]visit // by epoch; each check drops the sessions that have neither ticket nor room
+	visits map[uint64]visit // latest reports by session epoch; each check drops the sessions that have neither ticket nor room
 	looked time.Duration
 	news   bool
 }

@@ -74,8 +74,8 @@ func BenchmarkSnapshot(b *testing.B) {
 	})
 }
 
-// BenchmarkPresence is what the leader spends every two seconds on 20,000 players who wait: it hears of them in calls of
-// 1000, and looks who has gone, twice.
+// BenchmarkPresence measures the leader's work per two seconds for 20,000 waiting players: it receives their presence reports in
+// calls of 1000, and checks twice for disconnects.
 func BenchmarkPresence(b *testing.B) {
 	const players = 20_000
 	w := newWorld(b, func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle = players, players })

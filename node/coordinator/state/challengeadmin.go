@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/origin"
 )
 
-// The lengths of the lists in a linkpb.ChallengesReply.
+// Limits on the lengths of the lists in a linkpb.ChallengesReply.
 const maxListedChallenges, maxListedNetworks = 100, 10
 
 // selectChallenges returns the waiting challenges that meet an operator's filter, oldest first.

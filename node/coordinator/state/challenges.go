@@ -51,7 +51,7 @@ func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	return Result{Ticket: id}
 }
 
-// challengeUpkeep applies the leader's own command.
+// challengeUpkeep drops the webhook events that the leader has saved, and expires old challenges.
 func (s *State) challengeUpkeep(u *coordpb.ChallengeUpkeep, e *Effects) {
 	s.challenges.EventsSaved(u.GetSaved())
 	s.expireChallenges(u.GetUnixMs(), e)
@@ -161,7 +161,7 @@ func (s *State) answerChallenge(p *players.Player, a *coordpb.ChallengeAct, e *E
 	return c.Id, nil
 }
 
-// acceptChallenge gives a player the own seat or a free one. After the player's acceptance it has no effect.
+// acceptChallenge gives a player the seat that names that player, or a free one. A repeated acceptance has no effect.
 func (s *State) acceptChallenge(p *players.Player, c *coordpb.Challenge, a *coordpb.ChallengeAct, e *Effects) error {
 	own := challenges.Seat(c, p.ID)
 	switch {
@@ -296,7 +296,7 @@ func (s *State) startChallenge(c *coordpb.Challenge) {
 	for _, seat := range c.Seats {
 		t.AddSeat(&coordpb.MatchSeat{Player: seat.Player, Origin: seat.Origin, Rating: seat.Rating, Chosen: seat.Chosen})
 	}
-	s.addMatchTicket(t) // first, so that the players hold something throughout
+	s.addMatchTicket(t) // add the ticket first, so that the players never count as idle and cannot be evicted
 	s.repin(c, s.challenges.Start(c))
 }
 

@@ -623,7 +623,7 @@ func TestChallengesKeepTheirBooks(t *testing.T) {
 		}
 		for id, stage := range outcomes {
 			pending := w.matchTickets.Get(id) != nil || slices.ContainsFunc(w.unconfirmed(), func(item *outbox.Item) bool { return item.Tickets[0].ID == id })
-			settled := stage == coordpb.Challenge_STARTED || stage == coordpb.Challenge_FAILED // by a logout
+			settled := stage == coordpb.Challenge_STARTED || stage == coordpb.Challenge_FAILED // a logout can cause FAILED
 			if pending && settled || promised[id] != (pending || settled) {
 				rt.Fatalf("challenge %d is %v; promised %v, pending %v", id, stage, promised[id], pending)
 			}

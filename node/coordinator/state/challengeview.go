@@ -65,7 +65,7 @@ func (s *State) seatName(seat *coordpb.ChallengeSeat) string {
 	return seat.GetName()
 }
 
-// ShowChallenge returns a challenge, which the caller has found that a player may see. One that is no longer kept has only its id.
+// ShowChallenge describes a challenge; the caller must have checked that viewer may see it. A forgotten one is shown as ended.
 // Only the challenger gets the link, and no player gets the setup data.
 func (s *State) ShowChallenge(id uint64, viewer game.PlayerID) *wirepb.Challenge {
 	c := s.challenges.Get(id)

@@ -30,7 +30,7 @@ const (
 
 const (
 	MaxServer = topology.MaxName   // bytes of a node's name, its zone and its Raft server id
-	MaxWeight = topology.MaxWeight // of a member
+	MaxWeight = topology.MaxWeight // highest placement weight of a member
 )
 
 // Level returns the cluster's level according to a member list.
@@ -67,7 +67,7 @@ func (s *State) bootstrap(b *coordpb.Birth) game.Code {
 		return code
 	}
 	s.outboxes.Grow(len(s.topology.Shards()))
-	if b.GetLogMs() > s.now { // a cluster of this id was there before, and the database knows its players
+	if b.GetLogMs() > s.now { // a restored cluster: continue above the ids that the database already holds
 		s.now, s.lastID = b.GetLogMs(), b.GetLogMs()*env.IDsPerMs
 		s.players.ContinueAt(s.now)
 	}

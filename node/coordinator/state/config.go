@@ -28,7 +28,7 @@ type (
 
 const (
 	MaxQueueFile = queueconfig.MaxQueueFile // bytes of a queues.json
-	MaxQueueName = queueconfig.MaxQueueName // bytes, also of a mode
+	MaxQueueName = queueconfig.MaxQueueName // bytes of a queue's or a mode's name
 	MaxHands     = queueconfig.MaxHands     // hands of a round, unless its table is open or its rules end it
 	MaxSeats     = queueconfig.MaxSeats     // seats of a table below LevelWide; from then on the limit is game.MaxSeats
 )

@@ -18,7 +18,7 @@ type Result struct {
 	Player game.PlayerID
 	Name   string
 	Epoch  uint64
-	Ticket uint64 // see also Challenge and Stay
+	Ticket uint64 // ticket id; also carries the values of Challenge, Stay and Withdrawn
 	Table  game.TableID
 	Lost   lost
 
@@ -82,16 +82,16 @@ type Effects struct {
 	Outbox  []game.GroupID // shards whose outbox has new items
 	Viewed  bool           // the cluster's topology view has changed
 
-	notices       []notice      // to players whose live ticket has a confirmed table
-	lost          []notice      // to players whose live ticket has ended without a table
-	out           []notice      // to players that have left a room
+	notices       []notice      // notices for players whose live ticket has a confirmed table
+	lost          []notice      // notices for players whose live ticket has ended without a table
+	out           []notice      // notices for players that have left a room
 	rooms         []*rooms.Room // rooms that have changed; some may have closed since
 	superseded    []superseded
 	matchNews     []news
 	challengeNews []news
 	offers        []offer
 
-	waits   []wait                // waiting times of the tickets that got a table
+	waits   []wait                // waiting times of the live queue tickets that got a table
 	started []*linkpb.CreateTable // the first tables of correspondence matches, once confirmed
 }
 
@@ -146,7 +146,7 @@ type superseded struct {
 	newer          uint64 // epoch of the newer session
 }
 
-// Waited returns the waiting time, in ms, of each ticket that got a table.
+// Waited returns the waiting time, in ms, of each ticket that got a table from a live queue.
 func (e *Effects) Waited() (all []uint64) {
 	for _, w := range e.waits {
 		all = append(all, w.ms)
@@ -154,7 +154,7 @@ func (e *Effects) Waited() (all []uint64) {
 	return all
 }
 
-// Unqueued counts the tickets that have ended although their players did not ask for it.
+// Unqueued counts the players that have lost a live ticket without asking for it.
 func (e *Effects) Unqueued() int { return len(e.lost) }
 
 // Started describes the correspondence matches that have begun. The caller must not change them.

@@ -15,7 +15,7 @@ func TestEvictionIsRecorded(t *testing.T) {
 	successor := joining("node-4")
 	successor.GetReplace().Server = "node-4.other"
 	for name, c := range map[string]struct {
-		before, after []*coordpb.Command // the node's dismissal
+		before, after []*coordpb.Command // commands applied before and after the node's dismissal
 		recorded      bool
 	}{
 		"evicted":               {before: []*coordpb.Command{evict, evict}, recorded: true},

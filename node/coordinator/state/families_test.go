@@ -74,7 +74,7 @@ func TestLogout(t *testing.T) {
 	}
 }
 
-// Over HTTP a login is ended by its token alone, whichever session it has now, and nobody else's.
+// A logout over HTTP has only a token and no session. It revokes that token's login, and none of the player's other logins.
 func TestLogoutWithoutSession(t *testing.T) {
 	w := newWorld(t, nil)
 	p := w.queued(1, "standard")[0]

@@ -21,7 +21,7 @@ func TestOnlySavedRevocationsAreForgotten(t *testing.T) {
 	for n := uint64(1); n <= MaxUnsaved; n++ {
 		family := n
 		if n <= token.MaxBans+1 {
-			family = 0 // an operator's
+			family = 0 // an operator's revocation of all the player's logins
 		}
 		if code := add(n, family, 0); code != wirepb.Code_OK {
 			t.Fatalf("revocation %d: %v", n, code)

@@ -32,7 +32,7 @@ func FuzzApply(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		b, unknown := Read(data)
 		if unknown != "" {
-			return // a replica halts at it
+			return // a replica would halt at this entry
 		}
 		var twins [2]*world
 		for i := range twins {
@@ -92,7 +92,7 @@ func FuzzRestore(f *testing.F) {
 	})
 }
 
-// look makes the overview of a state, whose figures must fit to each other.
+// look builds a state's overview and checks that its figures are consistent.
 func look(t *testing.T, s *State) {
 	cfg := Settings{}.WithDefaults()
 	o := s.Overview(cfg.Queues, time.Time{}, 0)

@@ -111,7 +111,7 @@ func TestWhichTablesTicketsGet(t *testing.T) {
 	for name, c := range map[string]struct {
 		tables  string
 		byChair bool
-		want    []uint64 // for the first of five tickets
+		want    []uint64 // the tables that five waiting tickets get, oldest ticket first; the remaining tickets get none
 	}{
 		"first the table that lacks one player": {"ttt mm", false, []uint64{2, 1, 2}},
 		"then one that runs":                    {"m ttt", false, []uint64{2, 1, 1}},

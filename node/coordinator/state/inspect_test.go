@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Limits that the parts keep to themselves. A change of one changes what replicas compute.
+// Copies of limits that the internal packages do not export. Changing one changes what replicas compute.
 const (
 	maxChallengeEvents                              = 100_000
 	maxInvitations, maxUnanswered, maxFromStrangers = 3, 10, 16
@@ -72,7 +72,7 @@ func (s *State) allTables(yield func(game.TableID, *tables.Table) bool) {
 	}
 }
 
-// liveTickets returns those that wait or are paired, by id.
+// liveTickets returns the waiting and the paired live tickets, by id.
 func (s *State) liveTickets() map[uint64]*tickets.Ticket {
 	all := make(map[uint64]*tickets.Ticket)
 	for _, t := range s.live.ByQueue() {

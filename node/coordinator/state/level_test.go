@@ -23,15 +23,15 @@ func raise(level uint32, without ...string) *coordpb.Command {
 
 func levels(min, max uint32) *linkpb.Versions { return &linkpb.Versions{MinLevel: min, MaxLevel: max} }
 
-// able are the versions of a binary that knows all levels and plays everything.
+// able returns the versions of a binary that supports all levels and both built-in games.
 func able() *linkpb.Versions {
 	v := levels(1, newest)
 	v.Games = []*linkpb.GameVersion{{Name: "gomoku", Newest: 1}, {Name: "mahjong", Newest: 1}}
 	return v
 }
 
-// The level never falls, and rises only to one that every member has last reported to know, except those
-// named; it survives snapshots.
+// The cluster level never falls, and survives snapshots. It rises only to a level that every member supports according to its last
+// report, except the members that the command exempts.
 func TestLevelRises(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newWorldAt(t, 1, nil)

@@ -23,7 +23,7 @@ import (
 // Correspondence matches share only the shards' outboxes with live tables. A match binds its players as soon as its table is in an outbox.
 
 // createMatch gives correspondence tickets a match on a shard. The caller removes waiting ones from their book afterwards, so that
-// their players hold something throughout.
+// their players never count as idle and cannot be evicted.
 func (s *State) createMatch(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte, e *Effects) {
 	create := s.describe(shard, paired, bots, seed)
 	order, mode := paired[0].Order(), paired[0].Key.ModeKey
@@ -72,7 +72,7 @@ func (s *State) matchAnswered(item *outbox.Item, c *coordpb.Created, e *Effects)
 	case !c.GetRefused():
 		s.confirmMatch(m, item, e)
 		return
-	case item.Kind() == creation.Restore: // its failure must not keep other matches off the shard
+	case item.Kind() == creation.Restore: // a failed restore must not keep other matches off the shard
 		s.strandMatch(m)
 		if c.GetPermanent() { // the match has finished meanwhile
 			s.closeMatch(m)
@@ -210,7 +210,7 @@ func (s *State) MatchesOn(group game.GroupID) []game.TableID { return s.matches.
 type Forfeit struct {
 	Table   game.TableID
 	Player  game.PlayerID
-	Stay    uint64 // at an open table: linkpb.Seat.Ticket
+	Stay    uint64 // id of the player's stay at an open table (linkpb.Seat.Ticket)
 	Closes  bool
 	Regroup tables.Regroup
 }

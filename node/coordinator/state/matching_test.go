@@ -339,8 +339,7 @@ func TestWhatIsNoLongerOfferedMakesNoTable(t *testing.T) {
 	}
 }
 
-// In practice each player has a table of his own at once, without time limits; everywhere else nothing of that is
-// asked of the shards.
+// In the practice queue, each player gets a separate untimed table at once. The tables of the standard and bench queues are timed.
 func TestPractice(t *testing.T) {
 	w := newWorld(t, nil)
 	players := w.queued(5, "practice")
@@ -379,7 +378,7 @@ func TestPractice(t *testing.T) {
 	}
 }
 
-// A queue that level 1 cannot say is offered once the level is raised, and not before.
+// A queue that the format of level 1 cannot express is offered only once the level is raised.
 func TestPracticeFromLevelTwo(t *testing.T) {
 	cfg := Settings{}.WithDefaults()
 	w := newWorldAt(t, 1, nil)
@@ -402,7 +401,7 @@ func TestPracticeFromLevelTwo(t *testing.T) {
 	}
 }
 
-// While tables end and begin, no node leads more than 1.25 times the mean, and one: the bounds of its shards are rounded up, each by itself.
+// While tables end and start, no node leads more than 1.25 times the mean plus one, because each shard's limit is rounded up separately.
 func TestNodesHaveEvenTables(t *testing.T) {
 	settings := Settings{}.WithDefaults()
 	rapid.Check(t, func(t *rapid.T) {

@@ -100,7 +100,7 @@ func (s *State) issueMatchTicket(t *tickets.Ticket) game.Code {
 func (s *State) checkMatchLimits(seats []*coordpb.MatchSeat) game.Code {
 	limits, asked := s.config.Settings(), make(map[uint64]int)
 	most := int(limits.GetMaxOriginMatches())
-	free := s.capacity.FreeMatches() - s.matchTickets.WaitingPrivate() // each of those is about to be a match
+	free := s.capacity.FreeMatches() - s.matchTickets.WaitingPrivate() // each waiting private ticket is about to become a match
 	for _, seat := range seats {
 		p, origin := s.players.Get(game.PlayerID(seat.Player)), seat.Origin
 		records.CountOrigin(asked, origin, 1)
@@ -149,7 +149,7 @@ func (s *State) endMatchTicket(t *tickets.Ticket, by game.PlayerID, code game.Co
 	s.players.TouchAll(t.Players...)
 }
 
-// cancelMatch withdraws a waiting ticket. That of a challenge stays, because its players already know that the match starts.
+// cancelMatch withdraws a waiting ticket. A challenge's ticket cannot be withdrawn, because its players already know that the match starts.
 func (s *State) cancelMatch(c *coordpb.MatchCancel, e *Effects) game.Code {
 	p, code := s.players.Sender(c)
 	switch {

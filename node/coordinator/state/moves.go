@@ -11,9 +11,10 @@ import (
 	"teahouse/pkg/game"
 )
 
-// A player moves from a stranded open table by way of the queue: the shard ends the stay, and the player gets a ticket.
+// An open table with too few players is stranded. A player moves from it through the queue: the shard ends the player's stay at the
+// table, and the player gets a ticket.
 
-// regroups returns what the leader is to tell the stranded tables.
+// regroups returns the moves and offers that the leader must send to the open tables with too few players.
 func (s *State) regroups() []tables.Departure {
 	queue := func(key queueconfig.Key) (q tables.Queue, offered bool) {
 		if !s.config.Offers(key, false) || !s.config.Mode(key.ModeKey).GetOpen() {
@@ -28,7 +29,7 @@ func (s *State) regroups() []tables.Departure {
 	return s.tables.PlanRegroups(queue, s.party)
 }
 
-// party returns the players that move from a table only together with one, including that one.
+// party returns player id and the members of that player's room, who move from table t only together.
 func (s *State) party(t *tables.Table, id game.PlayerID) tables.Party {
 	party := tables.Party{Members: []game.PlayerID{id}, Queues: true}
 	if r := s.players.Get(id).Room; r != nil {
@@ -50,13 +51,13 @@ type departure struct {
 	reason string
 }
 
-// unseated follows the release of a stay. A party gets its ticket when its last member has moved.
+// unseated records why an open table has released a player. A moving party gets its ticket when its last member has left.
 func (s *State) unseated(t *tables.Table, d departure, e *Effects) {
 	p := s.players.Get(d.Player)
 	if p == nil || d.reason == game.LeftByChoice {
 		return
 	}
-	if d.reason == game.LeftMoved && d.Leaving { // a ban has overtaken the move
+	if d.reason == game.LeftMoved && d.Leaving { // the player was marked for removal, for example by a ban, before the move
 		d.reason = game.LeftRemoved
 	}
 	p.Unseated = players.Unseated{Table: t.ID, Reason: d.reason}

@@ -94,7 +94,7 @@ func TestOfferIsWithdrawn(t *testing.T) {
 	offered := staysEnd(ids[0], true)
 	offered.GetEnded().Attendance = &linkpb.Attendance{Revision: 3, Stranded: true, Offered: true}
 	c.one(offered)
-	c.reports(ids[0], seats[0], 2, "t") // late
+	c.reports(ids[0], seats[0], 2, "t") // an outdated report, which is ignored
 	if got := c.plan(ids[0]); got != "wait" {
 		t.Fatalf("a table that shows the offer is to %s", got)
 	}

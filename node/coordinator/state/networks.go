@@ -17,7 +17,7 @@ func (s *State) networks(from uint64) []origin.Network {
 	return origin.Networks(from)
 }
 
-// crowdsLive reports whether a network of a player has its share of the live tickets or tables.
+// crowdsLive reports whether one of a player's IPv6 networks has used up its share of the live tickets or tables.
 func (s *State) crowdsLive(p *players.Player) bool {
 	limits := s.config.Settings()
 	return s.players.Crowds(p, s.live.Waiting(), limits.GetMaxTickets()) || s.players.Crowds(p, s.tables.Len(), limits.GetMaxTables())
@@ -28,8 +28,8 @@ func (s *State) seatsFrom(key uint64) int {
 	return s.matches.SeatsFrom(key) + s.matchTickets.SeatsFrom(key) + s.challenges.SeatsFrom(key)
 }
 
-// crowdsMatches reports whether a network of an origin has its share of the correspondence matches or tickets. asked counts the new
-// seats by network, and free is the number of further matches that fit.
+// crowdsMatches reports whether one of an origin's IPv6 networks has used up its share of the correspondence matches or tickets.
+// asked counts the new seats by network, and free is the number of further matches that fit.
 func (s *State) crowdsMatches(from uint64, asked map[uint64]int, free int) bool {
 	limits, tickets := s.config.Settings(), s.matchTickets.Len()
 	for _, n := range s.networks(from) {

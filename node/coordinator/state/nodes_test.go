@@ -33,7 +33,7 @@ func draining(name string, shrink bool) *coordpb.Command {
 	return tend(&coordpb.Tend{Node: name, Drain: proto.Bool(true), Shrink: shrink})
 }
 
-// arrive has all groups get the nodes that they are to have.
+// arrive returns the commands that confirm the pending membership change of every group.
 func (s *State) arrive() (commands []*coordpb.Command) {
 	add := func(id game.GroupID, number uint64) {
 		if number != 0 {
@@ -47,7 +47,7 @@ func (s *State) arrive() (commands []*coordpb.Command) {
 	return commands
 }
 
-// plan returns the planner's next step for a cluster where everybody answers.
+// nextStep returns the planner's next step for a cluster in which all nodes respond.
 func (s *State) nextStep() placement.Step {
 	p := s.Planned()
 	for i := range p.Members {
@@ -176,7 +176,7 @@ func TestNodesComeAndGo(t *testing.T) {
 		t.Errorf("%d shards, closed %v", len(v.Shards), v.Members.Closed)
 	}
 
-	// Also if the newest shards have ended, new ones get ids of their own.
+	// Shard ids are not reused, even if the newest shards have closed.
 	w.one(draining("node-4", true))
 	rest()
 	for _, name := range []string{"node-5", "node-6"} {
@@ -188,8 +188,8 @@ func TestNodesComeAndGo(t *testing.T) {
 	}
 }
 
-// Whatever comes in whatever order, a step that the planner makes for the present list is taken, one for an older list is not, a shard
-// always has replicas, and a snapshot holds all of it.
+// Under random events, a planner step for the current member list is accepted and one for an older list is refused. A shard always
+// has replicas, and snapshots preserve the state.
 func TestArrangementsFit(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := New()
@@ -199,7 +199,7 @@ func TestArrangementsFit(t *testing.T) {
 		do(birthOf("node-1", "node-2", "node-3"))
 		do(tookOver(nil))
 		var late *coordpb.Command
-		first := make(map[game.GroupID][]string) // whoever else began a shard's group would begin another one
+		first := make(map[game.GroupID][]string) // each shard's bootstrap servers must never change, or they would start a second Raft group
 		for n := range rapid.IntRange(5, 60).Draw(t, "events") {
 			name := fmt.Sprintf("node-%d", rapid.IntRange(0, 9).Draw(t, "node"))
 			switch rapid.SampledFrom([]string{"join", "drain", "undrain", "replace", "plan", "plan", "plan", "late", "arrive", "retire", "wish"}).Draw(t, "event") {
@@ -259,7 +259,7 @@ func TestArrangementsFit(t *testing.T) {
 	})
 }
 
-// TestCreationOnItsWay: a shard that retires ends only after the tables that were on their way to it, and gets no others.
+// A retiring shard gets no new tables, and closes only after the tables that were already being sent to it have ended.
 func TestCreationOnItsWay(t *testing.T) {
 	w := newWorld(t, nil)
 	tell := func(step placement.Step) game.Code {
@@ -303,7 +303,7 @@ func TestCreationOnItsWay(t *testing.T) {
 	}
 }
 
-// TestWishes: what an operator wants holds, and is refused where old binaries could not follow.
+// An operator's placement overrides take effect, and are refused at a cluster level that does not support them.
 func TestWishes(t *testing.T) {
 	w := newWorld(t, nil)
 	for name, test := range map[string]struct {

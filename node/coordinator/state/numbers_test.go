@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Whoever logs in, joins and plays twice cannot tell from his numbers how many others have done so meanwhile.
+// The ids that a client gets by logging in, joining and playing twice do not reveal how many others have done so in between.
 func TestNumbersTellNothingOfOthers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		crowd := rapid.IntRange(1, 7).Draw(t, "others")

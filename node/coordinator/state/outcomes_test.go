@@ -37,7 +37,7 @@ func TestOutcomesWaitForTheirPlayers(t *testing.T) {
 	w.call(w.answering(p[0], w.call(w.sending(p[0], p[1]), ok), withdraw), ok)
 	w.call(w.answering(p[2], declined, accept), ok)
 	w.call(w.answering(p[1], declined, decline), ok)
-	w.call(w.answering(p[0], expired, coordpb.ChallengeAct_DISMISS), ok) // it still waits
+	w.call(w.answering(p[0], expired, coordpb.ChallengeAct_DISMISS), ok) // no effect: the challenge is still waiting
 	w.expect(upkeepAt(today+28*dayMs-1, 0), ok)
 	w.findsEnded(p[0], expired, "EXPIRED", noPlayer, declined, "DECLINED", p[1].Player)
 	w.findsEnded(p[1], expired, "EXPIRED", noPlayer)

@@ -33,7 +33,7 @@ type Overview struct {
 	kinds    []kind                          // table kinds with waiting tickets
 	waiters  []waiter                        // waiting tickets, sorted by id
 	typical  map[waitKind]uint32
-	tickets  [][]match.Ticket // by kind; nil after Count
+	tickets  [][]match.Ticket // the matcher's tickets, indexed like kinds; nil after Count
 }
 
 // kind is a table type that players are waiting for.

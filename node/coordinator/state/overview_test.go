@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Where bots come, nobody waits longer, whatever others have waited for.
+// The expected wait never exceeds the time after which bots fill the table, however long others have waited.
 func TestExpectedWait(t *testing.T) {
 	key := queueconfig.Key{ModeKey: queueconfig.ModeKey{Queue: "q", Mode: "m"}, Stake: 1, Hands: 1}
 	for _, test := range []struct{ typical, bots, want uint32 }{
@@ -27,7 +27,7 @@ func TestExpectedWait(t *testing.T) {
 	}
 }
 
-// The list fits into a frame, whoever waits for what.
+// The longest possible queue list fits into a frame.
 func TestTheLongestListFits(t *testing.T) {
 	cfg := Settings{}.WithDefaults()
 	for _, q := range cfg.Queues {
@@ -72,7 +72,7 @@ func TestTheLongestListFits(t *testing.T) {
 	}
 }
 
-// What was asked for at level 1 and is not offered is not in the list, so nobody makes it long.
+// At level 1 players can ask for stakes that the queue does not offer. The list omits them, so clients cannot inflate it.
 func TestListLeavesOutWhatIsNotOffered(t *testing.T) {
 	w := newWorldAt(t, 1, nil)
 	for stake := range uint32(5) {
@@ -87,8 +87,7 @@ func TestListLeavesOutWhatIsNotOffered(t *testing.T) {
 	}
 }
 
-// Tables that were made at level 1 do not know their queue, on no replica: not on one that has seen them made
-// either.
+// A table created at level 1 records no queue on any replica, even on one that applied its creation.
 func TestTablesKnowTheirQueueFromLevelTwo(t *testing.T) {
 	w := newWorldAt(t, 1, nil)
 	confirm := func() game.TableID {

@@ -34,7 +34,7 @@ func TestStakesTakePoints(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		j.GetJoin().Points = proto.Int64(1 << 40) // a repetition gets the same answer, whatever he has now
+		j.GetJoin().Points = proto.Int64(1 << 40) // a retry gets the same answer, whatever points the player has now
 		if again := resultOf(restored.join(j.GetJoin())); again != first {
 			t.Errorf("%s: again %+v, first %+v", name, again, first)
 		}

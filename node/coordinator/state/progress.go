@@ -20,7 +20,7 @@ const (
 // Teller pushes the progress of waiting tickets to their players. It lasts for one leadership term.
 type Teller struct {
 	next     time.Time
-	reported map[uint64]reported // by waiting ticket
+	reported map[uint64]reported // last pushed progress, by ticket id
 	after    uint64              // the next round starts after this ticket; 0 = at the first
 }
 

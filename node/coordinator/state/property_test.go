@@ -28,7 +28,7 @@ type model struct {
 	events int
 	open   bool // most clients understand open tables, and use them
 
-	sessions []Result // of all logins, including superseded ones
+	sessions []Result // results of all logins, including superseded ones
 	numbers  map[uint64]uint64
 	sent     []*coordpb.Command
 	made     map[game.TableID]*linkpb.CreateTable // every creation that was ever in an outbox
@@ -66,7 +66,7 @@ func (m *model) do(advance uint32, commands ...*coordpb.Command) *Effects {
 	return all[0]
 }
 
-// check follows one command's answer.
+// check verifies one command's result against the model.
 func (m *model) check(c *coordpb.Command, r Result) {
 	switch c := c.GetBody().(type) {
 	case *coordpb.Command_Guest, *coordpb.Command_Resume:
@@ -185,7 +185,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			m.do(1, cancel(p, m.numbers[p.Epoch], ticket))
 		},
 		"logout": func(t *rapid.T) {
-			if Level(m.state.topology.Members()) < LevelFamilies || rapid.IntRange(0, 3).Draw(t, "stays") > 0 { // who has gone does not come back
+			if Level(m.state.topology.Members()) < LevelFamilies || rapid.IntRange(0, 3).Draw(t, "stays") > 0 { // keep logouts rare, because they are final
 				t.Skip("nobody logs out")
 			}
 			p, ticket := m.session(), uint64(0)
@@ -202,7 +202,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			}
 		},
 		"room":  m.room,
-		"rooms": m.room, // there is much to do in one
+		"rooms": m.room, // listed twice to be drawn more often, because rooms have many actions
 		"stays": func(t *rapid.T) {
 			p := m.session()
 			h := []*coordpb.Holder{{Player: uint64(p.Player), Epoch: p.Epoch}}
@@ -272,7 +272,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 			if Level(m.state.topology.Members()) != newest {
 				t.Fatalf("level %d", Level(m.state.topology.Members()))
 			}
-			if rapid.Bool().Draw(t, "settings") { // the leader does so at once, but what was asked before comes first
+			if rapid.Bool().Draw(t, "settings") { // a leader rewrites its settings at once, but earlier requests may come first
 				m.do(0, tookOverAt(newest, m.limits))
 			}
 		},
@@ -287,7 +287,7 @@ func (m *model) actions() map[string]func(*rapid.T) {
 	}
 }
 
-// origin is from where somebody logs in; below level 3 leaders do not say.
+// origin returns a client address hash for a login, or 0 below level 3, where leaders log none.
 func (m *model) origin() uint64 {
 	if Level(m.state.topology.Members()) < LevelOwners {
 		return 0
@@ -299,7 +299,7 @@ func (m *model) table() game.TableID {
 	return rapid.SampledFrom(slices.Sorted(maps.Keys(m.made))).Draw(m.t, "table")
 }
 
-// ticket returns one that somebody holds or that is over, or the number after the last one.
+// ticket returns the id of a live ticket, of an ended one, or of one that was not issued yet.
 func (m *model) ticket() uint64 {
 	all := slices.Sorted(maps.Keys(m.state.liveTickets()))
 	all = append(append(all, slices.Sorted(maps.Keys(m.spent))...), m.state.lastID+1)

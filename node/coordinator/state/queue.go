@@ -156,7 +156,7 @@ func (s *State) endTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e
 	}
 }
 
-// presence applies what the leader has learned about the connections of players that wait or are in a room. It ignores a report
+// presence applies what the leader has learned about the connections of players that are in a queue or a room. It ignores a report
 // about a session that has been superseded since.
 func (s *State) presence(m *coordpb.Presence, e *Effects) {
 	roomMember := func(h *coordpb.Holder) *players.Player {

@@ -76,7 +76,7 @@ func TestQueueCommandsAreDecidedOnce(t *testing.T) {
 func TestJoinRefusals(t *testing.T) {
 	for _, s := range []struct {
 		join       *coordpb.Join
-		first, now wirepb.Code // at level 1, and since players choose from lists
+		first, now wirepb.Code // expected codes at level 1, and at later levels, where queues list their choices
 	}{
 		{&coordpb.Join{Queue: "ranked"}, wirepb.Code_QUEUE_UNKNOWN, wirepb.Code_QUEUE_UNKNOWN},
 		{&coordpb.Join{Queue: "bench", Mode: "poker"}, wirepb.Code_QUEUE_UNKNOWN, wirepb.Code_QUEUE_UNKNOWN},
@@ -115,8 +115,8 @@ func TestFullQueues(t *testing.T) {
 	}
 }
 
-// Players can have no more kinds of tables than the queues offer, and those fit in the bound: whatever they ask
-// for, nobody else is refused.
+// Players can wait only for the table kinds that the queues offer, and those fit within the limit. So no player's choice can get
+// another player refused.
 func TestNobodyUsesUpTheKinds(t *testing.T) {
 	cfg := Settings{}.WithDefaults()
 	w := newWorld(t, func(s *coordpb.Settings) {

@@ -74,7 +74,7 @@ func TestReadQueues(t *testing.T) {
 	}
 }
 
-// What is written can be read, and says the same.
+// A written queues.json reads back as the same queues.
 func TestQueuesFileIsRead(t *testing.T) {
 	queues := QueueMessages(Settings{}.WithDefaults().Queues, LevelOwners)
 	file, err := QueuesFile(queues)
@@ -91,7 +91,7 @@ func TestQueuesFileIsRead(t *testing.T) {
 	}
 }
 
-// Whatever is accepted, the state machine takes.
+// The state machine accepts all queues that ReadQueues accepts.
 func FuzzReadQueues(f *testing.F) {
 	f.Add([]byte(someQueues))
 	f.Add([]byte(`{"queues":[1e999]}`))
@@ -110,7 +110,7 @@ func FuzzReadQueues(f *testing.F) {
 	})
 }
 
-// Whoever waits for what is no longer offered loses his ticket and is told; all others keep theirs, and tables go on.
+// A player waiting for a table that is no longer offered loses the ticket and is notified. Other tickets and running tables stay.
 func TestReplaceQueues(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newWorld(t, nil)

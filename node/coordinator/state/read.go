@@ -22,15 +22,15 @@ func (s *State) Now() uint64 { return s.now }
 type Holds struct {
 	NowMs   uint64 // log time
 	Players int    // players that the coordinator remembers
-	Idle    int    // those without a ticket, table, room, match or challenge
+	Idle    int    // players without a ticket, table, room, match or challenge
 	Waiting int    // tickets in a queue
-	Queues  int    // queues with a waiting ticket
+	Queues  int    // combinations of queue, mode, stake and hands that have a waiting ticket
 	Pending int    // tables not confirmed by their shard yet
-	Tables  int    // confirmed, not ended
+	Tables  int    // live tables that are confirmed and have not ended
 	Rooms   int
 	Revoked int // revoked logins
 
-	EmptyRooms, ListedRooms int // among Rooms
+	EmptyRooms, ListedRooms int // both are included in Rooms
 
 	MaxTables int // limit on Pending + Tables that the leader has replicated; 0 = none
 
@@ -94,7 +94,7 @@ func (s *State) Agenda() Agenda {
 	return a
 }
 
-// Roll is the remembered players at one moment. Any goroutine may read it without a lock.
+// Roll is a snapshot of the players that the coordinator remembers. Any goroutine may read it without a lock.
 type Roll struct {
 	players records.Frozen[players.Player]
 }
@@ -155,7 +155,7 @@ func (s *State) Engaged(id game.PlayerID) bool {
 	return p != nil && p.Busy()
 }
 
-// Whereabouts returns what is known of a player; nil = nothing.
+// Whereabouts returns a player's gateway, ticket and table, or nil if the player is unknown.
 func (s *State) Whereabouts(id game.PlayerID) *linkpb.WhyReply {
 	p := s.players.Get(id)
 	if p == nil {

@@ -14,9 +14,9 @@ import (
 // A run is a log that release 0.5.0 has applied in its simulation or its tests, at level 12 or below.
 type run struct {
 	Name     string
-	Snapshot []byte // before the first entry; empty for a new state
+	Snapshot []byte // state before the first entry; empty for a new state
 	Entries  [][]byte
-	Digests  []uint32 // of each entry, as that release computed them
+	Digests  []uint32 // digest of each entry, as release 0.5.0 computed it
 }
 
 // digests applies a run, and returns a checksum of each entry's results and of the snapshot after it. It names the fields that the

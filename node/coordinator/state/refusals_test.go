@@ -86,7 +86,7 @@ func TestNothingStartsWithAGameThatANodeLacks(t *testing.T) {
 	w.call(w.sending(all[0], all[1]), wirepb.Code_RULES_INVALID)
 	newcomer := joining("node-4")
 	newcomer.GetReplace().Versions = without
-	w.expect(newcomer, ok) // it takes no game away
+	w.expect(newcomer, ok) // admitted: the game that the new node lacks is already unplayable
 }
 
 func TestSeatDataReachesItsSeat(t *testing.T) {

@@ -28,14 +28,14 @@ func TestReplace(t *testing.T) {
 		name, server string
 		want         game.Code
 	}{
-		{"node-9", "node-9.disk", wirepb.Code_SUPERSEDED}, // its disk is not fresh: the node was let go
+		{"node-9", "node-9.disk", wirepb.Code_SUPERSEDED}, // an unknown node with a used disk counts as removed
 		{"node-2", "node-2.disk", wirepb.Code_OK},         // already the current disk
 		{"node-2", "node-3.disk", wirepb.Code_BAD_REQUEST},
 		{"node-2", "", wirepb.Code_BAD_REQUEST},
 		{"node-2", "node-2.new", wirepb.Code_OK},
 		{"node-2", "node-2.new", wirepb.Code_OK},
 		{"node-2", "node-2.disk", wirepb.Code_SUPERSEDED},
-		{"node-3", "node-3.new", wirepb.Code_UNAVAILABLE}, // one at a time
+		{"node-3", "node-3.new", wirepb.Code_UNAVAILABLE}, // only one node is replaced at a time
 		{"node-2", "node-2.newer", wirepb.Code_OK},        // the new disk was lost too
 		{"node-2", "node-2.new", wirepb.Code_SUPERSEDED},
 	} {

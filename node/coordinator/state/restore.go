@@ -48,7 +48,7 @@ func (s *State) reopenMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 	if spec != nil && spec.GetRestores() != r.Match {
 		return wirepb.Code_BAD_REQUEST
 	}
-	if m == nil || len(m.Players()) == 0 { // it may have had no spec before
+	if m == nil || len(m.Players()) == 0 { // an earlier step without a spec may have recorded the match without players
 		m = s.recallMatch(r.Match, spec)
 	}
 	for _, id := range r.GetGone() {
@@ -88,7 +88,7 @@ func (s *State) recallMatch(id uint64, spec *linkpb.CreateTable) *matches.Match 
 	return m
 }
 
-// MatchesFound reports whether a renewed cluster has bound the players of all its checkpoints.
+// MatchesFound reports whether a restored cluster has found all its saved matches and bound their players.
 func (s *State) MatchesFound() bool { return s.matchesFound }
 
 // Reopening lists the matches whose restored table is in an outbox, sorted.
@@ -116,7 +116,7 @@ func (s *State) Restores(table game.TableID) game.TableID {
 // Stranded is what the coordinator knows of a match without a table.
 type Stranded struct {
 	Game, Queue, Key string
-	Seats            []*wirepb.SeatInfo // of the bound players, not in the table's order
+	Seats            []*wirepb.SeatInfo // the bound players, not in seat order
 }
 
 // Stranded describes a match that has no table; ok is false for any other.

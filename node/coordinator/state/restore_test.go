@@ -15,7 +15,7 @@ func restoring(r *coordpb.RestoreMatch) *coordpb.Command {
 	return &coordpb.Command{Body: &coordpb.Command_Restore{Restore: r}}
 }
 
-// The database and the gateways of a renewed cluster still know the numbers of the old one.
+// The database and the gateways of a restored cluster still hold the old cluster's ids, so none may be issued again.
 func TestRenewedClusterRepeatsNoNumber(t *testing.T) {
 	old := newWorld(t, nil)
 	old.do(1000)
@@ -107,10 +107,10 @@ func TestDecisionMovesOnlyWhatWasReserved(t *testing.T) {
 	w.confirm()
 	w.refuses(t, "a busy target", beginning(number+1, &coordpb.TransferStep_Begin{Source: 2, Target: 3, Count: 1}), unavailable)
 	w.expect(deciding(number,
-		&coordpb.MatchMove{From: uint64(ids[1][0]), To: move.To},     // of another shard
-		&coordpb.MatchMove{From: uint64(ids[0][1]), To: move.To - 1}, // not reserved
+		&coordpb.MatchMove{From: uint64(ids[1][0]), To: move.To},     // the match is on another shard
+		&coordpb.MatchMove{From: uint64(ids[0][1]), To: move.To - 1}, // the target table is not reserved
 		move,
-		&coordpb.MatchMove{From: uint64(ids[0][2]), To: move.To}, // taken
+		&coordpb.MatchMove{From: uint64(ids[0][2]), To: move.To}, // the target table is already taken
 	), ok)
 	if got := w.Transfers()[0].Moves; len(got) != 1 || got[0].From != move.From || len(w.MatchesOn(3)) != 1 {
 		t.Errorf("the decision is %v, and the target has %v", got, w.MatchesOn(3))

@@ -29,7 +29,7 @@ func (p *people) byCode(code uint32, avoids ...int) func(*coordpb.RoomAct) {
 	}
 }
 
-// join is byCode from the list.
+// join is like byCode, but enters through the public room list.
 func (p *people) join(code uint32, avoids ...int) func(*coordpb.RoomAct) {
 	return func(a *coordpb.RoomAct) {
 		p.byCode(code, avoids...)(a)

@@ -30,7 +30,7 @@ func (s *State) roomAct(a *coordpb.RoomAct, e *Effects) players.Answer {
 			code = s.inRoom(p, a, e)
 		}
 		if code == wirepb.Code_OK && s.openTableOf(p) != nil {
-			return players.Answer{Ticket: p.Ticket} // for Reminder
+			return players.Answer{Ticket: p.Ticket} // the leader passes this ticket to Reminder
 		}
 		return players.Answer{Code: code}
 	})

@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// roomAct asks for something about rooms.
+// roomAct builds a player's room command.
 func roomAct(p Result, number uint64, what func(*coordpb.RoomAct)) *coordpb.Command {
 	a := &coordpb.RoomAct{Player: uint64(p.Player), Epoch: p.Epoch, Number: number, Random: number}
 	what(a)
@@ -49,7 +49,7 @@ func rematch(table game.TableID) func(*coordpb.RoomAct) {
 func leave(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Leave{Leave: true} }
 func start(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Start{Start: true} }
 
-// people are guests with their newest numbers, in a world.
+// people is a world with guests and the last command number of each.
 type people struct {
 	*world
 	all     []Result
@@ -64,7 +64,7 @@ func newPeople(t testing.TB, n int) *people {
 	return p
 }
 
-// ask lets the i-th of them do something, which must be answered so.
+// ask sends a room command as guest i, and checks that the result code is want.
 func (p *people) ask(i int, what func(*coordpb.RoomAct), want game.Code) *Effects {
 	p.t.Helper()
 	p.numbers[i]++
@@ -106,7 +106,7 @@ func TestRoom(t *testing.T) {
 	}
 	p.numbers[1] = 99
 
-	// Nobody agrees with what he has not seen.
+	// A member cannot become ready with an outdated revision of the settings.
 	seen := r.PlayRevision()
 	p.ask(1, ready(seen), wirepb.Code_OK)
 	p.ask(0, change(playing(2, true)), wirepb.Code_ROOM_FULL)
@@ -139,7 +139,7 @@ func TestRoom(t *testing.T) {
 	}
 }
 
-// The next who came is the host when the host leaves, and who was sent out does not come back.
+// When the host leaves, the next member in order of arrival becomes the host. A kicked player cannot return.
 func TestHost(t *testing.T) {
 	p := newPeople(t, 3)
 	p.ask(0, create(playing(4, true)), wirepb.Code_OK)
@@ -162,12 +162,12 @@ func TestHost(t *testing.T) {
 	}
 }
 
-// A room's ticket is everybody's: whoever gives it back or leaves ends it for all, and each hears why.
+// A room's members share one ticket. If one cancels or drops out, it ends for all, and those that did not ask for that get the reason.
 func TestRoomsTicket(t *testing.T) {
 	for name, c := range map[string]struct {
 		who  int
 		do   func(p *people) *Effects
-		code game.Code // that he is told
+		code game.Code // code in that member's own notice; 0 = no notice
 	}{
 		"cancel": {1, func(p *people) *Effects { return p.do(0, cancel(p.all[1], 50, p.room(1).Ticket())) }, 0},
 		"leave":  {1, func(p *people) *Effects { return p.ask(1, leave, wirepb.Code_OK) }, 0},
@@ -200,7 +200,7 @@ func TestRoomsTicket(t *testing.T) {
 	}
 }
 
-// While its table is being made, a room keeps its people; then they are free again.
+// No member can leave or be removed while the room's table is being created. Once the shard has answered, they can.
 func TestRoomIsSeating(t *testing.T) {
 	p := newPeople(t, 2)
 	p.ask(0, create(playing(2, false)), wirepb.Code_OK)
@@ -224,7 +224,7 @@ func TestRoomIsSeating(t *testing.T) {
 	}
 }
 
-// Strangers who have sat at a table find each other by asking for a rematch, for a while.
+// For a limited time, players that a queue seated together meet in one room by asking for a rematch.
 func TestRematch(t *testing.T) {
 	p := newPeople(t, 5)
 	for i := range 4 {
@@ -256,7 +256,7 @@ func TestRematch(t *testing.T) {
 
 func party(queue, mode string) *coordpb.RoomPlay { return &coordpb.RoomPlay{Queue: queue, Mode: mode} }
 
-// A room may wait in a queue, with one ticket: its people sit together, with strangers.
+// A room can wait in a queue with one ticket. Its members get the same table, together with other players.
 func TestParty(t *testing.T) {
 	p := newPeople(t, 4)
 	p.ask(0, create(party("nothing", "")), wirepb.Code_QUEUE_UNKNOWN)
@@ -286,7 +286,7 @@ func TestParty(t *testing.T) {
 	}
 }
 
-// Everybody in a party needs the points that its stake takes.
+// Every member of a party needs enough points for the stake.
 func TestPartysPoints(t *testing.T) {
 	for _, c := range []struct {
 		stake  uint32
@@ -295,9 +295,9 @@ func TestPartysPoints(t *testing.T) {
 	}{
 		{5, map[int]int64{0: 1000, 1: 1000}, wirepb.Code_OK},
 		{5, map[int]int64{0: 1000, 1: 10}, wirepb.Code_POINTS_LOW},
-		{5, nil, wirepb.Code_UNAVAILABLE},                    // the database does not tell, and it is not the lowest stake
-		{1, nil, wirepb.Code_OK},                             // that is
-		{1, map[int]int64{0: 1000}, wirepb.Code_UNAVAILABLE}, // it does, but nobody has asked for the other one's
+		{5, nil, wirepb.Code_UNAVAILABLE},                    // the database is down, and this is not the lowest stake
+		{1, nil, wirepb.Code_OK},                             // the lowest stake is allowed without the database
+		{1, map[int]int64{0: 1000}, wirepb.Code_UNAVAILABLE}, // the database is up, but the other member's points were not looked up
 	} {
 		p := newPeople(t, 2)
 		p.config.Settings().Queues[0].Modes[0].Floor = 100
@@ -315,7 +315,7 @@ func TestPartysPoints(t *testing.T) {
 	}
 }
 
-// room does something about rooms.
+// room applies a random room command.
 func (m *model) room(t *rapid.T) {
 	p := m.session()
 	m.numbers[p.Epoch]++
@@ -355,7 +355,7 @@ func (m *model) end(all []notice) {
 }
 
 func checkRooms(t *rapid.T, s *State, image *coordpb.Snapshot) {
-	if most := int(s.config.Settings().GetMaxRooms()); most > 0 && s.rooms.Len() > most { // an old leader's settings know none
+	if most := int(s.config.Settings().GetMaxRooms()); most > 0 && s.rooms.Len() > most { // the settings of older levels have no room limit
 		t.Fatalf("%d rooms", s.rooms.Len())
 	}
 	in := 0
@@ -397,7 +397,7 @@ func checkRooms(t *rapid.T, s *State, image *coordpb.Snapshot) {
 	}
 }
 
-// Who ends his login has left his room, and nobody is left with a ticket of which he was a part.
+// A player that logs out leaves the room, and the room's ticket ends for the other members.
 func TestRoomOfWhoLogsOut(t *testing.T) {
 	p := newPeople(t, 2)
 	p.ask(0, create(party("standard", "")), wirepb.Code_OK)
@@ -415,7 +415,7 @@ func TestRoomOfWhoLogsOut(t *testing.T) {
 	p.ask(0, start, wirepb.Code_OK)
 }
 
-// Who was sent out of the room of a rematch begins one of his own. Those who come later meet in the first, also after a restart.
+// A player kicked from a rematch room gets a separate room. Players that ask later still meet in the first room, also after a restart.
 func TestRematchOfWhoWasSentOut(t *testing.T) {
 	p := newPeople(t, 4)
 	for i := range 4 {
@@ -445,7 +445,7 @@ func TestRematchOfWhoWasSentOut(t *testing.T) {
 	}
 }
 
-// What a room is comes back from a snapshot.
+// A room survives a snapshot and restore.
 func TestRoomsSnapshot(t *testing.T) {
 	p := newPeople(t, 3)
 	p.ask(0, create(playing(3, false)), wirepb.Code_OK)
@@ -465,7 +465,7 @@ func TestRoomsSnapshot(t *testing.T) {
 	}
 }
 
-// A party counts as halfway between the mean of its people and the best of them; who is not known counts as a newcomer.
+// A party's rating is halfway between its members' mean and their best. A member with an unknown rating counts as a newcomer.
 func TestPartyRating(t *testing.T) {
 	s := newWorld(t, nil).State
 	for _, c := range []struct {
@@ -486,7 +486,7 @@ func TestPartyRating(t *testing.T) {
 	}
 }
 
-// Whoever plays much better is matched later: the rating comes with the join.
+// A player with a much higher rating is paired later. The join command carries the rating.
 func TestRatingsMatter(t *testing.T) {
 	p := newPeople(t, 5)
 	for i, rating := range []int64{1000, 1000, 1900, 1000, 1000} {
@@ -500,7 +500,7 @@ func TestRatingsMatter(t *testing.T) {
 	}
 }
 
-// Once a maintenance has begun only testers get tables; whoever waits is told why he does not any more.
+// Once a maintenance has begun, only testers get tables. Other waiting players lose their tickets and get the reason.
 func TestMaintenance(t *testing.T) {
 	p := newPeople(t, 6)
 	maintain := func(m *coordpb.Maintenance) *Effects {
@@ -539,7 +539,7 @@ func TestMaintenance(t *testing.T) {
 
 func plainPlay() *coordpb.RoomPlay { return playing(4, true) }
 
-// Whoever leaves rounds to auto-play again and again waits before he may queue with people, and begins anew once he has finished one.
+// A player that repeatedly abandons rounds to auto-play must wait before queueing with others. Finishing a round resets the count.
 func TestAbandoned(t *testing.T) {
 	p := newPeople(t, 1)
 	q := p.config.Settings().Queues[0]
@@ -579,7 +579,7 @@ func TestAbandoned(t *testing.T) {
 	round(true)
 }
 
-// A backend gives players a ticket together; they are in a room then.
+// A backend's placement gives players one ticket and puts them into a room.
 func TestPlaced(t *testing.T) {
 	p := newPeople(t, 4)
 	place := func(want game.Code, players ...int) Result {
@@ -607,7 +607,7 @@ func TestPlaced(t *testing.T) {
 	}
 }
 
-// Who sits at a table sees how the others are rated, also those of a party; and a room's host says who may watch.
+// A table's seats carry the players' ratings, including those of party members, and a room's host decides about spectators.
 func TestTablesSayRatingsAndWatchers(t *testing.T) {
 	p := newPeople(t, 4)
 	for i, rating := range []int64{1100, 900, 1000, 1050} {

@@ -25,7 +25,7 @@ func TestEveryKindOfTableLeavesAStalledShard(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		ask     func(*world, Result)
-		ordered bool // the leader repeats the request
+		ordered bool // a backend's order, which the leader retries
 	}{
 		"practice": {ask: func(w *world, p Result) { w.expect(join(p, 1, "practice"), ok) }},
 		"queue": {ask: func(w *world, p Result) {

@@ -19,7 +19,7 @@ type Start struct {
 	Rules   []byte
 	Least   uint64 // points that each player needs
 	Matched bool   // the players' ratings decide their opponents
-	// Of a private table:
+	// Set only for a private table:
 	Seats int
 	Data  []byte
 	Open  bool

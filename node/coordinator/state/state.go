@@ -46,7 +46,7 @@ type State struct {
 
 	lastID       uint64               // last id of the sequence that tickets, challenges and stays share
 	maintenance  *coordpb.Maintenance // planned or running maintenance, or nil; never modified
-	matchesFound bool                 // a renewed cluster has bound the players of all its saved matches
+	matchesFound bool                 // a restored cluster has bound the players of all its saved matches
 
 	// These are in no snapshot, and decide nothing that is replicated.
 	forfeitChanges uint64 // rises whenever Forfeits may list more seats of matches

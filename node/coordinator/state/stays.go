@@ -35,7 +35,7 @@ func (s *State) closing(t *tables.Table) bool {
 	return len(t.Stays()) == 0 || slices.ContainsFunc(t.Stays(), func(st tables.Stay) bool { return !s.admits(st.Player) })
 }
 
-// dismiss marks a player's stay, if there is one, for the leader to end, and returns its id. p may be nil.
+// dismiss marks a player's stay at an open table for the leader to end, and returns the stay's id, or 0 if there is none. p may be nil.
 func (s *State) dismiss(p *players.Player) uint64 {
 	if t := s.openTableOf(p); t != nil {
 		return s.tables.Dismiss(t, p.ID)

@@ -11,12 +11,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// No more are told than the bound after each look, and nobody is left out for long.
+// At most maxProgress tickets get a push per overview, and no ticket is skipped for long.
 func TestProgressIsBounded(t *testing.T) {
 	w := newWorld(t, func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle = 10_000, 10_000 })
 	const tickets = 2*maxProgress + 500
 	for i := range tickets {
-		// Each alone with a wish of its own, as far as the queues have so many.
+		// Spread the tickets over three round lengths.
 		if r := w.one(joinFor(w.one(guest("")), 1, "bench", 0, uint32(1+i%3))); r.Code != wirepb.Code_OK {
 			t.Fatal(r.Code)
 		}
@@ -38,7 +38,7 @@ func TestProgressIsBounded(t *testing.T) {
 	if len(seen) != tickets || len(tell.reported) != tickets {
 		t.Errorf("%d of %d tickets were told, %d are remembered", len(seen), tickets, len(tell.reported))
 	}
-	// Repetitions are bounded too, and in turn.
+	// Repeated pushes have the same limit, and rotate through the tickets.
 	for range 30 {
 		now = now.Add(overviewEvery)
 		if pushes := tell.at(now); pushes > maxProgress {
@@ -54,7 +54,7 @@ func TestProgressIsBounded(t *testing.T) {
 	}
 }
 
-// While there is always something new for everybody, all are told in turn; it is news how long one will wait.
+// If the estimated wait of every ticket keeps changing, the tickets get their pushes in rotation.
 func TestProgressInTurn(t *testing.T) {
 	w := newWorld(t, func(s *coordpb.Settings) { s.MaxTickets, s.MaxIdle = 10_000, 10_000 })
 	w.queued(2*maxProgress+500, "bench")
@@ -76,11 +76,11 @@ func TestProgressInTurn(t *testing.T) {
 	}
 }
 
-// listeners are told by a Teller.
+// listeners counts the pushes of a Teller.
 type listeners struct {
 	Teller
 	w    *world
-	seen map[uint64]int // notices, by ticket
+	seen map[uint64]int // number of notices, by ticket id
 }
 
 func newListeners(w *world) *listeners { return &listeners{w: w, seen: make(map[uint64]int)} }
@@ -91,7 +91,7 @@ func (l *listeners) overview(now time.Time) *Overview {
 	return o
 }
 
-// at returns how many are told then.
+// at runs the Teller at the given time, and returns the number of pushes.
 func (l *listeners) at(now time.Time) int {
 	if !l.Due(now) {
 		return 0
@@ -107,7 +107,7 @@ func (l *listeners) at(now time.Time) int {
 	return len(told)
 }
 
-// One is told to wait as long as others have, and what is remembered of tickets ends with them.
+// The estimated wait follows the waits of earlier tickets, and the Teller forgets a ticket once it has ended.
 func TestProgressByOthers(t *testing.T) {
 	w := newWorld(t, nil)
 	p, tell, now := w.queued(2, "standard"), newListeners(w), time.Unix(1000, 0)

@@ -77,14 +77,14 @@ func TestTransferRebindsAMatch(t *testing.T) {
 	}
 	for i, table := range tables {
 		want := now
-		if i == 1 || i == 2 { // forgotten
+		if i == 1 || i == 2 { // dropped from the match's limited history of tables
 			want = 0
 		}
 		if got := w.Successor(table); got != want {
 			t.Errorf("table %d leads to %v, want %v", i, got, want)
 		}
 	}
-	w.expect(ended(id, a.Player, b.Player), wirepb.Code_OK) // of a table that the match has left
+	w.expect(ended(id, a.Player, b.Player), wirepb.Code_OK) // a late report from a table that the match has left
 	w.holds(a, 1, 0)
 	w.expect(ended(now, a.Player, b.Player), wirepb.Code_OK)
 	w.holds(a, 0, 0)
@@ -146,7 +146,7 @@ func TestTransferIsCancelled(t *testing.T) {
 	}
 }
 
-// The source is given up, so the match is restored from its checkpoint. The target's copy must not continue beside that.
+// The source shard is lost, so the match is restored from its checkpoint. The target's copy must not continue as well.
 func TestTransferFromALostShard(t *testing.T) {
 	w := newMatchWorld(t, nil)
 	id := w.ordered("key", w.one(guest("")).Player, w.one(guest("")).Player)

@@ -42,8 +42,8 @@ func (w *world) end() {
 	}
 }
 
-// Whatever one origin does, and whatever guests from many do who never play, nobody else notices: who has played is
-// remembered, who waits keeps his ticket, and whoever comes gets one.
+// A flood from one address, or of guests from many addresses that never play, does not affect others: players that have played are
+// remembered, waiting players keep their tickets, and new players get one.
 func TestNobodyUsesUpWhatOthersNeed(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newWorld(t, func(s *coordpb.Settings) {
@@ -54,7 +54,7 @@ func TestNobodyUsesUpWhatOthersNeed(t *testing.T) {
 		regulars := w.playRound(others, "regular")
 		waits := w.one(guestFrom(others, "waits"))
 		ticket := w.one(joinFor(waits, 1, "bench", 0, 15)).Ticket
-		crowd := rapid.Bool().Draw(rt, "many origins") // of guests who never play
+		crowd := rapid.Bool().Draw(rt, "many origins") // whether the flood of idle guests comes from many addresses
 		var sessions []Result
 		numbers := map[uint64]uint64{}
 		for i := range rapid.IntRange(50, 200).Draw(rt, "steps") {
@@ -91,7 +91,7 @@ func TestNobodyUsesUpWhatOthersNeed(t *testing.T) {
 	})
 }
 
-// Who has not come for a month is forgotten, whether others come or not; a visit begins the time anew.
+// A player that has not logged in for a month is forgotten, whether or not others log in. A login restarts the period.
 func TestForgottenAfterAMonth(t *testing.T) {
 	day := uint32((24 * time.Hour).Milliseconds())
 	w := newWorld(t, func(s *coordpb.Settings) { s.MaxAbsenceS = 30 * 24 * 3600 })
@@ -107,7 +107,7 @@ func TestForgottenAfterAMonth(t *testing.T) {
 	}
 }
 
-// When the level rises nobody's visits have been noted: the month begins then.
+// Logins below level 3 record no time, so the month of absence counts from the level raise.
 func TestAMonthFromTheNewLevelOn(t *testing.T) {
 	w := newWorldAt(t, 2, nil)
 	p := w.one(guest("old"))

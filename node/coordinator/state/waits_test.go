@@ -8,8 +8,7 @@ import (
 	"teahouse/node/coordinator/state/internal/queueconfig"
 )
 
-// The waits are bounded, whatever is noted; what is known of a kind lies within what was noted of it, and old news
-// end.
+// The typical wait of a table kind lies within the range of its recorded waits, and kinds without a recent wait are dropped.
 func TestWaits(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var w waits
@@ -57,7 +56,7 @@ func TestManyKindsOfWaits(t *testing.T) {
 	}
 }
 
-// The middle of the last waits counts, not those long before them.
+// The typical wait is the median of the latest waits, and ignores older ones.
 func TestTypicalWait(t *testing.T) {
 	var w waits
 	for range maxWaits {

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// TestWhereabouts follows a player from his login to the end of his table.
+// TestWhereabouts follows a player from login to the end of the table.
 func TestWhereabouts(t *testing.T) {
 	w := newWorld(t, nil)
 	if w.Whereabouts(99) != nil {

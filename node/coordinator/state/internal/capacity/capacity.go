@@ -109,7 +109,7 @@ func (p *Planner) FreeArrivals(id game.GroupID) int {
 	return int(p.Env.Settings().GetMaxPending()) - p.Outboxes.Of(id).Counts().Arrivals
 }
 
-// limit returns a limit on matches, of which 0 means none.
+// limit converts a configured limit on matches, where 0 means unlimited.
 func limit(n uint32) int { return int(cmp.Or(n, math.MaxInt32)) }
 
 // FreeMatches returns how many more correspondence matches the cluster may have.

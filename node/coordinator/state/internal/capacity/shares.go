@@ -15,14 +15,14 @@ import (
 const (
 	// Leveling begins at a spread of a fifth of the average, and of at least this many matches.
 	beginAtShare, beginAtLeast = 5, 4
-	// It ends at a spread of a hundredth of the average, or of one match.
+	// Leveling ends at a spread of a hundredth of the average, or of one match.
 	endAtShare = 100
 )
 
 // shares describes how the matches are spread over the shards that take new ones, or will soon.
 type shares struct {
-	low, high int // the average, rounded down and up
-	spread    int // between the fullest and the emptiest
+	low, high int // average matches per shard, rounded down and up
+	spread    int // difference in matches between the fullest and the emptiest shard
 }
 
 func getsMatches(sh *topology.Shard) bool {
@@ -67,7 +67,7 @@ func (p *Planner) spare(sh *topology.Shard, a shares) int {
 	return 0
 }
 
-// vacancies returns how many matches a shard lacks of a share, within its limit.
+// vacancies returns how many more matches a shard can take before it reaches share or its own limit.
 func (p *Planner) vacancies(sh *topology.Shard, share int) int {
 	if !getsMatches(sh) {
 		return 0

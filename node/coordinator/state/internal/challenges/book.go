@@ -20,27 +20,28 @@ import (
 const (
 	// LastsMs is how long a challenge waits.
 	LastsMs = 14 * 24 * 3600 * 1000
-	// closedLastsMs is how long a challenge is kept with its outcome, to answer retries and to count toward maxUnanswered.
+	// closedLastsMs is how long an ended challenge is kept, to answer retries and to count toward maxUnanswered. One whose outcome a
+	// player has yet to dismiss is kept longer; see dueAt.
 	closedLastsMs = 24 * 3600 * 1000
 	// ratedPeriodMs is the period of Queue.RatedChallenges.
 	ratedPeriodMs = 7 * 24 * 3600 * 1000
 
-	maxClosedWeight    = 50_000  // beyond it, the oldest outcomes are forgotten early
-	maxRatedPairs      = 200_000 // beyond it, rated challenges are refused
-	maxChallengeEvents = 100_000 // beyond it, a database outage loses the oldest webhooks
+	maxClosedWeight    = 50_000  // limit on the total weight of ended challenges; above it, the next to expire are forgotten early
+	maxRatedPairs      = 200_000 // limit on tracked player pairs; at the limit, rated challenges are refused
+	maxChallengeEvents = 100_000 // limit on unsaved webhook events; above it, the oldest are lost
 )
 
 // Book holds the challenges. A record is replaced and never modified, because snapshots share it.
 type Book struct {
-	open, closed []*coordpb.Challenge      // Both are sorted by dueOrder. A challenge is open while it waits or starts.
-	rated        []*coordpb.RatedChallenge // accepted within ratedPeriodMs, oldest first
-	events       []*coordpb.ChallengeEvent // consecutively numbered, ending with lastEvent
+	open, closed []*coordpb.Challenge      // both sorted by dueOrder; open holds the WAITING and STARTING challenges
+	rated        []*coordpb.RatedChallenge // rated challenges accepted within ratedPeriodMs, oldest first
+	events       []*coordpb.ChallengeEvent // unsaved webhook events, numbered consecutively up to lastEvent
 	lastEvent    uint64
 
 	// The rest is derived. No entry of a map is 0 or empty.
 	byID         map[uint64]*coordpb.Challenge
 	byLink       map[string]uint64
-	byRematch    map[uint64]uint64          // Each match has at most one rematch that waits or has started.
+	byRematch    map[uint64]uint64          // id of the waiting or started rematch, by match id; a match has at most one
 	invited      map[game.PlayerID][]uint64 // sorted ids of the challenges that name a player, even a forgotten one
 	unseen       map[game.PlayerID][]uint64 // sorted ids of the outcomes that a player has yet to dismiss
 	originSeats  map[uint64]int             // accepted seats of waiting challenges, by origin
@@ -162,10 +163,10 @@ func (b *Book) Start(c *coordpb.Challenge) *coordpb.Challenge {
 // Outcome is how a challenge ends.
 type Outcome struct {
 	Stage  coordpb.Challenge_Stage
-	By     game.PlayerID // 0 = no player has caused it
+	By     game.PlayerID // the player that ended the challenge; 0 = none
 	Match  game.TableID
 	UnixMs uint64 // 0 = the command carries no time
-	Listed bool   // the players that it concerns find it in their lists
+	Listed bool   // the affected players see the outcome in their lists until they dismiss it
 }
 
 // concerns reports whether a seat's player should see the outcome: the player missed the invitation, or had accepted and did not
@@ -175,7 +176,7 @@ func (end Outcome) concerns(seat *coordpb.ChallengeSeat) bool {
 	return missed || seat.Accepted && seat.Player != uint64(end.By)
 }
 
-// Close records an outcome, and returns the record that remains. That has no names and no setup data.
+// Close records an outcome, and returns the remaining record, which has no names and no setup data.
 func (b *Book) Close(c *coordpb.Challenge, end Outcome) *coordpb.Challenge {
 	next := proto.CloneOf(c)
 	next.Stage, next.Match, next.ChangedUnixMs = end.Stage, uint64(end.Match), max(c.ChangedUnixMs, end.UnixMs)
@@ -239,7 +240,7 @@ func (b *Book) remove(c *coordpb.Challenge) {
 	list := b.listOf(c)
 	if i, _ := slices.BinarySearchFunc(*list, c, dueOrder); i > 0 {
 		*list = slices.Delete(*list, i, i+1)
-	} else { // in constant time, because many may expire at once
+	} else { // remove the first in constant time, because many may expire at once
 		(*list)[0], *list = nil, (*list)[1:]
 	}
 	delete(b.byID, c.Id)

@@ -53,11 +53,11 @@ func dueAt(c *coordpb.Challenge) uint64 {
 	switch c.GetStage() {
 	case coordpb.Challenge_WAITING:
 		return c.ExpiresUnixMs
-	case coordpb.Challenge_STARTING: // it ends with its ticket
+	case coordpb.Challenge_STARTING: // never expires by itself: the challenge ends with its ticket
 		return math.MaxUint64
 	}
 	if anyUnseen(c) {
-		return c.ExpiresUnixMs + LastsMs // not every outcome has a time of its own
+		return c.ExpiresUnixMs + LastsMs // counted from the expiry, because some outcomes carry no timestamp
 	}
 	return c.ChangedUnixMs + closedLastsMs
 }

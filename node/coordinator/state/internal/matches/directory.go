@@ -140,7 +140,7 @@ func (d *Directory) Move(m *Match, to game.TableID) {
 	former := append(m.former, uint64(m.table))
 	d.Strand(m)
 	d.SetTable(m, to)
-	if len(former) > maxFormer { // the oldest stays: it is usually the match's id
+	if len(former) > maxFormer { // keep the oldest table, whose id is usually the match's
 		former = slices.Delete(former, 1, 2)
 	}
 	m.former = former

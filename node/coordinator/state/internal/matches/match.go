@@ -12,21 +12,21 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Match is a coordpb.OpenMatch in few objects, because every garbage collection visits all matches. A pointer to one is valid until
-// the next snapshot.
+// Match is a compact form of coordpb.OpenMatch with few heap objects, because every garbage collection visits all matches. A pointer
+// to one is valid until the next snapshot.
 type Match struct {
 	kind   unique.Handle[kind]
-	seats  []seat   // These players are still bound to the match.
-	former []uint64 // Transfers have taken it from these tables, oldest first. None is from before a restore.
+	seats  []seat   // players still bound to the match
+	former []uint64 // tables that the match was transferred from since its last restore, oldest first
 	key    string
 	digest uint64
-	rated  uint64 // The rated challenge that it comes from was accepted at this Unix time, unless it is 0.
+	rated  uint64 // Unix ms at which the match's rated challenge was accepted; 0 = none recorded
 
-	id    game.TableID // This is the id of its first table.
-	table game.TableID // The table is confirmed or in an outbox. It is 0 while the match waits for a restore.
+	id    game.TableID // match id, which is the id of its first table
+	table game.TableID // current table, confirmed or in an outbox; 0 while the match waits for a restore
 }
 
-// kind is what many matches have in common.
+// kind holds the fields that many matches share, so that they can be interned.
 type kind struct {
 	mode  queueconfig.ModeKey
 	owner string
@@ -35,7 +35,7 @@ type kind struct {
 type seat struct {
 	player  game.PlayerID
 	origin  uint64
-	forfeit bool // The leader is to resign it. The mark stays until the shard releases the seat, so it survives a restore.
+	forfeit bool // the leader must resign this seat; stays set until the shard releases the seat, so it survives a restore
 }
 
 func fromMessage(in *coordpb.OpenMatch) *Match {

@@ -20,11 +20,11 @@ import (
 // Item is one request to a shard. It is never modified once it is in an outbox, because the leader reads Create without the lock.
 type Item struct {
 	Create  *linkpb.CreateTable
-	Tickets []*tickets.Ticket // These are returned or ended if the shard refuses.
-	Match   game.TableID      // The item creates or restores the table of this correspondence match, unless it is 0.
+	Tickets []*tickets.Ticket // the paired tickets; requeued or ended if the shard refuses the item
+	Match   game.TableID      // the correspondence match whose table the item creates or restores; 0 = none
 
 	kind    creation.Kind
-	sinceMs uint64 // log time
+	sinceMs uint64 // log time at which the item entered the outbox
 }
 
 func (i *Item) Kind() creation.Kind { return i.kind }
@@ -63,16 +63,16 @@ func (c *Counts) add(item *Item, n int) {
 // Pauses are the log times until which a shard gets nothing of a kind, because it has refused such an item.
 type Pauses struct {
 	Live, Matches uint64
-	Full          uint64 // The refusal of a match was at the shard's limit in bytes.
+	Full          uint64 // like Matches, but set only if the shard refused because it had reached its byte limit
 }
 
 // Outbox holds the items of one shard.
 type Outbox struct {
 	env     *env.Env
 	shard   game.GroupID
-	lastSeq uint64  // Numbers only rise, so the shard can tell whether it has seen an item.
-	items   []*Item // They are sorted by number.
-	counts  Counts  // They add up to the number of items.
+	lastSeq uint64  // last item number used; numbers only rise, so the shard can detect duplicates
+	items   []*Item // sorted by number
+	counts  Counts  // items by category; the sum is len(items)
 	pauses  Pauses
 }
 
@@ -135,7 +135,7 @@ func (o *Outbox) Withdraw(refuse func(*Item)) {
 			o.insert(&Item{Create: tombstone(item.Create)}, item.sinceMs)
 		}
 	}
-	o.pauses = pauses // the shard has refused nothing
+	o.pauses = pauses // undo the pauses that refuse has set, because the shard itself has refused nothing
 }
 
 func tombstone(of *linkpb.CreateTable) *linkpb.CreateTable {
@@ -152,7 +152,7 @@ func tombstone(of *linkpb.CreateTable) *linkpb.CreateTable {
 // Set holds the outboxes of all shards.
 type Set struct {
 	env   *env.Env
-	boxes []*Outbox // The outbox of shard i+1 is at index i. There is one for each shard of the topology.
+	boxes []*Outbox // one outbox per shard of the topology; shard i+1 is at index i
 }
 
 // NewSet returns a set without outboxes.

@@ -145,7 +145,7 @@ type Answer struct {
 
 	Floor  uint64 // with POINTS_LOW: the points that the stake needs
 	Points int64  // with POINTS_LOW: the player's points
-	WaitMs uint64 // with BARRED: until the player may queue again
+	WaitMs uint64 // with BARRED: the time until the player may queue again
 }
 
 // decision is a player's last decided command, with its answer.

@@ -20,13 +20,13 @@ type Player struct {
 	// Package state writes the following fields, in the same step as the part that they refer to. After a change of Busy or Held,
 	// it must call Registry.Touch. A login also sets Name and OpenTables.
 	Name         string
-	Rating       int64                   // shown to other players; from the last join, 0 = unknown
+	Rating       int64                   // rating shown to other players, as looked up for the last live ticket; 0 = unknown
 	OpenTables   bool                    // the newest session's client supports open tables
 	Ticket       uint64                  // live ticket, waiting or paired; a player never has both a ticket and a table
 	Table        game.TableID            // confirmed live table; 0 = none
 	Room         *rooms.Room             // the player's room; nil = none
-	Lost         Lost                    // kept until the player's next ticket
-	Unseated     Unseated                // kept until the player asks for the next ticket
+	Lost         Lost                    // a ticket that ended without the player's request; kept until the next ticket
+	Unseated     Unseated                // a removal from an open table; kept until the player asks for the next ticket
 	Removal      *coordpb.RoomRemoval    // a removal from a room during an absence; kept until the next room or ticket
 	MissedResult *wirepb.RoundResult     // result of a missed round, shared by the table's players; kept until the next ticket
 	Aborted      []*coordpb.AbortedRound // positions in aborted rounds, which the player gets again; oldest first
@@ -52,7 +52,7 @@ type Player struct {
 	barredUntil uint64 // log time before which the player may not queue
 
 	seen     uint64 // log time of the last login; 0 below level 3
-	newcomer bool   // the player has finished no round, except for practice
+	newcomer bool   // the player has finished no round, except for practice or at a private table
 	listing  listing
 }
 

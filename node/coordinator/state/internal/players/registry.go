@@ -22,15 +22,15 @@ type Registry struct {
 	env *env.Env
 	all records.Map[game.PlayerID, Player, *Player]
 
-	lastID    uint64 // No player has a higher id.
-	lastEpoch uint64 // Epochs are numbered across all players, so a forgotten player never gets an epoch twice.
+	lastID    uint64 // highest player id issued
+	lastEpoch uint64 // last session epoch; numbered across all players, so a forgotten player never gets an epoch twice
 
-	idle      idleLists         // Every idle player is on one of these lists.
-	origins   map[uint64]*group // Each counts at least one player. Origin 0 is not counted.
-	lastOrder uint64            // This is the highest listing.order.
+	idle      idleLists         // all idle players
+	origins   map[uint64]*group // players by address and by network; no group is empty, and origin 0 has none
+	lastOrder uint64            // highest listing.order issued
 
-	barredUntil uint64            // No player is barred beyond this log time.
-	revocations token.Revocations // A revocation stays until the tokens that it covers have expired.
+	barredUntil uint64            // log time at which the last queue penalty of any player ends
+	revocations token.Revocations // revoked logins; each is dropped when its tokens have expired, or earlier to make room
 }
 
 // idleLists hold the ids of idle players, least recently used first. Newcomers have their own list and limit, so that a flood of
@@ -55,9 +55,9 @@ type group struct {
 // listing says where a player is counted. A player that only holds correspondence matches, tickets or challenges is counted nowhere.
 type listing struct {
 	idle    *list.Element
-	inGroup [3]*list.Element // These follow groupKeys.
-	order   uint64           // It rises along the idle lists, so a snapshot need not walk them. It is 0 unless the player is idle.
-	busy    bool             // The player counts in group.busy.
+	inGroup [3]*list.Element // elements in the idle lists of the player's address and networks, indexed like groupKeys
+	order   uint64           // sort key within the idle lists, so that a snapshot need not walk them; 0 = the player is not idle
+	busy    bool             // the player is counted in group.busy
 }
 
 // NewRegistry returns a registry without players.
@@ -119,7 +119,8 @@ func (r *Registry) OriginFull(p *Player) bool {
 	return r.busyAt(p.origin) >= most || slices.ContainsFunc(r.networks(p), exceeds)
 }
 
-// Crowds reports whether a network of a player has its share of the tickets, rooms or tables, of which each busy player may hold one.
+// Crowds reports whether one of a player's IPv6 networks has used up its share of a limit on tickets, rooms or tables. Each busy
+// player counts as holding one.
 func (r *Registry) Crowds(p *Player, used int, limit uint32) bool {
 	return slices.ContainsFunc(r.networks(p), func(n origin.Network) bool { return n.Crowds(r.busyAt(n.Key), used, int(limit)-used) })
 }

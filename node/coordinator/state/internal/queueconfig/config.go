@@ -180,7 +180,7 @@ func (c *Config) ExcludesBot(queue, name string) bool {
 	return !q.GetOpenToBots() && !q.GetAlone()
 }
 
-// ForPractice reports whether a queue's rounds leave a player a newcomer.
+// ForPractice reports whether a queue is solo, untimed or private. A player that finishes such a round still counts as a newcomer.
 func (c *Config) ForPractice(queue string) bool {
 	q := c.Queue(queue)
 	return q.GetAlone() || q.GetUntimed() || queue == Private

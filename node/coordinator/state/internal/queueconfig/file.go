@@ -281,7 +281,7 @@ func (e *modeEntry) narrow(m *Mode) (field string, err error) {
 type fieldReader struct {
 	file    []byte
 	in      *json.Decoder
-	offsets map[string]int64 // by path, as queues[0].modes[1].game
+	offsets map[string]int64 // byte offsets by field path, such as queues[0].modes[1].game
 }
 
 // wrong returns an error with a field's path and line. For a missing field, the line is that of the enclosing object.
@@ -315,7 +315,7 @@ func (r *fieldReader) value(path, field string) error {
 			name = fmt.Sprint(key)
 			at = strings.TrimPrefix(path+"."+name, ".")
 			r.offsets[at] = r.in.InputOffset()
-			if name != strings.ToLower(name) { // encoding/json accepts it, and other tools would not
+			if name != strings.ToLower(name) { // encoding/json ignores the case of names, but other tools do not
 				return r.wrong(at, "there is no such field; names are in lower case")
 			}
 		}

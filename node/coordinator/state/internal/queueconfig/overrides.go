@@ -21,14 +21,14 @@ const defaultAbandonAfter, defaultAbandonWait = 3, 5 * time.Minute
 
 // Timers are a queue's overrides for its tables. The zero value overrides nothing.
 type Timers struct {
-	TurnLimit     time.Duration  // for every prompt that is not secret
+	TurnLimit     time.Duration  // time limit for every prompt that is not secret
 	Reserve       *time.Duration // time bank per seat and hand
 	NoAutoPlay    bool           // neither timeouts nor a disconnect turn auto-play on
-	AutoPlayAfter int            // consecutive timeouts that turn it on
+	AutoPlayAfter int            // consecutive timeouts that turn auto-play on
 	AutoPlayDelay *time.Duration // the delay before each auto-play move
 
 	// From level 11 on:
-	NoTurnLimit bool           // only the reserve runs
+	NoTurnLimit bool           // no limit per turn: only the time bank (Reserve) runs down
 	Increment   *time.Duration // added to the reserve after each move
 	AutoPlay    bool           // auto-play also applies to a game that would wait, if it has a bot
 	Spectators  *bool
@@ -140,7 +140,7 @@ func StartAfter(q *coordpb.Queue, m *coordpb.Mode) uint32 {
 }
 
 // WithGames adds games to the default queues. Each gets a queue of its name, and a mode in "bench" and, if it can be
-// played alone, in "practice". The modes still lack what their games say.
+// played alone, in "practice". The caller must still fill in each mode's rules and seats from its game.
 func WithGames(queues []Queue, games []game.Game) []Queue {
 	for _, g := range games {
 		name, t := g.Name(), game.TraitsOf(g)
@@ -152,7 +152,7 @@ func WithGames(queues []Queue, games []game.Game) []Queue {
 		if !t.NoBots {
 			own.BotsAfter = 10 * time.Second
 		}
-		if t.Policy != nil && t.Policy.PerfectInformation { // its players can abort
+		if t.Policy != nil && t.Policy.PerfectInformation { // the players of such a game can abort a round
 			own.AbandonAfter, own.AbandonWait = defaultAbandonAfter, defaultAbandonWait
 		}
 		taken := name == Private

@@ -72,12 +72,12 @@ func (q Queue) firstLevel() uint32 {
 
 // Mode is one way to play in a queue.
 type Mode struct {
-	Name  string // what players ask for
+	Name  string // the name by which players request the mode
 	Game  string // game.Game.Name
 	Seats int    // game.Game.Seats; 0 = 4
 	Rules string // overrides of the game's default rules, JSON
 
-	Version uint32 // the highest game.Game.Version that is played; 0 = 1
+	Version uint32 // the highest game.Game.Version that is played; 0 = 1; ignored from level 3 on
 	Floor   uint32 // points that a player must have for each point of the stake; 0 = any number; from level 3 on
 
 	// These four fields are those of game.Traits. A mode that sets one of the first three is offered from level 10 on.
@@ -87,7 +87,7 @@ type Mode struct {
 	NoBots   bool
 	JSON     bool
 
-	Hands       uint32 // the mode's default: among Queue.Hands, or above MaxHands; 0 = the first
+	Hands       uint32 // default round length: one of Queue.Hands, or above MaxHands; 0 = the first of Queue.Hands
 	NeedsPolicy bool   // the mode is offered only from level 11 on
 
 	declared declared
@@ -139,11 +139,11 @@ func upTo(n uint32) (all []uint32) {
 }
 
 const (
-	MaxQueueName       = 64 // bytes, also of a mode
+	MaxQueueName       = 64 // bytes of a queue's or a mode's name
 	maxQueues          = 1000
-	MaxStake           = 1_000_000 // points of one base unit
+	MaxStake           = 1_000_000 // highest stake, in points per base unit
 	maxRatedChallenges = 1000      // upper limit of Queue.RatedChallenges
-	maxChoices         = 64        // stakes, or numbers of hands, of one queue
+	maxChoices         = 64        // limit on the stakes, and on the round lengths, that one queue offers
 	maxHands           = 1000      // the most hands per round that the log accepts; earlier releases wrote up to this
 
 	// MaxHands is the longest round that a table plays (table.MaxHands), unless it is open or its rules end the round.
@@ -262,7 +262,7 @@ func QueueMessages(queues []Queue, level uint32) (all []*coordpb.Queue) {
 			if versions.Policies.At(level) {
 				out.Hands = mode.Hands
 			}
-			out.Open, out.EndsRound = q.opens(mode), mode.declared.endsRound // either needs level 12
+			out.Open, out.EndsRound = q.opens(mode), mode.declared.endsRound // both fields need level 12
 			if versions.Presence.At(level) {
 				out.Version = 0
 				if !q.Untimed && !q.Unrated && !q.Timers.Correspondence && !q.opens(mode) { // no points are at stake in the excluded kinds of queue

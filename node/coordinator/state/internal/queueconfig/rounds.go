@@ -43,7 +43,7 @@ func (q Queue) closedBy() (setting string) {
 // asksOpen reports whether the queue itself sets open_seats.
 func (q Queue) asksOpen() bool { return q.Timers.OpenSeats != nil && *q.Timers.OpenSeats }
 
-// opens reports whether a mode's tables are open. A game's declaration yields to the queue's settings.
+// opens reports whether a mode's tables are open. The queue's settings override the game's declaration.
 func (q Queue) opens(m Mode) bool {
 	if q.Timers.OpenSeats != nil {
 		return *q.Timers.OpenSeats

@@ -28,13 +28,13 @@ type Limits struct {
 	// Queues limits the kinds of tables (queue, mode, stake, hands) that tickets wait for; default
 	// 1024. What the queues offer must fit in it, so that players cannot use it up.
 	Queues       int
-	Idle         int           // players kept without a ticket or table, separately for newcomers and those that have played; default 100,000
+	Idle         int           // idle players kept (no ticket, table, room, match or challenge), separately for newcomers and others; default 100,000
 	Pending      int           // unconfirmed tables of one shard; default 256
 	Tables       int           // tables in the cluster; default 100,000
 	Rooms        int           // rooms in the cluster; default 10,000
 	OriginIdle   int           // like Idle, per IP address; default 10,000
 	OriginBusy   int           // players of one address with a ticket, a table or a room; default 2000
-	Remember     time.Duration // players without a ticket or table are dropped after this long without a visit; default 30 days
+	Remember     time.Duration // idle players are forgotten this long after their last login; default 30 days
 	Absence      time.Duration // a ticket expires when its player is offline for this long; default 10 s
 	PassOver     time.Duration // a shard that refused a table gets none for this long; default 5 s
 	Stuck        time.Duration // a shard with an unconfirmed table older than this gets none; default 1 s

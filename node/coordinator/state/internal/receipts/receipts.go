@@ -25,9 +25,9 @@ func Hash(key string) [16]byte {
 
 // Log holds the receipts of confirmed tables. Its zero value is empty.
 type Log struct {
-	list    []*coordpb.Receipt // They are oldest first. No element is ever overwritten, so snapshots share the list.
+	list    []*coordpb.Receipt // oldest first; no element is ever overwritten, so snapshots can share the list
 	byKey   map[string]*coordpb.Receipt
-	byTable map[game.TableID]*coordpb.Receipt // Each table has its newest receipt here.
+	byTable map[game.TableID]*coordpb.Receipt // the newest receipt of each table
 }
 
 func (l *Log) All() []*coordpb.Receipt                  { return slices.Clip(l.list) }

@@ -16,7 +16,7 @@ const pageSize = 256
 // Every record that the map returns may be modified until the next freeze, so callers need not know about snapshots. In turn,
 // reads modify the map and need the same lock as writes, and a pointer to a record must not be stored.
 type Map[K comparable, V any, P cloner[V]] struct {
-	slots map[K]int // position in pages; never shared
+	slots map[K]int // each key's position in pages; never shared with a snapshot
 	free  []int     // unused slots
 	pages []*page[V]
 
@@ -31,7 +31,7 @@ type cloner[V any] interface {
 }
 
 type page[V any] struct {
-	generation uint64 // an older page belongs to a snapshot
+	generation uint64 // Map.generation when the page was made; a page of an older generation belongs to a snapshot
 	records    [pageSize]*V
 	private    [pageSize]bool // no snapshot holds the record
 }

@@ -20,10 +20,10 @@ const (
 
 // claims indexes the rooms that are kept for an absent host. A player has at most one claim.
 type claims struct {
-	expiring list.List                       // All claims last equally long, so these rooms are in order of expiry.
-	byHost   map[game.PlayerID]*list.Element // Each room in expiring is here.
+	expiring list.List                       // claimed rooms in order of expiry, since all claims last equally long
+	byHost   map[game.PlayerID]*list.Element // the elements of expiring, by absent host
 
-	empty      map[uint64][]*Room // These are the claimed rooms without members, by the widest network of their host, in no order.
+	empty      map[uint64][]*Room // claimed rooms without members, by their host's widest network; unordered
 	emptyRooms int
 }
 

@@ -16,8 +16,8 @@ const maxListed = 4
 
 // listings indexes the rooms that their hosts have listed.
 type listings struct {
-	listed     map[uint32]*Room // by id
-	listedFrom map[uint64]int   // by address and by network
+	listed     map[uint32]*Room // listed rooms by id
+	listedFrom map[uint64]int   // number of listed rooms, by address and by network
 }
 
 func newListings() listings {

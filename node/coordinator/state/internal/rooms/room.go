@@ -169,7 +169,7 @@ func (r *Room) SetPlay(play *coordpb.RoomPlay) {
 	if otherGame {
 		r.next, r.rotates = nil, false
 	}
-	r.play, r.playRevision = play, 0 // List.Revise sets it
+	r.play, r.playRevision = play, 0 // List.Revise assigns the new playRevision
 }
 
 // Inherit returns next, completed with the current settings that a host cannot set, such as those that a rematch room has from

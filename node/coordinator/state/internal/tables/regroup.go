@@ -68,7 +68,7 @@ func (d *Directory) PlanRegroups(queue func(queueconfig.Key) (Queue, bool), part
 	}
 	for _, key := range slices.SortedFunc(maps.Keys(byKey), queueconfig.Key.Compare) {
 		tables := byKey[key]
-		slices.SortFunc(tables, func(a, b *Table) int { return byGathering(b.vacancy(), a.vacancy()) }) // the best meeting place decides last
+		slices.SortFunc(tables, func(a, b *Table) int { return byGathering(b.vacancy(), a.vacancy()) }) // plan the best table for gathering players last
 		q, offered := queue(key)
 		p := regrouper{Queue: q, party: party, minSeats: int(cmp.Or(d.play(key.ModeKey).GetMinSeats(), d.play(key.ModeKey).GetSeats()))}
 		p.countWaiting(tables)
@@ -108,7 +108,7 @@ func (p *regrouper) plan(t *Table, want *Regroup) {
 	if at >= 0 {
 		own = &p.Vacancies[at]
 	}
-	if own.deals() { // players are on their way
+	if own.deals() { // the table has enough players, counting those on their way
 		return
 	}
 	moves := want.Moves[:0]

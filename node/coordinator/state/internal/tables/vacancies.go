@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// returnAfterMs is how long a player that has moved is kept from the old table. A client answers its release with table.leave, which
-// must not meet the next stay.
+// returnAfterMs is how long a player that has moved cannot return to the old table. The client answers its release with table.leave,
+// which must not end the player's next stay there.
 const returnAfterMs = 2000
 
 // vacancy is the free chairs of a queue's open table.
@@ -21,13 +21,13 @@ type vacancy struct {
 	table        game.TableID
 	free         int
 	refusedUntil uint64
-	version      uint32 // of the table's game
+	version      uint32 // version of the table's game
 
 	needs   int  // players needed for a deal
 	playing int  // players that can play, or are on their way
-	tied    int  // of those, the ones that would lose something by a move
-	idle    bool // A player holds a chair and cannot play.
-	byChair bool // Below cluster level 13, only the free chairs count.
+	tied    int  // players counted in playing that would lose something by a move
+	idle    bool // some player holds a chair but cannot play
+	byChair bool // judge the table by its free chairs only, as below cluster level 13
 }
 
 func (t *Table) vacancy() vacancy {
@@ -76,7 +76,8 @@ func (v *vacancy) preference(players int) int {
 	return waits
 }
 
-// byGathering orders tables that wait by how well their players can be joined by others: first those that a move would cost most.
+// byGathering orders tables that lack players, the best one to gather at first: by the players that would lose something by moving
+// away, and then by all who can play.
 func byGathering(a, b vacancy) int {
 	return cmp.Or(b.tied-a.tied, b.playing-a.playing, cmp.Compare(a.table, b.table))
 }
@@ -84,7 +85,7 @@ func byGathering(a, b vacancy) int {
 // Vacancies are the tables that take the tickets of one queue, fullest first.
 type Vacancies []vacancy
 
-// best returns the table for some players, apart from one, or nil.
+// best returns the best table, other than except, for the given number of players, or nil.
 func (all Vacancies) best(players int, except game.TableID) (best *vacancy) {
 	least := unfit
 	for i := range all {
@@ -113,13 +114,13 @@ func (d *Directory) VacantKeys() iter.Seq[queueconfig.Key] { return maps.Keys(d.
 // HasVacancy reports whether VacantKeys has a key.
 func (d *Directory) HasVacancy(key queueconfig.Key) bool { return d.vacant[key] != nil }
 
-// Search is what decides which tables take tickets.
+// Search holds the criteria for finding open tables that take a queue's tickets.
 type Search struct {
 	Key       queueconfig.Key
 	Now       uint64
-	Version   uint32                 // This is the game's version for new tables.
-	ShardRoom func(game.GroupID) int // It returns how many arrivals a shard takes.
-	ByChair   bool                   // The cluster is below level 13.
+	Version   uint32                 // the game version that new tables use
+	ShardRoom func(game.GroupID) int // returns how many more arrivals a shard accepts
+	ByChair   bool                   // judge tables by their free chairs only; set below cluster level 13
 }
 
 // Vacancies returns the tables that take tickets now. next is the log time at which another does; 0 = never.

@@ -16,14 +16,14 @@ import (
 // Book holds the tickets that wait, and those that are paired until they are returned or removed.
 type Book struct {
 	byID    map[uint64]*Ticket
-	queues  map[queueconfig.Key]*queue // Each waiting ticket is in the queue of its key. No queue is empty.
-	waiting int                        // This is the number of tickets in the queues.
-	origins map[uint64]int             // These count the Seats of waiting tickets. No entry is 0.
-	changes uint64                     // It rises whenever a ticket is added or removed, and is in no snapshot.
+	queues  map[queueconfig.Key]*queue // waiting tickets by key; no queue is empty
+	waiting int                        // number of tickets in queues
+	origins map[uint64]int             // number of Seats in waiting tickets, by address and by network; no entry is 0
+	changes uint64                     // rises whenever a ticket starts or stops waiting; not in snapshots
 }
 
 type queue struct {
-	tickets []*Ticket // by id
+	tickets []*Ticket // sorted by id
 }
 
 // NewBook returns an empty book.
@@ -84,7 +84,7 @@ func (b *Book) OldestFirst(meets func(*Ticket) bool) (list []*Ticket) {
 	return list
 }
 
-// FirstExpiry returns the earliest time at which a ticket has existed for so long; 0 = there is none.
+// FirstExpiry returns the earliest time at which a ticket reaches the age lastsMs; 0 = there are no tickets.
 func (b *Book) FirstExpiry(lastsMs uint64) (at uint64) {
 	for _, t := range b.byID {
 		at = env.Earlier(at, t.JoinedMs+lastsMs)

@@ -12,7 +12,7 @@ import (
 // A correspondence queue prefers opponents that share no open match. Tickets arrive one at a time, so a preference among those that
 // wait would not be enough: a pairing that repeats opponents is also held back, to let another player arrive.
 const (
-	repeatAfterMs = 10_000 // counted from the pairing's newest ticket
+	repeatAfterMs = 10_000 // minimum delay of a pairing that repeats opponents, counted from its newest ticket
 	// repeatWithinMs is the longest hold while a rating window is about to admit a new opponent.
 	repeatWithinMs = 10 * 60_000
 	// neighbours is how many tickets on each side, by rating, are searched for new opponents.

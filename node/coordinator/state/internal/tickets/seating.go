@@ -20,7 +20,7 @@ const botRating = 2200
 type Seating struct {
 	Tickets       []*Ticket
 	Bots          int
-	Declared      *coordpb.Declaration // of the game
+	Declared      *coordpb.Declaration // the game's declaration, or nil
 	Random        []byte               // 32 bytes
 	DefaultRating int64
 	SeatOf        func(game.PlayerID) *linkpb.Seat // returns a new seat with the player's name and live rating
@@ -127,7 +127,7 @@ func withChoices(at []*linkpb.Seat, chosen func(game.PlayerID) int) []*linkpb.Se
 func (s Seating) inTeams(at []*linkpb.Seat, teams []uint32) []*linkpb.Seat {
 	var parties []match.Party
 	var members [][]*linkpb.Seat
-	partyOf := make(map[uint64]int) // by ticket
+	partyOf := make(map[uint64]int) // index in parties, by ticket id
 	for _, seat := range at {
 		party, rating := len(parties), int64(botRating)
 		if i := slices.IndexFunc(s.Tickets, func(t *Ticket) bool { return slices.Contains(t.Players, game.PlayerID(seat.Player)) }); i >= 0 {
@@ -142,14 +142,14 @@ func (s Seating) inTeams(at []*linkpb.Seat, teams []uint32) []*linkpb.Seat {
 		parties[party], members[party] = append(parties[party], rating), append(members[party], seat)
 	}
 	sides := slices.Compact(slices.Sorted(slices.Values(teams)))
-	shuffle(sides, s.Random[game.MaxSeats:]) // the seats have used the bytes before
+	shuffle(sides, s.Random[game.MaxSeats:]) // the seat shuffle has used the earlier bytes
 	free, sizes := make([][]int, len(sides)), make([]int, len(sides))
 	for seat, team := range teams {
 		side := slices.Index(sides, team)
 		free[side], sizes[side] = append(free[side], seat), sizes[side]+1
 	}
 	division, ok := match.Divide(parties, sizes)
-	if !ok { // the matcher has checked it
+	if !ok { // not expected: the matcher has checked that the parties fit the teams
 		return at
 	}
 	out := make([]*linkpb.Seat, len(at))

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// A choice holds if the seat exists and nobody else wants it. Nobody loses a place over one that does not.
+// A player gets the chosen seat if it exists and no other player wants it. An impossible choice leaves no player without a seat.
 func TestEveryChoiceOfSeats(t *testing.T) {
 	const seats, choices = 3, 5 // none, a seat, or one beyond the table
 	for n := range uint32(choices * choices * choices) {

@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	MaxLed      = 8  // shards that one node leads
-	MaxReplicas = 5  // of one group
-	maxHosted   = 24 // shard replicas on one node
+	MaxLed      = 8  // limit on the shards that one node leads
+	MaxReplicas = 5  // limit on the replicas of one Raft group
+	maxHosted   = 24 // soft limit on the shard replicas on one node
 )
 
 // Bootstrap gives a new cluster its id, members and shards.

@@ -20,7 +20,7 @@ func TestDrainGateway(t *testing.T) {
 	apply(&coordpb.GatewayDrain{Name: "a", Members: 7}, wirepb.Code_LEVEL_LOW, 0)
 	s.members.Level = 14
 	apply(&coordpb.GatewayDrain{Name: "a", Members: 7}, wirepb.Code_OK, 1)
-	apply(&coordpb.GatewayDrain{Name: "b", Members: 7}, wirepb.Code_BUSY, 1) // it has lost the race
+	apply(&coordpb.GatewayDrain{Name: "b", Members: 7}, wirepb.Code_BUSY, 1) // the member list has changed since number 7
 	shared := s.members
 	apply(&coordpb.GatewayDrain{Name: "a", Members: 8, Forced: true}, wirepb.Code_OK, 1)
 	if shared.DrainedGateways[0].Forced || !s.members.DrainedGateways[0].Forced {

@@ -37,7 +37,7 @@ func TestRevokedCertificates(t *testing.T) {
 	if code := revoke("one more", 3000); code != wirepb.Code_UNAVAILABLE || len(s.members.Revoked) != maxRevoked {
 		t.Errorf("beyond the bound: %v, %d are remembered", code, len(s.members.Revoked))
 	}
-	now = 2000 // a has ended
+	now = 2000 // certificate "a" has expired
 	if code := revoke("one more", 3000); code != wirepb.Code_OK || len(s.members.Revoked) != maxRevoked || s.members.Revoked[0].Serial == "a" {
 		t.Errorf("after one has ended: %v, %d are remembered", code, len(s.members.Revoked))
 	}

@@ -14,7 +14,7 @@ import (
 
 const (
 	MaxName   = 255 // bytes of a node's name, its zone and its Raft server id
-	MaxWeight = 100 // of a member
+	MaxWeight = 100 // highest placement weight of a member
 )
 
 // Configure applies an operator's settings for the planner, a shard or a node.

@@ -19,24 +19,24 @@ import (
 // Topology is the replicated description of the cluster. Views and snapshots share its messages and its lists of names, so those
 // are replaced and never modified.
 type Topology struct {
-	cluster string // The id is empty until the bootstrap, and never changes afterwards.
+	cluster string // cluster id; empty until the bootstrap, and constant afterwards
 	// The member list is sorted by name. Its number rises with every entry that changes the view, from level 9 on, and otherwise
 	// with every change of the list itself.
 	members *linkpb.Members
 	shards  []*Shard // Shard i+1 is at index i. A closed shard keeps its place, so ids are never reused.
 
-	replacing *coordpb.Replacement // At most one node's disk is being replaced. It is nil if none is.
+	replacing *coordpb.Replacement // the disk replacement in progress, at most one at a time; nil = none
 
-	voters    []string // These members vote in the coordinator's group. If it is empty, the first members by name do.
-	arranging uint64   // The coordinator's group has yet to adopt the member list with this number, unless it is 0.
+	voters    []string // voters of the coordinator's group; empty = the first members by name
+	arranging uint64   // number of the member list that the coordinator's group has yet to adopt; 0 = none
 
 	// Operators set these.
-	hold        bool   // The planner and the transfers are paused.
-	votes       uint32 // This is the wanted number of voters, as in placement.Cluster.
-	manual      bool   // New nodes need an operator's approval.
+	hold        bool   // the planner and the transfers are paused
+	votes       uint32 // wanted number of voters, as in placement.Cluster
+	manual      bool   // new nodes need an operator's approval
 	matchClocks *linkpb.MatchClocks
 
-	viewChanged, listChanged bool // These describe the entry that is being applied. Commit resets them.
+	viewChanged, listChanged bool // whether the entry being applied has changed the view or the member list; reset by Commit
 }
 
 // Shard is the placement of one shard. coordpb.Shard describes the fields.

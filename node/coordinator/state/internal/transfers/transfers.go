@@ -16,11 +16,11 @@ const MaxMatches = 64
 
 // Log holds the transfers that a shard has yet to finish. Its zero value is empty.
 type Log struct {
-	// They are sorted by number, and a shard takes part in at most one. The list and its items are replaced and never modified,
-	// because snapshots and the leader share them.
+	// The unfinished transfers, sorted by number. A shard takes part in at most one. The list and its items are replaced and never
+	// modified, because snapshots and the leader share them.
 	open     []*coordpb.Transfer
-	last     uint64 // This is the number of the newest transfer.
-	leveling bool   // Transfers continue until the open shards are even.
+	last     uint64 // number of the newest transfer
+	leveling bool   // transfers continue until the open shards hold about equally many matches
 }
 
 func (l *Log) Open() []*coordpb.Transfer { return l.open }
