@@ -199,8 +199,8 @@ func TestOneVoteATerm(t *testing.T) {
 	}
 }
 
-// A replica that waits to be added does not know the voters, so it does not vote. If it is deleted and started again, it still
-// does not vote, and does not bootstrap a group of its own.
+// A replica that waits to be added does not know the voters, so it does not vote. If it is deleted and started again, it does not
+// bootstrap a group of its own.
 func TestNewcomerDoesNotVote(t *testing.T) {
 	c := newCluster(t, 2, false, nil)
 	c.nodes[1].start(1, nil)

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// newcomers have played nothing; the published figures leave out the drift between rounds, so it is taken back here.
+// newcomers returns n initial ratings. Their sigma is reduced to cancel the drift (tau), which the published figures omit.
 func newcomers(n int) []Rating {
 	return slices.Repeat([]Rating{{mu, math.Sqrt(sigma*sigma - tau*tau)}}, n)
 }
@@ -76,7 +76,7 @@ func TestShown(t *testing.T) {
 	}
 }
 
-// Whoever always wins rises and grows sure of it, and nothing leaves the numbers.
+// After many rounds with the same places, the ratings are in that order and finite, and no uncertainty has grown.
 func TestLongRun(t *testing.T) {
 	table := slices.Repeat([]Rating{Newcomer()}, 4)
 	for range 2000 {

@@ -29,7 +29,7 @@ func pair(t *testing.T) (a, b *net.TCPConn) {
 	return a, b
 }
 
-// Writes that do not fit at once arrive whole, short and long ones, and then the end does.
+// Short and long writes arrive intact even when the socket buffer fills up, followed by EOF.
 func TestBytes(t *testing.T) {
 	want := make([]byte, 1<<20)
 	rand.Read(want)

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// BenchmarkBoard is of a board with a million players on a real server: what a second's changes cost, and looks at it.
+// BenchmarkBoard measures batched updates and reads of a leaderboard with a million players, on a real Redis server.
 func BenchmarkBoard(b *testing.B) {
 	const players, batch = 1_000_000, 500
 	s := open(b, "redis://"+startRedis(b))

@@ -72,7 +72,7 @@ type commands interface {
 
 // connection is the client and its health.
 type connection struct {
-	prefix     string // of every key
+	prefix     string // starts every Redis key: teahouse:{CLUSTER}:
 	cfg        Config
 	suspect    atomic.Bool // a call may have reached a demoted primary
 	stop       context.CancelFunc

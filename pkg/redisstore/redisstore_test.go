@@ -77,7 +77,7 @@ func TestEmbedded(t *testing.T) {
 
 func TestRedis(t *testing.T) { testBoards(t, open(t, "redis://"+startRedis(t)+"/3")) }
 
-// TestRedisCluster: all that one call touches is in one slot.
+// The store works in Redis Cluster mode, which requires all keys of a call to be in one hash slot.
 func TestRedisCluster(t *testing.T) {
 	addr := freeAddress(t)
 	bus := freeAddress(t)
@@ -137,7 +137,7 @@ func testBoards(t *testing.T, s *Store) {
 		t.Errorf("a board that is not there: %+v", p)
 	}
 	var updates []game.BoardUpdate
-	for i := range 9 { // 1 and 2 have as much as each other, 2 for longer; so 3 and 4, …
+	for i := range 9 { // players tie in pairs (1 and 2, 3 and 4, …), and the second of each reached the value earlier
 		updates = append(updates, game.BoardUpdate{Board: "a/", Player: game.PlayerID(i + 1), Value: int64(-(i / 2) * 1000), Reached: at.Add(-time.Duration(i) * time.Second)})
 	}
 	updates = append(updates, game.BoardUpdate{Board: "b/x", Player: 1<<64 - 1, Value: 1 << 40, Reached: at, Until: time.Now().Add(time.Hour)})
@@ -164,7 +164,7 @@ func testBoards(t *testing.T, s *Store) {
 		t.Errorf("large numbers: %+v", p)
 	}
 
-	// Who has missed a write changes nothing.
+	// A write with a stale mark is rejected and changes nothing.
 	lower := []game.BoardUpdate{{Board: "a/", Player: 2, Value: -9000, Reached: at}}
 	if err := s.Write(ctx, "m0", "m2", lower); !errors.Is(err, game.ErrMark) {
 		t.Errorf("another mark: %v", err)
@@ -247,7 +247,7 @@ func TestURLs(t *testing.T) {
 	}
 }
 
-// A server that is away makes calls fail soon, and counts again once it is back.
+// Calls fail quickly while the server is down, and work again once it is back.
 func TestAway(t *testing.T) {
 	server := miniredis.RunT(t)
 	server.RequireAuth(password)

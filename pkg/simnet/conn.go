@@ -24,7 +24,7 @@ type stream struct {
 	changed  chan struct{} // closed and replaced at each change; nil = no waiter
 }
 
-// segment is the data of one write, or the end of the stream if data is nil.
+// segment is all or part of the data of one write, or the end of the stream if data is nil.
 type segment struct {
 	data    []byte
 	sent    time.Time

@@ -34,12 +34,12 @@ func TestIsAConn(t *testing.T) {
 	})
 }
 
-// Each line takes as long as it says, and one direction does not touch the other.
+// Each Line delays messages as configured, without affecting the opposite direction.
 func TestLines(t *testing.T) {
 	for name, tt := range map[string]struct {
 		line        Line
 		size        int
-		least, most time.Duration // of a message, on average
+		least, most time.Duration // bounds on the mean delivery time of a message
 	}{
 		"good":  {Line{}, 1, near, near},
 		"far":   {Line{Delay: 75 * time.Millisecond, Jitter: 50 * time.Millisecond}, 1, 72 * time.Millisecond, 78 * time.Millisecond},

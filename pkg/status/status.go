@@ -28,11 +28,11 @@ import (
 type Process struct {
 	Goroutines int    `json:"goroutines"`
 	HeapBytes  uint64 `json:"heap_bytes"`  // allocated objects, garbage included
-	StackBytes uint64 `json:"stack_bytes"` // of goroutines
+	StackBytes uint64 `json:"stack_bytes"` // memory in goroutine stacks
 	RSSBytes   uint64 `json:"rss_bytes"`   // resident memory; 0 if the OS does not report it
 	CPUMS      int64  `json:"cpu_ms"`      // user and system time since the start
 	Mallocs    uint64 `json:"mallocs"`     // objects allocated since the start
-	AllocBytes uint64 `json:"alloc_bytes"` // their bytes
+	AllocBytes uint64 `json:"alloc_bytes"` // bytes allocated since the start
 }
 
 // Now samples this process.

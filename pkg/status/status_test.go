@@ -34,7 +34,7 @@ func tokenFile(t *testing.T) (file, token string) {
 	return file, token
 }
 
-// serve serves a page until stop, which the test's end calls if nobody has.
+// serve runs a status endpoint until stop is called or the test ends.
 func serve(t *testing.T, cfg Config, s Source) (p *Page, stop func()) {
 	t.Helper()
 	if s.Status == nil {
@@ -68,8 +68,7 @@ func serve(t *testing.T, cfg Config, s Source) (p *Page, stop func()) {
 
 var once = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 
-// What a page answers, with a token of its own and without one, to whoever shows the right one, a wrong one
-// and none.
+// TestWhoMayAsk checks the responses of endpoints with and without a token, to clients that send the right token, a wrong one or none.
 func TestWhoMayAsk(t *testing.T) {
 	file, token := tokenFile(t)
 	more := map[string]http.HandlerFunc{"POST /more": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }}
@@ -137,7 +136,7 @@ func TestWhoMayAsk(t *testing.T) {
 	}
 }
 
-// A page of the Web whose name has been given this machine's address reads nothing.
+// Without a token, a Host other than localhost or a loopback address is refused, which prevents DNS rebinding.
 func TestForeignNames(t *testing.T) {
 	for host, ours := range map[string]bool{
 		"localhost": true, "localhost:7800": true, "127.0.0.1:7800": true, "127.9.9.9": true, "[::1]:7800": true, "[::1]": true,
@@ -173,7 +172,7 @@ func TestOpenRefuses(t *testing.T) {
 	}
 	for _, c := range []struct {
 		cfg  Config
-		want string // in the error; "" = none
+		want string // text expected in the error; "" = no error
 	}{
 		{Config{Listen: "127.0.0.1:0"}, ""},
 		{Config{Listen: "localhost:0"}, ""},
@@ -197,7 +196,7 @@ func TestOpenRefuses(t *testing.T) {
 	}
 }
 
-// Whoever holds as many connections as he can keeps nobody else out, whatever he does with them.
+// A client that holds the maximum number of connections, idle or mid-request, cannot lock out others.
 func TestHeldConnections(t *testing.T) {
 	p, _ := serve(t, Config{}, Source{})
 	for _, says := range []string{"", "GET /livez HTTP/1.1\r\n", "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n", "POST /livez HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n"} {
@@ -222,7 +221,7 @@ func TestHeldConnections(t *testing.T) {
 	}
 }
 
-// The address that has the most loses the oldest.
+// At the connection limit, the address with the most connections loses its oldest one.
 func TestWhoIsDropped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var d Port
@@ -242,7 +241,7 @@ func TestWhoIsDropped(t *testing.T) {
 				t.Errorf("greedy connection %d closed: %v", i, v.closed)
 			}
 		}
-		d.changed(greedy[0], http.StateClosed) // late
+		d.changed(greedy[0], http.StateClosed) // net/http reports the close after the port has already dropped the connection
 		d.changed(operator, http.StateClosed)
 		if come("10.0.0.3:1"); operator.closed || greedy[10].closed || d.Stats() != (Stats{Conns: maxConns, Dropped: 10}) {
 			t.Errorf("%+v, the operator's closed: %v", d.Stats(), operator.closed)
@@ -300,7 +299,7 @@ func TestCollect(t *testing.T) {
 	}
 }
 
-// TestServeFinishes: an answer under way is given, and nothing is asked of the source after Serve has returned.
+// Serve finishes a response in progress before it returns, so the Source is never in use afterwards.
 func TestServeFinishes(t *testing.T) {
 	began, stopping, finished := make(chan struct{}), make(chan struct{}), false
 	p, stop := serve(t, Config{}, Source{Status: func() any {
@@ -315,7 +314,7 @@ func TestServeFinishes(t *testing.T) {
 	<-began
 	go func() {
 		defer close(stopping)
-		for { // until nobody is let in any more
+		for { // wait until the listener refuses connections
 			nc, err := net.Dial("tcp", p.Addr())
 			if err != nil {
 				return
@@ -332,7 +331,7 @@ func TestServeFinishes(t *testing.T) {
 	}
 }
 
-// What bench ab divides by the moves only grows.
+// The allocation counters are cumulative, so that a benchmark can divide their growth by the number of moves.
 func TestAllocationsCount(t *testing.T) {
 	before := Now()
 	var kept [][]byte

@@ -122,7 +122,7 @@ func eventsIn(t *testing.T, outbox game.Webhooks, state game.WebhookState) (all 
 func testWebhooksAreWrittenOnce(t *testing.T, open Opener) {
 	ctx, s := t.Context(), open()
 	outbox := optional[game.Webhooks](t, s)
-	if err := s.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // before they are enabled
+	if err := s.Settle(ctx, result(9, 1, 1, 2, 0, 4)); err != nil { // writes no event, because webhooks are not enabled yet
 		t.Fatal(err)
 	}
 	outbox.EnableWebhooks()

@@ -58,7 +58,7 @@ func testSettleAndVoidAtOnce(t *testing.T, open Opener) {
 		for n := 1; n <= tables; n++ {
 			id := game.MakeTableID(1, uint64(n))
 			if w != n {
-				s.Settle(t.Context(), result(id, uint32(w+1), 1, 2, 3, 4)) // refused, if it is late
+				s.Settle(t.Context(), result(id, uint32(w+1), 1, 2, 3, 4)) // fails if the table has already been voided
 				continue
 			}
 			if err := s.Void(t.Context(), "c1", id); err != nil {

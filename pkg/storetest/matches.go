@@ -233,7 +233,7 @@ func testDeletedInMatches(t *testing.T, open Opener) {
 	if err := s.Delete(ctx, 1, "deleted"); err != nil {
 		t.Fatal(err)
 	}
-	mustFinish(t, matches, matchResult(2, finished, 1, 2)) // the deletion has resigned it
+	mustFinish(t, matches, matchResult(2, finished, 1, 2)) // finishes after the deletion, like a match that the deletion resigns
 	for _, id := range []game.TableID{1, 2} {
 		r, err := matches.UnseenMatch(ctx, 2, id)
 		for _, text := range []string{string(r.Summary), string(r.View)} {

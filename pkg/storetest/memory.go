@@ -13,7 +13,7 @@ import (
 // Matches is a game.Checkpoints and game.MatchResults in memory, for one cluster. It is safe for concurrent use.
 type Matches struct {
 	mu      sync.Mutex
-	latest  map[game.TableID]game.Checkpoint // also of finished matches
+	latest  map[game.TableID]game.Checkpoint // newest checkpoint of each match, kept after the match finishes
 	results map[game.TableID]game.MatchResult
 	seen    map[seenMatch]bool
 	turns   []game.Turn

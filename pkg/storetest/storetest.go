@@ -125,8 +125,7 @@ func Run(t *testing.T, fresh func(*testing.T) Opener) {
 	}
 }
 
-// finished is the moment at which every test hand ended; stores keep
-// milliseconds.
+// finished is the default end time of test hands. It has millisecond precision, as stores do.
 var finished = time.Date(2026, 5, 4, 3, 2, 1, 7e6, time.UTC)
 
 // result makes a hand of up to four seats, which score 6, -1, -2 and -3.
@@ -243,7 +242,7 @@ func testSettleCancelled(t *testing.T, open Opener) {
 	if err := s.Settle(ctx, r); err == nil {
 		t.Error("Settle with a cancelled context reported success")
 	}
-	mustSettle(t, s, r) // settling a hand again always succeeds
+	mustSettle(t, s, r) // the retry must succeed, and count the hand once
 	wantProfile(t, s, game.Profile{Player: 1, Score: 6, Hands: 1})
 }
 
@@ -298,7 +297,7 @@ func testArchiveOfVoidTable(t *testing.T, open Opener) {
 	if _, err := s.Archive(t.Context(), running.Key, 2); !errors.Is(err, game.ErrNotOver) {
 		t.Errorf("of the running table: %v", err)
 	}
-	mustSettle(t, s, void) // it was settled before
+	mustSettle(t, s, void) // a retry of an earlier settlement succeeds although the table is void
 	late := result(void.Key.Table, 2, 1, 2, 3, 4)
 	if err := s.Settle(t.Context(), late); err == nil {
 		t.Error("a hand is settled behind the end of its table")

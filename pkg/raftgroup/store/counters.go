@@ -11,7 +11,7 @@ import (
 
 // Counters count the work of a disk since it was opened.
 type Counters struct {
-	Entries uint64 // given to the logs
+	Entries uint64 // log entries stored, for all groups
 	Bytes   uint64 // written to the log store's files, including tables and manifests
 	// Syncs counts syncs of the log store's files and directories that reach the file system. With the policy nosync, those
 	// are only the syncs of the coordinator's log. Synced is how long they took.

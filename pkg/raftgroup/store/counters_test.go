@@ -11,7 +11,7 @@ func TestDiskCounters(t *testing.T) {
 	for _, sync := range []bool{true, false} {
 		d := mustOpenDisk(t, t.TempDir(), Config{Sync: sync})
 		l := d.log(7)
-		if err := l.StoreLogs([]*raft.Log{entry(1, 1)}); err != nil { // so that files that are made only once exist
+		if err := l.StoreLogs([]*raft.Log{entry(1, 1)}); err != nil { // warm up, so that one-time file creation is not counted
 			t.Fatal(err)
 		}
 		entries, bytes, syncs := d.counters.entries.Load(), d.counters.bytes.Load(), d.counters.syncs.Load()

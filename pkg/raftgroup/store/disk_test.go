@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Who has lost his data folder must not go on as if he had one: files that are open take what is written, and nobody will ever read it.
+// A deleted data directory is fatal: its open files still accept writes, but that data would not survive a restart.
 func TestFolderIsGone(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	var why error

@@ -108,7 +108,7 @@ func diskFaults() map[string]diskFault {
 const (
 	faultEnv    = "RAFTGROUP_DISK_FAULT" // makes the test binary a failingProcess
 	folderEnv   = "RAFTGROUP_FOLDER"
-	faultyBytes = 128 << 10 // of one entry
+	faultyBytes = 128 << 10 // size of one entry
 	faultyBatch = 64        // entries of one batch
 	// faultyRounds is the number of writes after which the fault must have occurred.
 	faultyRounds = 400

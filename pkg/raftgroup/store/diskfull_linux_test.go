@@ -51,7 +51,7 @@ func TestReallyFullDisk(t *testing.T) {
 		t.Errorf("opened on a full disk: %v", err)
 	}
 
-	// With space it does.
+	// Once space is freed, the store opens again.
 	if err := errors.Join(os.Remove(rest.Name()), os.Remove(ballast)); err != nil {
 		t.Fatal(err)
 	}

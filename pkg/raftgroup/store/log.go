@@ -31,7 +31,7 @@ const (
 type Log struct {
 	s       *engine
 	id      GroupID
-	written *atomic.Uint64 // counts entries
+	written *atomic.Uint64 // the disk's count of stored entries, shared by all its logs
 
 	mu sync.RWMutex
 	extent
@@ -165,7 +165,7 @@ func (l *Log) dropStale(snaps snapshots) error {
 	return l.DeleteRange(l.first, l.last)
 }
 
-// StalledFor is as Disk.StalledFor, of the store that this log is in.
+// StalledFor is like Disk.StalledFor, but covers only the store that holds this log.
 func (l *Log) StalledFor() time.Duration { return l.s.stalledFor() }
 
 // RaiseTerm raises the stored term, with which raft starts, to least. A higher term is kept.

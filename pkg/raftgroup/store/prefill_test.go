@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// A write-ahead log grows once in many records, whether it is new or used again, and holds what was written.
+// A new or reused write-ahead log grows in steps of prefillStep rather than with each record, and keeps the data written.
 func TestWriteAheadLogsGrowAhead(t *testing.T) {
 	fs, dir := prefillFS{vfs.Default}, t.TempDir()
 	first, second := filepath.Join(dir, "1"), filepath.Join(dir, "2")
@@ -67,7 +67,7 @@ func TestWriteAheadLogsGrowAhead(t *testing.T) {
 	}
 }
 
-// The real store writes through it.
+// A store opened with Sync prefills its write-ahead log.
 func TestStoreGrowsAhead(t *testing.T) {
 	dir := t.TempDir()
 	disk, err := Open(dir, Config{Sync: true})

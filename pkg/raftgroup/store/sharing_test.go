@@ -12,7 +12,7 @@ func TestAPatientWriteReturnsOnlyAfterASync(t *testing.T) {
 	d := mustOpenDisk(t, t.TempDir(), Config{Sync: true})
 	defer d.Close()
 	patient, other, sharing := d.log(1), d.log(2), &d.main.sharing
-	if err := other.StoreLog(entry(1, 1)); err != nil { // so that files that are made only once exist
+	if err := other.StoreLog(entry(1, 1)); err != nil { // warm up, so that one-time file creation is not counted
 		t.Fatal(err)
 	}
 	before := d.counters.syncs.Load()

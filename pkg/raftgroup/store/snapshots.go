@@ -54,7 +54,7 @@ const snapshotSyncBytes = 2 << 20
 type syncingSink struct {
 	raft.SnapshotSink
 	sync     func() error
-	unsynced int // bytes
+	unsynced int // bytes written since the last sync
 }
 
 func (s *syncingSink) Write(data []byte) (written int, err error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// No sync has more than one step to write, however large the snapshot and its writes are.
+// No sync has more than snapshotSyncBytes to flush, however large the snapshot and its writes are.
 func TestLargeSnapshotIsSyncedInSteps(t *testing.T) {
 	d := mustOpenDisk(t, t.TempDir(), Config{})
 	defer d.Close()

@@ -278,8 +278,8 @@ func TestDamageBeforeTail(t *testing.T) {
 	}
 }
 
-// Whatever is missing or cut short in a log store, the node starts: with all that it had, or as
-// a new disk. Only the end of the newest write-ahead log may be lost unnoticed: a crash leaves it so.
+// Whichever file of a log store is missing or truncated, Open succeeds: with all the data, or with a new disk id. Only the tail
+// of the newest write-ahead log may be lost unnoticed, because that looks like a crash.
 func TestDamagedFiles(t *testing.T) {
 	dir := t.TempDir()
 	d := mustOpenDisk(t, dir, Config{Sync: true})
@@ -388,7 +388,7 @@ func TestWriteErrors(t *testing.T) {
 		err = l.StoreLog(entry(2, 10))
 		armed.Store(false)
 		if kind == errorfs.OpFileSync && err == nil {
-			if err := d.Close(); err != nil { // this system syncs data only
+			if err := d.Close(); err != nil { // the log is synced with SyncData here, so the Sync fault did not fire
 				t.Error(err)
 			}
 			continue

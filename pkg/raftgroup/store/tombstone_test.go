@@ -31,7 +31,7 @@ func TestForgetInterrupted(t *testing.T) {
 	if found, _, err := d.log(1).Tombstone(); err != nil || found != end {
 		t.Errorf("tombstone %+v, want %+v, %v", found, end, err)
 	}
-	// A replica that begins afterwards stays.
+	// A replica that is created after the deletion must be kept.
 	if _, _, err := d.Replica(1); err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func TestForgetInterrupted(t *testing.T) {
 	}
 }
 
-// buried makes a replica whose deletion has got as far as its log, and returns where that ended.
+// buried creates a half-deleted replica, whose log is gone but whose snapshots remain. It returns the tombstone.
 func buried(t *testing.T, d *Disk) Tombstone {
 	t.Helper()
 	replica(t, d, 30)
@@ -71,7 +71,7 @@ func TestStartAfterFailedForget(t *testing.T) {
 	}
 }
 
-// TestForgetFreesSpace: the deleted log leaves the disk without further writes.
+// Forget frees the log's disk space without waiting for further writes.
 func TestForgetFreesSpace(t *testing.T) {
 	disk, err := Open(t.TempDir(), Config{})
 	if err != nil {
@@ -147,7 +147,7 @@ func TestForgetOnFailingDisk(t *testing.T) {
 			return p.writing > 0
 		}
 		fs := errorfs.Wrap(vfs.Default, errorfs.InjectorFunc(func(op errorfs.Op) error {
-			// Not while the store begins to free space: Pebble would panic, where a real process has ended.
+			// Inject no fault while the store reclaims space: Pebble would panic here, whereas a real process would already have exited.
 			if !armed.Load() || !writing() || !hits(op) {
 				return nil
 			}

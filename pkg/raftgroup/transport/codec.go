@@ -258,7 +258,7 @@ func (m preVoteReply) decode(r *bodyReader) {
 	m.Granted = r.byte() != 0
 }
 
-// emptyMsg is the body of a TimeoutNow request and of its answer, and of the answer to a chunk.
+// emptyMsg is the body of requests and answers that carry no data, such as TimeoutNow and pings.
 type emptyMsg struct{}
 
 func (emptyMsg) append(b []byte) []byte { return b }

@@ -101,7 +101,7 @@ func FuzzFrame(f *testing.F) {
 	})
 }
 
-// said is a connection on which this was said.
+// said is a connection that reads from a fixed byte slice.
 type said struct {
 	net.Conn
 	*bytes.Reader

@@ -52,7 +52,7 @@ type conn struct {
 	queue  []byte
 	spare  []byte
 	closed bool
-	wake   chan struct{} // capacity 1
+	wake   chan struct{} // capacity 1; signals writeLoop that frames are queued
 
 	// owned by read
 	scratch    []byte

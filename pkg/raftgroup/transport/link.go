@@ -97,7 +97,7 @@ func (l *link) take(id uint64) *call {
 	return c
 }
 
-// answered is take for a frame that was received.
+// answered is like take, for a received frame. It also resets the link's silence.
 func (l *link) answered(id uint64) *call {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -16,7 +16,7 @@ type Request struct {
 	Command any
 
 	from  *conn
-	frame frame // without body
+	frame frame // the request's header, which the answer echoes
 }
 
 // Relieve asks a voter to campaign, because its leader's log store is stalled.

@@ -59,7 +59,7 @@ func TestLongFrameIsNoSilence(t *testing.T) {
 	}
 }
 
-// However fast a line is or was, and however many groups catch up over it: it is used, and little waits in it.
+// The window keeps the network busy with little queueing, as the bandwidth changes and for any number of groups catching up.
 func TestWindow(t *testing.T) {
 	for _, groups := range []int{1, 2, 5} {
 		synctest.Test(t, func(t *testing.T) {
@@ -95,7 +95,7 @@ func TestWindow(t *testing.T) {
 	}
 }
 
-// A follower whose disk is slow gets more at once, not less.
+// A follower's slow disk must not be mistaken for a slow network: its send window still grows.
 func TestSlowDiskIsNoSlowLine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, receiver := piped(t, func(c net.Conn) net.Conn { return c })

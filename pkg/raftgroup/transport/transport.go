@@ -41,7 +41,7 @@ type Transport struct {
 	clock     clock
 	streams   streams
 
-	ctx    context.Context // ends with close
+	ctx    context.Context // canceled by Close
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 
@@ -60,7 +60,7 @@ type Counters struct {
 	Snapshots   uint64
 	SentBytes   uint64 // including frame heads and answers
 	SilentLinks uint64 // closed because the peer stopped answering
-	LateTicks   uint64 // see Tick
+	LateTicks   uint64 // ticks that took over twice the intended interval; see Tick
 }
 
 // Counters returns the transport's counters. It may be called at any time, also after Close.

@@ -26,11 +26,11 @@ const (
 	port    = 7000
 )
 
-// server is a Transport that says yes to everything, on a host of its name.
+// server is a Transport on a simulated host, which answers every request with success.
 type server struct {
 	*Transport
 	process *simnet.Process
-	stuck   atomic.Bool // nothing arrives on the first connection that it has made
+	stuck   atomic.Bool // drops the data on the first connection that this server dialed
 }
 
 func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *server {
@@ -109,7 +109,7 @@ func hungUp(c net.Conn) bool {
 	return errors.Is(err, io.EOF)
 }
 
-// A server is reached by its id, never another one at the same address, and nobody without an id is heard.
+// A call fails if a different server answers at the address, and a peer without a server id is refused.
 func TestServersHaveIDs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
@@ -153,7 +153,7 @@ func TestGarbage(t *testing.T) {
 	})
 }
 
-// closesStuckLink reports whether a link is made anew on which an entry is stuck, and in which meanwhile is called.
+// closesStuckLink reports whether the transport replaces a link on which an append is stuck. It calls meanwhile during the stall.
 func closesStuckLink(t *testing.T, meanwhile func()) (closed bool) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
@@ -181,14 +181,14 @@ func closesStuckLink(t *testing.T, meanwhile func()) (closed bool) {
 	return closed
 }
 
-// Small requests pass entries that are stuck, but not for long: then the link that carries none is closed and made anew.
+// Small requests bypass a stuck bulk link over the control link, but only for a while. The stuck link is then closed and redialed.
 func TestControlLink(t *testing.T) {
 	if !closesStuckLink(t, func() {}) {
 		t.Error("a dead link stays")
 	}
 }
 
-// Servers of before control links are asked nothing that they do not know.
+// A peer older than controlVersion is sent no kind of request that it does not know.
 func TestWithoutControlLinks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
@@ -204,7 +204,7 @@ func TestWithoutControlLinks(t *testing.T) {
 	})
 }
 
-// Only who has hung up and listens no more is gone.
+// Gone is true only if the link has broken and the peer's address refuses connections.
 func TestGone(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := simnet.New(1)
@@ -226,7 +226,7 @@ func TestGone(t *testing.T) {
 	})
 }
 
-// Close waits for goroutines that may be about to call, and nothing else would end their calls.
+// Calls must fail once Close has begun. Close waits for the calling goroutines, and would otherwise deadlock.
 func TestCallsEndWithTheTransport(t *testing.T) {
 	for _, connected := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
