@@ -20,11 +20,11 @@ import (
 type field struct {
 	places    map[string][]string // addresses by listener
 	missing   map[string]string   // why a door has no address
-	pages     map[string][]string // status endpoints, by the door of their processes
+	pages     map[string][]string // status endpoints, keyed by the process's main listener: client, inner or registry
 	token     string              // status token
 	operators string              // admin token
 	expired   string              // see attack.Target
-	authority *peer.Authority     // nil = not known
+	authority *peer.Authority     // the cluster's CA; nil without a state file
 }
 
 // survey finds the cluster's listeners.
@@ -128,7 +128,7 @@ func (f *field) read(ctx context.Context, door string) (all []map[string]any, er
 // counters sums the numeric status fields of the processes behind a door, keyed by path, such as Door.Full.
 func (f *field) counters(ctx context.Context, door string) map[string]float64 {
 	sum := make(map[string]float64)
-	if door == overHTTP || door == socket || door == player || door == admin { // gateways count them
+	if door == overHTTP || door == socket || door == player || door == admin { // these listeners' counters are in the gateways' status
 		door = client
 	}
 	of := []string{door}

@@ -3,7 +3,7 @@
 //
 //	r, err := siege.Run(ctx, siege.Config{State: file})
 //	r.Print(os.Stdout)
-//	r.Held()
+//	r.Broken()
 //
 // table.go lists the expected rejections of each attack, and the state that it must not change. The attacks on one listener
 // run concurrently, each from its own address in 127.1.0.0/16, until the expected rejections are seen. The players come from
@@ -28,10 +28,10 @@ import (
 
 // Config says what is attacked, and how hard. State or Addr must be set.
 type Config struct {
-	State       string   // state file of the cluster; "" = it has none
+	State       string   // the cluster's state file; optional if Addr is set
 	Addr        string   // gateway address; overrides the state file's
 	Status      []string // status endpoints, if there is no state file
-	StatusToken string   // their token, if they need one
+	StatusToken string   // token for the Status endpoints, if they need one
 
 	Players  int           // legitimate players; default 40
 	Size     int           // connections of each attack; default 50
@@ -132,7 +132,7 @@ func players(cfg Config, lasts time.Duration) (*swarm.Swarm, error) {
 	})
 }
 
-// storm runs all attacks on one door at the same time. missing says why there were none.
+// storm runs all attacks on one listener concurrently. If the listener has no known address, missing says why.
 func (f *field) storm(ctx context.Context, cfg Config, door string, all []trial) (results []Result, missing string, err error) {
 	var trials []trial
 	for _, t := range all {

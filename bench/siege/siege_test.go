@@ -15,7 +15,7 @@ import (
 	"teahouse/bench/attack"
 )
 
-// An attack without a line in the table is never made.
+// An attack without a row in the table would never run.
 func TestTableIsComplete(t *testing.T) {
 	var want, got []string
 	for door, attacks := range map[string][]attack.Attack{client: attack.Client(), overHTTP: attack.HTTP(), socket: attack.Socket(), player: attack.Player(), inner: attack.Inner(), registry: attack.Registry(), page: attack.Status(), admin: attack.Admin()} {
@@ -41,14 +41,14 @@ func TestTableIsComplete(t *testing.T) {
 	}
 }
 
-// careless accepts everybody, says yes to whatever is asked over HTTP, and closes nothing.
+// careless starts an HTTP server with no limits or timeouts that answers every request with 200.
 func careless(t *testing.T) string {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.Write([]byte("{}")) }))
 	t.Cleanup(server.Close)
 	return server.Listener.Addr().String()
 }
 
-// TestCarelessDoors: what an attack does to a door without any defence is found.
+// Attacks on an undefended listener must be reported as violations.
 func TestCarelessDoors(t *testing.T) {
 	for name, want := range map[string]string{
 		"client/silent":    "not rejected as expected",
@@ -63,7 +63,7 @@ func TestCarelessDoors(t *testing.T) {
 			}
 			trials[0].from = "127.0.0.1"
 			var r Result
-			// A machine with little time for the attack has not let anybody in yet when the shortest patience ends.
+			// On a busy machine a short timeout may expire before any attacker is admitted, so retry with longer ones.
 			for patience := 500 * time.Millisecond; !strings.Contains(strings.Join(r.Broken, "; "), want); patience *= 2 {
 				if patience > time.Minute {
 					t.Fatalf("%+v; want %q", r, want)
@@ -83,7 +83,7 @@ func TestCarelessDoors(t *testing.T) {
 	}
 }
 
-// TestFacts changes what a cluster's pages say, one thing after the other.
+// TestFacts changes a fake cluster's status one field at a time, and checks that each change is detected.
 func TestFacts(t *testing.T) {
 	var mu sync.Mutex
 	gateway := map[string]any{"gateway": "gateway-1", "Door": map[string]any{"Conns": 40}, "peers": []any{map[string]any{"name": "node-1", "linked": true}}}

@@ -15,7 +15,7 @@ const (
 	socket   = "socket"   // the same port, over WebSocket
 	player   = "player"   // the same port, for attacks on another player's data
 	inner    = "inner"    // the nodes' port for links and Raft
-	registry = "registry" // the embedded one
+	registry = "registry" // the embedded service registry
 	page     = "status"
 	admin    = "admin" // the gateways' admin port
 )

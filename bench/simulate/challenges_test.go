@@ -60,8 +60,8 @@ func TestChallengesUnderKills(t *testing.T) {
 // challenges is what the players and the database know of challenges.
 type challenges struct {
 	sending bool
-	keys    uint64                            // used so far
-	links   []string                          // that have been shared
+	keys    uint64                            // idempotency keys used so far
+	links   []string                          // challenge links shared so far
 	shown   map[uint64]wirepb.Challenge_State // by challenge: the outcome that a reply has shown
 	created map[uint64]game.ChallengeEvent
 	closed  map[uint64]game.ChallengeEvent
@@ -129,7 +129,7 @@ func (p *correspondent) answerChallenges(d *device, listed []*wirepb.Challenge) 
 	if other := s.people[s.rand.IntN(len(s.people))]; other != p && other.id != 0 {
 		send.Players, send.LinkSeats = []uint64{uint64(other.id)}, 0
 	}
-	for _, id := range slices.Sorted(maps.Keys(s.stored)) { // so both players ask for the same one
+	for _, id := range slices.Sorted(maps.Keys(s.stored)) { // sorted, so that both players tend to request the same rematch
 		if slices.Contains(s.stored[id].Players, p.id) && s.chance(3) {
 			p.call(d, "match.rematch", &wirepb.MatchRematchRequest{Key: s.keys, Id: uint64(id)})
 			return

@@ -118,7 +118,7 @@ type nodesBook struct {
 	voters int
 	shut   map[uint32]bool // shards that accept no new tables
 
-	joined, left int // numbers of nodes
+	joined, left int // nodes added and removed since bootstrap
 }
 
 // shaped checks the coordinator's membership and shards against the previous state.

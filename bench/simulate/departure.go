@@ -12,7 +12,7 @@ import (
 // departure is a device's migration to another gateway after GoingAway. It mirrors package client.
 type departure struct {
 	conn  *conn        // the new connection
-	login *wirepb.Call // nil = it has not been sent
+	login *wirepb.Call // login call on the new connection; nil until sent
 	lost  error        // set if the old connection closed after the login was sent
 }
 

@@ -30,18 +30,18 @@ type device struct {
 	failures int
 	heard    time.Duration
 	since    time.Duration // when it came online
-	epoch    uint64        // of its newest login
+	epoch    uint64        // epoch of the device's newest login
 	id       uint64        // the player id of that login
 	dead     bool
 
-	busyUntil   time.Duration // it reads nothing before then
-	closedUntil time.Duration // it does not connect before then
+	busyUntil   time.Duration // the device reads no events before this time
+	closedUntil time.Duration // the device stays offline until this time
 
 	table   *engine.Table
 	joining bool
-	prompt  uint64       // the newest prompt; 0 = answered or closed
-	best    []byte       // a legal answer to it, if the game can be followed
-	view    *engine.View // of table
+	prompt  uint64       // number of the newest prompt; 0 = none
+	best    []byte       // a legal answer to prompt; unused in the test game
+	view    *engine.View // the seat's view of table
 	left    bool
 	seen    *seen
 }

@@ -21,7 +21,7 @@ type gateway struct {
 	hub        *session.Hub
 	dispatcher *upstream.Dispatcher
 	links      []*glink // by node
-	conns      []*conn  // open on this side
+	conns      []*conn  // client connections that the gateway considers open
 	swept      time.Time
 	retiring   bool // its clients know that it is going away
 }
@@ -93,7 +93,7 @@ func (g *gateway) Locate(table game.TableID, done func(*linkpb.Response)) {
 		done(&linkpb.Response{Code: wirepb.Code_NOT_FOUND})
 		return
 	}
-	payload, _ := proto.Marshal(&linkpb.Locate{Table: uint64(table)}) // it holds only a number
+	payload, _ := proto.Marshal(&linkpb.Locate{Table: uint64(table)}) // cannot fail: the message holds only a number
 	g.Call(&linkpb.Request{Method: link.MethodLocate, Payload: payload}, wirepb.Scope_CLUSTER, done)
 }
 
@@ -137,8 +137,8 @@ type conn struct {
 	steps  *session.Steps
 	toGate wireEnd
 	toDev  wireEnd
-	closed bool              // on the gateway's side
-	left   bool              // on the client's side
+	closed bool              // closed by the gateway
+	left   bool              // abandoned by the client
 	waits  map[uint64]bool   // tables that the client was told are leaderless
 	watch  map[uint64]*watch // stream position of each attached table
 	opened map[uint64]attach // the client's attaches in flight, by call

@@ -24,7 +24,7 @@ func TestHealing(t *testing.T) {
 	})
 }
 
-// TestFlappingAndSlowNodes bounds the replica moves that such nodes cause.
+// TestFlappingAndSlowNodes limits the replica moves that a crash-looping node and a slow node may cause.
 func TestFlappingAndSlowNodes(t *testing.T) {
 	t.Run("one", func(t *testing.T) { eachFleet(t, 1, 1, (*fleet).trouble) })
 	t.Run("many", func(t *testing.T) {
@@ -313,7 +313,7 @@ func (f *fleet) interrupt() {
 	}
 }
 
-// partition outlasts the grace period. Behind it is a minority, which the others must replace, or any set of nodes.
+// partition isolates either a minority until its replicas are rebuilt elsewhere, or a random set of nodes for about the grace period.
 func (f *fleet) partition() {
 	if up, side := f.running(), f.minority(); f.chance(2) {
 		f.isolate(side)

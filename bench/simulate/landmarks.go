@@ -13,7 +13,7 @@ import (
 // no longer reaches them proves nothing, so a test requires each of them.
 type Landmarks map[string]int
 
-// reach counts a landmark if there is true. It registers the name either way, so that unreached landmarks are visible.
+// reach counts a landmark if the condition holds. It registers the name either way, so that unreached landmarks are visible.
 func (w *world) reach(name string, there bool) {
 	n := w.landmarks[name]
 	if there {

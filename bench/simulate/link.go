@@ -114,7 +114,7 @@ func (c linkConn) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (i
 	read := false
 	l.toNode.deliver(&l.node.process, func() {
 		if c.gen != l.gen && !w.fault(w.plan.zombie) {
-			return // it broke before this arrived
+			return // the link broke before the request arrived
 		}
 		w.reach("a node reads a request of a link that has broken", c.gen != l.gen)
 		read = true

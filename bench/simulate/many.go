@@ -19,7 +19,7 @@ type Summary struct {
 	Waits, Departed int // as in Result
 	Joined, Left    int // as in Result
 	Landmarks       Landmarks
-	Failed          []Result // by seed; at most maxFailed
+	Failed          []Result // sorted by seed; runs in progress may take it past maxFailed
 }
 
 // maxFailed is the number of failed runs after which RunMany stops.

@@ -174,7 +174,7 @@ type pool struct {
 func (p pool) Go(f func()) error {
 	w := p.n.w
 	if w.fault(w.plan.busy) {
-		p.r.stepper.poke(0) // the leader posts the failure to its own loop, which wakes a real one
+		p.r.stepper.poke(0) // the shard leader posts the failure to its own loop; in production that wakes the loop
 		return errors.New("full")
 	}
 	p.n.after(w.between(0, 5*time.Millisecond), func() {

@@ -36,7 +36,7 @@ type membership struct {
 	surplus map[raftgroup.GroupID]int
 
 	health   placement.Health
-	records  []placement.Record // as the coordinator's leader sent them last
+	records  []placement.Record // node health records last received from the coordinator's leader
 	roll     *roster.Roll
 	asking   map[game.GroupID]bool // groups with an align request from this node in flight
 	aligning map[game.GroupID]bool // groups whose membership this node is changing

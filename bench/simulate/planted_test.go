@@ -11,16 +11,15 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// plantedBug is a deliberate bug, and the promise by which the simulation finds it. Package planted says what
-// each breaks.
+// plantedBug is a deliberate bug from package planted, and the violation that the simulation must report for it.
 type plantedBug struct {
 	name  string
 	bug   planted.Bug
-	wrong string // what is wrong
+	wrong string // description of the bug
 	finds string // pattern of the violation
 }
 
-// nodeBugs show only while nodes come and go.
+// nodeBugs show only during membership changes.
 var nodeBugs = []plantedBug{
 	{"ServesRetiring", planted.ServesRetiring, "a shard that is not open gets tables", `is made on a shard`},
 	{"TakesLateSteps", planted.TakesLateSteps, "a step is taken that was made for another member list", `does not fit the cluster|no end`},
@@ -62,8 +61,7 @@ var plantedBugs = []plantedBug{
 // foundWithin is the number of seeds within which a planted bug must be found.
 const foundWithin = 3000
 
-// TestPlantedBugs shows that the simulation can fail: it finds each bug by the promise that the bug
-// breaks.
+// TestPlantedBugs shows that the simulation can fail: each deliberate bug must violate the expected invariant.
 func TestPlantedBugs(t *testing.T) {
 	defer planted.Choose(planted.None)
 	for i, b := range slices.Concat(nodeBugs, plantedBugs) {

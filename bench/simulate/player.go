@@ -19,8 +19,8 @@ type player struct {
 	id       game.PlayerID
 	token    string
 	devices  int
-	now      *device // the one with the newest login: the others are superseded and may not know it
-	epoch    uint64  // of that login
+	now      *device // the device with the newest login; the others are superseded and may not know it
+	epoch    uint64  // epoch of the newest login
 	finished map[game.TableID]bool
 	unseated *wirepb.Unseated     // from the last login reply
 	addr     net.Addr             // nil = no limit per network applies
@@ -63,7 +63,7 @@ func (p *player) know(d *device, l *wirepb.LoginReply) {
 	p.id, p.token, p.unseated = game.PlayerID(l.Player), l.Token, l.Unseated
 }
 
-// deviceDied switches to another one if this was the one in use.
+// deviceDied switches to a new device if d was the one in use.
 func (p *player) deviceDied(d *device) {
 	if p.now == d {
 		p.w.after(p.w.between(0, 300*time.Millisecond), func() {
@@ -133,7 +133,7 @@ func (d *device) cancelLater(ticket uint64) {
 		d.engine.CancelTicket(ticket, func(err error) {
 			d.joining = false
 			d.w.tracef("%s cancelled ticket %d: %v", d.name, ticket, err)
-			// After a resume in between, it is unknown whether it was cancelled or played.
+			// If the session resumed meanwhile, it is unknown whether the ticket was cancelled or matched.
 			if err == nil && epoch == d.epoch {
 				d.w.book.cancelled(d, ticket)
 			}

@@ -110,7 +110,7 @@ func (b *book) coordinated(r *replica, e logged, first, regular bool) {
 // follow compares the coordinator's state with the previous one.
 func (b *book) follow(s *coordpb.Snapshot, cancels, absent, refused, ended map[uint64]bool) {
 	q := &b.queue
-	now := map[uint64]uint64{} // ticket: table, or 0
+	now := map[uint64]uint64{} // table by ticket; 0 = waiting
 	owner := map[uint64]uint64{}
 	note := func(t *coordpb.Ticket, table uint64) {
 		if _, twice := now[t.Id]; twice {
@@ -139,7 +139,7 @@ func (b *book) follow(s *coordpb.Snapshot, cancels, absent, refused, ended map[u
 			}
 		}
 	}
-	at := map[uint64]uint64{} // player: table
+	at := map[uint64]uint64{} // table by player
 	for _, t := range s.Tables {
 		for _, p := range t.Players {
 			if other, taken := at[p]; taken {

@@ -36,7 +36,7 @@ func TestSeeds(t *testing.T) {
 		t.Errorf("%d landmarks", len(sum.Landmarks))
 	}
 	for name, n := range sum.Landmarks {
-		// Few seeds tell only that it still can be reached.
+		// With few seeds, require only that the landmark is reached at all.
 		if seeds >= 1000 && uint64(n) < seeds/10 || n == 0 && !raceDetector {
 			t.Errorf("%s: %d times in %d seeds", name, n, seeds)
 		}
@@ -54,7 +54,7 @@ func TestASeedIsOneRun(t *testing.T) {
 	}
 }
 
-// The code that checks the promises could itself be blind.
+// The invariant checker must itself detect violations.
 func TestTheBookSeesWhatIsWrong(t *testing.T) {
 	w := newWorld(1, nil)
 	b := w.book

@@ -6,7 +6,7 @@ import (
 	"teahouse/node/placement"
 )
 
-// registryName stands for the registry in a cut.
+// registryName is the service registry's name in network partitions (world.cuts).
 const registryName = "registry"
 
 // survey returns the reports of the nodes that n reaches, as cluster.replicas does.

@@ -101,7 +101,7 @@ func (t *town) block(p, other *person) {
 	try()
 }
 
-// unanswered is the time of a block that only the database has yet.
+// unanswered is the timestamp of a block that is in the database but that the coordinator has not confirmed yet.
 const unanswered = time.Duration(math.MaxInt64)
 
 func (t *town) unblockAll() { clear(t.blocks) }

@@ -15,25 +15,25 @@ import (
 )
 
 const (
-	gatherings = 20 // of the pastime letters
-	writers    = 3  // the people who take part in it
+	gatherings = 20 // times that players come online during the correspondence phase
+	writers    = 3  // players in the correspondence phase
 
 	// Shared limits are scaled down, so that a few clients can reach them.
 	matchLimit, addressMatchLimit, roomLimit = 400, 40, 24
 )
 
-// post is what the town knows of challenges, matches and blocks.
+// post is the test's record of challenges, matches and blocks.
 type post struct {
 	keys       uint64
 	acceptedAt time.Duration // when a player has last accepted a challenge by its id
-	present    []*person     // in this gathering
+	present    []*person     // the players of the current gather call
 	letters    map[uint64]*letter
 	links      []*letter
 	outcomes   map[uint64]outcome // by challenge, as its webhook says
 	results    map[game.TableID]game.MatchResult
 	blocks     map[[2]uint64]time.Duration // since when the first player has blocked the second
 	offers     map[uint64]*drawOffer       // by match
-	aborts     map[uint64]bool             // matches that the person who aborts has aborted
+	aborts     map[uint64]bool             // aborted matches; true until their rematch is requested
 	rated      map[[2]uint64][]uint64      // each pair's rated challenges that have started
 }
 
@@ -64,15 +64,15 @@ type drawOffer struct {
 	to                  *person
 	until               time.Time // the deadline of that turn
 	made                bool
-	kills               int // before it; a notice may be lost with its node
+	kills               int // processes killed before the offer; a later kill may lose the notice
 	notified, announced bool
 }
 
-// inbox is what a tab has still to do about its list.
+// inbox is a client's remaining work on its list of matches and challenges.
 type inbox struct {
 	listed bool
 	todo   []func()
-	match  *wirepb.Match // that is open
+	match  *wirepb.Match // the match that the client has open
 }
 
 // correspond has one or two people at a time look at their lists, minutes apart. Once, two weeks pass.
@@ -358,7 +358,7 @@ func (t *town) checkLetter(l *letter, list *wirepb.MatchListReply, began time.Du
 	}
 }
 
-// closed takes the webhook of a challenge's end.
+// closed handles the webhook that reports a challenge's outcome.
 func (t *town) closed(e game.ChallengeEvent) {
 	t.outcomes[e.ID] = outcome{e, t.now}
 	if e.Outcome == "expired" {
@@ -380,7 +380,7 @@ func (t *town) closed(e game.ChallengeEvent) {
 	}
 }
 
-// checkAllowance checks the answer to a rated challenge, which only matches that were played may have used up.
+// checkAllowance checks the reply to a rated challenge. Only played matches may count against a pair's limit, not aborted ones.
 func (t *town) checkAllowance(pair [2]uint64, began time.Duration, err error) {
 	played, aborted := 0, 0
 	for _, id := range t.rated[pair] {

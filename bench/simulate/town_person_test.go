@@ -12,16 +12,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// person is one player of the town. About once a second it looks at its tab and does one thing.
+// person is a simulated player with a browser tab. About once a second it looks at the tab and takes one action.
 type person struct {
 	*player
 	tab
 	t      *town
-	aborts bool   // whenever it moves second
-	errand func() // replaces the pastime; nil = none
+	aborts bool   // the player aborts games in which it moves second
+	errand func() // scripted action that replaces the usual behaviour; nil = none
 	visits int    // tabs opened or closed so far
 
-	wish        source       // of its last ticket
+	wish        source       // the queue or room of the player's last request for a table
 	chair       game.TableID // the open table that it has not left; 0 = none
 	choseAuto   game.TableID
 	askedToMove game.TableID
@@ -32,7 +32,7 @@ type person struct {
 // tab is what a person forgets when the tab closes.
 type tab struct {
 	device    *device // nil = closed
-	calls     int     // without an answer
+	calls     int     // calls in flight
 	stay      *stay
 	idleUntil time.Duration
 	inbox
@@ -166,7 +166,7 @@ func (p *person) notice(n *wirepb.Notice) {
 	}
 }
 
-// waitsIn names where the person is present and ready for a hand; "" = it is not.
+// waitsIn names where the person is online and waiting for a hand, or returns "" if it is not waiting.
 func (p *person) waitsIn() string {
 	if !p.online() || p.t.now < p.idleUntil {
 		return ""

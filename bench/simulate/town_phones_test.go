@@ -62,7 +62,7 @@ func (t *town) does(p *person, do func(answer func(error))) error {
 	return err
 }
 
-// asks is does for a room's command that must succeed.
+// asks has a person come online and send a room command, which must succeed.
 func (t *town) asks(p *person, request proto.Message, of property) bool {
 	err := t.does(p, func(answer func(error)) { p.askRoom(request, answer) })
 	if err != nil {
@@ -77,7 +77,7 @@ func (t *town) vanish(d time.Duration) {
 	t.night(0)
 	leader := t.groups[0].leader()
 	if leader == nil {
-		return // night has reported it
+		return // t.night has already reported the failure
 	}
 	leader.stepper.polls = false
 	t.night(d)

@@ -81,7 +81,7 @@ func (t *town) note(s situation) { t.reach(string(s), true) }
 const (
 	// handWithin is how long two present players may wait for a hand, and reactWithin how long anything else may lag.
 	handWithin, reactWithin = 15 * time.Second, 3 * time.Second
-	// killCosts extends both for each process that is killed meanwhile.
+	// killCosts is added to handWithin and reactWithin for each process that is killed during the wait.
 	killCosts = 4 * time.Second
 	// idleLimit is how long an open table keeps a player who is not dealt in.
 	idleLimit = 5 * time.Minute
@@ -91,7 +91,7 @@ const (
 type properties struct {
 	violations map[property]string
 	kills      int
-	conditions map[condition]onset // that held at the last look
+	conditions map[condition]onset // conditions that held at the last check, and since when
 }
 
 // condition is something about one or two people that must not last.
@@ -116,7 +116,7 @@ func (t *town) violate(p property, format string, args ...any) {
 	}
 }
 
-// outlasts reports whether a condition has held at every look for longer than a limit.
+// outlasts reports whether a condition has held at every check for longer than limit, plus killCosts for each kill meanwhile.
 func (t *town) outlasts(c condition, holds bool, limit time.Duration) bool {
 	if !holds {
 		delete(t.conditions, c)
@@ -174,8 +174,8 @@ func (t *town) watchSeat(p *person) {
 type abort struct {
 	table    uint64
 	opponent uint64
-	queued   bool   // the round was a queue's
-	room     uint32 // that plays its rematch; 0 = none does
+	queued   bool   // the round was started by a queue
+	room     uint32 // the room that plays the rematch; 0 = none
 }
 
 // checkFirstMove compares the first move of a live round with the round that the player has aborted just before.

@@ -11,11 +11,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// stay is what a tab shows of a table.
+// stay is one browser tab's view of a table.
 type stay struct {
 	table    *engine.Table
 	from     source
-	began    time.Duration  // in this tab; earlier events are replayed
+	began    time.Duration  // when this tab opened the table; earlier events are replayed
 	opened   *wirepb.Opened // nil = no event has arrived yet
 	hand     uint32
 	dealer   int
@@ -32,7 +32,7 @@ type stay struct {
 	moveOffered bool
 
 	offered      bool // an opponent's draw offer is open
-	offerPrompts int  // that the player has had under it
+	offerPrompts int  // prompts that the player has had while the draw offer was open
 
 	ended, released bool
 }
@@ -46,7 +46,7 @@ func (s *stay) waits() bool {
 	return s.opened != nil && !s.playing && !s.sitsOut && !s.ended && !s.moveOffered
 }
 
-// opponent is that of a table for two.
+// opponent returns the other player at a table with two fixed seats, or 0.
 func (s *stay) opponent() uint64 {
 	if len(s.opened.Seats) != 2 || s.open() {
 		return 0
@@ -251,7 +251,7 @@ func (p *person) playOpen() {
 	}
 }
 
-// playLong is play for town.fidget. The third person sits in only while that cannot get it a seat.
+// playLong replaces play during town.fidget. The third person sits in only briefly during a hand, to avoid being dealt in.
 func (p *person) playLong() {
 	t, s := p.t, p.stay
 	switch fidgets := p.index == 3; {

@@ -70,7 +70,7 @@ func TestPeople(t *testing.T) {
 	}
 }
 
-// pastime is what the people do during one evening.
+// pastime is the feature that the players use during one phase (an "evening") of the test.
 type pastime int
 
 const (
@@ -85,11 +85,11 @@ const (
 const (
 	population   = 6
 	eveningLasts = 30 * time.Second
-	fidgetEvery  = 16 // seeds, because that takes five minutes of play
+	fidgetEvery  = 16 // town.fidget runs once in this many seeds, because it takes over five simulated minutes
 	turnLimit    = 3 * time.Second
 	turnsInHand  = 4
 	matchTurn    = 30 * time.Minute
-	ratedLimit   = 2 // challenges of two players in 7 days
+	ratedLimit   = 2 // rated challenges allowed per pair of players in 7 days
 )
 
 // town is the scenario of TestPeople.
@@ -99,9 +99,9 @@ type town struct {
 	post
 	people  []*person
 	pastime pastime
-	chairs  int  // of the open queue's tables
+	chairs  int  // chairs at each of the open queue's tables
 	awake   bool // people come and go by themselves, and processes are killed
-	steady  bool // they no longer close tabs, idle, sit out or leave
+	steady  bool // players do not close tabs, idle, sit out or leave at random
 	// fidgeting means that two people play on, while a third sits in and out.
 	fidgeting bool
 }
@@ -180,7 +180,7 @@ func (t *town) thinOut() {
 	t.steady = false
 }
 
-// visit opens these people's tabs, and reports whether something comes about in time.
+// visit opens these people's tabs, and reports whether done becomes true in time.
 func (t *town) visit(done func() bool, within time.Duration, people ...*person) bool {
 	for _, p := range people {
 		if p.device == nil {
@@ -191,7 +191,7 @@ func (t *town) visit(done func() bool, within time.Duration, people ...*person) 
 	return done()
 }
 
-// fidget lasts longer than a table keeps the chair of a player who is not dealt in.
+// fidget has two people play while a third keeps sitting in and out, for up to a minute longer than idleLimit.
 func (t *town) fidget() {
 	t.pastime, t.fidgeting, t.steady, t.awake = openTables, true, true, true
 	t.visit(func() bool { return !t.fidgeting }, idleLimit+time.Minute, t.people[:3]...)

@@ -64,9 +64,9 @@ func TestTransfersUnderFaults(t *testing.T) {
 
 // whereabouts follows each match through the shards' logs.
 type whereabouts struct {
-	matchAt  map[game.TableID]game.TableID // by every table that has been seen
+	matchAt  map[game.TableID]game.TableID // the match of every table seen so far
 	runsAt   map[game.TableID]game.TableID // by match: its copy that is not frozen
-	ranAt    map[game.TableID]game.TableID // by match: the same, or the last such copy
+	ranAt    map[game.TableID]game.TableID // like runsAt, but kept while the match is frozen
 	frozenAt map[game.TableID]time.Duration
 	hops     map[game.TableID]int // by table: the transfers that have led to it
 	pending  int                  // transfers in the coordinator's state

@@ -14,13 +14,13 @@ import (
 type correspondent struct {
 	*player
 	s      *season
-	next   time.Duration           // of the next visit
-	joined int                     // queues
+	next   time.Duration           // time of the next visit
+	joined int                     // number of queues joined
 	tables map[uint64]game.TableID // by match: the table that the player has used last
 
-	// Of the current visit.
-	device *device         // on which it has begun
-	todo   []*wirepb.Match // to be opened
+	// State of the current visit.
+	device *device         // the device on which the visit began
+	todo   []*wirepb.Match // matches still to open
 	listed bool
 	moving int // moves without an answer
 }
@@ -110,8 +110,8 @@ func (p *correspondent) list(d *device) {
 
 func (p *correspondent) open(d *device) {
 	match := p.todo[0]
-	remembered := p.s.hops[game.TableID(match.Table)]-p.s.hops[p.tables[match.Id]] < 4 // by the coordinator, even after more transfers
-	if p.tables[match.Id] == 0 || !remembered || !p.s.chance(3) {                      // else as a client that has kept the match open since its last visit
+	remembered := p.s.hops[game.TableID(match.Table)]-p.s.hops[p.tables[match.Id]] < 4 // the coordinator can still resolve the old table ID
+	if p.tables[match.Id] == 0 || !remembered || !p.s.chance(3) {                      // otherwise reuse the old ID, like a client that kept the match open
 		p.tables[match.Id] = game.TableID(match.Table)
 	}
 	if p.todo = p.todo[1:]; p.moving > 0 {
@@ -121,7 +121,7 @@ func (p *correspondent) open(d *device) {
 	d.thinkSoon()
 }
 
-// read receives events up to the open prompt, and answers or forgets that. It does not wait for the answer before the next match.
+// read receives events up to the open prompt, and answers or ignores it. It opens the next match without waiting for the reply.
 func (p *correspondent) read(d *device) {
 	s, table := p.s, d.table
 	for {

@@ -17,7 +17,7 @@ type referee struct {
 	turns    map[turnKey]*turn
 	order    []*turn
 	open     map[game.TableID]*turn
-	downtime time.Duration // of the whole cluster, so far
+	downtime time.Duration // total time for which the whole cluster was down
 	finished map[game.TableID]bool
 	resigned map[game.TableID]bool
 	results  map[game.PlayerID]int
@@ -32,7 +32,7 @@ func newReferee() referee {
 
 // turnKey determines the id of a turn.started webhook.
 type turnKey struct {
-	table  game.TableID // the match's first
+	table  game.TableID // the match's original table
 	seat   int
 	prompt uint64
 }
@@ -41,13 +41,13 @@ type turn struct {
 	turnKey
 	player game.PlayerID
 	hand   uint32
-	moves  uint64        // that the seat had made before
-	began  time.Duration // in uptime
-	frozen time.Duration // in transfers
+	moves  uint64        // moves that the seat had made before this turn
+	began  time.Duration // season.uptime at the start of the turn
+	frozen time.Duration // time spent frozen in transfers
 
-	shard   game.GroupID // that has the match
-	term    uint64       // of that shard when the turn began or arrived there
-	leaders uint64       // new ones before that
+	shard   game.GroupID // the shard that hosts the match
+	term    uint64       // the shard's Raft term when the turn began or was transferred to it
+	leaders uint64       // leader changes during the turn on earlier shards
 
 	announcedAt     game.TableID
 	read, forgotten bool
@@ -56,8 +56,8 @@ type turn struct {
 // uptime is the time that counts against players.
 func (s *season) uptime() time.Duration { return s.now - s.downtime }
 
-// checkEnd checks the uptime at which a turn ends or is said to end. A message may take seconds, and a leader takes with it the time that
-// is in no log entry yet.
+// checkEnd checks the uptime of a turn's actual or announced end. It allows seconds for message delay, and for each leader change the
+// elapsed time that the old leader had not yet replicated.
 func (s *season) checkEnd(t *turn, what string, end time.Duration, mayBeEarlier bool) {
 	const skew, lostWithLeader = 10 * time.Second, doze + 5*time.Second
 	leaders := s.leadersOf(t)
@@ -210,7 +210,7 @@ func (s *season) conclude() {
 		if t.announcedAt == 0 {
 			s.book.violate("table %v: prompt %d of seat %d was never announced", t.table, t.prompt, t.seat)
 		}
-		s.book.table(t.table).ended[t.hand] = true // so the book demands it of the database
+		s.book.table(t.table).ended[t.hand] = true // so that the final check requires the hand in the database
 	}
 	if len(s.book.tables) != s.matches || len(s.finished) != s.matches {
 		s.book.violate("%d matches have started and %d finished, want %d", len(s.book.tables), len(s.finished), s.matches)

@@ -33,11 +33,11 @@ var (
 const (
 	day      = 24 * time.Hour
 	turnTime = 3 * day
-	doze     = 55 * time.Second // between the entries of an idle shard; the default would take five times as many
+	doze     = 55 * time.Second // interval between an idle shard's log entries; the default would need five times as many
 
 	correspondents = 4
-	firstMatches   = 20 // of each player, from the first day on
-	laterMatches   = 2  // of each player, after the upgrade
+	firstMatches   = 20 // matches per player that start on the first day
+	laterMatches   = 2  // matches per player that start after the upgrade
 	movesInMatch   = 20
 )
 
@@ -92,8 +92,8 @@ type season struct {
 	people   []*correspondent
 	visitor  *correspondent
 	builds   map[*node]uint32 // the game's version on each upgraded node
-	queues   int              // that the players enter
-	matches  int              // that must start and finish
+	queues   int              // number of queues that the players join
+	matches  int              // number of matches that must start and finish
 	happened map[string]int
 }
 
@@ -151,7 +151,7 @@ func (s *season) close() (moves int) {
 	return moves
 }
 
-// await runs until something has come about.
+// await runs the simulation until done returns true, and reports a violation after five simulated minutes.
 func (s *season) await(what string, done func() bool) {
 	if s.run(s.now+5*time.Minute, done); !done() {
 		s.book.violate("waited in vain until %s", what)
@@ -169,7 +169,7 @@ func (s *season) sleep(until time.Duration) {
 // is over.
 func (s *season) rest(casualty bool) {
 	s.calm = true
-	s.sleepless(time.Second + 10*time.Millisecond) // what has been killed restarts
+	s.sleepless(time.Second + 10*time.Millisecond) // let killed processes restart
 	s.endFaults()
 	s.await("all groups are in sync", s.inSync)
 	if casualty {
@@ -181,7 +181,7 @@ func (s *season) rest(casualty bool) {
 	for _, g := range s.groups {
 		for _, r := range g.replicas {
 			if r.live() && s.chance(2) {
-				if len(s.builds) > 0 { // replicas encode a position as the version that has computed it
+				if len(s.builds) > 0 { // snapshots may differ: a position's encoding depends on the game version that computed it
 					clear(s.book.images)
 				}
 				r.keep()
@@ -196,7 +196,7 @@ func (s *season) inSync() bool {
 	for _, g := range s.groups {
 		l := g.leader()
 		if g.id != game.Coordinator && len(s.groups[0].leader().n.coord.View().Wanted(g.id)) == 0 {
-			continue // it has closed
+			continue // the shard is closed
 		}
 		if l == nil || l.n.announced[uint32(g.id)].GetTerm() != l.term || slices.ContainsFunc(g.replicas, func(r *replica) bool {
 			return r.live() && l.conf().has(r.n.server()) && r.applied != l.last()

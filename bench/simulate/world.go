@@ -18,7 +18,7 @@ import (
 type world struct {
 	seed          uint64
 	rand          *rand.Rand
-	now           time.Duration // since the beginning
+	now           time.Duration // simulated time since the run began
 	queue         events
 	steps         uint64
 	trace         io.Writer // nil = no trace
@@ -31,7 +31,7 @@ type world struct {
 	giveUpAfter time.Duration // the nodes' --give-up-after
 	tendDelay   time.Duration // added to the intervals of the nodes' membership work
 	wakeAt      time.Duration // see poll
-	scenario    scenario      // nil = live rounds
+	scenario    scenario      // nil = the default scenario, in which players queue for live rounds
 
 	gate func(*gateway) session.Upstream // stands between a gateway's sessions and its links; optional
 
@@ -98,7 +98,7 @@ func (w *world) after(d time.Duration, f func()) {
 	heap.Push(&w.queue, event{w.now + max(d, 0), w.queue.seq, f})
 }
 
-// run runs scheduled events until that time, or until done.
+// run executes the events that are due by until. It stops early on a violation or if done, which may be nil, returns true.
 func (w *world) run(until time.Duration, done func() bool) {
 	for len(w.queue.heap) > 0 && w.queue.heap[0].at <= until && !w.book.broken() {
 		e := heap.Pop(&w.queue).(event)
@@ -196,9 +196,9 @@ type stepper struct {
 	p    *process
 	step func() time.Duration
 	at   time.Duration
-	gen  uint64 // of the newest schedule
+	gen  uint64 // incremented by each reschedule, to invalidate the earlier timer
 	set  bool
-	// polls means that its timer is suspended while the world sleeps.
+	// polls suspends the stepper's timer until world.wakeAt; see world.poll.
 	polls bool
 }
 

@@ -42,12 +42,12 @@ type book struct {
 	size        int        // bytes in open and queue
 	ending      bool
 	result      audit.Result
-	unreachable int       // prompts, including those beyond maxUnreachable
+	unreachable int       // prompts that timed out while the player was cut off, including those beyond maxUnreachable
 	failure     error     // error of the latest audit attempt; nil = it succeeded
 	progress    time.Time // time of the latest successful audit, or of the call of finish
 	skipped     int       // tables that could not be audited
-	err         error     // why the first of them could not
-	swept       time.Time // see stayed
+	err         error     // error of the first skipped table
+	swept       time.Time // when stayed last looked for overdue batches
 	samples     map[game.TableID]sample
 }
 
@@ -64,7 +64,7 @@ type chapter struct {
 	companions int // seats to expect; 0 = unknown
 	queued     time.Time
 	attempts   int
-	stays      bool     // the seats are stays at an open table
+	stays      bool     // each seat records one player's visit (a "stay") to an open table
 	releases   []func() // functions that release the stays' records on the shelf
 }
 

@@ -16,10 +16,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The node packages bring a pool that starts with the process.
+// IgnoreCurrent skips a goroutine pool that the node packages' imports start at init.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m, goleak.IgnoreCurrent()) }
 
-// nothing is a database without results that notes what it is asked for.
+// nothing is a fake, empty database that records which tables were requested.
 type nothing struct {
 	mu    sync.Mutex
 	asked []game.TableID
@@ -175,7 +175,7 @@ func TestSampleIsCompared(t *testing.T) {
 		b.left(1, played(1), 1)
 		b.finish()
 		b.start(t.Context(), 1).Wait()
-		// The one event of played is no message, which counts too.
+		// The single event from played is not a valid message, so it counts as wrong too.
 		if got := b.result.EventsWrong; got != want {
 			t.Errorf("%q: %d events wrong: %q", given, got, b.result.Notes)
 		}

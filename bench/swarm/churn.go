@@ -31,7 +31,7 @@ type departure uint8
 
 const (
 	staying  departure = iota
-	atPrompt           // in the next hand, instead of answering
+	atPrompt           // leave in the next hand, instead of answering a prompt
 	atOnce
 )
 

@@ -19,12 +19,12 @@ const (
 	legs
 )
 
-// comeback divides the time of a return among its legs. A leg may be repeated. The zero value has no open return.
+// comeback times the stages (legs) of a seated player's reconnection. A leg may be repeated. The zero value is idle.
 type comeback struct {
 	mu    sync.Mutex
-	since time.Time // start of the current leg; zero = no return is open
+	since time.Time // start of the current leg; zero = not reconnecting
 	leg   leg
-	call  uint64 // whose reply ends the current leg
+	call  uint64 // id of the call whose reply ends the current leg
 	spent [legs]time.Duration
 }
 
@@ -35,7 +35,7 @@ func (c *comeback) enterLocked(next leg, now time.Time) {
 	c.since, c.leg, c.call = now, next, 0
 }
 
-// lost opens a return, or sets the open one back.
+// lost starts timing a reconnection, or returns the current one to the connecting leg.
 func (c *comeback) lost(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,7 +57,7 @@ func (c *comeback) sent(e *wirepb.Envelope, now time.Time) {
 	}
 }
 
-// received reports whether the message completes the return.
+// received reports whether the message completes the reconnection.
 func (c *comeback) received(e *wirepb.Envelope, now time.Time) (back bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -75,7 +75,7 @@ func (c *comeback) received(e *wirepb.Envelope, now time.Time) (back bool) {
 	return false
 }
 
-// end records the open return, if any.
+// end records the reconnection in progress, if any.
 func (c *comeback) end(m *meter, now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

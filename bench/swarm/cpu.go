@@ -20,7 +20,7 @@ type cpuMeter struct {
 	spent map[string]*spent // by target.Look.Key
 	self  time.Duration
 	at    time.Time  // time of the last sample
-	used  [3]float64 // CPU seconds until then: gateways, nodes, this process
+	used  [3]float64 // CPU seconds at the last sample: gateways, nodes, this process
 	cores report.CPU // cores in use between the last two samples
 	held  report.CPU // MB of memory
 	seen  func([]target.Look)

@@ -108,7 +108,7 @@ func TestDecideOnNonsense(t *testing.T) {
 	}
 }
 
-// What a player's thought costs the swarm, and with it the cluster beside it.
+// Measures the CPU cost of choosing a move, which competes with a cluster on the same machine.
 func BenchmarkDecide(b *testing.B) {
 	g := newGame(b)
 	asked, _ := hand(b, g, 1)

@@ -15,7 +15,7 @@ import (
 type watch struct {
 	mu   sync.Mutex
 	kept outage.Keeper
-	late []report.Period // see missed
+	late []report.Period // periods in which the load generator was late with a move; see missed
 	due  atomic.Uint32   // bits of the samplers that have not seen the latest change
 }
 

@@ -22,7 +22,7 @@ const (
 type lagMeter struct {
 	mu     sync.Mutex
 	phase  report.Latency
-	step   time.Duration   // the longest since recent was called
+	step   time.Duration   // longest lag since the last call of recent
 	stalls []report.Period // in order and disjoint
 	reads  []report.Period // from when the oldest byte of each read was due until that read, in order
 	next   time.Time       // when the first unread byte is due; zero = none has been read

@@ -25,7 +25,7 @@ func TestLagOfAStall(t *testing.T) {
 	if stalled := (report.Phase{LagMS: m.endPhase()}); !stalled.Starved() || m.recent() != 2*time.Second || m.recent() != 0 {
 		t.Errorf("stalled: %v", stalled.LagMS)
 	}
-	// The audit does not blame the cluster for a prompt that timed out in that time.
+	// The audit does not blame the cluster for a prompt that timed out while the load generator was stalled.
 	if whole, part, none := p.out(at(0), at(20)), p.out(at(11), at(11.5)), p.out(at(13), at(20)); whole != 2*time.Second || part != time.Second/2 || none != 0 {
 		t.Errorf("out for %v, %v and %v", whole, part, none)
 	}

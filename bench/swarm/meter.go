@@ -30,13 +30,13 @@ type meter struct {
 	moving      atomic.Int64              // notices that a table is moving to another node
 	ramped      atomic.Int64              // moves acknowledged when steady play began
 	played      atomic.Int64              // moves acknowledged when the play ended
-	over        atomic.Pointer[time.Time] // since when; nil = not yet
+	over        atomic.Pointer[time.Time] // when steady play ended; nil = not yet
 
-	early      atomic.Int64 // moves before their time
+	early      atomic.Int64 // open-loop moves sent ahead of schedule, so that their prompts would not time out
 	missing    atomic.Int64 // moves that were due when the play ended
-	unanswered atomic.Int64 // moves
+	unanswered atomic.Int64 // moves that were never answered
 
-	stripes [8]stripe // by player, so that they do not wait for each other
+	stripes [8]stripe // sharded by player, to reduce lock contention
 
 	mu     sync.Mutex
 	step   *report.Latency // move latencies since the timeline's last point; nil = none
@@ -45,11 +45,11 @@ type meter struct {
 	kept   map[string]map[int64]int64 // see report.Summary.Histograms
 	due    report.Latency             // move latencies from the scheduled time
 	errors map[string]int
-	losses map[string]int // of connections, by cause
+	losses map[string]int // lost connections, by cause
 
 	unseated report.Unseated
 	returns  int
-	legs     [legs]report.Latency // of those returns
+	legs     [legs]report.Latency // time spent in each stage of the seated players' reconnections
 }
 
 type stripe struct {

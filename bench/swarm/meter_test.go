@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Latencies are those of the moves that were made during the play, whenever they were answered. Gaps and counts are of all.
+// Latencies cover the moves sent during steady play, whenever they were answered. Gaps and counts include the wind-down.
 func TestPlayingOutIsNoLatency(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var m meter

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What a woken process could say too late is counted, whatever it is.
+// The audit counts every kind of stale push that a paused process could send when it resumes.
 func TestStrays(t *testing.T) {
 	here, gone := game.MakeTableID(1, 2), game.MakeTableID(1, 1)
 	event := func(table game.TableID, kind wirepb.Push_Kind, number uint64) *wirepb.Push {
@@ -90,8 +90,8 @@ func TestAttachWithEventsInFlight(t *testing.T) {
 	}
 }
 
-// What is said after the run's end, to a seat that the grace has broken off, is no stray; while the
-// others still play, that seat goes on listening.
+// A seat that the wind-down's time limit interrupted keeps recording pushes while others play. Pushes after the end of the run
+// do not count as misdirected.
 func TestBrokenOff(t *testing.T) {
 	table := game.MakeTableID(1, 2)
 	s := &Swarm{book: newBook(nil, 1), cfg: Config{Acknowledged: func(game.TableID, game.PlayerID, audit.Move) {}}}

@@ -34,8 +34,8 @@ type player struct {
 	newest  atomic.Pointer[client.Client] // the current client, for the auditors; closed while the player has vanished
 	gateway atomic.Pointer[string]        // name of the gateway that it is connected to
 	absent  atomic.Bool                   // the ramp-up ended before its login
-	lost    atomic.Bool                   // it has lost a connection
-	closing atomic.Bool                   // it is closing its client to vanish
+	lost    atomic.Bool                   // the player has lost a connection at least once
+	closing atomic.Bool                   // the player is disconnecting on purpose; see vanish
 	seat    atomic.Pointer[seat]          // records the pushes of the current table; nil = at no table
 	moving  atomic.Uint64                 // table of the unanswered move, or 0
 	movedAt atomic.Int64                  // when that move was sent, in nanoseconds since Swarm.made
@@ -47,12 +47,12 @@ type player struct {
 	parking  parking
 	sitting  *sitting // nil between rounds; owned by run
 	refusals int      // refusals in a row; owned by run
-	cut      *sitting // which the end of the grace has broken off; owned by run, and then by Run
+	cut      *sitting // the sitting that the wind-down's time limit interrupted; owned by run, and then by Run
 
 	// owned by run, and then by Run
 	seating    seating
-	readySince time.Time    // for a hand at an open table; zero = the player is in a hand, or away
-	earlier    client.Stats // of the clients that the player has closed
+	readySince time.Time    // start of the wait for a hand at an open table; zero = not waiting
+	earlier    client.Stats // statistics of the clients that the player has closed
 }
 
 // seat records a player's time at one table.
@@ -331,7 +331,7 @@ func (p *player) queue(ctx, queueing context.Context) (game.TableID, error) {
 	if err != nil {
 		if game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_AT_TABLE {
 			p.s.meter.failed(err)
-			return p.boundTo(p.client.Table()), nil // back to it
+			return p.boundTo(p.client.Table()), nil // return to the player's table
 		}
 		return 0, err
 	}

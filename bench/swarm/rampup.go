@@ -18,7 +18,7 @@ import (
 
 const (
 	maxLogins  = 32 // limit on logins in flight
-	spareFiles = 18 // for the database, the status endpoints, the lag probe and the output
+	spareFiles = 18 // file descriptors for the database, the status endpoints, the lag probe and the output
 )
 
 var errStopped = errors.New("stopped before the run started")
@@ -122,7 +122,7 @@ func (s *Swarm) rampUp(ctx context.Context, login func(*player, context.Context)
 			defer cancel()
 			err := login(p, ctx)
 			mu.Lock()
-			took.Record(time.Since(start)) // also if it has not ended
+			took.Record(time.Since(start)) // failed and cancelled logins count too
 			mu.Unlock()
 			if err != nil {
 				if ctx.Err() != nil {

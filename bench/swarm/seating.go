@@ -8,7 +8,7 @@ import (
 
 // seating times a player's wait for a table. A wait continues across refused joins and ended tickets.
 type seating struct {
-	since time.Time    // of the first join; zero = the player is not waiting
+	since time.Time    // time of the first join attempt; zero = the player is not waiting
 	last  game.TableID // the player's latest table
 }
 

@@ -15,7 +15,7 @@ import (
 
 const (
 	shelveEvery = time.Second
-	shelvePage  = 1000 // settlements
+	shelvePage  = 1000 // settlements per query
 )
 
 // shelf keeps the records of hands at open tables until the stays that have seen them are audited. A stay can outlast

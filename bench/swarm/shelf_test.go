@@ -85,7 +85,7 @@ func TestArchivedRecordsOfAnOpenTable(t *testing.T) {
 	})
 }
 
-// closing has no records before its open table closes.
+// closing is a fake record source that fails until its open table closes, at the given time.
 type closing struct{ at time.Time }
 
 func (c closing) take(context.Context, game.TableID, game.PlayerID) (map[uint32]audit.Hand, error) {

@@ -82,7 +82,7 @@ type Swarm struct {
 
 	// owned by play
 	terms     map[uint32]uint64 // Raft terms by group when steady play began
-	elections *int              // elections since then; nil = unknown
+	elections *int              // elections during steady play; nil = unknown
 }
 
 // New checks cfg and finds the cluster.
@@ -338,7 +338,7 @@ func (s *Swarm) closeAll() {
 
 // Config configures a swarm. Only State or Addr must be set.
 type Config struct {
-	State       string   // state file of the cluster; "" = it has none
+	State       string   // the cluster's state file; optional if Addr is set
 	Addr        string   // gateway address; overrides that of the state file
 	DB          string   // DSN of the database; overrides that of the state file
 	Status      []string // status endpoints of nodes and gateways, for use without a state file
@@ -356,7 +356,7 @@ type Config struct {
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
 	Hands       uint32        // hands per round; default 1
 	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
-	Vanish      float64       // share of those departures in which the player disconnects and keeps the chair, from 0 to 1
+	Vanish      float64       // share of departures from open tables in which the player disconnects and keeps the chair, from 0 to 1
 	Pace        time.Duration // mean thinking time, exponential; 0 = at once
 	Rate        float64       // moves a second of all players together, instead of Pace: an open loop; 0 = none
 	SpawnRate   float64       // logins per second; 0 = unlimited

@@ -58,7 +58,7 @@ func TestMeter(t *testing.T) {
 		m.move(i, wirepb.Code_OK, time.Duration(i+1)*time.Millisecond)
 	}
 	m.freeze()
-	m.move(3, wirepb.Code_OK, 2*time.Millisecond) // played out
+	m.move(3, wirepb.Code_OK, 2*time.Millisecond) // answered in the wind-down
 	m.move(3, wirepb.Code_PROMPT_GONE, 90*time.Millisecond)
 	m.failed(game.Errorf(wirepb.Code_BUSY, "x"))
 	m.failed(errors.New("x"))
@@ -67,7 +67,7 @@ func TestMeter(t *testing.T) {
 	if sum.MovesAcked != 21 || sum.MovesPerS != 10 {
 		t.Errorf("%d moves, %v a second", sum.MovesAcked, sum.MovesPerS)
 	}
-	// A refused move was waited for, too.
+	// The wait for a rejected move counts towards the longest gap, but not towards latency.
 	if sum.LongestGapMS != 90 || sum.MoveLatencyMS.Max > 21 {
 		t.Errorf("gap %v, latency %+v", sum.LongestGapMS, sum.MoveLatencyMS)
 	}
@@ -89,7 +89,7 @@ func writeState(t *testing.T, s cluster.State) string {
 	return file
 }
 
-// What this process burns must show as what a node burned, and as the swarm's own.
+// The test process is listed as node-1, so its CPU time must count both for the nodes and for the swarm.
 func TestCPUMeter(t *testing.T) {
 	file := writeState(t, cluster.State{Processes: []cluster.Process{
 		{Name: "node-1", Role: "node", PID: os.Getpid()}, {Name: "node-2", Role: "node"}, {Name: "gateway-1", Role: "gateway", PID: 1 << 30},
@@ -100,7 +100,7 @@ func TestCPUMeter(t *testing.T) {
 	}
 	m.end()
 	c := m.perMove(1000)
-	if c.Nodes < 30 || c.Swarm < 50 || c.Gateway != 0 { // ticks are of 10 ms
+	if c.Nodes < 30 || c.Swarm < 50 || c.Gateway != 0 { // a clock tick is 10 ms
 		t.Errorf("%+v", c)
 	}
 	if m.perMove(0) != (report.CPU{}) {
@@ -167,7 +167,7 @@ func TestLedger(t *testing.T) {
 			t.Errorf("hand %d: %+v", hand, h)
 		}
 	}
-	// The round of table 2 still runs: settled, but nobody reads its archive.
+	// Table 2's round is still running: its hand is settled, but the archive is not readable yet.
 	hands, err = l.take(ctx, 2, 12)
 	if err != nil || len(hands[1].Scores) != 1 || hands[1].Archive != nil {
 		t.Errorf("%+v, %v", hands, err)

@@ -14,7 +14,7 @@ const (
 	slack = 50 * time.Millisecond
 
 	defaultGrace = time.Minute
-	maxWindDown  = 30 * time.Minute // without Config.Grace
+	maxWindDown  = 30 * time.Minute // time limit if Config.Grace is 0
 )
 
 // throttle finds the move rate of the wind-down, in the manner of congestion control: it starts at the rate of steady play,
@@ -43,7 +43,7 @@ type pacer struct {
 	thinking atomic.Int64  // number of players that are thinking now
 	unpaced  atomic.Int64  // moves made without a permit, because their think time was over
 
-	slowAbove      atomic.Int64 // nanoseconds
+	slowAbove      atomic.Int64 // latency above which a move counts as slow, in nanoseconds
 	answered, slow atomic.Int64 // moves since the last adjustment
 }
 

@@ -27,9 +27,9 @@ import (
 type Target struct {
 	State  string   // state file of a local cluster; "" = none
 	Addr   string   // gateway address; overrides the state file's
-	DB     string   // database DSN; overrides the state file's; "" = no database access without one
+	DB     string   // database DSN; overrides the state file's; optional
 	Status []string // the processes' status endpoints, if there is no state file
-	// StatusToken is their token, if they need one.
+	// StatusToken is the token for the Status endpoints, if they need one.
 	StatusToken string
 }
 
@@ -184,7 +184,7 @@ func (t Target) ask(ctx context.Context, page string) (l Look, err error) {
 	return l, nil
 }
 
-// hostOf is the host and port in a page's address.
+// hostOf returns the host and port of a status URL.
 func hostOf(page string) string {
 	if _, rest, found := strings.Cut(page, "://"); found {
 		page = rest

@@ -33,7 +33,7 @@ type way struct {
 
 // standing is a running setup.
 type standing struct {
-	addr func(transport string) string // for clients
+	addr func(transport string) string // the address that clients connect to
 	used func() (proxy, backend time.Duration, err error)
 	stop func() error
 }

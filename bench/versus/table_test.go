@@ -20,14 +20,14 @@ func TestParseLoad(t *testing.T) {
 	}
 }
 
-// Ratios are of the same round, to the HAProxy that costs less by the median.
+// Ratios compare runs of the same round. The baseline is the HAProxy setup with the lower median CPU time.
 func TestCompare(t *testing.T) {
 	var runs []Run
 	load := Load{Connections: 10}
 	add := func(round int, who string, whole, proxy float64) {
 		runs = append(runs, Run{Who: who, Load: load, Round: round, WholeUS: whole, ProxyUS: proxy, Echo: echo.Result{RoundTrips: 1}})
 	}
-	for round, slow := range []float64{1, 2, 10} { // the machine's
+	for round, slow := range []float64{1, 2, 10} { // the machine's slowdown in each round
 		add(round+1, "direct", 10*slow, 0)
 		add(round+1, "HAProxy, 1 thread", 40*slow, 20*slow)
 		add(round+1, "HAProxy, 2 threads", 30*slow, 16*slow)

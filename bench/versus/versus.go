@@ -96,7 +96,7 @@ type Result struct {
 	Missing  []string `json:"missing"`    // the setups that could not run, with the reason
 	Tables   []Table  `json:"tables"`     // one for each load
 	Runs     []Run    `json:"runs"`       // in the order in which they were made
-	Duration float64  `json:"duration_s"` // of each measurement
+	Duration float64  `json:"duration_s"` // seconds per measurement
 }
 
 // Runner runs a comparison. Create it with New, and call Run once.

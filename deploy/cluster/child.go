@@ -88,7 +88,7 @@ type run struct {
 
 	// May be read once reported is closed.
 	addresses map[string]string
-	err       error // why it does not serve
+	err       error // why the process failed to start
 
 	left bool // the node has left the cluster; may be read once exited is closed
 

@@ -25,17 +25,17 @@ func TestMain(m *testing.M) {
 			os.Exit(1)
 		}
 	case len(os.Args) == 3 && os.Args[1] == "hold":
-		os.Open(os.Args[2]) // returns once somebody opens it for writing
+		os.Open(os.Args[2]) // blocks until the test opens the named pipe for writing
 	default:
 		os.Exit(m.Run())
 	}
 }
 
-// pretend is a child that serves nothing. Files in the cluster's folder control it: NAME.refuse makes it
+// pretend is a fake child that serves nothing. Files in the data directory control it: NAME.refuse makes it
 // fail; the pipe NAME.start delays its readiness until the pipe is opened; with the pipe NAME.hold, a
 // process that no signal reaches keeps its standard output open after its death, so that the
 // supervisor does not notice the death until the pipe is opened; once the pipe NAME.leave is opened, it
-// says that the cluster has let it go, and ends. A folder of its own shows that it has run.
+// reports that it has left the cluster, and exits. A directory of its own shows that it has run.
 func pretend() error {
 	line, err := bufio.NewReader(os.Stdin).ReadBytes('\n')
 	if err != nil {
@@ -66,7 +66,7 @@ func pretend() error {
 	if text, err := os.ReadFile(filepath.Join(spec.Data, "leader")); err == nil {
 		link = string(text)
 	}
-	_, err = os.Stat(file + ".leave") // before it is ready: from then on a test may open the pipe, which takes it away
+	_, err = os.Stat(file + ".leave") // check before reporting ready: after that, a test may open the pipe, which renames it
 	leaves := err == nil
 	fmt.Printf("{\"addresses\":{\"link\":%q}}\n", link)
 	if leaves {
@@ -88,7 +88,7 @@ func awaitPipe(file string) error {
 	return nil
 }
 
-// fake is a supervisor of children that only pretend: a registry, three nodes and a gateway.
+// fake is a real supervisor whose children are fakes; see pretend.
 type fake struct {
 	*testing.T
 	*Supervisor
@@ -175,7 +175,7 @@ func (f fake) process(name string) Process {
 }
 
 // TestStartAfterKill: a child that is dead but was not waited for does not count as running, and a start
-// waits for it and starts it again, whoever has killed it and with whichever command it is started.
+// reaps and restarts it, for every way of killing and of starting it.
 func TestStartAfterKill(t *testing.T) {
 	const name = "node-2"
 	kills := map[string]func(f fake) error{
@@ -246,7 +246,7 @@ func TestStartOfOneThatStays(t *testing.T) {
 	t.Parallel()
 	f := newFake(t, Config{})
 	f.startAll()
-	for _, signal := range []syscall.Signal{syscall.SIGSTOP, syscall.SIGTERM} { // the paused process does not see the second one
+	for _, signal := range []syscall.Signal{syscall.SIGSTOP, syscall.SIGTERM} { // the paused process does not handle the SIGTERM
 		if err := f.Kill("node-2", signal); err != nil {
 			t.Fatal(err)
 		}
@@ -382,7 +382,7 @@ func TestKillTwice(t *testing.T) {
 	if err := f.Kill("node-1", syscall.SIGKILL); !errors.Is(err, ErrNotRunning) {
 		t.Errorf("the second time: %v", err)
 	}
-	if err := f.KillAll(syscall.SIGKILL); err != nil { // the others
+	if err := f.KillAll(syscall.SIGKILL); err != nil { // succeeds, because the other children still run
 		t.Error(err)
 	}
 	if err := f.KillAll(syscall.SIGKILL); !errors.Is(err, ErrNotRunning) {

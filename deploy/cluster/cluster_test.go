@@ -43,7 +43,7 @@ func TestSupervised(t *testing.T) {
 	}
 }
 
-// TestFolder: a folder serves one cluster at a time, and always with its first number of nodes.
+// TestFolder: a data directory serves one cluster at a time, and Config.Nodes must match the nodes that it holds.
 func TestFolder(t *testing.T) {
 	dir := t.TempDir()
 	cfg := Config{Executable: "unused", Data: dir, Nodes: 2, Listen: "127.0.0.1:0", State: filepath.Join(dir, "state.json")}

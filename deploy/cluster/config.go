@@ -20,7 +20,7 @@ import (
 
 // Limits of a local cluster.
 const (
-	MaxNodes    = 32 // at the same time
+	MaxNodes    = 32 // nodes at any one time
 	MaxGateways = 8
 )
 
@@ -32,7 +32,7 @@ type Config struct {
 	// RoleArgument; its main must then call RunRole.
 	Executable string
 
-	Nodes    int    // 1..MaxNodes; default: those of Data, or 3 if it has none
+	Nodes    int    // 1..MaxNodes; default: as many as the cluster in Data has, or 3 for a new cluster
 	Gateways int    // 1..MaxGateways, sharing Listen by SO_REUSEPORT; default 1
 	Listen   string // the clients' address; default 127.0.0.1:7700; if it is busy, a free port of the host is used
 

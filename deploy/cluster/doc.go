@@ -13,6 +13,6 @@
 // cluster runs on one machine only. A game's main package imports it for Main. Within this module, only deploy,
 // bench and tests may import it.
 //
-// The package never acts on a state that a signal is about to change. A start or wipe waits up to 15 s for a process that is
+// The package never acts on a state that a signal is about to change. A start or wipe waits up to 25 s for a process that is
 // exiting.
 package cluster

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestWipeRefused: processes without a disk, and clusters that cannot replace one.
+// Wipe rejects processes that are not nodes, and clusters too small to replace a lost disk.
 func TestWipeRefused(t *testing.T) {
 	s := &Supervisor{nodes: newRoster(3), data: t.TempDir(), children: []*child{
 		{name: "registry", role: roleRegistry}, {name: "node-1", role: roleNode},

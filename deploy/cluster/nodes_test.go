@@ -22,13 +22,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// leader answers for a coordinator that does what it is told at once.
+// leader is a fake coordinator leader that applies each membership change immediately.
 type leader struct {
 	mu     sync.Mutex
 	reply  *linkpb.NodesReply
-	asked  []*linkpb.Nodes // changes
+	asked  []*linkpb.Nodes // the changes requested so far
 	refuse string          // a change is refused with this detail
-	quick  bool            // a node is let go as soon as it is to be drained
+	quick  bool            // a drain removes the node immediately
 }
 
 func (l *leader) do(f func(*leader)) {
@@ -69,7 +69,7 @@ func members(names ...string) *linkpb.NodesReply {
 	return r
 }
 
-// led is a fake cluster whose nodes all have the link of one leader.
+// led returns a fake cluster in which every node's link address points to one fake leader.
 func led(t *testing.T) (fake, *Client, *leader) {
 	f := newFake(t, Config{Respawn: true})
 	creds, err := peer.Load(Keys(f.data).Certs("node-1"), nil)
@@ -167,7 +167,7 @@ func TestAdd(t *testing.T) {
 	}
 }
 
-// TestDrainedNodeEnds: the process of a node that the cluster has let go is not missed, and its data are deleted.
+// TestDrainedNodeEnds: a node that has left the cluster does not count as down, and its data is deleted.
 func TestDrainedNodeEnds(t *testing.T) {
 	t.Parallel()
 	f, c, l := led(t)
@@ -192,10 +192,10 @@ func TestDrainedNodeEnds(t *testing.T) {
 	if err := c.Start(t.Context(), "node-2"); err == nil {
 		t.Error("it is started again")
 	}
-	f.startAll() // nobody is missing
+	f.startAll() // must not report the drained node as missing
 }
 
-// TestDeadNodeIsReleased: a node that was dead when the cluster let it go leaves the list too; not before, and not one that stays.
+// TestDeadNodeIsReleased: the supervisor removes a dead node from its process list only once the node is no longer a member.
 func TestDeadNodeIsReleased(t *testing.T) {
 	t.Parallel()
 	f, c, l := led(t)
@@ -222,7 +222,7 @@ func TestDeadNodeIsReleased(t *testing.T) {
 	}
 }
 
-// TestRefusedDrain: the coordinator's words reach the caller, and nothing has changed.
+// TestRefusedDrain: the coordinator's error message reaches the caller, and nothing changes.
 func TestRefusedDrain(t *testing.T) {
 	t.Parallel()
 	f, c, l := led(t)
@@ -234,7 +234,7 @@ func TestRefusedDrain(t *testing.T) {
 	f.is("node-2", serving)
 }
 
-// An operator who has learned that a certificate is revoked does not forget it over an answer without a member list.
+// The operator client keeps a known certificate revocation when a later reply has no member list.
 func TestRevokedStaysRevoked(t *testing.T) {
 	t.Parallel()
 	f, c, l := led(t)
@@ -288,7 +288,7 @@ func TestRevokedStaysRevoked(t *testing.T) {
 	}
 }
 
-// TestScale: the youngest nodes go first, and one after the other; copies are given up only where too few nodes stay.
+// TestScale: the newest nodes are drained first, one at a time. Shards lose replicas only if too few nodes remain.
 func TestScale(t *testing.T) {
 	t.Parallel()
 	f, c, l := led(t)
@@ -296,7 +296,7 @@ func TestScale(t *testing.T) {
 	if _, err := c.Add(t.Context(), 1, ""); err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"node-2", "node-3", "node-4"} { // they could not end by themselves
+	for _, name := range []string{"node-2", "node-3", "node-4"} { // these fake nodes would not exit when drained
 		if err := f.Kill(name, syscall.SIGKILL); err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/peer"
 )
 
-// A process gets what it needs of mounted secrets, which a group may read, and nothing by which it could be another one.
+// From group-readable mounted secrets, a process gets the files that it needs, and none that would let it impersonate another.
 func TestProvision(t *testing.T) {
 	from := filepath.Join(t.TempDir(), "secrets")
 	keys, err := MakeKeys(from, "")
@@ -74,7 +74,7 @@ func TestProvision(t *testing.T) {
 	}
 }
 
-// Where cert-manager makes certificates, no pod has the authority.
+// When cert-manager issues the certificates, no pod has the CA's key.
 func TestProvisionWithoutAuthority(t *testing.T) {
 	keys, err := MakeKeys(filepath.Join(t.TempDir(), "secrets"), "")
 	if err != nil {

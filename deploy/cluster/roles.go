@@ -80,7 +80,7 @@ type roleSpec struct {
 	Trust                     []netip.Prefix // see Config.Trust
 	TLS                       string         `json:",omitempty"` // directory with a gateway's certificate for clients
 	Expect                    int            // number of nodes that start the cluster; 0 = the node joins one
-	Zone                      string         `json:",omitempty"` // of a node
+	Zone                      string         `json:",omitempty"` // a node's failure domain
 	Sync                      bool
 	KeepLog                   uint64
 	Database                  string

@@ -16,7 +16,7 @@ import (
 // rosterFile is in the data directory of every cluster that has started.
 const rosterFile = "nodes.json"
 
-// maxRoster limits its size, in bytes.
+// maxRoster limits the size of rosterFile, in bytes.
 const maxRoster = 64 << 10
 
 // roster lists the nodes that run here. They are called node-1, node-2 and so on. Names are never reused, because a
@@ -24,7 +24,7 @@ const maxRoster = 64 << 10
 type roster struct {
 	First int          `json:"first"` // number of nodes that bootstrapped the cluster; they have the lowest numbers
 	Last  int          `json:"last"`  // highest number ever assigned
-	Nodes []rosterNode `json:"nodes"` // by number
+	Nodes []rosterNode `json:"nodes"` // sorted by number
 }
 
 type rosterNode struct {

@@ -12,7 +12,7 @@ func TestRosterOfOldFolder(t *testing.T) {
 	for _, test := range []struct {
 		folders []string
 		wanted  int
-		has     int // 0 = refused
+		has     int // expected number of nodes; 0 = an error
 	}{
 		{nil, 0, 3},
 		{nil, 5, 5},
@@ -36,7 +36,7 @@ func TestRosterOfOldFolder(t *testing.T) {
 	}
 }
 
-// TestNamesAreNew: a name is not used twice, also after a restart; and only those that began the cluster wait for each other.
+// TestNamesAreNew: node names are never reused, even after a restart, and only the initial nodes wait for each other to bootstrap.
 func TestNamesAreNew(t *testing.T) {
 	data := t.TempDir()
 	r := newRoster(3)

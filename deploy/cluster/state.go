@@ -17,9 +17,9 @@ import (
 // owner can read the file, because Token permits killing the processes.
 type State struct {
 	Processes []Process `json:"processes"`
-	Address   string    `json:"address"` // of the gateways, for clients
-	Control   string    `json:"control"` // of the supervisor
-	Token     string    `json:"token"`   // for Control
+	Address   string    `json:"address"` // the gateways' address for clients
+	Control   string    `json:"control"` // address of the supervisor's control API
+	Token     string    `json:"token"`   // bearer token for the control API
 	// StatusToken is the token for the processes' status endpoints.
 	StatusToken string `json:"status_token"`
 	Supervisor  int    `json:"supervisor"` // pid
@@ -39,7 +39,7 @@ type Process struct {
 	Name      string            `json:"name"`
 	Role      string            `json:"role"`             // database, registry, redis, node or gateway
 	PID       int               `json:"pid"`              // 0 = not running
-	Ending    bool              `json:"ending,omitempty"` // told to end, or dead but not waited for
+	Ending    bool              `json:"ending,omitempty"` // signalled to stop, failed to start, or dead but not yet reaped
 	Addresses map[string]string `json:"addresses"`        // by purpose: client, link, status, admin, registry, mysql, redis
 }
 

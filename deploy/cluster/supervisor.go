@@ -50,7 +50,7 @@ type Supervisor struct {
 	services    string
 	statusToken string
 	control     *control
-	lock        *os.File // every process of the cluster holds it, see reap
+	lock        *os.File // shared lock on the data directory, which every child takes too; see reap
 	ports       daemon.Ports
 	stop        context.CancelFunc
 

@@ -31,7 +31,7 @@ type stay struct {
 }
 
 type seenHand struct {
-	seat     int  // game.Public = the player has watched
+	seat     int  // game.Public = the player was not dealt in
 	fromDeal bool // the first view is that of the deal
 	views    [][]byte
 }
@@ -106,7 +106,7 @@ func (g *gambler) play(s *stay) error {
 		}
 		view, prompt := e.Event.GetGame(), &wirepb.OpenPrompt{Number: e.Number, Prompt: e.Event.GetPrompt()}
 		switch {
-		case e.Event.GetReleased() != nil, e.View.GetReleased(): // bust
+		case e.Event.GetReleased() != nil, e.View.GetReleased(): // the player is out of chips
 			return table.Leave(g.ctx)
 		case len(e.View.GetGame()) > 0:
 			enter(e.View.GetHand())

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// The module is built elsewhere, as yours would be. A cluster runs it, and somebody plays a round with two bots.
+// The module is built outside the checkout, as yours would be. A cluster runs it, and the terminal client plays a round with two bots.
 func TestRound(t *testing.T) {
 	top, err := filepath.Abs("../..")
 	if err != nil {
@@ -27,7 +27,7 @@ func TestRound(t *testing.T) {
 		}
 		return string(out)
 	}
-	for _, name := range []string{"go.mod", "go.sum", "main.go", "queues.json", "dice", "four", "poker", "quiz", "play"} { // and no cluster's data
+	for _, name := range []string{"go.mod", "go.sum", "main.go", "queues.json", "dice", "four", "poker", "quiz", "play"} { // sources only, not a local cluster's data
 		run("cp", "-r", filepath.Join(top, "deploy/example", name), ".")
 	}
 	run("go", "mod", "edit", "-replace", "teahouse="+top)
@@ -60,7 +60,7 @@ func TestRound(t *testing.T) {
 	playQuiz(t, address)
 
 	player := exec.Command("bin/play", "--addr", address)
-	player.Dir, player.Stdin = dir, strings.NewReader("lair\n99 9\nliar\n") // a slip is no move, and nobody can say the second; then a bot goes on
+	player.Dir, player.Stdin = dir, strings.NewReader("lair\n99 9\nliar\n") // a typo, an impossible bid and a call; then a bot takes over
 	said, err := player.CombinedOutput()
 	if err != nil || !strings.Contains(string(said), "Your dice: [") || !strings.Contains(string(said), "Say two numbers") || !strings.Contains(string(said), "That cannot be said") || !strings.Contains(string(said), "The round is over.") {
 		t.Errorf("%v: it says\n%s", err, said)

@@ -83,7 +83,7 @@ func playQuiz(t *testing.T, address string) {
 		t.Errorf("after %v the profile is %v", end, &profile)
 	}
 	must(nil, clients[2].Call(ctx, "account.profile", 0, &wirepb.ProfileRequest{}, &profile))
-	if profile.Rating >= 1000 { // whatever auto-play has scored
+	if profile.Rating >= 1000 { // resigning must lower the rating, whatever auto-play has scored
 		t.Errorf("after %v the player who resigned has the profile %v", end, &profile)
 	}
 }

@@ -38,7 +38,7 @@ func healthy() cluster {
 				c[name][fmt.Sprintf(`replicas_%s{group="%d"}`, metric, group)] = map[bool]string{false: "0", true: "1"}[value]
 			}
 		}
-		c[name][`replicas_voided_total{group="1"}`], c[name][`replicas_settlement_conflicts_total{group="1"}`] = "2", "2" // long ago
+		c[name][`replicas_voided_total{group="1"}`], c[name][`replicas_settlement_conflicts_total{group="1"}`] = "2", "2" // old incidents: constant counters must not alert
 		c[name][`replicas_diverged_total{group="1"}`] = "2"
 	}
 	for _, name := range []string{"gateway-1", "gateway-2"} {

@@ -99,7 +99,7 @@ type chainCase struct {
 	name string
 	chain
 	byGo, byDotnet bool   // whether each accepts the chain
-	onMono         string // a part of the verdict
+	onMono         string // expected substring of the verdict on Mono
 }
 
 const accepted = "accepted"
@@ -148,7 +148,7 @@ func checkChains(t *testing.T, s *shell) {
 	t.Logf("%d chains", len(cases))
 }
 
-// chainTable has no way to add a chain that Go refuses and the client accepts.
+// chainTable collects the test cases. It has no method for a chain that Go rejects and the C# client accepts.
 type chainTable struct {
 	t         *testing.T
 	cases     []chainCase

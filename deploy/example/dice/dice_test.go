@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game/gametest"
 )
 
-// What tables, clients and bots rely on is tried on thousands of hands.
+// Checks the game.Game contract, on which tables, clients and bots rely, with random hands.
 func TestContract(t *testing.T) {
 	gametest.Run(t, New(), gametest.Config{Legal: legal, Twins: twins, Bounds: gametest.Bounds{Prompt: 1, Event: 200, View: 4 << 10, Snapshot: 4 << 10, Move: 40, Events: 1, Acts: 120}})
 }
@@ -38,7 +38,7 @@ func legal(overrides, view, _ []byte, rng *rand.Rand) ([][]byte, error) {
 	return moves, nil
 }
 
-// twins are two hands in which the viewer has the same dice and others have different ones. Until somebody calls he must not notice.
+// twins returns two hands that differ only in other players' dice. The viewer must not be able to tell them apart before a call.
 func twins(g game.Game, overrides []byte, rng *rand.Rand) (*gametest.Twins, error) {
 	viewer := rng.IntN(seats+1) - 1
 	first := state{Rules: overrides, Dealer: rng.IntN(seats)}
@@ -78,9 +78,9 @@ func TestWhoLoses(t *testing.T) {
 		bid   Bid
 		loser int
 	}{
-		{"true", Bid{4, 6}, 1},  // three sixes and a one: the caller
-		{"true", Bid{5, 6}, 0},  // one too many: who said it
-		{"false", Bid{4, 6}, 0}, // ones are ones
+		{"true", Bid{4, 6}, 1},  // three sixes and a wild one: the caller loses
+		{"true", Bid{5, 6}, 0},  // one too many: the bidder loses
+		{"false", Bid{4, 6}, 0}, // ones are not wild
 	} {
 		snapshot := encode(state{Rules: json.RawMessage(`{"dice":2,"wild":` + c.wild + `}`), Dice: [seats][]int{{6, 6}, {6, 1}, {2, 3}}, Bids: []Bid{c.bid}, Called: true})
 		h, err := New().Restore(snapshot)

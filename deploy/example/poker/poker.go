@@ -39,7 +39,7 @@ type player struct {
 	Cards [2]card
 	Stack int64 // the chips that are not in the pot
 	Bet   int64 // on this street
-	Paid  int64 // in this hand, including Bet
+	Paid  int64 // chips put in during this hand, including Bet
 	Won   int64
 
 	Bust   bool // had no chips at the deal

@@ -16,10 +16,10 @@ var numbers = []int{1, 2, 3, 4, 5, 6, 7, 8, 9, 10}
 
 // state is everything about a hand. It stays on the server.
 type state struct {
-	Left    int     // questions
+	Left    int     // questions that remain
 	Guesses []int   // by seat
 	Points  []int64 // by seat
-	Answer  int     // to the previous question
+	Answer  int     // the previous question's answer
 }
 
 // view is what players and spectators see. It leaves out the guesses.

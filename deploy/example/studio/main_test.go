@@ -308,7 +308,7 @@ func TestStudio(t *testing.T) {
 		delete(tables, r.Table)
 	}
 
-	// The operator can have them sent again.
+	// The operator can have delivered webhooks sent again.
 	drained := func() bool {
 		outbox, err = s.operator.Webhooks(ctx, "delivered", 0, 10)
 		return err == nil && outbox.Pending == 0

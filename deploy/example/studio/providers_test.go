@@ -84,7 +84,7 @@ func TestPeculiarServices(t *testing.T) {
 		s.expect(subject, err, code, detail)
 	}
 
-	// Entra. A token without its claims makes an account as earlier releases did, by subject only.
+	// Microsoft Entra. A token without the tid and oid claims identifies its account by subject only.
 	entra := func(oid string) jwt.MapClaims { return jwt.MapClaims{"tid": "tenant", "oid": oid} }
 	ann := enter("ann-web", "", entra("ann")).Player()
 	check("another client", enter("ann-app", "", entra("ann")), ann, "{false ann-web ann}")

@@ -183,7 +183,7 @@ type command struct {
 
 type outcome struct {
 	Error string `json:"error,omitempty"`
-	Path  string `json:"path,omitempty"` // of a saved case
+	Path  string `json:"path,omitempty"` // file of the saved test case
 }
 
 // execute carries out a command. The new table outlives the request, so ctx is that of the playground.
@@ -215,7 +215,7 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 	case "save":
 		return s.saveLocked(c.Name)
 	case "timeout":
-		if err := s.playLocked(ctx, action{op: gamecase.Timeout}, false); err != nil && !errors.Is(err, errFault) { // the list shows a fault
+		if err := s.playLocked(ctx, action{op: gamecase.Timeout}, false); err != nil && !errors.Is(err, errFault) { // the page's move list already shows a fault of the rules
 			return "", errors.New(detailOf(err))
 		}
 		return "", nil

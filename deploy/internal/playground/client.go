@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	maxClients   = 8 * (game.MaxSeats + 1) // the frames of several tabs
+	maxClients   = 8 * (game.MaxSeats + 1) // enough for the iframes of several tabs
 	maxMessage   = 4 * budget.Move
 	writeTimeout = 5 * time.Second
 	idleTimeout  = 3 * time.Minute // browsers delay the timers of a hidden tab by up to a minute
@@ -34,10 +34,10 @@ const (
 	spectator = 1 << 40
 )
 
-// client is the WebSocket of a frame. The playground answers the calls that a client needs to play or watch, and every
+// client is the WebSocket of one seat's iframe. The playground answers the calls that a client needs to play or watch, and every
 // login and queue leads to the frame's seat.
 type client struct {
-	seat   int // or game.Public
+	seat   int // game.Public for the spectator
 	conn   net.Conn
 	framer wire.Framer
 	write  sync.Mutex
@@ -158,7 +158,7 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 	case "table.leave":
 		c.left = c.left || current
 		if current && c.seated(r) && r.setup.OpenSeats && !r.table.Over() {
-			_ = s.leaveLocked(ctx, r.playerAt(c.seat).ID) // it may have left already
+			_ = s.leaveLocked(ctx, r.playerAt(c.seat).ID) // the player may have left already
 		}
 		c.reply(call, nil, nil)
 	case "table.watch":

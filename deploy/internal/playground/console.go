@@ -16,7 +16,7 @@ const maxLines = 100
 type kind string
 
 const (
-	printed kind = "printed" // by the rules
+	printed kind = "printed" // output of the game's code
 	status  kind = "status"
 	warning kind = "warning"
 	failure kind = "failure"

@@ -44,7 +44,7 @@ func (r *run) inRound(message proto.Message) {
 	}
 	switch m := message.(type) {
 	case *wirepb.TableView:
-		m.Opened = proto.CloneOf(m.Opened) // the table may share its own
+		m.Opened = proto.CloneOf(m.Opened) // the table may still use the original
 		r.inRound(m.Opened)
 		r.inRound(m.Seating)
 		if m.Hand != 0 {

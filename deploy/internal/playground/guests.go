@@ -84,7 +84,7 @@ func (s *session) leaveLocked(ctx context.Context, id game.PlayerID) error {
 		g.Left = true
 		return nil
 	}
-	if err := s.playLocked(ctx, action{op: gamecase.Resign, seat: seat}, false); !errors.Is(err, errFault) { // the list shows a fault
+	if err := s.playLocked(ctx, action{op: gamecase.Resign, seat: seat}, false); !errors.Is(err, errFault) { // the page's move list already shows a fault of the rules
 		return err
 	}
 	return nil

@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// recorder is a hand that notes the table's calls as the steps of a case. Its round ends it, because the table knows nothing of the
-// earlier hands.
+// recorder wraps a hand and records the table's calls as the steps of a test case. The round field decides when the hand ends,
+// because the table knows nothing of the earlier hands.
 type recorder struct {
 	gamecase.Hand
 	round   *gamecase.Round
@@ -18,7 +18,7 @@ type recorder struct {
 
 	elapsed time.Duration
 	steps   []gamecase.Step
-	err     error // of the last step
+	err     error // error of the last step
 }
 
 // deal starts the current hand of a round.

@@ -27,7 +27,7 @@ type action struct {
 	op     gamecase.Op // Move, Resign, or Timeout for any deadline
 	seat   int
 	move   []byte
-	waitMS uint64 // since the previous action; it ends before the next deadline
+	waitMS uint64 // time since the previous action, capped just before the next deadline
 }
 
 // run is a node's table that plays one hand. Its time passes only with actions, and it has no shard or database to
@@ -155,7 +155,7 @@ func (r *run) publicView() *wirepb.TableView {
 	v := r.table.PublicView()
 	r.inRound(v)
 	v.Game = r.hand.View(game.Public)
-	v.Turn = r.view(0, r.after(r.waited())).GetTurn() // it is the same for all
+	v.Turn = r.view(0, r.after(r.waited())).GetTurn() // Turn is the same in every seat's view
 	return v
 }
 

@@ -19,7 +19,7 @@ import (
 
 const (
 	tickInterval = 50 * time.Millisecond
-	botDelayMS   = 300 // so that the author can follow
+	botDelayMS   = 300 // pause before a bot's move, so that the author can follow
 	botTries     = 4   // moves that a bot may choose for a prompt if the rules reject them, as on a node
 )
 
@@ -27,7 +27,7 @@ const (
 type entry struct {
 	action
 	bot     bool
-	steps   []gamecase.Step // from its last attempt
+	steps   []gamecase.Step // the calls of the rules when the entry was last applied
 	failure string          // why the current rules cannot play it; empty = they can, or have not tried
 	faulty  bool            // the failure is not a rejection
 }
@@ -36,7 +36,7 @@ type entry struct {
 type offer struct {
 	game.Game
 	source   Source
-	defaults []byte // of its options
+	defaults []byte // default options, as JSON
 }
 
 // session is the playground's one table, with the moves that lead to it. Going back and reloading the rules both replace
@@ -49,8 +49,8 @@ type session struct {
 	mu       sync.Mutex
 	builds   []string // by source, as last loaded
 	offers   []offer
-	setup    gamecase.Case   // without steps
-	guests   gamecase.Guests // of an open table
+	setup    gamecase.Case   // the hand's initial settings; Steps is empty
+	guests   gamecase.Guests // players at an open table
 	history  []entry
 	target   int    // how many entries the author wants played
 	run      *run   // nil = no hand could be dealt
@@ -63,7 +63,7 @@ type session struct {
 	closed   bool
 
 	revision int
-	logged   int           // the console's mark at that revision
+	logged   int           // number of the newest console line when revision last changed
 	changed  chan struct{} // closed and replaced with each revision
 }
 
@@ -251,7 +251,7 @@ func (s *session) tick(ctx context.Context) {
 		s.replayLocked(ctx)
 	case live && s.moveBotLocked(ctx):
 	case live && s.deadlinePassesLocked():
-		_ = s.playLocked(ctx, action{op: gamecase.Timeout}, false) // the list shows a failure
+		_ = s.playLocked(ctx, action{op: gamecase.Timeout}, false) // the page's move list shows a failure
 	}
 	if s.log.mark() != s.logged {
 		s.publishLocked(nil)
@@ -333,7 +333,7 @@ func (s *session) nextHandLocked(ctx context.Context) error {
 	if s.run == nil {
 		return errors.New("there is no table")
 	}
-	round := *s.run.hand.round // the run keeps its own, in case the next hand cannot start
+	round := *s.run.hand.round // work on a copy, in case the next hand cannot start
 	round.Guests = slices.Clone(s.guests)
 	continues, err := round.Close(s.run.hand.Hand)
 	switch {

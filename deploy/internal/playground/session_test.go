@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/gamecase"
 )
 
-// author uses a session that has no timer.
+// author drives a session as a game's author would. No timer runs; wait advances the time.
 type author struct {
 	*testing.T
 	s *session
@@ -164,7 +164,7 @@ func TestDeadlinesWaitForTheAuthor(t *testing.T) {
 	a.expect(1, 1, 2, 0)
 	a.do(command{Do: "enforce", On: true})
 	a.wait(time.Hour)
-	a.expect(1, 1, 2, 0) // the reserve runs
+	a.expect(1, 1, 2, 0) // the seat is using its time bank
 	a.wait(time.Hour + time.Minute)
 	a.expect(2, 2, 2, 2)
 	a.do(command{Do: "enforce"})
@@ -225,7 +225,7 @@ func TestGoProgramSurvivesItsFaults(t *testing.T) {
 		want string
 	}{{5, "did not answer"}, {6, "exit status 3"}, {4, "panic: four is unlucky\n" + "teahouse/deploy/internal/playground.bidding"}} {
 		if fault.bid == 5 {
-			p.process.timeout = 50 * time.Millisecond // not of the next process
+			p.process.timeout = 50 * time.Millisecond // only for this process; its replacement gets the default
 		}
 		err := a.try(1, fault.bid)
 		a.expect(1, 2, 1, 0)

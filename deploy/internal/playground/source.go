@@ -47,19 +47,19 @@ func closeAll(sources []Source) (err error) {
 type program struct {
 	binary   string
 	argument string
-	dir      string // of its main package; empty = the author builds it
-	root     string // of its module; empty without dir
+	dir      string // directory of the main package; empty = the author builds the binary
+	root     string // module root; empty if dir is
 	log      *console
-	timeout  time.Duration // of one call
+	timeout  time.Duration // time limit for one call of the game
 
 	builds  atomic.Int64 // successful builds since the start
 	stop    context.CancelFunc
 	watcher sync.WaitGroup
-	scratch string // holds the newest build; the watcher sets it before it raises builds
+	scratch string // temporary directory with the newest build; the watcher sets it before incrementing builds
 
 	// Owned by the session.
 	process *process // nil = none is running
-	running int64    // the build of process
+	running int64    // the value of builds when process was started
 	games   []game.Game
 }
 
@@ -134,7 +134,7 @@ func (p *program) watch(ctx context.Context, built string) {
 	}
 }
 
-// compile leaves the cluster's binary alone, from which its nodes restart.
+// compile builds into p.scratch. It must not replace the cluster's binary, from which the nodes restart.
 func (p *program) compile(ctx context.Context) (err error) {
 	if p.dir == "" {
 		return nil

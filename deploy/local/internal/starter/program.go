@@ -35,7 +35,7 @@ func thisProgram() (p program, err error) {
 type commands struct {
 	Local, Bench string
 	Here         string // the project's directory, as an argument of Local
-	fromAnywhere string // Run, for any directory
+	fromAnywhere string // like the result of Run, but valid in any directory
 }
 
 // Run returns the command that runs the project.

@@ -20,7 +20,7 @@ type state struct {
 	Left    int     // the questions that remain
 	Guesses []int   // by seat
 	Points  []int64 // by seat
-	Answer  int     // to the previous question
+	Answer  int     // the previous question's answer
 }
 
 // view is what one seat knows. It has no other seat's guess.
