@@ -11,7 +11,7 @@ import (
 // rule, their reaction to the resignation, or the end of a phase.
 
 const (
-	// privateQueue is the queue of the tables of rooms, backends and unrated challenges.
+	// privateQueue is the queue name of tables created by rooms, backends and unrated challenges.
 	privateQueue = "private"
 	// unplayedReason is the reason of a match that abortUnplayed has voided.
 	unplayedReason = "The match was aborted, because a player never moved."

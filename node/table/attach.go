@@ -113,7 +113,7 @@ func (t *Table) detach(d *tablepb.Detach) {
 	}
 }
 
-// detaching returns the player whose newest attachment a command names, or nil.
+// detaching returns the seat that a Detach command applies to. It is nil if there is none, as when the player has attached again.
 func (t *Table) detaching(d *tablepb.Detach) (int, *seat) {
 	for i, s := range t.members {
 		atSeat, newest := i == int(d.GetSeat()), s.attachment == d.GetAttachment()
@@ -149,7 +149,7 @@ func (t *Table) leave(l *tablepb.Leave) error {
 	return nil
 }
 
-// forgetIfLeft ends the retention early if all players have left.
+// forgetIfLeft marks a released table as gone before its retention period ends, if all players have left.
 func (t *Table) forgetIfLeft() {
 	if t.phase != tablepb.Phase_RELEASED {
 		return

@@ -46,7 +46,7 @@ func (t *Table) updateAttendance() {
 	}
 }
 
-// losesNothing reports whether a player has no total, no buy-in and no part in the carried value.
+// losesNothing reports whether a player can change tables without losing a total, a buy-in or a share of the value carried between hands.
 func (t *Table) losesNothing(s *seat) bool {
 	carries := s.stay.Played && len(t.memory.carried) > 0
 	noTotal := s.total == 0 || planted.Is(planted.MoveLosesTotal)

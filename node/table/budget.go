@@ -17,7 +17,7 @@ const (
 	// wholeStreamBytes is how much of a seat's stream a JSON game keeps. Its events are whole views, so one snapshot
 	// serves a client that is further behind.
 	wholeStreamBytes = 4 << 10
-	// streamBytes is the same for other games. It holds a hand of small incremental events, which clients show as a log.
+	// streamBytes is how much of a seat's stream other games keep: enough for a hand of small incremental events, shown as a log.
 	streamBytes = 16 << 10
 	// backlogUnit is the record size in bytes that counts as one more unsettled hand.
 	backlogUnit = 256 << 10
@@ -34,10 +34,10 @@ type handUse struct {
 	stepBytes, stateBytes int
 }
 
-// overLimit is the panic value for an exceeded limit; guard recovers it. Players may read it.
+// overLimit is the panic value for an exceeded limit; guard recovers it. Its text is shown to players.
 type overLimit string
 
-// tooLong is overLimit for the length of a hand.
+// tooLong is the panic value for a hand with too many events, idle steps or record bytes; see overLimit.
 type tooLong string
 
 // Budgeted reports whether the limits of package budget apply to the table.
@@ -47,21 +47,21 @@ func (t *Table) enforced() bool { return t.Budgeted() && t.secret != nil }
 
 // adoptBudget applies a Budget command. An open hand of a typed game keeps the size limits of its deal.
 func (t *Table) adoptBudget() {
-	t.timing = proto.CloneOf(t.timing) // snapshots share the old one
+	t.timing = proto.CloneOf(t.timing) // copy, because snapshots share the old Timing
 	t.timing.Budgeted = true
 }
 
-// limit voids the table if size is above most.
+// limit panics with overLimit if size is above most and limits are enforced. guard then voids or quarantines the table.
 func (t *Table) limit(what string, size, most int) { t.voidIfExceeded(budget.Check(what, size, most)) }
 
-// voidIfExceeded voids the table if the game's error reports an exceeded limit.
+// voidIfExceeded panics with overLimit if err reports an exceeded limit and limits are enforced. guard recovers the panic.
 func (t *Table) voidIfExceeded(err error) {
 	if e, is := errors.AsType[*budget.Exceeded](err); is && t.enforced() {
 		panic(overLimit(e.Error()))
 	}
 }
 
-// countStep charges a step of the game to the hand.
+// countStep counts a step of the game against the hand's limits.
 func (t *Table) countStep(step game.Step) {
 	pending := t.Scripted() && t.cmd.outcome == nil // the action counts when its outcome arrives
 	if pending || !t.enforced() {
@@ -134,7 +134,7 @@ func (t *Table) mayDeal() bool {
 	return shardHasRoom && tableHasRoom
 }
 
-// shrinkStreams drops the events that a snapshot replaces more cheaply.
+// shrinkStreams drops the oldest events of streams that exceed their byte limit. A client that lacks them gets a snapshot.
 func (t *Table) shrinkStreams() {
 	most := streamBytes
 	if t.opened.GetJson() {

@@ -12,14 +12,14 @@ const maxIdleHands = 32
 
 // memory is what a round passes from hand to hand besides the totals. Its size does not depend on the number of hands.
 type memory struct {
-	carried []byte // private; replaced, never modified
+	carried []byte // the last hand's game.Result.Carry, hidden from players; replaced, never modified
 
 	// Only in an open-ended round:
 	idleHands  uint32 // consecutive hands in which no player took part
 	resignedIn uint32 // the hand of the newest resignation
 }
 
-// setup returns the start of the hand that is being dealt.
+// setup returns the game's input for the hand that is being dealt.
 func (t *Table) setup(seed [32]byte) game.Setup {
 	setup := game.Setup{Rules: t.rules, Seed: seed, Dealer: t.dealer, Version: t.version, Seats: len(t.seats), OldLimits: !t.Budgeted()}
 	for _, s := range t.seats {

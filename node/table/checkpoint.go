@@ -65,7 +65,7 @@ func encodeCheckpoint(m *tablepb.Table) game.Checkpoint {
 	}
 }
 
-// errDamaged has no details, which might show hidden state.
+// errDamaged gives no details, because they might reveal hidden state.
 var errDamaged = errors.New("the checkpoint is damaged")
 
 // ReadCheckpoint decodes game.Checkpoint.State and checks that it belongs to the match.

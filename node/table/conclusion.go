@@ -36,7 +36,7 @@ func (t *Table) keepFinalView() {
 		return
 	}
 	if view := t.play.View(game.Public); len(view) <= budget.View {
-		t.finalView = slices.Clone(view) // a script's view is part of a larger frame
+		t.finalView = slices.Clone(view) // copy, so that a script's view does not keep its whole frame in memory
 	}
 }
 

@@ -18,8 +18,8 @@ func (t *Table) MatchID() game.TableID {
 	return cmp.Or(game.TableID(t.saving.state.GetMatch()), t.id)
 }
 
-// Deadline returns the log time at which a seat's required prompt ends, or for game.Public the public turn. A phase may end either
-// earlier. It is 0 if there is none, and while the match is paused.
+// Deadline returns the log time at which a seat's required prompt ends (for game.Public, the public turn), or the end of the timed
+// phase if that is earlier. It is 0 if there is no deadline, and while the match is paused.
 func (t *Table) Deadline(seat int) uint64 {
 	if t.Paused() {
 		return 0

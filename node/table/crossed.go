@@ -14,7 +14,7 @@ const maxEarlier = 4
 
 // turnPrompts are the prompts of a seat's turn. They mean nothing while the seat has no open prompt.
 type turnPrompts struct {
-	payload []byte                   // of the open prompt; recallPrompts recomputes it after a restore
+	payload []byte                   // the open prompt's payload; recallPrompts recomputes it after a restore
 	earlier []*tablepb.EarlierPrompt // oldest first; replaced, never modified
 }
 

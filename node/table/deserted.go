@@ -18,7 +18,7 @@ const (
 	// desertedSteps is the most steps of a hand that one log entry plays.
 	desertedSteps = 16
 
-	// DesertedPause is the log time between two such steps of all deserted tables of a shard together, which bounds
+	// DesertedPause is the average log time between two entries that advance any of a shard's deserted tables, which bounds
 	// their share of its capacity.
 	DesertedPause = 5 * time.Millisecond
 
@@ -31,7 +31,7 @@ const (
 	restPause = 500 * time.Millisecond
 )
 
-// Rest returns the minimum time between two steps of a deserted table; 0 = no minimum.
+// Rest returns the minimum time between two log entries that advance this deserted table; 0 = no minimum.
 func (t *Table) Rest() time.Duration {
 	if t.clock.Deserted && t.supervision.used.idleSteps > restAfter {
 		return restPause
@@ -39,7 +39,7 @@ func (t *Table) Rest() time.Duration {
 	return 0
 }
 
-// stepsAtOnce returns the Deadline.steps that the leader proposes.
+// stepsAtOnce returns how many steps the next Deadline of a deserted table may play; 0 = desertedSteps.
 func (t *Table) stepsAtOnce() uint32 {
 	if cost := t.supervision.used.stepBytes + t.supervision.used.stateBytes*len(t.seats); cost*desertedSteps > desertedBytes {
 		return uint32(max(desertedBytes/cost, 1))

@@ -73,6 +73,6 @@
 // A rejected command leaves no state behind. Every round ends eventually, even without players (see deserted.go), and the
 // table is then removed.
 //
-// node/shard, node/daily and the packages that read archives import it. It imports only pkg, node/internal/policy,
+// Its main users are node/shard, node/daily, the playground and the readers of archives. It imports only pkg, node/internal/policy,
 // node/internal/movecodec and its own packages.
 package table

@@ -51,7 +51,7 @@ func encodeGame(payload, turn []byte) []byte {
 
 // encodeTurn encodes a TableEvent with nothing but the clock's Turn.
 func encodeTurn(c *clock.Clock, now uint64) []byte {
-	var room [512]byte // more than the largest table takes
+	var room [512]byte // enough for the Turn of the largest table
 	b, turn := room[:0], &c.Turn
 	if len(turn.Seats) > 0 {
 		b = append(b, fieldTurnSeats<<3|byte(protowire.BytesType), byte(len(turn.Seats)))
@@ -74,7 +74,7 @@ func encodeTurn(c *clock.Clock, now uint64) []byte {
 	return protowire.AppendBytes(append(make([]byte, 0, len(b)+3), fieldEventTurn<<3|byte(protowire.BytesType)), b)
 }
 
-// appendNumber adds a number in a field below 16; 0 is left out.
+// appendNumber appends a varint field, unless n is 0. The field number must be below 16, so that its tag fits one byte.
 func appendNumber(b []byte, field byte, n uint32) []byte {
 	if n == 0 {
 		return b

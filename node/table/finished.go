@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A player may depart from a seat that the rules have finished, and from any seat of an open table. That is no resignation: the seat
+// A player may depart from a seat that the rules have finished, and from any seat of an open table. This is not resigning: the seat
 // keeps its scores and its place, and the player is released early (see Resigners).
 
 // noteFinished marks the seats that the game's last step has finished. A seat stays finished for the rest of the round.

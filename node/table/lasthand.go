@@ -23,7 +23,7 @@ func (t *Table) showFinished(s *seat, v *wirepb.TableView) {
 		return
 	}
 	v.Finished = &wirepb.FinishedHand{Ended: ended, Settled: settled}
-	if ended != nil && proto.Size(v) > budget.View+budget.RawPrompt { // it might not fit a frame
+	if ended != nil && proto.Size(v) > budget.View+budget.RawPrompt { // the view might not fit into a frame
 		ended.Game = nil
 	}
 }

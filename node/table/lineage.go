@@ -21,7 +21,7 @@ import (
 type Lineage uint8
 
 const (
-	// UnknownBuild is that of a log entry from below cluster level 13, or of a node that cannot identify its executable.
+	// UnknownBuild means that the log entry names no executable, as below cluster level 13, or that this node cannot identify its own.
 	UnknownBuild Lineage = iota
 	// SameBuild is this executable.
 	SameBuild
@@ -34,10 +34,10 @@ const (
 // foreign reports whether the executable is known to be another one.
 func (l Lineage) foreign() bool { return l >= OtherBuild }
 
-// anotherBuild is the Quarantine.incompatible of an executable that this one has replaced.
+// anotherBuild is the value of Quarantine.incompatible when the incompatible executable was not the running one.
 const anotherBuild = math.MaxUint32
 
-// rereader is a hand whose state has fields; see package typed.
+// rereader is a hand whose state can be compared field by field; see package typed.
 type rereader interface {
 	CompareState(snapshot []byte) (lost, gained, changed string)
 	Active(seat int) bool
@@ -134,7 +134,7 @@ func (t *Table) checkHand(m *tablepb.Table, from Lineage) {
 	t.supervision.fault = &Fault{Why: err.Error()}
 }
 
-// errOtherCourse has no details, which might show hidden state.
+// errOtherCourse gives no details, because they might reveal hidden state.
 var errOtherCourse = errors.New("the hand's moves lead to other turns in this build")
 
 // playAgain returns the table as this build computes it from the open hand's record.
@@ -203,7 +203,7 @@ var ErrSeveralBuilds = errors.New("several builds have played the hand, so an ea
 func CheckCheckpoint(g game.Game, m *tablepb.Table) (*Table, error) {
 	t, err := Stored{Head: m, From: OtherBuild}.Table(func(string) (game.Game, bool) { return g, g != nil })
 	switch {
-	case err != nil: // its text may show hidden state
+	case err != nil: // omit the error's text, which may reveal hidden state
 		return nil, fmt.Errorf("version %d of the game cannot read the match", buildOf(g))
 	case t.Quarantined():
 		return nil, errors.New(string(t.supervision.quarantine.GetWhy()))

@@ -57,7 +57,7 @@ func (t *Table) drawAwaits(i int) bool {
 	return slices.Contains(seats, uint32(i))
 }
 
-// listing returns what is the same for all seats, in an open and in a finished match.
+// listing returns the fields of a match's list entry that all seats share, whether the match is running or finished.
 func (t *Table) listing() *wirepb.Match {
 	m := &wirepb.Match{
 		Id: uint64(t.MatchID()), Game: t.opened.GetGame(), Title: t.opened.GetTitle(), Queue: t.queue, Seats: t.opened.GetSeats(),

@@ -36,7 +36,7 @@ func (t *Table) keepPrevious(ended *wirepb.HandEnded) {
 		m.Previous.Ended.Game = nil
 	}
 	if view := t.play.View(game.Public); len(view) <= maxPrevious {
-		m.Previous.View = slices.Clone(view) // a script's view is part of a larger frame
+		m.Previous.View = slices.Clone(view) // copy, so that a script's view does not keep its whole frame in memory
 	}
 }
 
@@ -58,7 +58,7 @@ func (t *Table) showPrevious(i int, v *wirepb.TableView) {
 		return
 	}
 	v.Previous = p
-	if proto.Size(v) > budget.View+budget.RawPrompt { // it might not fit a frame
+	if proto.Size(v) > budget.View+budget.RawPrompt { // the view might not fit into a frame
 		v.Previous = &wirepb.PreviousHand{Ended: proto.CloneOf(p.GetEnded())}
 		v.Previous.Ended.Game = nil
 	}
@@ -109,8 +109,8 @@ func (t *Table) Exit(player game.PlayerID) *game.MatchExit {
 	return e
 }
 
-// MayMiss reports whether a deadline of a player in a correspondence match can pass before a time. Outside the player's turn, the
-// earliest one follows if the others move at once. It calls no code of the game.
+// MayMiss reports whether a player of a correspondence match could miss a deadline by the time until. If it is not the player's
+// turn, it assumes that the others move at once. It calls no code of the game.
 func (t *Table) MayMiss(player game.PlayerID, until time.Time, now Moment) bool {
 	_, s, err := t.seatOf(uint64(player))
 	if err != nil || s.Gone() || s.Finished != 0 || t.Over() {

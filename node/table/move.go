@@ -120,7 +120,7 @@ func (t *Table) answer(i int, s *seat, m *tablepb.Move) error {
 	return nil
 }
 
-// credit accounts for a seat's move, before the events of its step.
+// credit adds the time increment for a move, unless the step withholds it, and marks the seat as moved. Call it before emitStep.
 func (t *Table) credit(i int, step game.Step) {
 	t.clock.Continues = step.NoIncrement && t.policy.Remembers
 	if !t.clock.Continues {
@@ -176,7 +176,7 @@ func (t *Table) bot(b *tablepb.Bot) error {
 	return nil
 }
 
-// contentHash hashes everything that must be equal in a resend: all but the number and the epoch.
+// contentHash hashes the content that a resent move must repeat. It omits the player, the number, the epoch and the latency.
 func contentHash(m *tablepb.Move) uint64 {
 	b := make([]byte, 0, 64)
 	b = binary.BigEndian.AppendUint64(b, m.GetPrompt())

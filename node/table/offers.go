@@ -31,8 +31,8 @@ type offers struct {
 // seatOffers is one seat's state for draw offers and aborts.
 type seatOffers struct {
 	made    uint32 // draw offers in this hand
-	waiting bool   // it has not moved since the last one
-	moved   bool   // it can no longer abort; set only at a table with aborts
+	waiting bool   // the seat has not moved since its last draw offer
+	moved   bool   // the seat can no longer abort; set only at a table that allows aborts
 }
 
 // act applies a wirepb.TableAction.
@@ -73,7 +73,7 @@ func (t *Table) drawSeats() (seats []uint32, why string) {
 	}
 	for i, s := range t.seats {
 		switch {
-		case s.Finished == t.hand: // only the rules know its place
+		case s.Finished == t.hand: // only the rules know how a finished seat ranks
 			return nil, "a seat has finished in this hand"
 		case s.Gone() || s.Finished != 0:
 		case s.Bot:

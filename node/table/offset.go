@@ -9,7 +9,7 @@ func (t *Table) offset() uint64 { return uint64(t.saving.state.GetClockOffsetMs(
 // matchTime converts log time to the match's time.
 func (t *Table) matchTime(logMS uint64) uint64 { return logMS + t.offset() }
 
-// logTime converts a deadline from the match's time to log time; 0 means none. One from before the shard's first entry is due at once.
+// logTime converts a deadline from the match's time to log time; 0 means none. A deadline before log time 1 is clamped to 1.
 func (t *Table) logTime(due uint64) uint64 {
 	if due == 0 {
 		return 0

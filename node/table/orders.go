@@ -14,10 +14,10 @@ func (t *Table) showsPause() bool {
 	return ordered || t.Paused()
 }
 
-// Revision returns the revision of the newest orders that the match has applied.
+// Revision returns the revision of the newest operator orders (linkpb.MatchClocks) that the match has applied.
 func (t *Table) Revision() uint64 { return t.saving.state.GetClocks().GetRevision() }
 
-// followOrders applies a Clocks command. Orders that the match has already applied have no effect.
+// followOrders applies a Clocks command. It applies each revision of the orders once, and resends the remaining times after an outage.
 func (t *Table) followOrders(c *tablepb.Clocks) {
 	if !t.Correspondence() || t.Over() {
 		return

@@ -43,6 +43,6 @@ func (r *record) all() []*wirepb.ArchiveEntry {
 		return slices.Clip(r.entries)
 	}
 	var a wirepb.HandArchive
-	_ = proto.Unmarshal(r.packed.data, &a) // pack has encoded it
+	_ = proto.Unmarshal(r.packed.data, &a) // cannot fail: the data is a known valid encoding
 	return append(a.Entries, r.entries...)
 }

@@ -22,7 +22,7 @@ func (t *Table) Pausable() bool {
 	return t.Correspondence() && !t.Paused() && t.phase == tablepb.Phase_PLAYING
 }
 
-// ownTime returns the table's time at a log time.
+// ownTime returns nowMS, capped at the start of the pause while the match is paused.
 func (t *Table) ownTime(nowMS uint64) uint64 {
 	if t.Paused() {
 		return min(nowMS, t.saving.state.GetPausedMs())
@@ -61,7 +61,7 @@ func (t *Table) unpause() {
 	t.cmd.now, t.cmd.behind = t.cmd.now+t.cmd.behind, 0
 }
 
-// resumeAfterMove resumes the match because the script has accepted a seat's move, unless it had failed on another seat's.
+// resumeAfterMove resumes a paused match once the script accepts a seat's move, unless another seat's move caused the pause.
 func (t *Table) resumeAfterMove(seat int) {
 	p := t.saving.state.GetPause()
 	failedElsewhere := p.GetFailed() != nil && p.GetFailed().GetPlayer() != uint64(t.seats[seat].player)

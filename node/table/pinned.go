@@ -90,11 +90,11 @@ func sizeOf(t *tablepb.Timing, seats int) int {
 // binding is a table's game on this replica.
 type binding struct {
 	game  game.Game
-	rules []byte // as game reads them
+	rules []byte // the rules, adapted to this build of the game
 	lacks error  // why game is a stand-in; nil = it is the real one
 }
 
-// bind is fit with a stand-in for a game that cannot play the table.
+// bind calls fit, and substitutes a standIn if g cannot play the table.
 func bind(g game.Game, p *tablepb.Pinned, name string, version uint32, seats int, stored []byte) binding {
 	rules, err := fit(g, p, version, seats, stored)
 	if err == nil {
@@ -152,7 +152,7 @@ func storedScript(m *tablepb.Table, games func(name string) (game.Game, bool)) g
 	return nil
 }
 
-// buildOf returns the newest version of a table's game in this binary; 0 = it has none.
+// buildOf returns the newest version of a table's game in this binary; 0 = the binary lacks the game.
 func buildOf(g game.Game) uint32 {
 	switch g := g.(type) {
 	case nil:

@@ -19,7 +19,7 @@ import (
 // this form, so that nothing remains of the table that the uploader claims to have played at.
 
 const (
-	// plainVersion is that of HandArchive messages with a PlainHand.
+	// plainVersion is the version of HandArchive messages that hold a PlainHand.
 	plainVersion = 2
 	// maxCalls limits the calls in a plain hand. It is more than any real hand needs.
 	maxCalls = 3000
@@ -82,7 +82,7 @@ func endsAlike(r game.Recorded, g game.Game, played game.Hand) bool {
 type callRecorder struct {
 	game.Recorded
 	now   uint64
-	timed bool // the hand has an interface for the table's clock, which the scribe does not forward
+	timed bool // the hand implements game.Phased, which the recording wrapper does not forward
 }
 
 type recordingGame struct {

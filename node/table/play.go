@@ -103,7 +103,7 @@ func (t *Table) deal(seed [32]byte) {
 func (t *Table) emitStep(step game.Step) {
 	t.countStep(step)
 	t.witness.sees(t, step)
-	var told [game.MaxSeats]int // by seat: its last event of the step, from 1; 0 = none
+	var told [game.MaxSeats]int // 1-based index of each seat's last event in the step; 0 = none
 	var turn []byte
 	if t.nextTurn() {
 		turn = encodeTurn(&t.clock, t.cmd.now)
@@ -159,7 +159,7 @@ func (t *Table) nextTurn() bool {
 		_, over = t.play.Result()
 	}
 	if phased && !over {
-		if phase = h.Phase(); phase.Serial == 0 && t.Waiting() { // the worker has yet to say what follows
+		if phase = h.Phase(); phase.Serial == 0 && t.Waiting() { // keep the current phase until the script's worker answers
 			phase.Serial = t.clock.Phase.Serial
 		}
 	}

@@ -11,7 +11,7 @@ func (t *Table) practice() bool { return t.policy.Untimed && t.clock.People() ==
 
 // Question is a player's open prompt, with everything that the player may know.
 type Question struct {
-	Rules, View, Payload []byte // for game.Adviser
+	Rules, View, Payload []byte // the input of game.Adviser
 }
 
 // Practised returns the input for a hint about one of a player's prompts at a practice table. It does not change the table.

@@ -15,7 +15,7 @@ import (
 
 // Recording is the record of a hand so far. It is immutable, and contains the hand's secret seed.
 type Recording struct {
-	hand       uint32 // 0 = there is none
+	hand       uint32 // the hand's number; 0 = no recording
 	over       bool
 	deal, seed []byte
 	entries    []*wirepb.ArchiveEntry
@@ -84,7 +84,7 @@ func (t *Table) Opened() (opened *wirepb.Opened, hand uint32) { return t.opened,
 const (
 	// showBytes bounds the events that one call of Show.Play computes for the seats.
 	showBytes = 16 * budget.Position
-	// viewAfter is the size of incremental events after which spectators get a view, so that those can be dropped.
+	// viewAfter is the number of event bytes after which spectators get a full view, so that the earlier events can be dropped.
 	viewAfter = 64 << 10
 )
 
@@ -234,8 +234,8 @@ func (s *Show) End(last *wirepb.TableView) bool {
 	return s.finished
 }
 
-// After returns the items that a spectator lacks who has seen the first items of a hand. If the show is at another hand, it returns
-// all items of that one.
+// After returns the new items for a spectator who already has the first seen items of hand. If the show is at another hand, it
+// returns all of that hand's items.
 func (s *Show) After(hand, seen uint32) *wirepb.Watched {
 	if hand != s.hand {
 		seen = 0

@@ -86,7 +86,7 @@ func (t *Table) restorePlay(snapshot []byte, rejected string) error {
 	return nil
 }
 
-// describe says what a recovered value means. Call it in the deferred function.
+// describe turns a recovered panic value into text for the operator. Call it in the deferred function.
 func describe(p any) string {
 	switch v := p.(type) {
 	case brokenGame:
@@ -209,7 +209,7 @@ func (t *Table) applyVoid(m *tablepb.Table) {
 	}
 	t.void(string(q.GetWhy()))
 	rolledBack := q.GetFollowing() && q.GetIncompatible() == 0
-	if byOperator := t.Recoverable() && m.GetReason() != ""; rolledBack || byOperator { // neither is a fault
+	if byOperator := t.Recoverable() && m.GetReason() != ""; rolledBack || byOperator { // neither case is a fault of the game
 		t.cmd.out.Void, t.cmd.out.Ended = "", t.cmd.out.Void
 	}
 	t.endRound()

@@ -17,7 +17,7 @@ func (t *Table) Phase() tablepb.Phase { return t.phase }
 // Unsettled returns how many finished hands are not known to be in the database.
 func (t *Table) Unsettled() int { return len(t.pending) }
 
-// Ended returns the message to the coordinator if the players' bindings are to be freed, otherwise nil.
+// Ended returns the message that asks the coordinator to free the players. It is nil unless the table is in phase ENDED.
 func (t *Table) Ended() *linkpb.TableEnded {
 	if t.phase != tablepb.Phase_ENDED {
 		return nil
@@ -28,7 +28,7 @@ func (t *Table) Ended() *linkpb.TableEnded {
 			continue
 		}
 		t.addTo(e, s)
-		timedOutAway := t.policy.TracksPresence && !s.Attached && s.Unattended > 0 // at a table that waits
+		timedOutAway := t.policy.TracksPresence && !s.Attached && s.Unattended > 0 // covers tables where absence starts no auto-play
 		abandoned := s.Auto || timedOutAway
 		if abandoned && s.Resigned == 0 && s.Finished == 0 && !t.voided && t.policy.BarsLeavers {
 			e.Abandoned = append(e.Abandoned, uint64(s.player))
@@ -41,7 +41,7 @@ func (t *Table) Ended() *linkpb.TableEnded {
 // Voided reports whether the round was voided, and so has no final result.
 func (t *Table) Voided() bool { return t.voided }
 
-// Hand returns the hand being played or last played, for auditors; nil before the first.
+// Hand returns the current or last hand, for auditors. It is nil before the first deal, and after a void or a quarantine.
 func (t *Table) Hand() game.Hand { return t.play }
 
 // BotPrompt is an open prompt of a bot.
@@ -49,7 +49,7 @@ type BotPrompt struct {
 	Seat    int
 	Number  uint64
 	Payload []byte        // for Game.Think
-	Limit   time.Duration // log time to answer
+	Limit   time.Duration // the time limit by which the bot paces its answer
 	Secret  bool          // the other seats must not learn that this seat was prompted
 	Hold    time.Duration // the window stays open at least this long from when it opened; 0 = until all answered
 }
@@ -93,7 +93,7 @@ func (t *Table) Queue() string { return t.queue }
 
 // Attachment says where a seat's pushes go.
 type Attachment struct {
-	Seat    int // at an open table, whose seats are renumbered: the player's chair, from 0
+	Seat    int // seat index; at an open table, whose seats are renumbered, the player's chair, from 0
 	Player  game.PlayerID
 	Gateway string
 	Session uint64

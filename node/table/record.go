@@ -18,7 +18,7 @@ type record struct {
 	packed  packed
 	entries []*wirepb.ArchiveEntry // after the packed ones; append only, and an entry is never modified
 
-	measured, bytes int // how many entries size has counted, and their bytes
+	measured, bytes int // cache for size: how many of entries it has counted, and their bytes plus those of the packed ones
 
 	// For spectators, not replicated: whether to keep a hand's recording when it ends, and the last one kept.
 	keep  bool

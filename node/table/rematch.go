@@ -18,7 +18,7 @@ func (t *Table) rematchSettings() []byte {
 		WatchS: t.timing.GetWatchS(), Unwatched: t.timing.GetUnwatched(),
 		Timers: &linkpb.Timers{Correspondence: true, NoTurnLimit: clock.GetNoTurnLimit()},
 	}
-	if len(t.mixes) > 0 { // the first hand's, unless a long round has dropped that
+	if len(t.mixes) > 0 { // use the first hand's dealer, or in a long round the oldest one still known
 		spec.Dealer = t.mixes[0].GetDealer()
 	}
 	if !spec.Unwatched {

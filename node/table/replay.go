@@ -62,7 +62,7 @@ type Timeout struct {
 // Timeouts returns the prompts that have timed out in the last entry of a replay. The entry itself names at most one of them.
 func (t *Table) Timeouts() []Timeout { return t.witness.late }
 
-// replay returns the table after the hand.
+// replay applies all entries of an archive, and returns the table as it is after the hand.
 func replay(archive []byte, games func(string) (game.Game, bool), w witness, hook func(*wirepb.ArchiveEntry, *Table)) (*Table, error) {
 	r, err := newReplayer(archive, games, w)
 	if err != nil {

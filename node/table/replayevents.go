@@ -39,7 +39,7 @@ func Retell(archive []byte, games func(name string) (game.Game, bool)) (*Told, e
 
 // Teller is Retell one step at a time, for a hand whose events need not fit in memory.
 type Teller struct {
-	step   func() (*Told, error) // adds to events
+	step   func() (*Told, error) // replays one step and appends its events to events
 	events []*wirepb.HandEvent
 }
 
@@ -90,7 +90,7 @@ func NewTeller(archive []byte, games func(name string) (game.Game, bool)) (*Tell
 
 // told describes the hand that a replay has finished.
 func (t *Table) told() (*Told, error) {
-	result, _ := t.play.Result() // replay has seen that the hand ends
+	result, _ := t.play.Result() // the replayer has checked that the hand is over
 	earned, err := game.Scoring(t.scoring).Earned(result.Scores)
 	if err != nil {
 		return nil, err
@@ -124,7 +124,7 @@ func seatsTold(e game.Event) (all []*wirepb.SeatsTold) {
 // Decision is a seat's move, with the information that the seat had at the time.
 type Decision struct {
 	Step                      uint32 // as in HandEvent
-	Rules, View, Prompt, Move []byte // for game.Reviewer
+	Rules, View, Prompt, Move []byte // the input of game.Reviewer
 }
 
 // Decisions replays the hand of an archive and returns the moves of a seat's player or bot, without timeouts and auto-play.
@@ -179,8 +179,8 @@ func standing(of game.Game, stood []byte, err error) (game.Hand, error) {
 // witness has callbacks that observe a replayed table, regardless of which seats receive the events. The zero value observes nothing.
 type witness struct {
 	step func(*Table, game.Step)
-	auto func(*Table, *wirepb.AutoPlayChanged) // an auto-play switch that the other seats are sent
-	open func(event []byte)                    // a public TableEvent
+	auto func(*Table, *wirepb.AutoPlayChanged) // called for each public auto-play switch
+	open func(event []byte)                    // called with each public TableEvent
 
 	before func(*Table, *wirepb.ArchiveEntry, *tablepb.Command) // called before each entry is applied
 

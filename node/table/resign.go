@@ -85,7 +85,7 @@ func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	if t.policy.OpenEnded {
 		t.memory.resignedIn = t.hand
 	}
-	final := t.policy.AutoPlay == policy.Never && t.decided() // then no move is made for any seat
+	final := t.policy.AutoPlay == policy.Never && t.decided() // if so, auto-play makes no further move for any seat
 	for _, i := range seats {
 		if !final {
 			t.switchTo(i, true, why)

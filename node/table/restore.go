@@ -13,7 +13,7 @@ import (
 // so that no event or prompt number issued after the checkpoint is valid at the new table.
 const lostEvents = 1 << 24
 
-// Reopen continues a correspondence match at the new table of c, whose Checkpoint must be whole. For a pinned table, g may be nil.
+// Reopen restores a correspondence match as a new table from c.Checkpoint, which must be complete. For a pinned table, g may be nil.
 func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	m, err := ReadCheckpoint(c.GetCheckpoint(), game.TableID(c.GetSpec().GetRestores()))
 	if err != nil {
@@ -21,7 +21,7 @@ func Reopen(g game.Game, c *tablepb.Create, nowMS uint64) (*Table, error) {
 	}
 	m.Id = c.GetSpec().GetTable()
 	t, err := Stored{Head: m, From: OtherBuild}.Table(func(string) (game.Game, bool) { return g, g != nil })
-	if err != nil { // its text may show hidden state
+	if err != nil { // omit the error's text, which may reveal hidden state
 		return nil, fmt.Errorf("version %d of %s cannot read the checkpoint", buildOf(g), m.GetGame())
 	}
 	t.cmd.now = nowMS

@@ -20,7 +20,7 @@ import (
 const (
 	// noSeat is the index of a player that is not dealt in.
 	noSeat = game.Public
-	// maxDeparted bounds the players whose totals a table remembers.
+	// maxDeparted limits the departed players whose totals a table remembers.
 	maxDeparted = 64
 	// maxArrivals bounds the arrivals during one hand, each of which adds to its record.
 	maxArrivals = 256
@@ -30,7 +30,7 @@ const (
 // than any in round.seats. Players that have not departed have different chairs. The methods that only read accept a nil roster.
 type roster struct {
 	state      *tablepb.Roster // without the two lists below; changed in place, so messages get a copy
-	bystanders []*seat         // also those that have departed and are not released yet
+	bystanders []*seat         // players who are not dealt in, including departed ones that are not released yet
 	departed   []*seat         // released, oldest first; without events and data
 }
 
@@ -76,7 +76,7 @@ func (r *round) members(yield func(int, *seat) bool) {
 	}
 }
 
-// member is seatOf for a player that need not be dealt in. It finds the newest stay.
+// member is like seatOf, but also finds a player who is not dealt in (index noSeat). It returns the player's newest stay.
 func (t *Table) member(player uint64) (int, *seat, error) {
 	i, s, err := t.seatOf(player)
 	if err == nil && !s.Departed {
@@ -88,7 +88,7 @@ func (t *Table) member(player uint64) (int, *seat, error) {
 	return i, s, err
 }
 
-// Guests returns all players whose requests the table answers, including those that have left it. It may contain 0.
+// Guests returns all players whose requests the table answers, including those that have left it. Bots appear as 0.
 func (t *Table) Guests() []game.PlayerID {
 	players := t.Players()
 	for _, s := range t.roster.all() {
@@ -214,13 +214,13 @@ func (s *seat) resume(old *seat) {
 func (t *Table) releaseEarly(old *seat) {
 	freed := &tablepb.Freed{Player: uint64(old.player)}
 	t.releasePlayer(freed)
-	if t.cmd.out.changed { // the arrival itself is in no record
+	if t.cmd.out.changed { // record a Freed command instead, because arrivals are not recorded
 		t.cmd.out.changed = false
 		t.note(&tablepb.Command{Body: &tablepb.Command_Freed{Freed: freed}})
 	}
 }
 
-// freeChair returns a chair that no player holds. It prefers an empty one, and among those the given one. A bot's is the last choice.
+// freeChair returns a chair that no player holds: preferred if it is empty or vacated, else an empty one, a vacated one, or last a bot's.
 func (t *Table) freeChair(preferred uint32) (best uint32) {
 	const vacated, bot, held = 1, 2, 3
 	var use [game.MaxSeats + 1]int

@@ -11,20 +11,21 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// terms are the settings that a table is created with. They never change, except for timing by a Budget command.
+// terms are the settings that a table is created with. They are fixed, except that a Budget command changes timing, reseating an open
+// table rebuilds opened, and a failed restore check replaces game with a standIn.
 type terms struct {
 	game    game.Game
-	version uint32 // game version that is played; 0 = 1
+	version uint32 // game version that is played; 0 means version 1
 	scoring string // as in wirepb.Opened
 
 	id     game.TableID
 	secret []byte // nil in a replay, which deals only the recorded hand
-	rules  []byte // as this build of the game reads them
+	rules  []byte // the rules, adapted to this build of the game
 	stored []byte // the rules in the log, in archives and for clients
 	hands  uint32
 	stake  uint32
 	queue  string
-	data   []byte // private, for the game's setup
+	data   []byte // setup data for the game, hidden from players
 	key    string // the key of the backend that created the table
 
 	timing *tablepb.Timing   // the policy as it is stored
@@ -34,7 +35,7 @@ type terms struct {
 
 // round is the seats and their hands. It is equal on all replicas that run the table.
 type round struct {
-	seats  []*seat // of the current or last hand; an open table has none before its first
+	seats  []*seat // the seats of the current or last hand; empty at an open table before its first deal
 	roster *roster // nil = the seats never change
 	clock  clock.Clock
 	memory memory
@@ -56,18 +57,18 @@ type round struct {
 	// play is the current hand. It is kept after its end until the next deal, so that a player who
 	// attaches late sees how it ended. The hand is open while phase is PLAYING.
 	play    game.Hand
-	cause   ending.Cause       // of the open hand's end, unless a move, a timeout or a phase has ended it
-	record  record             // of the open hand
-	pending []*tablepb.Pending // finished and not settled, oldest first; replaced, never modified
+	cause   ending.Cause       // why the open hand has ended; zero if by a move, a timeout or the end of a phase
+	record  record             // the open hand's commands, for its archive
+	pending []*tablepb.Pending // finished hands that are not settled, oldest first; existing elements are never modified
 
 	voided    bool
-	reason    string        // why it was voided, for the players
-	ending    wirepb.Ending // of the last finished hand
+	reason    string        // why the round was voided, for the players
+	ending    wirepb.Ending // how the last finished hand ended
 	finalView []byte
 	unrated   bool // the game has marked a hand as unrated
 	answered  bool // a player has answered a prompt; false below cluster level 14
 
-	fixedPlaces []uint32 // after the last hand; nil = they follow from the totals and the resignations
+	fixedPlaces []uint32 // the seats' places after the latest hand; nil = derived from totals and resignations
 }
 
 func (r *round) resignations() (n int) {

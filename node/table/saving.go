@@ -55,8 +55,8 @@ func (t *Table) milestone() milestone {
 	return m
 }
 
-// awaited identifies a player's turn, and returns the log time at which it ends. Both are 0 if the table does not wait for the player.
-// An optional prompt is a turn only during a timed phase, and all of one phase are the same turn.
+// awaited returns an id for a player's turn, and its end in the match's own time. Both are 0 if the table does not wait for the player.
+// An optional prompt counts as a turn only during a timed phase, and all optional prompts of one phase share an id.
 func (t *Table) awaited(seat int) (turn, ends uint64) {
 	switch s, phase := t.seats[seat], &t.clock.Phase; {
 	case s.Bot || s.Gone() || s.Prompt.Number == 0:
@@ -70,7 +70,7 @@ func (t *Table) awaited(seat int) (turn, ends uint64) {
 
 // applyToMatch applies a command to a correspondence match, and counts it if it needs a checkpoint.
 func (t *Table) applyToMatch(e Entry) Output {
-	if saved := e.Command.GetSaved(); saved != nil { // also in quarantine, and without a new checksum
+	if saved := e.Command.GetSaved(); saved != nil { // Saved applies even in quarantine, and needs no new checksum
 		t.saving.saved(saved.GetChanges())
 		return Output{}
 	}
@@ -81,7 +81,7 @@ func (t *Table) applyToMatch(e Entry) Output {
 	e.NowMS = t.matchTime(e.NowMS)
 	before := t.milestone()
 	if c := e.Command.GetClocks(); !c.GetFresh() && c.GetOrders().GetRevision() > t.Revision()+1 {
-		before.paused = true // it may have missed a whole pause, which has moved its deadlines
+		before.paused = true // the skipped revisions may include a whole pause, which has moved the deadlines
 	}
 	out := t.apply(e)
 	switch e.Command.GetBody().(type) {
@@ -102,8 +102,8 @@ func (t *Table) applyToMatch(e Entry) Output {
 	return out
 }
 
-// countChange marks the match as unsaved, and notes the turns and the draw offer since before. Added time and the end of a pause repeat the turns of
-// required prompts, with the same numbers.
+// countChange marks the match as unsaved, and records the turns and the draw offer that are new compared to before. After added time
+// or the end of a pause, it records the turns of required prompts again, with the same numbers.
 func (t *Table) countChange(before milestone) {
 	t.saving.state.Changes++
 	resumed := before.paused && !t.showsPause()

@@ -40,7 +40,7 @@ func (t *Table) allPlaces() []uint32 {
 	return convert[uint32](t.standing().Places())
 }
 
-// convert changes the type of small numbers.
+// convert converts a slice to another integer type. The values must fit.
 func convert[To, From int | int64 | uint32](from []From) (to []To) {
 	for _, n := range from {
 		to = append(to, To(n))

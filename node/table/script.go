@@ -162,7 +162,7 @@ func (t *Table) forfeitAfterScript() {
 	}
 }
 
-// install applies the outcome of the command.
+// install applies the worker's Outcome, which the current command carries, to the hand.
 func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.Step, error) {
 	o := t.cmd.outcome
 	switch {
@@ -212,7 +212,7 @@ func (t *Table) install(h *script.Hand, a script.Action, moveBytes int) (game.St
 	return step, nil
 }
 
-// withoutState returns a command as archives and spectators' recordings hold it.
+// withoutState returns a command without the script's private state, for archives and spectators' recordings.
 func withoutState(c *tablepb.Command) *tablepb.Command {
 	out := &tablepb.Command{Table: c.GetTable(), Body: c.GetBody()}
 	if o := c.GetOutcome(); o != nil {

@@ -16,17 +16,17 @@ type seat struct {
 	player game.PlayerID // 0 = a bot
 	name   string
 	team   uint32 // from 1; 0 = none
-	data   []byte // private, for the game's setup
+	data   []byte // the seat's setup data for the game, hidden from players
 	total  int64  // points from the round's ended hands
 	left   bool   // the player needs nothing more from the table
 
-	finishedOrder uint32 // the value that Resigned would have got when the rules finished the seat; 0 below cluster level 13
+	finishedOrder uint32 // 1 + the number of resignations when the rules finished the seat; 0 below cluster level 13
 	fined         bool   // as in ending.Seat; false below cluster level 14, like lostOnTime
 	lostOnTime    bool
 
 	released uint64 // number of the Released event that the seat got while the others played on; 0 = none
 
-	switches uint32 // requests to switch auto-play since the deal
+	switches uint32 // requests to switch auto-play or to sit out or in, since the deal
 
 	// The session that gets the pushes. attachment counts attaches, so that a Detach that was
 	// proposed before the last attach has no effect. The epoch never decreases.
@@ -37,10 +37,10 @@ type seat struct {
 
 	rating int64 // as shown to other players; 0 = unknown
 
-	nonce []byte // for the hand that was committed to; nil = none yet
+	nonce []byte // the player's contribution to the next hand's seed; nil = none yet
 
 	// Used only if the policy announces readiness and presence:
-	ready   bool   // for the next hand
+	ready   bool   // the player is ready for the next hand
 	here    bool   // the value of Attached that was last broadcast
 	comings uint32 // broadcasts of here since the deal; see maxComings
 
@@ -205,7 +205,7 @@ func (t *Table) publishStep(step game.Step, turn []byte) {
 // emit adds an event to one stream, pushes it if the seat is attached, and returns its number.
 func (t *Table) emit(seat int, payload []byte) uint64 { return t.emitTo(seat, t.seats[seat], payload) }
 
-// emitTo is emit for a player that may have noSeat.
+// emitTo is like emit, but also works for a bystander, whose seat is noSeat.
 func (t *Table) emitTo(seat int, s *seat, payload []byte) uint64 {
 	n := s.stream.append(payload, t.cmd.now)
 	t.push(seat, s, wirepb.Push_EVENT, n, payload)

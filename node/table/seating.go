@@ -72,7 +72,7 @@ func (t *Table) reseat() {
 	if seats := t.lineup(); !slices.Equal(seats, t.seats) {
 		t.replaceSeats(seats)
 		t.announceSeats()
-		t.markStreams() // the seats stay, even if the deal fails
+		t.markStreams() // keep the seating events even if the deal panics
 	}
 	r.state.Arrivals = 0
 	for _, s := range t.seats {
@@ -83,7 +83,8 @@ func (t *Table) reseat() {
 	}
 }
 
-// replaceSeats makes bystanders of the players that lose their seats. The dealer passes on by chair.
+// replaceSeats installs the new seats; players who lose theirs become bystanders. If the next dealer's chair is empty, the following
+// occupied chair deals.
 func (t *Table) replaceSeats(seats []*seat) {
 	r := t.roster
 	dealer := r.state.FirstDealer
@@ -157,7 +158,7 @@ func (t *Table) adoptBystanders(c *tablepb.Bystanders) {
 	}
 }
 
-// seating describes an open table to a seat or to noSeat. It is nil at any other table.
+// seating returns an open table's Seating for seat i, or for bystanders and spectators if i is noSeat. It is nil at other tables.
 func (t *Table) seating(i int) *wirepb.Seating {
 	if t.roster == nil {
 		return nil
@@ -182,7 +183,7 @@ func (t *Table) tellSeating(reseated bool) {
 	t.publish(event(noSeat))
 }
 
-// PlayerAt returns the player at a seat in a hand, where hand 0 is the latest. It is 0 for a bot, and if an open table no longer knows.
+// PlayerAt returns the player at a seat in a hand; hand 0 means the latest. It is 0 for a bot, or for a seating that is no longer kept.
 func (t *Table) PlayerAt(hand, seat uint32) game.PlayerID {
 	if t.roster == nil || hand == 0 {
 		if int(seat) < len(t.seats) {

@@ -28,7 +28,7 @@ func init() { sleepCompressor.EncodeAll(nil, nil) } // see the init function for
 // in this form: a match has the same Message, and takes commands in the same way, after Sleep and Wake.
 type Sleeper struct {
 	data   []byte
-	agreed uint64 // as in supervision; no message has it
+	agreed uint64 // supervision.agreed, which data does not include
 }
 
 // Size estimates the bytes of memory of a decoded correspondence match.
@@ -40,16 +40,16 @@ func (t *Table) Size() int {
 	return size
 }
 
-// Sleep encodes a match that only waits for a command or its deadline, and that the database has. ok is false for any other
-// table. It calls the game, and panics if that does.
+// Sleep compresses a match that is saved in the database and only waits for a command or its deadline. ok is false for any other
+// table, and for a match that is watched or too large. It calls the game, whose panics it passes on.
 //
-// With verify, a third-party game must first show that it can restore the hand. A match of one that cannot stays playable.
+// With verify, a third-party game must first restore the hand correctly. Otherwise the match stays decoded, and so playable.
 func (t *Table) Sleep(verify bool) (s Sleeper, ok bool) {
 	idle := t.Asleep() && t.phase == tablepb.Phase_PLAYING && !t.Unsaved() && !t.Deserted()
 	if !idle || t.record.keep || t.record.size() > maxSleeping {
 		return s, false
 	}
-	if t.Paused() && t.Probe() != nil { // the leader probes it every second
+	if t.Paused() && t.Probe() != nil { // stay decoded, because the leader keeps retrying the failed script call
 		return s, false
 	}
 	head := t.withoutEntries()
@@ -74,7 +74,7 @@ func (t *Table) restores(snapshot []byte) (same bool) {
 	return same
 }
 
-// SleeperOf is the inverse of Compressed, for the build and the games that have encoded the match. Any other may only call Decompress.
+// SleeperOf is the inverse of Compressed. If another build or other games encoded the match, only Decompress is safe to call.
 func SleeperOf(compressed []byte) Sleeper { return Sleeper{data: compressed} }
 
 // Compressed returns the match as it is kept. The caller must not modify it.
@@ -92,7 +92,7 @@ func (s Sleeper) Decompress(buffer []byte) ([]byte, error) {
 func (s Sleeper) Encoded(buffer []byte) []byte {
 	data, err := s.Decompress(buffer)
 	if err != nil {
-		panic(err) // Sleep has compressed it
+		panic(err) // unreachable: Sleep compressed the data
 	}
 	return data
 }
@@ -118,7 +118,7 @@ func (s Sleeper) Outline(games func(name string) (game.Game, bool), orders *link
 func (s Sleeper) withoutHand(games func(name string) (game.Game, bool)) (*Table, *tablepb.Table, binding) {
 	stored, err := ReadStored(s.Encoded(nil))
 	if err != nil {
-		panic(err) // Sleep has encoded it
+		panic(err) // unreachable: Sleep encoded the data
 	}
 	t, b, err := stored.withoutHand(games)
 	if err != nil {

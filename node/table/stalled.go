@@ -8,8 +8,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// No fault of a third-party Go game voids a correspondence match. The replica quarantines the match and keeps its commands for the
-// next build (see node/shard/state). If the leader has done so too, it logs a Pause, and shows the players the match without its hand.
+// A fault of a third-party Go game stalls a correspondence match instead of voiding it (stallsOn has the exceptions). The replica
+// quarantines the match and keeps its commands for the next build (see node/shard/state). If the leader has done so too, it logs a
+// Pause, and shows the players the match without its hand.
 
 // The reasons that the players of a paused match get.
 const (
@@ -20,14 +21,14 @@ const (
 // Recoverable reports whether the table is a match of a third-party Go game, which another build may continue after a fault.
 func (t *Table) Recoverable() bool { return t.Correspondence() && t.Checked() }
 
-// Stalled reports whether this replica has quarantined such a match.
+// Stalled reports whether the table is a Recoverable match that this replica has quarantined.
 func (t *Table) Stalled() bool { return t.Quarantined() && t.Recoverable() }
 
 // Suspended reports whether a stalled match is paused in the log.
 func (t *Table) Suspended() bool { return t.Stalled() && t.supervision.suspended }
 
-// stallsOn reports whether a recovered panic quarantines the table instead of voiding it. No release can shorten a hand that has
-// become too long.
+// stallsOn reports whether a recovered panic quarantines the table instead of voiding it. A hand that has become too long is always
+// voided, because no later release could fix it.
 func (t *Table) stallsOn(p any) bool {
 	_, final := p.(tooLong)
 	return t.Recoverable() && t.cmd.leader != UnknownBuild && !final
@@ -38,7 +39,7 @@ func (t *Table) followStalled(c *tablepb.Command) (done bool) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Pause:
 		t.supervision.suspended = !b.Pause.GetOver()
-	case *tablepb.Command_Move, *tablepb.Command_Bot, *tablepb.Command_Deadline, *tablepb.Command_Check: // the leader plays the match
+	case *tablepb.Command_Move, *tablepb.Command_Bot, *tablepb.Command_Deadline, *tablepb.Command_Check: // the leader can still run the match
 		t.supervision.suspended = false
 	case *tablepb.Command_Resign:
 		if _, s, err := t.seatOf(b.Resign.GetPlayer()); err == nil && !s.Gone() {

@@ -101,7 +101,7 @@ func (r *roster) reported(news uint64) {
 	r.state.News, r.state.Reported = slices.Delete(r.state.News, 0, int(n)), r.state.Reported+n
 }
 
-// Closing returns the result of an open table that has closed normally, otherwise nil. Its seats are those of the last hand.
+// Closing returns the result of an open table that has closed normally, otherwise nil. It lists the players of the last hand.
 func (t *Table) Closing() *game.WebhookResult {
 	if t.roster == nil || !t.Over() || t.voided {
 		return nil

@@ -17,7 +17,7 @@ const (
 	fieldTableEntries        = 19 // Table.entries
 	fieldTableCorrespondence = 80 // Table.correspondence
 	fieldArchiveEntries      = 6  // HandArchive.entries
-	fieldEntryKind           = 1  // ArchiveEntry.kind; the fields up to the command are numbers too
+	fieldEntryKind           = 1  // ArchiveEntry.kind; all fields before command are varints
 	fieldEntryCommand        = 7  // ArchiveEntry.command
 )
 
@@ -25,7 +25,7 @@ const (
 type Stored struct {
 	// Head is the message. It may lack the record's entries, but only if this build knows all their fields and values.
 	Head   *tablepb.Table
-	From   Lineage // of the executable that has written it
+	From   Lineage // how the executable that wrote the message relates to this one
 	record record
 }
 
@@ -48,7 +48,7 @@ func (s Stored) Message() *tablepb.Table {
 	return m
 }
 
-// Table is FromMessage of the whole message.
+// Table restores the table, including its record, as FromMessage does.
 func (s Stored) Table(games func(name string) (game.Game, bool)) (*Table, error) {
 	t, b, err := s.withoutHand(games)
 	if err != nil {

@@ -5,16 +5,16 @@ import "teahouse/node/table/tablepb"
 // supervision protects a replica from its table's game: it compares replicas (check.go), isolates a table that fails
 // (quarantine.go, unplayable.go, lineage.go, stalled.go) and counts what a hand uses (budget.go). Unlike the round, it may differ between replicas.
 type supervision struct {
-	commands  uint64 // applied to a checked table
-	verified  uint64 // commands at the last Check that matched; not in snapshots
+	commands  uint64 // number of commands applied; counted only at a checked table
+	verified  uint64 // the value of commands at the last Check that matched; not in snapshots
 	confirmed uint32 // the last finished hand that a Check has covered
 
-	inherited bool   // as in tablepb.Table
+	inherited bool   // another build may have computed part of the hand
 	doubted   bool   // see Table.Doubted
 	agreed    uint64 // the last term whose leader had the same build and the same state
 
 	quarantine *tablepb.Quarantine // nil = the table runs on this replica
-	fault      *Fault              // until TakeFault
+	fault      *Fault              // the newest fault; TakeFault clears it
 	found      bool                // this process has begun the quarantine, so its build may be the cause
 	suspended  bool                // see Table.Suspended
 
@@ -38,7 +38,7 @@ func (s *supervision) save(m *tablepb.Table) {
 	m.ScriptFailures, m.ScriptRecorded, m.ScriptStreamed = s.script.failures, s.script.recorded, s.script.streamed
 }
 
-// deal starts a hand. This build computes its whole state, unless that includes a carried value.
+// deal resets the counters for a new hand. It clears inherited, unless the hand gets a value carried over from the previous one.
 func (s *supervision) deal(carries bool) {
 	s.inherited, s.used, s.script = s.inherited && carries, handUse{}, scriptUse{}
 }

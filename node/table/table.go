@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// MaxHands is the longest round that is not open-ended.
+// MaxHands is the maximum number of hands in a round that is not open-ended.
 const MaxHands = 16
 
 // MaxSeats is the most seats of a table below cluster level 10. From then on it is game.MaxSeats.
@@ -35,7 +35,7 @@ type Table struct {
 
 // command is the scratch state of the command being applied. No snapshot holds it.
 type command struct {
-	now      uint64 // the table's time; it stays after the command
+	now      uint64 // the table's time in ms; not reset after the command
 	behind   uint64 // how far now lags behind log time, in a paused match
 	term     uint64
 	leader   Lineage
@@ -44,7 +44,7 @@ type command struct {
 	noOutput bool
 	outcome  *tablepb.Outcome
 	marked   int           // the number of pushes to keep if the game fails; see guard
-	prompts  []game.Prompt // by seat, after the last step
+	prompts  []game.Prompt // each seat's prompt after the game's last step
 	out      Output
 }
 
@@ -52,7 +52,7 @@ type command struct {
 type Entry struct {
 	NowMS   uint64 // log time
 	Term    uint64
-	Leader  Lineage // of the executable that has proposed the entry
+	Leader  Lineage // how the executable that proposed the entry relates to this one
 	Room    int     // how many more unsettled hands the shard accepts; at 0 no hand is dealt
 	Others  int     // how many other tables of the shard are deserted
 	Command *tablepb.Command
@@ -64,7 +64,7 @@ type Entry struct {
 type Output struct {
 	Reply  *Reply // the answer to the command, if it has one
 	Pushes []Push // for attached seats, in order; sent after the reply
-	Answer Answer // set if the command was a player's answer to a prompt
+	Answer Answer // set if a player has answered a required prompt at a live table
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
 	Ended  string // like Void, if the cause is not a fault of the game
 
@@ -74,7 +74,7 @@ type Output struct {
 
 // Answer is how long a player took to answer, in log time.
 type Answer struct {
-	MS       uint32 // 0 = the command was not a player's answer
+	MS       uint32 // 0 = no answer was timed
 	Secret   bool
 	Declined bool // as in game.Step
 }
@@ -88,7 +88,7 @@ type Reply struct {
 	Held bool
 }
 
-// Push is for the session attached to a seat.
+// Push is an event or a snapshot to send to the session attached to a seat.
 type Push struct {
 	Seat    int // game.Public for a player of an open table that is not dealt in
 	Gateway string
@@ -243,7 +243,7 @@ func (t *Table) makeOpened() *wirepb.Opened {
 }
 
 // Apply applies one command. It never panics: if the game does, the table is
-// voided, in the same way on every replica. If the game hangs, or the table is Recoverable, it is quarantined.
+// voided, in the same way on every replica. It is quarantined instead if the game hangs, and after most panics at a Recoverable table.
 func (t *Table) Apply(e Entry) Output {
 	if t.Correspondence() {
 		return t.applyToMatch(e)

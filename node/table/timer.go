@@ -111,7 +111,7 @@ func (t *Table) fireTimer() {
 	}
 }
 
-// must voids the table if the game has refused a call that it has to accept.
+// must panics if the game has refused a call that it has to accept. guard then voids or quarantines the table.
 func (t *Table) must(err error, format string, args ...any) {
 	if err != nil {
 		t.voidIfExceeded(err)
@@ -165,7 +165,7 @@ func (t *Table) timeOut(seats []int, early bool) {
 		numbers[i] = t.seats[i].Prompt.Number
 	}
 	for _, i := range seats {
-		if t.seats[i].Prompt.Number == numbers[i] { // an earlier answer may have closed it
+		if t.seats[i].Prompt.Number == numbers[i] { // another seat's timeout may have closed this prompt
 			t.answerByClock(i)
 		}
 	}

@@ -103,8 +103,8 @@ func transcriptTeller(encoded []byte) (*Teller, error) {
 
 // lastPayloads holds the bases of a transcript's deltas. Empty seats mean all seats, as in wirepb.SeatsTold.
 type lastPayloads struct {
-	bySeat map[uint32][]byte // since the last payload for all seats
-	newest []byte            // for any seat
+	bySeat map[uint32][]byte // each seat's last payload; cleared by a payload for all seats
+	newest []byte            // the last payload for any seat
 }
 
 // base returns the first seat's last payload, or else the newest one, which is usually similar.

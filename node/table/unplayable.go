@@ -54,7 +54,7 @@ func (t *Table) follow(c *tablepb.Command) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Settled:
 		t.pending = slices.DeleteFunc(slices.Clone(t.pending), func(p *tablepb.Pending) bool { return p.GetHand() == b.Settled.GetHand() })
-	case *tablepb.Command_Move: // the leader may have acknowledged it, and a seat's number must never fall
+	case *tablepb.Command_Move: // the leader may have acknowledged the move, and a seat's move number must never decrease
 		if _, s, err := t.member(b.Move.GetPlayer()); err == nil && b.Move.GetNumber() == s.number+1 {
 			s.number, s.hash = b.Move.GetNumber(), 0
 		}
@@ -127,7 +127,7 @@ func (t *Table) replace(m *tablepb.Table) bool {
 	if err != nil || next.id != t.id {
 		return false
 	}
-	now := t.cmd.now + t.cmd.behind // only one of the two copies may be paused
+	now := t.cmd.now + t.cmd.behind // the unpaused time, because one copy may be paused and the other not
 	next.cmd = command{now: next.ownTime(now), term: t.cmd.term, room: t.cmd.room, others: t.cmd.others, noOutput: t.cmd.noOutput}
 	next.cmd.behind = now - next.cmd.now
 	next.pending = t.unpackArchives(next.pending)

@@ -22,7 +22,7 @@ const (
 	stallAfter = 60 * 60_000
 )
 
-// tendRoster brings an open table up to date. A replay takes the results from its record.
+// tendRoster updates an open table's idle players, attendance and timers, and may close it. A replay skips it and follows its record.
 func (t *Table) tendRoster() {
 	r := t.roster
 	if r == nil || t.secret == nil || t.Over() {
@@ -160,7 +160,7 @@ func (t *Table) setSitsOut(i int, s *seat, out bool) {
 	}
 }
 
-// countMiss counts a public prompt that has timed out. Auto-play that the player has asked for misses nothing.
+// countMiss counts a timed-out public prompt at an open table. It ignores those under auto-play that began without a timeout.
 func (s *seat) countMiss() {
 	if asked := s.Auto && s.stay.GetMisses() == 0; s.stay != nil && !s.Bot && !asked {
 		s.stay.Misses++

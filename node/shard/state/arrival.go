@@ -14,7 +14,7 @@ import (
 // An arrival at an open table is numbered like a creation, so the log confirms or refuses it exactly once. A replica that has
 // quarantined the table cannot decide, and confirms: as leader it ends the round, which frees every player.
 
-// arrive applies a Create that has an arrival.
+// arrive applies a Create command that adds players to an existing open table.
 func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {
 	spec := c.GetSpec()
 	out, fresh := st.takeNumber(id, spec)
@@ -48,7 +48,7 @@ func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table
 	return t, out
 }
 
-// withdraw removes the stays of an arrival whose players the coordinator has freed. t may be nil.
+// withdraw removes an arrival's players from the table, because the coordinator has freed them. t may be nil.
 func (st *State) withdraw(term uint64, t *table.Table, a *linkpb.Arrival) table.Output {
 	all := created(true, "withdrawn", false)
 	if t == nil || !t.ChangesSeats() {
@@ -62,7 +62,7 @@ func (st *State) withdraw(term uint64, t *table.Table, a *linkpb.Arrival) table.
 	return all
 }
 
-// applyDerived applies a command that follows from one in the log. Every replica gets its reply.
+// applyDerived applies a command that is derived from a logged one. Every replica computes the reply, not only the leader.
 func (st *State) applyDerived(t *table.Table, term uint64, c *tablepb.Command) (out table.Output) {
 	c.Table = uint64(t.ID())
 	st.applyTable(t, term, c, nil, false, func(_ *table.Table, o table.Output) { out = o })

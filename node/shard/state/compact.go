@@ -18,10 +18,10 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// A compact snapshot has the sleeping matches as the replica keeps them. The build that wrote it has accepted each of them before,
+// A compact snapshot stores sleeping matches compressed, as they are in memory. The build that wrote it has already accepted them,
 // and restores them without decoding. Any other build decodes them all, because it may not know a field or be able to continue a hand.
 
-// SetBuild names the function that identifies this executable, or returns "" if it cannot. Its first call may block.
+// SetBuild sets the function that identifies this executable. build returns "" if it cannot, and its first call may block.
 // Call SetBuild before any other method.
 func (st *State) SetBuild(build func() string) { st.build = build }
 
@@ -32,7 +32,8 @@ func (st *State) CompactSnapshot(guard func(func())) io.WriterTo {
 	return w
 }
 
-// identity names all that decides how this process decodes a table, or is "". It reads nothing that changes.
+// identity returns the build and the Go games' versions, which decide how this process decodes a table; "" if the build is unknown.
+// It reads only immutable fields.
 func (st *State) identity() string {
 	if st.build == nil {
 		return ""

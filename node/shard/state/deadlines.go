@@ -49,7 +49,7 @@ func (d *deadlines) remove(id game.TableID) {
 	}
 }
 
-// next returns the log time of the earliest deadline.
+// next returns the earliest deadline.
 func (d *deadlines) next() (due uint64, ok bool) {
 	if len(d.order) == 0 {
 		return 0, false

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// The index of deadlines finds the same as a walk over all tables.
+// The deadline heap gives the same results as a scan of all tables.
 func TestDeadlinesMatchAWalk(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		d := newDeadlines()
@@ -25,7 +25,7 @@ func TestDeadlinesMatchAWalk(t *testing.T) {
 				delete(due, id)
 			} else {
 				tb := tableDueAt(rt, id, rapid.Uint64Range(1, 50).Draw(rt, "due"))
-				d.remove(id) // another table with the same id
+				d.remove(id) // tb may replace a table with the same id
 				d.set(tb)
 				due[id], _ = tb.NextDeadline()
 			}

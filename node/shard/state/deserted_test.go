@@ -8,7 +8,7 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// Tables that the same cause deserts take turns, so that others are not kept waiting by them, and all of them end.
+// Tables that become deserted together take turns, so that they do not delay other tables, and all of them finish.
 func TestDesertedTablesTakeTurns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newReplica()

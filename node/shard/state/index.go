@@ -43,7 +43,7 @@ func (st *State) NewestMatches(n int) (ids []game.TableID) {
 	return ids
 }
 
-// Awake lists the correspondence matches that a new leader must look at, in order. Replicas need not agree on them.
+// Awake lists the correspondence matches that may have work for a new leader, by id. The list may differ between replicas.
 func (st *State) Awake() []game.TableID { return slices.Sorted(maps.Keys(st.awake)) }
 
 // insert adds a new or restored table.

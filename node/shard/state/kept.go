@@ -19,20 +19,20 @@ import (
 // maxKept limits the bytes of one match's kept commands. Beyond it the replica loses the open hand, as at a live table.
 const maxKept = 4 << 20
 
-// kept is a tablepb.Kept that grows. Snapshots share its bytes and commands, which are never modified.
+// kept is a match's last agreed state and the commands since then (see tablepb.Kept). Snapshots share both, so commands is append-only.
 type kept struct {
 	table    []byte
 	commands []*tablepb.Applied
 	bytes    int
 }
 
-// Keeps reports whether a table is a match that this replica cannot play, but that another build can recover from it.
+// Keeps reports whether a table is a stalled match whose commands this replica has kept, so that another build can recover it.
 func (st *State) Keeps(id game.TableID) bool {
 	t := st.tables[id]
 	return t != nil && t.Stalled() && st.kept[id] != nil
 }
 
-// keepCreation starts keeping a new match.
+// keepCreation starts recording the commands of a new match, if it is recoverable.
 func (st *State) keepCreation(t *table.Table, c *tablepb.Create, nowMS uint64) {
 	if t.Recoverable() {
 		st.kept[t.ID()] = new(kept)
@@ -40,7 +40,7 @@ func (st *State) keepCreation(t *table.Table, c *tablepb.Create, nowMS uint64) {
 	}
 }
 
-// keepCommand records a command that was applied to a table, in an entry of the given executable.
+// keepCommand records a command that was applied to a recoverable match. executable identifies the leader that proposed it.
 func (st *State) keepCommand(t *table.Table, e table.Entry, executable uint64) {
 	if !t.Recoverable() {
 		return
@@ -56,7 +56,7 @@ func (st *State) keepCommand(t *table.Table, e table.Entry, executable uint64) {
 		return
 	}
 	c := e.Command
-	if len(check.GetState()) > 0 && k.bytes > maxKept/4 { // the moves matter more
+	if len(check.GetState()) > 0 && k.bytes > maxKept/4 { // drop the Check's state to leave room for moves
 		c = proto.CloneOf(c)
 		c.GetCheck().State = nil
 	}
@@ -78,7 +78,7 @@ func (st *State) keptMessage(t *table.Table) *tablepb.Kept {
 	return &tablepb.Kept{Table: k.table, Commands: slices.Clip(k.commands)}
 }
 
-// fromSnapshot makes the table of a snapshot, from what was kept of it if possible. It does not keep encoded, which is the
+// fromSnapshot restores a table from a snapshot, by replaying its kept commands if possible. It does not retain encoded, the
 // marshalled table.
 func (st *State) fromSnapshot(stored table.Stored, encoded []byte) (*table.Table, error) {
 	m := stored.Head
@@ -95,7 +95,7 @@ func (st *State) fromSnapshot(stored table.Stored, encoded []byte) (*table.Table
 	return t, err
 }
 
-// replay applies what was kept of a match. If this build cannot play the match either, it is kept again.
+// replay rebuilds a match from its kept state and commands. If this build cannot play the match either, they stay kept.
 func (st *State) replay(k *tablepb.Kept) (t *table.Table, err error) {
 	if len(k.GetTable()) > 0 {
 		var stored table.Stored

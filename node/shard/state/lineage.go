@@ -15,7 +15,7 @@ import (
 // maxExecutables bounds the executables that a shard remembers.
 const maxExecutables = 16
 
-// Executable identifies this executable in the log. It is never 0, and the same for all that cannot be identified.
+// Executable returns this executable's id in the log. It is never 0. All executables that cannot be identified share one id.
 func (st *State) Executable() uint64 {
 	if st.executable == 0 {
 		st.executable = executableOf(st.identity())
@@ -29,7 +29,7 @@ func executableOf(identity string) uint64 {
 	return xxhash.Sum64String(build) | 1
 }
 
-// noteLeader records the executable of an entry; 0 = it names none.
+// noteLeader records the executable that proposed the current entry; 0 = the entry does not say.
 func (st *State) noteLeader(executable uint64) {
 	st.leader = executable
 	if executable != 0 && !slices.Contains(st.executables, executable) {
@@ -37,7 +37,7 @@ func (st *State) noteLeader(executable uint64) {
 	}
 }
 
-// lineage relates an executable to this one.
+// lineage classifies an executable relative to the running one: the same, a later one, another one, or unknown.
 func (st *State) lineage(executable uint64) table.Lineage {
 	switch executable {
 	case 0:
@@ -52,7 +52,8 @@ func (st *State) lineage(executable uint64) table.Lineage {
 	return table.OtherBuild
 }
 
-// anyLineage returns the lineage of a table whose writer is not recorded. It is the newest leader's, unless that is this executable.
+// anyLineage returns the lineage to assume for a table whose writer is not recorded: LaterBuild if the shard's newest executable is
+// later than this one, otherwise OtherBuild.
 func (st *State) anyLineage() table.Lineage {
 	if n := len(st.executables); n > 0 && st.lineage(st.executables[n-1]) == table.LaterBuild {
 		return table.LaterBuild

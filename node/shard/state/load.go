@@ -8,7 +8,7 @@ import (
 // The numbers of unsettled hands and deserted tables affect every table of the shard. A replica cannot count them at a table that
 // it has quarantined, so each entry carries the leader's counts for the pinned tables.
 
-// load is a sum over tables.
+// load counts the unsettled hands and the deserted tables in a set of tables.
 type load struct {
 	unsettled int // see table.Table.Backlog
 	deserted  int
@@ -40,7 +40,7 @@ func (st *State) Declare(b *tablepb.Batch) {
 	b.PinnedUnsettled, b.PinnedDeserted = uint32(st.pinned.unsettled), uint32(st.pinned.deserted)
 }
 
-// Begin takes an entry's time, counts and executable, before its commands are applied.
+// Begin applies a log entry's header: its elapsed time, counts and executable. Call it before applying the entry's commands.
 func (st *State) Begin(b *tablepb.Batch) {
 	st.Advance(b.GetAdvanceMs())
 	st.noteLeader(b.GetExecutable())

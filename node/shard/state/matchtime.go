@@ -18,10 +18,10 @@ func (st *State) MatchClocks() (behind uint64, orders *linkpb.MatchClocks) {
 	return st.stopped, st.orders
 }
 
-// matchTime returns the present as correspondence matches count it.
+// matchTime returns the current time for correspondence matches: log time minus the time that their clocks were stopped.
 func (st *State) matchTime() uint64 { return st.now - st.stopped }
 
-// timeFor returns the present for a correspondence match or a live table.
+// timeFor returns the current match time if match is set, otherwise the log time.
 func (st *State) timeFor(match bool) uint64 {
 	if match {
 		return st.matchTime()
@@ -29,15 +29,15 @@ func (st *State) timeFor(match bool) uint64 {
 	return st.now
 }
 
-// adoptOrders keeps newer orders. The leader then passes them to each match with a command of its own. A frozen match catches up
-// when it thaws.
+// adoptOrders stores the operators' clock orders if they are newer. The leader then passes them to each match in a separate command.
+// A match that is frozen for a transfer gets them when the transfer ends.
 func (st *State) adoptOrders(orders *linkpb.MatchClocks) {
 	if orders.GetRevision() > st.orders.GetRevision() {
 		st.orders = orders
 	}
 }
 
-// Lags reports whether a table is an open match that has yet to follow the shard's orders.
+// Lags reports whether a table is a running match that has not applied the operators' newest clock orders.
 func (st *State) Lags(id game.TableID) bool {
 	if s := st.sleepers[id]; s != nil {
 		return s.revision < st.orders.GetRevision()
@@ -46,7 +46,7 @@ func (st *State) Lags(id game.TableID) bool {
 	return t != nil && t.Correspondence() && !t.Over() && t.Revision() < st.orders.GetRevision()
 }
 
-// Lagging lists the matches for which Lags is true, the decoded ones first. It visits the others only if one of them lags.
+// Lagging lists the matches for which Lags is true, the decoded ones first. It scans the sleeping matches only if one of them lags.
 func (st *State) Lagging() []game.TableID {
 	var decoded, encoded []game.TableID
 	for id := range st.sizes {
@@ -67,7 +67,7 @@ func (st *State) Lagging() []game.TableID {
 	return append(decoded, encoded...)
 }
 
-// catchUp passes the orders to a table that is fresh, or that may have missed them, if it is a match.
+// catchUp applies the operators' clock orders to a match that is new (fresh) or may have missed them. It ignores live tables.
 func (st *State) catchUp(t *table.Table, term uint64, fresh bool) {
 	if st.orders != nil && t.Correspondence() {
 		c := &tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Clocks{Clocks: &tablepb.Clocks{Orders: st.orders, Fresh: fresh}}}

@@ -11,13 +11,13 @@ import (
 
 // A checkpoint may exceed a log entry. Part commands then carry its beginning, and the table's Create the rest.
 
-// addPart keeps the part of a checkpoint. The first part discards what an earlier leader has left unfinished.
+// addPart appends one part of a checkpoint. A part at offset 0 discards any parts left over from an earlier leader.
 func (st *State) addPart(p *tablepb.Part) {
 	if p.GetOffset() == 0 {
 		st.parts = nil
 	}
 	if p.GetOffset() == uint64(len(st.parts)) && len(st.parts)+len(p.GetData()) <= table.MaxCheckpoint {
-		st.parts = append(st.parts, p.GetData()...) // snapshots share only the bytes before
+		st.parts = append(st.parts, p.GetData()...) // appending leaves the bytes that snapshots share unchanged
 	}
 }
 

@@ -9,10 +9,10 @@ import (
 	"teahouse/pkg/game/script"
 )
 
-// A correspondence match that needs nothing is kept as a table.Sleeper, and decoded when it is touched. Replicas need not agree on
+// An idle correspondence match is kept compressed, as a table.Sleeper, and decoded on access. Replicas need not agree on
 // which matches are decoded, and only a compact snapshot shows it.
 
-// sleeperBytes is the memory of a sleeping match beside its compressed bytes, with the shard's indexes.
+// sleeperBytes estimates the memory that a sleeping match uses in addition to its compressed bytes, including index entries.
 const sleeperBytes = 300
 
 // sleeper is an encoded match. Snapshots share it, so it is never modified.
@@ -20,7 +20,7 @@ type sleeper struct {
 	table.Sleeper
 	facts    unique.Handle[Facts]
 	players  []game.PlayerID
-	revision uint64 // of the orders that it has followed
+	revision uint64 // revision of the last clock orders that the match has applied
 	due      uint64 // match time of its next deadline; 0 = none
 }
 
@@ -57,7 +57,7 @@ func pausedInLog(t *table.Table) bool {
 	return t.Paused()
 }
 
-// ScriptCheck returns a function that gives table.Table.ScriptCheck as of now. It may be called while the state changes, so that
+// ScriptCheck returns a function that gives table.Table.ScriptCheck as of now. That function may run while the state changes, so
 // decoding a sleeping match holds up no other table.
 func (st *State) ScriptCheck(id game.TableID) func() script.Trial {
 	if s := st.sleepers[id]; s != nil {
@@ -90,10 +90,10 @@ func (st *State) Table(id game.TableID) *table.Table {
 	return st.wake(id)
 }
 
-// Decoded is Table, but returns nil for an encoded match. That has no attachment, no unsaved change and no work for the leader.
+// Decoded is like Table, but returns nil for a sleeping match, which has no attached session, unsaved change or work for the leader.
 func (st *State) Decoded(id game.TableID) *table.Table { return st.tables[id] }
 
-// Outline is Table for the methods that call no code of the game. A sleeping match stays encoded.
+// Outline is like Table, but does not wake a sleeping match. The result supports only the methods that call no game code.
 func (st *State) Outline(id game.TableID) *table.Table {
 	if s := st.sleepers[id]; s != nil {
 		return s.Outline(st.games.find, st.orders)
@@ -104,7 +104,7 @@ func (st *State) Outline(id game.TableID) *table.Table {
 // MatchBytes estimates the memory of the correspondence matches on this replica.
 func (st *State) MatchBytes() int64 { return st.matchBytes }
 
-// Rest encodes the matches that have been touched since the last call, or are named, if they need nothing now.
+// Rest puts idle matches to sleep. It considers the named ones, and those accessed since the last call.
 func (st *State) Rest(named ...game.TableID) {
 	for _, id := range append(st.stirred, named...) {
 		if t := st.tables[id]; t != nil && !t.Changed() { // otherwise a Check is about to follow
@@ -121,7 +121,7 @@ func (st *State) stir(id game.TableID) {
 	}
 }
 
-// sleep encodes a table if table.Table.Sleep does.
+// sleep replaces a match with its compressed form, unless table.Table.Sleep declines.
 func (st *State) sleep(t *table.Table, verify bool) {
 	var encoded table.Sleeper
 	var ok bool
@@ -170,7 +170,7 @@ func (st *State) takeSleeper(id game.TableID) *sleeper {
 	return s
 }
 
-// countSleeper adds an encoded match to the sums (sign 1) or removes it (sign -1). It has no share in the load.
+// countSleeper adds a sleeping match to matchBytes and revisions (sign 1), or removes it (sign -1). Sleepers add nothing to the load.
 func (st *State) countSleeper(s *sleeper, sign int) {
 	st.matchBytes += int64(sign * (sleeperBytes + s.Size()))
 	st.revisions[s.revision] += sign
@@ -186,7 +186,7 @@ func (st *State) measure(t *table.Table) {
 	st.sizes[t.ID()] = size
 }
 
-// forgetDecoded drops a table's object.
+// forgetDecoded drops the decoded form of a table, and its kept commands.
 func (st *State) forgetDecoded(id game.TableID) {
 	st.matchBytes -= int64(st.sizes[id])
 	delete(st.sizes, id)

@@ -54,7 +54,7 @@ func (st *State) Snapshot(guard func(func())) io.WriterTo {
 	return st.snapshot
 }
 
-// copy copies a table unless that is done.
+// copy copies a table into the snapshot, unless it has already been copied.
 func (s *snapshot) copy(id game.TableID) {
 	t := s.uncopied[id]
 	if t == nil {
@@ -62,7 +62,7 @@ func (s *snapshot) copy(id game.TableID) {
 	}
 	defer func() {
 		if p := recover(); p != nil {
-			s.err = fmt.Errorf("shard: snapshot: panicked with a %T", p) // its text may show hidden tiles
+			s.err = fmt.Errorf("shard: snapshot: panicked with a %T", p) // omit the panic's text, which may reveal hidden state
 		}
 	}()
 	delete(s.uncopied, id)

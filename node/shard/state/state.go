@@ -52,12 +52,12 @@ type State struct {
 	refused  []uint64                      // sequence numbers of the last refused creations, ascending
 	parts    []byte                        // the pieces of a checkpoint that have arrived since the last creation
 	bound    int                           // limit on unsettled hands, from the last TookOver
-	tables   map[game.TableID]*table.Table // the decoded ones
+	tables   map[game.TableID]*table.Table // all tables except the sleeping matches
 	load                                   // the load of all tables
 	pinned   load                          // the load of the pinned tables (see table.Table.Pinned)
 	declared load                          // the load of the pinned tables, according to the current entry
 	hands    int                           // number of unsettled hands, not weighted by size
-	refusals uint64                        // counted since the process started; not in snapshots
+	refusals uint64                        // creations refused since the process started; not in snapshots
 
 	live  map[game.TableID]bool // the tables that are not correspondence matches
 	awake map[game.TableID]bool // the matches that are not table.Table.Asleep on this replica
@@ -71,7 +71,7 @@ type State struct {
 
 	transfers Transfers
 
-	snapshot  *snapshot      // the newest; nil = none was taken
+	snapshot  *snapshot      // the newest snapshot; nil = none was taken
 	deadlines deadlines      // index over the live tables
 	turns     deadlines      // index over the matches, in match time
 	came      []game.TableID // see Came
@@ -96,8 +96,8 @@ func (st *State) Created() uint64 { return st.created }
 // IDs lists all tables in order, including the sleeping matches, which may be very many.
 func (st *State) IDs() []game.TableID { return slices.Sorted(st.all) }
 
-// Came returns the tables that were created or removed since the last call, or whose standing has changed. The list
-// is valid until the next entry.
+// Came returns the tables that, since the last call, were created or removed, had an arrival, or changed status (see standing).
+// The list is valid until the next entry.
 func (st *State) Came() []game.TableID {
 	came := st.came
 	st.came = came[:0]
@@ -137,7 +137,7 @@ func (st *State) Counts() Counts {
 	return Counts{len(st.live), st.deserted, st.hands, st.bound > 0 && st.unsettled >= st.bound, st.refusals, len(st.sizes) + len(st.sleepers)}
 }
 
-// Advance adds an entry's time, before its commands are applied.
+// Advance moves log time forward by ms, at most MaxAdvanceMS.
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
 // Apply applies one command, to a single table or to all live ones, and calls done for each table. For unheard, see
@@ -198,7 +198,7 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 	done(nil, table.Output{Reply: &refusal})
 }
 
-// standing is the part of a table whose changes Came reports.
+// standing holds a table's status flags. Came reports a table when they change.
 type standing struct{ over, quarantined, unplayable, incompatible, paused bool }
 
 func standingOf(t *table.Table) standing {
@@ -232,13 +232,13 @@ func (st *State) applyTable(t *table.Table, term uint64, c *tablepb.Command, raw
 	done(t, out)
 }
 
-// takeNumber uses up the number of a creation or an arrival, which must come in the coordinator's order. Unless it is fresh, out is the
-// answer: a refusal, or the first answer again.
+// takeNumber consumes the sequence number of a creation or an arrival, which must come in the coordinator's order. If fresh is false,
+// out is the reply: an error, or for a duplicate the original decision.
 func (st *State) takeNumber(id game.TableID, spec *linkpb.CreateTable) (out table.Output, fresh bool) {
 	switch seq := id.Seq(); {
 	case id.Shard() != st.group || uint64(id) != spec.GetTable():
 		return refusal(wirepb.Code_BAD_REQUEST, "table of another shard"), false
-	case seq <= st.created && planted.Is(planted.CreatedAgain) && !st.Has(id): // as if it were new
+	case seq <= st.created && planted.Is(planted.CreatedAgain) && !st.Has(id): // planted bug: treat a duplicate as new
 	case seq <= st.created && planted.Is(planted.RefusalForgot):
 		return created(false, "", false), false
 	case seq <= st.created:
@@ -306,7 +306,7 @@ func previous(spec *linkpb.CreateTable) uint64 {
 func newTable(g game.Game, c *tablepb.Create, now uint64) (t *table.Table, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			t, err = nil, fmt.Errorf("panicked with a %T", p) // its text may show secrets
+			t, err = nil, fmt.Errorf("panicked with a %T", p) // omit the panic's text, which may reveal secrets
 		}
 	}()
 	if creation.KindOf(c.GetSpec()) == creation.Restore {

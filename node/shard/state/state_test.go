@@ -26,7 +26,7 @@ const shard = 1
 
 func tableID(seq uint64) game.TableID { return game.MakeTableID(shard, seq) }
 
-// replica is a state that the test gives entries.
+// replica is a State to which the test applies log entries.
 type replica struct{ *State }
 
 func newReplica() *replica { return &replica{New(shard, Games{"tiny": tabletest.Game{}})} }
@@ -149,8 +149,8 @@ func walked(st *State) []any {
 }
 
 // A restored replica has the same state as one that applied all entries, including what is not in
-// snapshots, and goes on alike. At the settlement bound nothing is dealt and no table is made; below
-// it, both happen.
+// snapshots, and behaves the same afterwards. At the limit on unsettled hands, no hand is dealt and no
+// table is created; below the limit, both happen.
 func TestRestoredReplicaKnowsAll(t *testing.T) {
 	dealtAtBound, madeAtBound := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -272,7 +272,7 @@ func TestGamePanicsOverANewTable(t *testing.T) {
 	}
 }
 
-// BenchmarkSnapshot is how long moves wait for a snapshot of 2000 tables, beside all that it takes.
+// BenchmarkSnapshot measures a snapshot of 2000 tables. µs-locked is the time spent in Snapshot itself, which blocks moves.
 func BenchmarkSnapshot(b *testing.B) {
 	r := newReplica()
 	r.bound = 1

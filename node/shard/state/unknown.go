@@ -134,7 +134,7 @@ func (gs Games) UnknownPlay(spec *linkpb.CreateTable) (what string) {
 	}
 	defer func() {
 		if recover() != nil {
-			what = "" // the state refuses it, in the same way on every replica
+			what = "" // applying the command then refuses the table, in the same way on every replica
 		}
 	}()
 	if _, err := gs[spec.GetGame()].Rules(spec.GetRules()); err != nil {

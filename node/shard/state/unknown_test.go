@@ -26,8 +26,8 @@ func TestUnknownCommands(t *testing.T) {
 	if tried < 12 {
 		t.Errorf("only %d places", tried)
 	}
-	// The fast path does not look into fields of these messages, so they must have none with
-	// messages or enums of their own, but for those that it knows.
+	// The fast path does not descend into these messages, so they must have no message or enum
+	// fields other than those that it checks explicitly.
 	for _, m := range []proto.Message{&tablepb.Batch{}, &tablepb.Move{}, &tablepb.Bot{}, &tablepb.Deadline{}, &tablepb.Attach{}} {
 		fields := m.ProtoReflect().Descriptor().Fields()
 		for i := range fields.Len() {

@@ -39,7 +39,7 @@ func (Game) Name() string { return "tiny" }
 // Version implements game.Game.
 func (Game) Version() uint32 { return 1 }
 
-// Limits implements game.Game. The rules may say otherwise.
+// Limits implements game.Game. It returns the defaults, which the rule limit_ms overrides.
 func (Game) Limits() []game.Limit {
 	return []game.Limit{{Question: "turn", Limit: time.Second}, {Question: "claim", Limit: time.Second, Secret: true}}
 }

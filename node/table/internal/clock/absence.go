@@ -70,7 +70,7 @@ func (c *Clock) Resigns(seat int) bool {
 // Gone reports whether the seat's player has resigned or departed.
 func (s *Seat) Gone() bool { return s.Resigned != 0 || s.Departed }
 
-// People counts the seats of players.
+// People counts the seats that are not bots.
 func (c *Clock) People() (n int) {
 	for _, s := range c.Seats {
 		if !s.Bot {
@@ -80,22 +80,22 @@ func (c *Clock) People() (n int) {
 	return n
 }
 
-// Present reports whether a player that is not gone is attached.
+// Present reports whether any player who has not resigned or departed is attached.
 func (c *Clock) Present() bool {
 	return slices.ContainsFunc(c.Seats, func(s *Seat) bool { return s.Attached && !s.Gone() })
 }
 
-// Complete reports whether all players that are not gone are attached.
+// Complete reports whether all players who have not resigned or departed are attached.
 func (c *Clock) Complete() bool {
 	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && !s.Attached && !s.Gone() })
 }
 
-// Forsaken reports whether the table has players, and all are gone.
+// Forsaken reports whether the table has players, and all have resigned or departed.
 func (c *Clock) Forsaken() bool {
 	return !slices.ContainsFunc(c.Seats, func(s *Seat) bool { return !s.Bot && !s.Gone() }) && c.People() > 0
 }
 
-// Visit restarts the time until the table is deserted.
+// Visit resets the countdown to desertion, which runs only while no player is present. A Forsaken table is deserted at once.
 func (c *Clock) Visit(now uint64) {
 	if c.Forsaken() {
 		if !c.Deserted {
@@ -119,14 +119,15 @@ func (c *Clock) Awaited() (seats []int) {
 	return seats
 }
 
-// Thinks reports whether the seat is a bot's that is to answer its prompt. A bot answers one optional prompt per wait or phase,
+// Thinks reports whether the seat is a bot with a prompt to answer. A bot answers only one optional prompt per wait or phase,
 // because the game may offer it the next one at once.
 func (s *Seat) Thinks() bool { return s.Bot && s.Prompt.Number != 0 && !(s.Prompt.Optional && s.Rests) }
 
 // botTime is the limit by which a bot paces itself if its prompt has none.
 const botTime = 15_000
 
-// BotLimit returns the time by which a bot paces its answer. It spares a chess clock, fits into the phase, and never takes days.
+// BotLimit returns the limit, in ms, by which a bot paces its answer. On a chess clock it is a small part of the bank. It fits into
+// the phase, and is at most botTime in a correspondence match.
 func (c *Clock) BotLimit(seat int) uint32 {
 	p := &c.Seats[seat].Prompt
 	limit := p.Limit

@@ -36,17 +36,17 @@ const (
 	maxReserve = 30 * 24 * 3_600_000
 )
 
-// Clock is the time of one table.
+// Clock holds the timers of one table.
 type Clock struct {
 	Policy *policy.Behaviour
-	Cover  *tablepb.Cover // for Pad
+	Cover  *tablepb.Cover // timing padding settings; see Pad
 	Seats  []*Seat
 
 	Turn  Turn
 	Phase Phase
 
 	Deserted    bool   // the table plays on without waiting
-	DesertedDue uint64 // when it becomes deserted, or plays its next steps; 0 = never
+	DesertedDue uint64 // when the table becomes deserted or, once it is, plays its next steps; 0 = never
 
 	// Continues is set during a step that earns no time. A seat that stays prompted then keeps only the rest of its limit.
 	Continues bool
@@ -56,7 +56,7 @@ type Clock struct {
 type Seat struct {
 	Bot      bool
 	Attached bool
-	Resigned uint32 // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
+	Resigned uint32 // order of resignation, from 1, shared by seats that resign together; 0 = not resigned
 	Finished uint32 // the hand in which the rules have finished the seat; 0 = none
 	Departed bool   // the player has departed from a finished seat or an open table
 
@@ -70,7 +70,7 @@ type Seat struct {
 	Timeouts uint32 // consecutive timeouts
 	// AutoShown is what the other seats know of Auto. It depends only on requests, disconnects and public prompts.
 	AutoShown  bool
-	AutoChosen bool   // the player has asked for it, so a return does not end it
+	AutoChosen bool   // the player asked for auto-play, so reconnecting does not turn it off
 	Unattended uint32 // public prompts that timed out in a row; in a correspondence match, secret ones too
 }
 
@@ -98,10 +98,10 @@ func (t Timer) Left(now uint64) (limit, reserve uint32) {
 
 // Prompt is a seat's open prompt. One that auto-play has closed early keeps its start and limit, in case the game reopens it.
 type Prompt struct {
-	Number uint64 // of its event in the seat's stream; 0 = none is open
+	Number uint64 // the prompt's event number in the seat's stream; 0 = no open prompt
 	Serial uint32 // as in game.Prompt
 	Timer
-	Wait             uint32 // replaces a Timer that shows no time
+	Wait             uint32 // hidden timeout in ms, for a prompt that shows no time limit
 	Secret, Optional bool
 	Forfeits         bool // as in game.Prompt
 
@@ -125,7 +125,7 @@ type Phase struct {
 	Due uint64 // 0 = not running
 }
 
-// Milliseconds rounds up, so that a short time does not become none. It returns at most 30 days.
+// Milliseconds converts d, rounding up so that a short time does not become 0. It returns at most 30 days.
 func Milliseconds(d time.Duration) uint32 {
 	return uint32((min(max(d, 0), maxReserve*time.Millisecond) + time.Millisecond - 1) / time.Millisecond)
 }
@@ -200,7 +200,7 @@ func (c *Clock) prompt(s *Seat, p game.Prompt, reserve uint32, now uint64) Promp
 	case p.Optional:
 		q.Optional, q.Limit, q.Reserve = true, 0, 0
 	case b.Banks == policy.PlayerBanks:
-		if b.Untimed { // see slack
+		if b.Untimed { // slack adds the hidden timeout
 			q.Limit, q.Reserve = 0, 0
 		}
 	case b.Untimed && !keepsLimit, q.Limit == 0 && b.Reserve == 0:

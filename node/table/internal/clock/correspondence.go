@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// stretch gives the turn's time to a phase of a correspondence match that starts with a prompt. A pause keeps its own limit,
+// stretch sets a phase of a correspondence match to the turn limit if it starts with a prompt. Any other phase keeps its own limit,
 // unless the clocks are hidden: the phase's length would then reveal whether any seat has a secret prompt.
 func (c *Clock) stretch(phase game.Phase, prompts []game.Prompt) game.Phase {
 	prompted := func(p game.Prompt) bool { return p.Serial != 0 }
@@ -37,7 +37,7 @@ func (c *Clock) Deadline(seat int) (end uint64) {
 	return end
 }
 
-// Postpone moves all that is running to a later time.
+// Postpone delays all running timers by ms.
 func (c *Clock) Postpone(ms uint64) {
 	times := []*uint64{&c.Turn.Opened, &c.Phase.Opened, &c.Phase.Due, &c.DesertedDue}
 	for i := range c.Turn.Clocks {
@@ -53,7 +53,7 @@ func (c *Clock) Postpone(ms uint64) {
 	}
 }
 
-// Add lengthens the required prompts and a phase that is a turn. No limit grows beyond 30 days.
+// Add adds ms to the limits of the required prompts, and of a phase that counts as a turn (see stretch). No limit grows beyond 30 days.
 func (c *Clock) Add(ms uint64) {
 	lengthen := func(t *Timer) uint64 {
 		added := min(ms, uint64(maxReserve-min(t.Limit, maxReserve)))

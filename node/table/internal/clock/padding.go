@@ -12,7 +12,7 @@ import (
 // maxSlower limits the factor by which padding is scaled to a player's pace, relative to the queue's mean.
 const maxSlower = 2
 
-// Pad returns the padded length of a hold for which the game asks at least least ms. The hold may last as long as a player would
+// Pad returns the padded length of a hold, in ms; least is the game's own length. The hold may last as long as a player would
 // take over a secret prompt, so that a long hold reveals none. Bots and auto-play count as not prompted, because they answer
 // within the game's time. Some holds with a prompt are padded too: otherwise a player who answers at once would see whether
 // another is still thinking.
@@ -49,8 +49,8 @@ func (c *Clock) Pad(h game.Hand, least uint32, secret []byte, serial uint64) uin
 	return max(least, uint32(length))
 }
 
-// concealed returns the percentage of such holds to pad, and the seats that are most likely to have a secret prompt in
-// this one. It uses only public information. possible is false if no seat can have been prompted.
+// concealed returns the chance, in percent, of padding the current hold, and the seats that are most likely to have a secret prompt
+// in it. It uses only public information. possible is false if no seat can have been prompted.
 func (c *Clock) concealed(hand game.Hand) (share uint32, like []int, possible bool) {
 	h, knows := hand.(game.Concealer)
 	for i, s := range c.Seats {
@@ -89,6 +89,6 @@ func (c *Clock) Answered(seat int, secret bool, now uint64) uint32 {
 	if s.Pace == 0 {
 		s.Pace = open
 	}
-	s.Pace = (7*s.Pace + min(took, 4*open)) / 8 // one long pause says little
+	s.Pace = (7*s.Pace + min(took, 4*open)) / 8 // moving average; the cap limits the effect of one long pause
 	return took
 }

@@ -1,6 +1,6 @@
 package clock
 
-// Restart gives everything that is running its whole time, from now on. Unlike Refill it reads no earlier time, so now may be
+// Restart restarts the prompts, the turn and the phase with their full time. Unlike Refill it reads no earlier time, so now may be
 // the log time of another shard.
 func (c *Clock) Restart(now uint64) {
 	for _, s := range c.Seats {

@@ -5,7 +5,7 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// Save adds what an archive keeps of the clock to a table's message, which has its seats.
+// Save writes the clock state that archives keep into m. m.Seats must already be filled.
 func (c *Clock) Save(m *tablepb.Table) {
 	m.Deserted, m.DesertedDueMs = c.Deserted, c.DesertedDue
 	for i, s := range c.Seats {
@@ -22,7 +22,7 @@ func (c *Clock) Save(m *tablepb.Table) {
 	}
 }
 
-// SaveRest adds the rest: the running timers, and the players' latency and pace, which are private.
+// SaveRest adds what Save omits: the turn, the phase, and the players' latency and pace, which are private.
 func (c *Clock) SaveRest(m *tablepb.Table) {
 	if t := &c.Turn; len(t.Seats) > 0 || t.Clocks != nil {
 		m.Turn = &tablepb.Turn{Seats: t.Seats, OpenedMs: t.Opened, LimitMs: t.Limit}

@@ -85,7 +85,7 @@ const (
 	prolongedAfter = 1000
 )
 
-// extend moves a timer that has this end so that TakeoverGrace is left, or all of its time if that is less.
+// extend postpones a timer that expires at end until TakeoverGrace is left, or its full time if that is less. It reports whether it did.
 func (t *Timer) extend(end, now uint64) bool {
 	if end >= now+TakeoverGrace || t.Opened >= now {
 		return false
@@ -97,11 +97,11 @@ func (t *Timer) extend(end, now uint64) bool {
 // Extension is the effect of a leader change.
 type Extension struct {
 	Changed bool
-	Seats   []int // to be told their remaining time
-	Turn    bool  // all are to be told that of the turn
+	Seats   []int // the seats that must be sent their remaining time
+	Turn    bool  // the turn's remaining time must be broadcast
 }
 
-// Extend gives every deadline at least TakeoverGrace.
+// Extend leaves every running timer at least TakeoverGrace, or its full time if that is less.
 func (c *Clock) Extend(now uint64) (e Extension) {
 	for i, s := range c.Seats {
 		if p := &s.Prompt; p.Required() && p.extend(p.end(), now) {

@@ -7,16 +7,16 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Turn is the public wait, as all seats and spectators were told it. Secret and optional prompts have no part in it. When
+// Turn says which seats the table waits for, as announced to all seats and spectators. It excludes secret and optional prompts. When
 // one of several seats answers, it changes only in a JSON game that shows its clocks.
 type Turn struct {
 	Seats  []uint32
-	Timer          // of the seat with the most time
-	Clocks []Timer // by seat; nil = they are hidden
+	Timer          // the timer of the awaited seat with the most time
+	Clocks []Timer // each seat's clock; nil = clocks are hidden
 }
 
-// Step updates the turn and the phase after a step of the game, and reports whether the seats are to be told. The seats'
-// prompts are still those before the step.
+// Step updates the turn and the phase after a step of the game, and reports whether a Turn event must be sent. c.Seats must
+// still hold the prompts from before the step.
 func (c *Clock) Step(prompts []game.Prompt, phase game.Phase, over bool, now uint64) bool {
 	if !c.Policy.Announces {
 		return false
