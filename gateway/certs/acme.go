@@ -68,7 +68,7 @@ type orders struct {
 	issuer  *certmagic.ACMEIssuer
 	// answers responds to challenge requests. It does not log, because any client can send one.
 	answers *certmagic.Config
-	quiet   *certmagic.ACMEIssuer // the issuer that belongs to the answers config
+	quiet   *certmagic.ACMEIssuer // answers HTTP-01 challenges, also without logging
 
 	now chan struct{} // signals run to check for due renewals; see lookNow
 

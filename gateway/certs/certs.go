@@ -70,7 +70,7 @@ type Keeper struct {
 	now  atomic.Pointer[tls.Config]
 	mu   sync.Mutex
 	from []*source
-	acme *orders // nil = none
+	acme *orders // nil = no ACME domains are configured
 
 	// guarded by mu
 	pairs   []tls.Certificate

@@ -24,7 +24,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// make makes a certificate for the names, in a folder of its own, by an authority of the same folder.
+// makePair creates a CA and a certificate for the names in a new directory.
 func makePair(t *testing.T, names ...string) (dir string, pair Pair) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "tls")
@@ -80,7 +80,7 @@ func shake(t *testing.T, k *Keeper, cfg *tls.Config) (tls.ConnectionState, error
 		s := tls.Server(theirs, k.TLS())
 		s.SetDeadline(time.Now().Add(time.Minute))
 		if s.Handshake() == nil {
-			s.Write([]byte("x")) // behind the ticket
+			s.Write([]byte("x")) // sent after the session ticket, so a client that reads this has the ticket
 		}
 	})
 	c := tls.Client(ours, cfg)
@@ -107,7 +107,7 @@ func TestCertificatesByName(t *testing.T) {
 	}
 }
 
-// Files change while the gateway runs: good ones are taken, bad ones are reported and change nothing.
+// Files that change at run time are reloaded if valid. Invalid ones are reported, and the old certificate stays in use.
 func TestFilesAreReadAgain(t *testing.T) {
 	_, pair := makePair(t, "old.localhost")
 	_, next := makePair(t, "new.localhost")
@@ -117,7 +117,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	now := time.Now()
 	look := func() {
 		k.look(logger, now)
-		k.look(logger, now) // files must have come to rest
+		k.look(logger, now) // a reload needs two checks that see the same files
 	}
 	serves := func(name string) bool {
 		s, err := shake(t, k, &tls.Config{InsecureSkipVerify: true})
@@ -137,7 +137,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	if log.Len() > 0 || !serves("old.localhost") {
 		t.Errorf("nothing has changed: %s", &log)
 	}
-	put(next.Cert, pair.Cert) // without its key
+	put(next.Cert, pair.Cert) // replace the certificate but not its key
 	look()
 	look()
 	if s := k.Status(); len(s.Faults) != 1 || !serves("old.localhost") || strings.Count(log.String(), "ERROR") != 1 {
@@ -162,7 +162,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	}
 }
 
-// Gateways with the same keys take each other's tickets, and those of the key before the last change.
+// Gateways with the same keys accept each other's session tickets, including those from before the last key rotation.
 func TestTicketsAreShared(t *testing.T) {
 	dir, pair := makePair(t, "localhost")
 	tickets := filepath.Join(dir, "tickets")
@@ -213,7 +213,7 @@ func TestTicketsAreShared(t *testing.T) {
 func TestClientCertificates(t *testing.T) {
 	dir, pair := makePair(t, "localhost")
 	_, foreign := makePair(t, "localhost")
-	// The authority's own certificate will do for a client; one for servers will not.
+	// Use the CA's own certificate as the client certificate, because the issued one is valid only for servers.
 	own, err := tls.LoadX509KeyPair(LocalAuthority(dir), filepath.Join(dir, "authority.key"))
 	if err != nil {
 		t.Fatal(err)
@@ -229,7 +229,7 @@ func TestClientCertificates(t *testing.T) {
 			welcome bool
 		}{"own": {[]tls.Certificate{own}, true}, "foreign": {[]tls.Certificate{stranger}, false}, "none": {nil, !required}} {
 			client := &tls.Config{RootCAs: roots(t, dir), ServerName: "localhost"}
-			if c.certs != nil { // whoever the server asks for
+			if c.certs != nil { // send the certificate regardless of which CAs the server accepts
 				client.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &c.certs[0], nil }
 			}
 			if _, err := shake(t, k, client); (err == nil) != c.welcome {
@@ -273,10 +273,10 @@ func TestBadFiles(t *testing.T) {
 	if err := os.Symlink(pair.Key, link); err != nil {
 		t.Fatal(err)
 	}
-	load(t, Config{Pairs: []Pair{{pair.Cert, link}}}) // as certbot has it
+	load(t, Config{Pairs: []Pair{{pair.Cert, link}}}) // certbot delivers its files as symbolic links
 }
 
-// Who trusts the authority of his machine risks nothing elsewhere, and has to do it once.
+// The local CA is valid only for local names and addresses. It is reused, so a developer has to trust it only once.
 func TestLocal(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "tls")
 	var before []byte
@@ -313,7 +313,7 @@ func TestLocal(t *testing.T) {
 	if err := Local(dir, "203.0.113.1"); err == nil {
 		t.Error("an address of the internet is vouched for")
 	}
-	for _, name := range []string{"bank.example", "203.0.113.1"} { // whoever has stolen the key
+	for _, name := range []string{"bank.example", "203.0.113.1"} { // public names, as an attacker with the CA's key would choose
 		if err := makeLocal(dir, []string{name}); err != nil {
 			t.Fatal(err)
 		}
@@ -327,7 +327,7 @@ func TestLocal(t *testing.T) {
 	}
 }
 
-// Who asks for it has changed files in force at once, and not only after some seconds.
+// A signal on Follow's channel reloads changed files at once, without waiting for the next poll.
 func TestFollowWhenAsked(t *testing.T) {
 	_, pair := makePair(t, "old.localhost")
 	_, next := makePair(t, "new.localhost")
@@ -342,7 +342,7 @@ func TestFollowWhenAsked(t *testing.T) {
 			t.Fatal(err)
 		}
 		now <- struct{}{}
-		synctest.Wait() // no time passes
+		synctest.Wait() // does not advance the fake clock, so no periodic check runs
 		if name := k.Status().Certificates[0].Names[0]; name != "new.localhost" {
 			t.Errorf("%s is in force", name)
 		}

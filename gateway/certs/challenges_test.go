@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// node replies to every request with the function's challenge.
+// node is a fake node that answers every request with the challenge that the function returns.
 type node func() *linkpb.AcmeChallenge
 
 func (node) Addresses() map[string]string { return map[string]string{"node-1": ""} }

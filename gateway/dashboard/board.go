@@ -97,7 +97,7 @@ type Board struct {
 	streams map[chan struct{}]struct{}
 	ended   bool
 
-	placedAt time.Time // when placed arrived
+	placedAt time.Time // when the latest placement arrived
 }
 
 // nodeState holds a node's latest replies.
@@ -106,7 +106,7 @@ type nodeState struct {
 	asking      bool
 	asked, at   time.Time // times of the last request and the last reply
 	said, older *linkpb.LiveReply
-	between     time.Duration // time between the previous reply (older) and the latest one (said)
+	between     time.Duration // time between the last two replies, which are in the fields older and said
 	lastError   string        // why the last request failed; "" = it succeeded
 }
 

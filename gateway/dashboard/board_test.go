@@ -22,13 +22,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// cluster is what the tests' gateway knows of its nodes.
+// cluster is a fake implementation of Nodes.
 type cluster struct {
 	mu       sync.Mutex
 	contacts []link.Contact
 	leads    []upstream.Lead
 	turns    []upstream.Turn
-	answers  map[string]func() (*linkpb.Response, error) // nil = it hangs
+	answers  map[string]func() (*linkpb.Response, error) // by node; nil = the node never answers
 	asked    map[string]int
 	own      Own
 }
@@ -79,7 +79,7 @@ func says(m proto.Message) func() (*linkpb.Response, error) {
 	return func() (*linkpb.Response, error) { return said(m), nil }
 }
 
-// three is a cluster of three nodes: node-1 leads the coordinator, node-2 shard 1.
+// three returns a cluster of three nodes and its Board. node-1 leads the coordinator, and node-2 leads shard 1.
 func three() (*cluster, *Board) {
 	group := func(id uint32, serves bool, applied uint64) *linkpb.LiveGroup {
 		return &linkpb.LiveGroup{Group: id, Serves: serves, Votes: true, Applied: applied, Last: applied, Term: 2, Tables: 4 * id, Unsettled: id, Matches: 30 * id}
@@ -116,7 +116,7 @@ func three() (*cluster, *Board) {
 	})
 }
 
-// run runs a board in a bubble until the function returns.
+// run runs a Board in a synctest bubble until f returns.
 func run(t *testing.T, f func(c *cluster, b *Board)) {
 	synctest.Test(t, func(t *testing.T) {
 		c, b := three()
@@ -170,7 +170,8 @@ func TestView(t *testing.T) {
 		if s := b.after(0)[0]; s.Matches != 30 || len(v.Matches) != 1 || v.Matches[0].Queue != "correspondence" {
 			t.Errorf("%d matches, listed as %+v", s.Matches, v.Matches)
 		}
-		// A dead node is shown as it was, and as down; the gateway knows the next leader before the nodes have said so.
+		// A dead node is shown as down, with its last figures. The new leader is taken from the gateway's routes before any node reports
+		// it.
 		c.change(func() {
 			c.contacts[1].Linked = false
 			c.leads[1] = upstream.Lead{Group: 1, Node: "node-3", Term: 3}
@@ -191,7 +192,7 @@ func TestView(t *testing.T) {
 	})
 }
 
-// A gateway that hangs has no link any more. It is shown as such, and once it is forgotten no more.
+// A gateway that has lost all its links is shown as silent, and later drops off the list.
 func TestSilentGateway(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		look(b)
@@ -209,7 +210,7 @@ func TestSilentGateway(t *testing.T) {
 	})
 }
 
-// Nodes that hang, fail or answer nonsense cost nothing but their own figures.
+// A node that hangs, fails or sends a malformed reply affects only its own figures.
 func TestBadNodes(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		c.change(func() {
@@ -233,7 +234,7 @@ func TestBadNodes(t *testing.T) {
 	})
 }
 
-// While nobody looks, nodes are nearly left alone; the history stays bounded.
+// While no operator is watching, nodes are polled rarely. The history stays within its limit.
 func TestIdle(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		after(time.Hour)
@@ -264,7 +265,7 @@ func TestRates(t *testing.T) {
 	})
 }
 
-// What a fault has cost is told by one clock: that of this gateway.
+// The event list measures the durations of a fault with this gateway's clock alone.
 func TestStory(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		now := time.Now()
@@ -296,11 +297,11 @@ func TestStory(t *testing.T) {
 	})
 }
 
-// The end of a link and the news of successors come over different connections: in whatever order, a kill is told to its end, once.
+// The loss of a link and the new leaders are reported over different connections. In any order, a kill gets exactly one settled event.
 func TestStoryInEveryOrder(t *testing.T) {
 	const groups = 3
 	now := time.Now()
-	for early := range groups + 1 { // so many successors are heard of before the link is found lost
+	for early := range groups + 1 { // number of new leaders that are reported before the lost link
 		var s story
 		s.killing(now, "node-2", Own{Resent: 10})
 		last := upstream.Turn{At: now, Resent: 10}
@@ -329,7 +330,7 @@ func TestStoryInEveryOrder(t *testing.T) {
 	}
 }
 
-// A huge cluster is asked in turns, and what is sent of it stays readable.
+// The nodes of a very large cluster are polled in rotation, and the view stays small.
 func TestHuge(t *testing.T) {
 	run(t, func(c *cluster, b *Board) {
 		c.change(func() {
@@ -358,7 +359,7 @@ func TestHuge(t *testing.T) {
 	})
 }
 
-// A fault is over once all groups have a leader again that will ever have one.
+// A fault is settled once every group has a leader again, except closed groups, which never will.
 func TestClosedGroupsAreNotWaitedFor(t *testing.T) {
 	var s story
 	s.follow([]upstream.Turn{{Number: 1, Kind: upstream.LinkLost, Node: "node-1", Without: []game.GroupID{3, 4}}})

@@ -37,7 +37,7 @@ func (d playground) Add(context.Context) (string, error) { return "node-4", nil 
 
 const token = "0123456789abcdef"
 
-// serve serves a board behind the doors that it really has. ask sends the token.
+// serve serves a Board behind the real access checks of package admin. ask sends a request with the admin token.
 func serve(t *testing.T, demo Demo) (b *Board, ask func(method, path, body string, header ...string) *http.Response) {
 	t.Helper()
 	_, b = three()
@@ -107,7 +107,7 @@ func event(t *testing.T, from io.Reader) (id string, m message) {
 	}
 }
 
-// Who comes back with the last number gets what he has missed, and who comes from another process all there is.
+// A browser that reconnects with its Last-Event-ID gets the samples it missed, or all samples if the id is from another process.
 func TestStream(t *testing.T) {
 	b, ask := serve(t, nil)
 	for range 5 {
@@ -133,7 +133,7 @@ func TestStream(t *testing.T) {
 	}
 }
 
-// However many want to follow, there are a few streams, and the rest of the API goes on.
+// Streams beyond the limit are refused, and the rest of the API keeps working.
 func TestManyStreams(t *testing.T) {
 	_, ask := serve(t, nil)
 	refused := 0

@@ -27,7 +27,7 @@ func TestPlannedChangesAreNoFaults(t *testing.T) {
 		turns  turns
 		apart  time.Duration
 		events string
-		node   string // on the map, without a link
+		node   string // how the dashboard must show the node once its link is down
 	}{
 		{"a drain", turns{drain, left, lost}, 0, "[drained left]", "absent"},
 		{"a drain whose link ends first", turns{drain, lost, left}, removalLag, "[drained left]", "absent"},

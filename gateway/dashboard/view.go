@@ -64,7 +64,7 @@ type Node struct {
 	Why      string  `json:"why"`       // why its figures could not be fetched; "" = no error
 	CPU      float64 `json:"cpu"`       // CPU cores in use
 	Heap     uint64  `json:"heap_bytes"`
-	Free     uint64  `json:"free_bytes"` // on its disk
+	Free     uint64  `json:"free_bytes"` // free bytes on the node's disk
 	SyncUS   uint64  `json:"sync_us"`    // mean duration of a recent disk sync; 0 = there was none
 	Tables   int     `json:"tables"`     // tables in the shards that it leads
 	Groups   []Group `json:"groups"`
@@ -99,7 +99,7 @@ type Queue struct {
 	Playing uint32 `json:"playing"` // players at tables of this mode, at any stake
 	WaitMS  uint32 `json:"wait_ms"` // expected wait of a player that joins now; 0 = unknown
 
-	Correspondence bool `json:"correspondence"` // it starts correspondence matches
+	Correspondence bool `json:"correspondence"` // the queue starts correspondence matches rather than live tables
 }
 
 // Table is the public information about a table.
@@ -114,7 +114,7 @@ type Table struct {
 	Phase string       `json:"phase"`
 	Seats []Seat       `json:"seats"`
 
-	Unwatched bool   `json:"unwatched"` // it admits no spectators
+	Unwatched bool   `json:"unwatched"` // the table admits no spectators
 	Version   uint32 `json:"version"`   // version of the game
 }
 

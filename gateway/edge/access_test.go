@@ -51,7 +51,7 @@ func readAccessLog(file string) (lines []accessLine) {
 	return lines
 }
 
-// logged is a running gateway with an access log. The test must expect every line of it.
+// logged is a running gateway with an access log. A test must call expect for every line of the log.
 type logged struct {
 	*Edge
 	t       *testing.T
@@ -92,7 +92,7 @@ func startLogged(t *testing.T, cfg Config) *logged {
 	return g
 }
 
-// expect waits for the next line, and compares "transport closed_by reason".
+// expect waits for the next log line, and compares it with want, which has the form "transport closed_by reason".
 func (g *logged) expect(want string) accessLine {
 	g.t.Helper()
 	for deadline := time.Now().Add(time.Minute); len(readAccessLog(g.cfg.AccessLog)) == g.lines; time.Sleep(time.Millisecond) {

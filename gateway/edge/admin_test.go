@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/status"
 )
 
-// Operators reach the cluster by an address and a certificate of their own, and clients find nothing of that at theirs.
+// The admin API has its own address and operator certificate, and is not reachable through the client port.
 func TestAdmin(t *testing.T) {
 	signer, reg := newSigner(t), newFakeRegistry()
 	reg.show(startNode(t, "node-a", 1, signer))

@@ -92,7 +92,7 @@ func TestFullGatewayPassesAllChecksButOne(t *testing.T) {
 			awaitChecks(t, e.Addr(), "", allPass)
 			client := e.door.Readmit(front.Pass{})
 			for !client.Hold(cfg.MaxUnread) {
-				time.Sleep(time.Millisecond) // the last check is closing
+				time.Sleep(time.Millisecond) // the connection of the last health check still holds some memory
 			}
 			awaitChecks(t, e.Addr(), "", "[200 200 200 404]")
 			if why := awaitChecks(t, e.page.Addr(), "", "[200 200 200 404]"); !strings.Contains(why, "--max-conns") {

@@ -29,8 +29,8 @@ import (
 
 const crowded = "TEAHOUSE_TEST_CROWDED"
 
-// More clients than there are file descriptors, from an address without limits: a node that comes back gets its
-// link all the same, and the status page answers. The gateway is a process of its own, because the limit is.
+// Even when a trusted address opens more connections than there are file descriptors, the gateway can reconnect to a node and answer on its
+// status endpoint. The gateway runs in a child process, because the limit on open files is per process.
 func TestClientsLeaveDescriptors(t *testing.T) {
 	if os.Getenv(crowded) != "" {
 		crowdedGateway(t)
@@ -65,12 +65,12 @@ func TestClientsLeaveDescriptors(t *testing.T) {
 	}
 	io.WriteString(stdin, "full\n")
 	rest, err := io.ReadAll(said)
-	if err = errors.Join(err, cmd.Wait()); err != nil { // out is written until then
+	if err = errors.Join(err, cmd.Wait()); err != nil { // out is safe to read only after Wait
 		t.Errorf("%v\n%s%s", err, rest, out.String())
 	}
 }
 
-// crowdedGateway says where it listens, and checks itself once it is told that it is full.
+// crowdedGateway is the child process. It prints its address, and runs its checks once the parent writes "full" to its stdin.
 func crowdedGateway(t *testing.T) {
 	if err := unix.Setrlimit(unix.RLIMIT_NOFILE, &unix.Rlimit{Cur: 600, Max: 600}); err != nil {
 		t.Fatal(err)
@@ -81,7 +81,7 @@ func crowdedGateway(t *testing.T) {
 	ready := make(chan map[string]string, 1)
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
-	var log bytes.Buffer // a handler writes one line at a time
+	var log bytes.Buffer // needs no lock, because the slog handler serializes its writes
 	go func() {
 		ended <- Run(ctx, Config{
 			Transport: peertest.Transport(t, peer.RoleGateway, "gateway-1"), Listen: "127.0.0.1:0", Registry: reg, Verifier: signer.Verifier(), Drain: -1,

@@ -76,7 +76,7 @@ type Edge struct {
 	successor *successor // the new process after a hot restart; nil = none; owned by Run
 
 	readiness     readiness
-	flags         availability.Flags // the availability conditions that the fields readiness and door do not track
+	flags         availability.Flags // conditions set in this package: shutdown, and an expired certificate
 	checksOnly    atomic.Bool        // the gateway is shutting down, and listens only for health checks
 	roomElsewhere atomic.Bool        // another gateway accepts new clients
 }

@@ -48,7 +48,7 @@ var (
 	table = game.MakeTableID(1, 1)
 )
 
-// fakeNode is a node that leads everything, with one table: each move is an event.
+// fakeNode is a node that leads every group. It has one table, at which each move produces one event.
 type fakeNode struct {
 	t      *testing.T
 	name   string
@@ -59,10 +59,10 @@ type fakeNode struct {
 	done   chan struct{}
 	gone   chan *linkpb.SessionClosed
 
-	mu     sync.Mutex // there may be a link to each of several gateways
-	whole  bool       // it is the whole cluster, and each guest is a player of his own
+	mu     sync.Mutex // needed because several gateways may call the node concurrently
+	whole  bool       // the node is the only member, and each guest login gets a different player id
 	epoch  uint64
-	events []string // of the table
+	events []string // the table's events so far
 	seat   *linkpb.Push
 }
 
@@ -176,7 +176,7 @@ func (n *fakeNode) request(c *link.Conn, r *linkpb.Request) {
 type fakeRegistry struct {
 	registered chan registry.Instance
 	left       chan string
-	away       error // of leaving
+	away       error // error that deregistering returns
 
 	mu      sync.Mutex
 	current registry.Snapshot
@@ -226,7 +226,7 @@ func (b *fakeRegistry) Watch(ctx context.Context, _ string) (<-chan registry.Sna
 func (b *fakeRegistry) Register(_ context.Context, i registry.Instance) (registry.Registration, error) {
 	select {
 	case b.registered <- i:
-	default: // again, with what it reaches now
+	default: // drop a repeated registration, which only updates the gateway's metadata
 	}
 	return registration{b, i.ID}, i.Validate()
 }
@@ -267,8 +267,8 @@ func newSigner(t testing.TB) *token.Signer {
 	return signer
 }
 
-// TestAGatewayFromBirthToFarewell goes through a real gateway's life: a
-// move survives the death of the leader on an open connection, and the end is announced.
+// A real gateway runs from start to shutdown: a move survives the leader's death without a reconnect, and the client is notified of the
+// shutdown.
 func TestAGatewayFromBirthToFarewell(t *testing.T) {
 	signer := newSigner(t)
 	reg := newFakeRegistry()
@@ -398,7 +398,7 @@ func TestConfigIsChecked(t *testing.T) {
 	e.ln.Close()
 }
 
-// What an operator changes reaches the running gateway, the newest first.
+// Changed limits reach the running gateway. A newer change replaces one that has not been read yet.
 func TestAdjust(t *testing.T) {
 	var running Flags
 	running.Add(pflag.NewFlagSet("", pflag.ContinueOnError))
@@ -500,7 +500,7 @@ func TestFlags(t *testing.T) {
 	}
 }
 
-// Certificates for clients come in pairs, and half of a thing is refused with a word that helps.
+// Each --tls-cert needs a --tls-key, and incomplete TLS settings are rejected with a helpful error.
 func TestTLSFlags(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "tls")
 	if err := certs.Local(dir, "localhost"); err != nil {
@@ -514,8 +514,8 @@ func TestTLSFlags(t *testing.T) {
 	domain := "--domain=play.test"
 	for _, c := range []struct {
 		args []string
-		says string // "" = it is taken
-		has  int    // certificates
+		says string // text expected in the error; "" = the flags are valid
+		has  int    // expected number of certificates
 	}{
 		{nil, "", 0},
 		{[]string{cert, key}, "", 1},

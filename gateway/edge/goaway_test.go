@@ -19,8 +19,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestGatewaysTakeTurns ends one gateway after the other while a client plays, which loses no
-// connection: it goes on through the next one before the Bye.
+// Gateways are shut down one after another while a client plays. The client is never disconnected, because it moves to the next gateway
+// before the Bye.
 func TestGatewaysTakeTurns(t *testing.T) {
 	signer := newSigner(t)
 	reg := newFakeRegistry()
@@ -42,7 +42,7 @@ func TestGatewaysTakeTurns(t *testing.T) {
 		go func() {
 			g.ended <- Run(ctx, Config{
 				Transport: peertest.Transport(t, peer.RoleGateway, name), Listen: addr, ReusePort: true, Registry: reg, Verifier: signer.Verifier(),
-				Trust: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}, // it plays without a pause
+				Trust: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}, // the client's moves would exceed the rate limits
 				Drain: time.Minute, Status: status.Config{Listen: "127.0.0.1:0"}, Ready: func(a map[string]string) { ready <- a },
 			})
 		}()
@@ -62,7 +62,7 @@ func TestGatewaysTakeTurns(t *testing.T) {
 				if g.InMs == 0 || g.InMs > 60_000 {
 					t.Errorf("told %v", g)
 				}
-				g.InMs = 300 // nobody wants to wait
+				g.InMs = 300 // shorten the announced drain time, so that the client moves soon
 			}
 		},
 	}})
@@ -102,7 +102,7 @@ func TestGatewaysTakeTurns(t *testing.T) {
 			play()
 		}
 		<-departed
-		if err := receive(t, first.ended); err != nil { // long before the Bye: nobody is left
+		if err := receive(t, first.ended); err != nil { // Run returns before the drain time is over, because no client is left
 			t.Error(err)
 		}
 		first = next
@@ -118,7 +118,7 @@ func TestGatewaysTakeTurns(t *testing.T) {
 	}
 }
 
-// TestHurry: nobody is waited for when nobody wants that.
+// Shutdown does not wait for clients if Config.Hurry is closed or Config.Drain is negative.
 func TestHurry(t *testing.T) {
 	signer := newSigner(t)
 	for name, change := range map[string]func(*Config, chan struct{}){
@@ -161,7 +161,7 @@ func TestHurry(t *testing.T) {
 	}
 }
 
-// TestDrainDelay: load balancers read that a gateway leaves before it turns anybody away.
+// During DrainDelay the gateway reports that it is not ready, but still accepts new clients.
 func TestDrainDelay(t *testing.T) {
 	signer := newSigner(t)
 	reg := newFakeRegistry()
@@ -204,7 +204,7 @@ func TestDrainDelay(t *testing.T) {
 	}
 }
 
-// Who was let in and has not finished what he began is served to its end by a gateway that goes away.
+// A draining gateway still serves the connections that it has accepted, even if their first message is incomplete.
 func TestWhatIsUnderWayEnds(t *testing.T) {
 	signer := newSigner(t)
 	reg := newFakeRegistry()
@@ -246,7 +246,7 @@ func TestWhatIsUnderWayEnds(t *testing.T) {
 		begun = append(begun, begin(request[:cut]))
 	}
 	silent, idle := begin(""), begin(request)
-	answer(idle) // so all before it were let in
+	answer(idle) // proves that the earlier connections have been accepted too
 
 	cancel()
 	receive(t, reg.left)
@@ -272,7 +272,7 @@ func TestWhatIsUnderWayEnds(t *testing.T) {
 		}
 	}
 	silent.Close()
-	if err := receive(t, ended); err != nil { // long before the hour is over
+	if err := receive(t, ended); err != nil { // Run must not wait for the whole drain time
 		t.Error(err)
 	}
 }

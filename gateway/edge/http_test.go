@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whoever speaks HTTP comes through the same address, reaches the nodes, and holds up no farewell.
+// HTTP clients use the same port as other clients, reach the nodes, and do not delay shutdown.
 func TestHTTP(t *testing.T) {
 	signer, reg := newSigner(t), newFakeRegistry()
 	reg.show(startNode(t, "node-a", 1, signer))
@@ -78,7 +78,7 @@ func TestHTTP(t *testing.T) {
 	}
 }
 
-// socket is a page's WebSocket, as plain as can be.
+// socket is a minimal WebSocket client.
 type socket struct {
 	net.Conn
 	read *bufio.Reader
@@ -100,7 +100,7 @@ func openSocket(t *testing.T, addr, cookie string) socket {
 	return s
 }
 
-// say sends a short message, masked by zeros.
+// say sends a short message in one WebSocket frame, with a masking key of zero.
 func (s socket) say(t *testing.T, e *wirepb.Envelope) {
 	t.Helper()
 	body, err := proto.Marshal(e)

@@ -22,8 +22,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// BenchmarkIdle is what a client costs who has said Hello and nothing since: live heap and stacks. An operation is a
-// connection that is made.
+// BenchmarkIdle measures the live heap and stack memory of a connection that is idle after Hello. Each operation opens one connection.
 func BenchmarkIdle(b *testing.B) {
 	dir := filepath.Join(b.TempDir(), "tls")
 	if err := certs.Local(dir, "localhost"); err != nil {
@@ -57,7 +56,7 @@ func BenchmarkIdle(b *testing.B) {
 			if e.loop != nil {
 				running.Go(func() { e.loop.Run(ctx) })
 			}
-			var held []int // descriptors, because a client's own memory does not count
+			var held []int // keep only the clients' descriptors, so that client-side memory is not measured
 			before := inUse()
 			b.ResetTimer()
 			for range b.N {
@@ -81,7 +80,7 @@ func BenchmarkIdle(b *testing.B) {
 				if _, err := conn.Write(hello); err != nil {
 					b.Fatal(err)
 				}
-				if _, err := conn.Read(make([]byte, 100)); err != nil { // Welcome
+				if _, err := conn.Read(make([]byte, 100)); err != nil { // read the Welcome
 					b.Fatal(err)
 				}
 				sys, err := raw.(*net.TCPConn).SyscallConn()
@@ -107,7 +106,7 @@ func BenchmarkIdle(b *testing.B) {
 	}
 }
 
-// inUse is what this process keeps, once stacks have shrunk, by half in each collection.
+// inUse returns the heap and stack memory in use. It collects several times, because each GC shrinks a stack only by half.
 func inUse() int64 {
 	for range 4 {
 		runtime.GC()

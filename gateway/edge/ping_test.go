@@ -17,10 +17,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// BenchmarkPing is what the way of a Ping and its Pong costs in processor time, clients and system included, on both engines
-// in turns. An operation is a turn of each.
+// BenchmarkPing measures the CPU time of a Ping/Pong round trip, including clients and kernel. The two engines alternate: each operation
+// runs one batch on each.
 func BenchmarkPing(b *testing.B) {
-	const clients, trips = 100, 200 // of each client in a turn
+	const clients, trips = 100, 200 // trips = round trips per client in one batch
 	frame := func(e *wirepb.Envelope) []byte {
 		out, err := wire.AppendEnvelope(nil, e)
 		if err != nil {
@@ -56,7 +56,7 @@ func BenchmarkPing(b *testing.B) {
 			}
 			defer conn.Close()
 			conn.Write(hello)
-			if _, err := conn.Read(make([]byte, 100)); err != nil { // Welcome
+			if _, err := conn.Read(make([]byte, 100)); err != nil { // read the Welcome
 				b.Fatal(err)
 			}
 			conns[i] = append(conns[i], conn)

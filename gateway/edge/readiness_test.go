@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// routesOf describes a cluster of three shards in which only the led groups have a known leader.
+// routesOf returns the routes of a cluster with three shards, in which only the groups listed in led have a known leader.
 func routesOf(t *testing.T, led, stalled []uint32) *route.Snapshot {
 	t.Helper()
 	s, _, err := new(route.Snapshot).WithMembers(&linkpb.Members{

@@ -30,11 +30,12 @@ import (
 
 var update = flag.Bool("update", false, "write testdata/handover-N.bin, which is read for ever, anew: only if there was no release with that N")
 
-// recording names the pipe into which this program writes what it is passed on, in place of taking it over.
+// recording is an environment variable with the path of a pipe. If it is set, the test binary acts as the new process of a hot restart, and
+// writes the handover messages to the pipe instead of taking over.
 const recording = "TEAHOUSE_RECORDING"
 
-// The messages of a hand-over, as package handover writes them: a kind, the length of the body, and how many descriptors come along. They stand here a second
-// time because no build may change them.
+// The message kinds of package handover, and the size of its header (kind, body length, number of descriptors). They are repeated here
+// because no release may change them.
 const (
 	begins, ready, opens, group, have, done = 1, 2, 3, 4, 5, 6
 	head                                    = 7
@@ -48,7 +49,7 @@ func message(kind byte, m proto.Message) []byte {
 	return append(append(binary.BigEndian.AppendUint32([]byte{kind}, uint32(len(body))), 0, 0), body...)
 }
 
-// record answers as the next process would.
+// record acts as the new process of a hot restart, and copies the messages that it receives to pipe.
 func record(pipe string) error {
 	c, err := net.FileConn(os.NewFile(3, "handover"))
 	if err != nil {
@@ -57,7 +58,7 @@ func record(pipe string) error {
 	var all []byte
 	for {
 		b := make([]byte, head)
-		if _, err := io.ReadFull(c, b); err != nil { // what comes along is closed by the system
+		if _, err := io.ReadFull(c, b); err != nil { // a plain read makes the kernel close the attached descriptors
 			return err
 		}
 		b = append(b, make([]byte, binary.BigEndian.Uint32(b[1:]))...)
@@ -79,7 +80,7 @@ func record(pipe string) error {
 	}
 }
 
-// TestHandoverOfOldBuilds: what a process of any release passes on is taken over by this build, and the clients go on where they were.
+// This build can take over the recorded handover of every release, and the clients' sessions continue.
 func TestHandoverOfOldBuilds(t *testing.T) {
 	now := capture(t)
 	if *update {
@@ -103,7 +104,8 @@ func TestHandoverOfOldBuilds(t *testing.T) {
 	}
 }
 
-// capture restarts a gateway with three clients: one has heard the first event of its table, one has only logged in, and one speaks WebSocket.
+// capture returns the handover messages of a gateway with three clients: one has received the first event of its table, one has only logged
+// in, and one uses WebSocket.
 func capture(t *testing.T) []byte {
 	pipe := filepath.Join(t.TempDir(), "pipe")
 	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
@@ -167,7 +169,7 @@ func capture(t *testing.T) []byte {
 	return all
 }
 
-// replay has a gateway take over what was captured. With partial, that has no records for the access log.
+// replay makes a gateway take over from the captured messages. partial means that they contain no access log records.
 func replay(t *testing.T, all []byte, partial bool) {
 	log := filepath.Join(t.TempDir(), "access.log")
 	signer := newSigner(t)
@@ -177,7 +179,7 @@ func replay(t *testing.T, all []byte, partial bool) {
 	reg.show(node)
 	old, next := pair(t)
 	defer old.Close()
-	go io.Copy(io.Discard, old) // ends with it
+	go io.Copy(io.Discard, old) // returns when old is closed
 	var frames, web []net.Conn
 	for len(all) > 0 {
 		size := head + int(binary.BigEndian.Uint32(all[1:]))
@@ -274,7 +276,7 @@ func replay(t *testing.T, all []byte, partial bool) {
 		heard = append(heard, b[:n]...)
 	}
 	end()
-	for _, c := range append(frames, web...) { // nobody lingers
+	for _, c := range append(frames, web...) { // close each client at EOF, so that the gateway need not wait for it
 		go func() { // ends with the connection
 			io.Copy(io.Discard, c)
 			c.Close()
@@ -296,14 +298,14 @@ func replay(t *testing.T, all []byte, partial bool) {
 	}
 }
 
-// begin makes a node the whole cluster, with these events at its table.
+// begin makes the node the cluster's only member, and sets the events of its table.
 func (n *fakeNode) begin(events ...string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.whole, n.events = true, events
 }
 
-// pair are two ends of a connection; the second one is for another process.
+// pair returns both ends of a socket pair. The second is a File, as a child process would inherit it.
 func pair(t *testing.T) (*net.UnixConn, *os.File) {
 	t.Helper()
 	fds, err := syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/peer/peertest"
 )
 
-// A gateway that is asked to end has not failed because its registry is away.
+// Shutdown succeeds even if the registry is unreachable.
 func TestEndsWithoutRegistry(t *testing.T) {
 	signer, reg := newSigner(t), newFakeRegistry()
 	reg.show(startNode(t, "node-a", 1, signer))

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// A client that takes nothing is cut, though its system still answers for it.
+// A client that stops reading is disconnected, even though its kernel still acknowledges TCP probes.
 func TestWhoTakesNothingIsCut(t *testing.T) {
 	ln, err := listen(t.Context(), "127.0.0.1:0", false)
 	if err = errors.Join(err, boundUnread(ln, 200*time.Millisecond)); err != nil {

@@ -45,18 +45,18 @@ type layer struct {
 
 	// owned by the loop
 	mayRead bool  // the socket has not been read in this turn
-	behind  bool  // top may still hold input from the last turn
+	behind  bool  // the TLS layer (top) may still have input buffered from the last Read
 	failed  error // top's read error, kept because top does not repeat every error
 
 	mu     sync.Mutex
-	unsent []byte // written by top, and not yet accepted by the socket
+	unsent []byte // output of the TLS layer (top) that the socket has not accepted yet
 	broken error  // the error of the first failed flush; the kernel reports a socket's error only once
 }
 
 func (l *layer) Watch() error {
 	err := l.Conn.Watch()
 	if err == nil {
-		l.Turn() // top may have buffered input with the end of the handshake
+		l.Turn() // TLS may have read ahead past the handshake, and epoll would not report that input
 	}
 	return err
 }

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// switched is a connection whose reads and writes can go elsewhere.
+// switched is a connection whose reads and writes can be redirected.
 type switched struct {
 	net.Conn
 	to io.ReadWriter
@@ -65,7 +65,7 @@ func takeLayered(t *testing.T, l *Loops, theirs secured, c Client) Conn {
 	return taken
 }
 
-// records are what TLS makes of these messages and its last word.
+// records returns the TLS records for the messages, followed by a close_notify alert.
 func (s secured) records(messages ...[]byte) []byte {
 	var b bytes.Buffer
 	s.below.Conn, s.below.to = deadlineless{s.below.Conn}, &b
@@ -76,12 +76,12 @@ func (s secured) records(messages ...[]byte) []byte {
 	return b.Bytes()
 }
 
-// deadlineless keeps CloseWrite from ending the writes beneath it.
+// deadlineless ignores write deadlines, because tls.Conn.CloseWrite sets one that would make all later writes fail.
 type deadlineless struct{ net.Conn }
 
 func (deadlineless) SetWriteDeadline(time.Time) error { return nil }
 
-// This pins that crypto/tls goes on after a read that found nothing, wherever in a record that is.
+// crypto/tls must be able to continue after a read that found no data, at any position in a record.
 func TestRecordsCutAtEveryByte(t *testing.T) {
 	eachTLS(t, func(t *testing.T, l *Loops, ours, theirs secured) {
 		var got []byte
@@ -100,7 +100,8 @@ func TestRecordsCutAtEveryByte(t *testing.T) {
 	})
 }
 
-// What TLS has read ahead is nothing that the socket tells of: neither what came before the loop, nor the rest of a long record.
+// Input that TLS has buffered is delivered although epoll does not report it: both input read before the loop took the connection, and the
+// rest of a long record.
 func TestReadAheadIsNotForgotten(t *testing.T) {
 	for _, size := range []int{10, 100_000} {
 		eachTLS(t, func(t *testing.T, l *Loops, ours, theirs secured) {
@@ -148,7 +149,7 @@ func TestRecordsWaitForRoom(t *testing.T) {
 	})
 }
 
-// Whoever is woken between Hold and Flush is asked for his output once, by who flushes.
+// A connection that is woken between Hold and Flush gets one call of Output, on the goroutine that calls Flush.
 func TestHoldAndFlush(t *testing.T) {
 	l, _ := run(t)
 	_, theirs := pair(t)
@@ -163,7 +164,7 @@ func TestHoldAndFlush(t *testing.T) {
 	}
 }
 
-// timedOut is a socket that reports its timeout to a write.
+// timedOut is a Conn whose writes fail with ETIMEDOUT.
 type timedOut struct{ Conn }
 
 func (timedOut) Write([]byte) (int, error) { return 0, syscall.ETIMEDOUT }

@@ -153,7 +153,7 @@ func (l *Loops) Stats() Stats {
 }
 
 type loop struct {
-	before, after func() // see Around
+	before, after func() // called around a batch of several events; nil = not set; see Loops.Around
 
 	// immutable
 	epoll   *os.File // a File, so that Go's poller waits for it

@@ -18,7 +18,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// client does what a test wants.
+// client implements Client with functions that the test supplies.
 type client struct {
 	input, output func(Conn)
 }
@@ -31,7 +31,7 @@ func (c *client) Output(conn Conn) {
 	}
 }
 
-// until reads once, and closes the connection at its end.
+// until returns an Input function that reads once per call, and closes the connection when it has ended.
 func until(closed chan<- struct{}, read func([]byte)) func(Conn) {
 	return func(c Conn) {
 		b := make([]byte, 1000)
@@ -62,7 +62,7 @@ func run(t *testing.T) (l *Loops, end func()) {
 	return l, end
 }
 
-// pair are both ends of a connection.
+// pair returns both ends of a TCP connection.
 func pair(t *testing.T) (ours, theirs net.Conn) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -93,14 +93,14 @@ func take(t *testing.T, l *Loops, theirs net.Conn, c Client) *conn {
 	return taken.(*conn)
 }
 
-// What does not fit at once follows when there is room, and nobody waits for it.
+// A write to a full socket does not block, and Output is called again when there is room.
 func TestOutputGoesOnWhenThereIsRoom(t *testing.T) {
 	l, _ := run(t)
 	ours, theirs := pair(t)
 	want := bytes.Repeat([]byte("0123456789abcdef"), 1<<18)
-	theirs.(*net.TCPConn).SetWriteBuffer(64 << 10) // else it may all fit at once
+	theirs.(*net.TCPConn).SetWriteBuffer(64 << 10) // a larger buffer might take all the data in one write
 	rest, short, closed := want, 0, make(chan struct{})
-	var mu sync.Mutex // of rest and short
+	var mu sync.Mutex // guards rest and short
 	c := take(t, l, theirs, &client{until(closed, func([]byte) {}), func(c Conn) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -131,7 +131,7 @@ func TestOutputGoesOnWhenThereIsRoom(t *testing.T) {
 	}
 }
 
-// Who sends without an end gets one turn after another, and others theirs between them.
+// A client that sends continuously does not starve the other connections of its loop.
 func TestEverybodyGetsHisTurn(t *testing.T) {
 	l, _ := run(t)
 	greedy, one := pair(t)
@@ -141,7 +141,7 @@ func TestEverybodyGetsHisTurn(t *testing.T) {
 	take(t, l, one, &client{until(closed[0], func([]byte) {
 		if turns++; turns == 1 {
 			close(begun)
-			<-wait // as nobody may, so that both have something to say in the next round
+			<-wait // block the loop, which real code must not do, until both connections have input
 		}
 	}), nil})
 	other := take(t, l, two, &client{until(closed[1], func([]byte) { done <- turns }), nil})
@@ -150,7 +150,7 @@ func TestEverybodyGetsHisTurn(t *testing.T) {
 	}
 	<-begun
 	modest.Write([]byte("me too"))
-	for n := 0; n <= 0; { // it is on its way
+	for n := 0; n <= 0; { // spin until the second client's bytes have arrived
 		n, _, _ = unix.Recvfrom(int(other.fd), make([]byte, 1), unix.MSG_PEEK)
 	}
 	close(wait)
@@ -163,7 +163,7 @@ func TestEverybodyGetsHisTurn(t *testing.T) {
 	<-closed[1]
 }
 
-// A place in the table goes to the next connection, and what was told of the last one does not.
+// When a slot of the loop's table is reused, stale events of the closed connection do not reach the new one.
 func TestEventsOfTheGoneAreNobodys(t *testing.T) {
 	l, _ := run(t)
 	one := l.all[0]
@@ -184,7 +184,7 @@ func TestEventsOfTheGoneAreNobodys(t *testing.T) {
 	}
 }
 
-// A farewell does not wait for ever.
+// Linger aborts a connection whose client never closes it.
 func TestLingeringEnds(t *testing.T) {
 	l, _ := run(t)
 	ours, theirs := pair(t)
@@ -196,14 +196,14 @@ func TestLingeringEnds(t *testing.T) {
 	}
 	c.Linger(time.Millisecond)
 	<-closed
-	c.Abort() // late, and of nobody else's descriptor
+	c.Abort() // must do nothing after Close, because the descriptor may have been reused
 	c.Wake()
 	if n, err := c.Write([]byte("x")); !errors.Is(err, net.ErrClosed) {
 		t.Error(n, err)
 	}
 }
 
-// At the end every client hears that his connection is over, no descriptor is left, and nobody new is taken.
+// At shutdown every Client sees its connection end, no descriptor leaks, and new connections are refused.
 func TestTheEnd(t *testing.T) {
 	open := func() int {
 		all, err := os.ReadDir("/proc/self/fd")
@@ -250,7 +250,7 @@ func TestTheEnd(t *testing.T) {
 	}
 }
 
-// What a loop cannot drive stays as it was.
+// Take leaves a connection unchanged if a loop cannot drive it.
 func TestOnlyPlainConnectionsAreTaken(t *testing.T) {
 	l, _ := run(t)
 	pipe, other := net.Pipe()
@@ -267,7 +267,7 @@ func TestOnlyPlainConnectionsAreTaken(t *testing.T) {
 	}
 }
 
-// Whoever wakes a connection is followed by an Output, whether it has its turn just then or not.
+// Every Wake is followed by a call of Output, whether or not Input is running at that moment.
 func TestNoWakeIsLost(t *testing.T) {
 	l, _ := run(t)
 	ours, theirs := pair(t)
@@ -297,7 +297,7 @@ func TestNoWakeIsLost(t *testing.T) {
 	}
 }
 
-// A connection passes from one loop to another as it is: what is not read yet is read there.
+// Release and Own move a connection to another loop, which then reads the remaining input.
 func TestReleaseAndOwn(t *testing.T) {
 	from, _ := run(t)
 	to, _ := run(t)
@@ -307,7 +307,7 @@ func TestReleaseAndOwn(t *testing.T) {
 	turns := 0
 	c := take(t, from, theirs, &client{input: func(c Conn) {
 		switch turns++; turns {
-		case 1: // it wants two more at once
+		case 1: // the first call of Input requests two more
 			c.Turn()
 			c.Turn()
 			close(first)
@@ -320,13 +320,13 @@ func TestReleaseAndOwn(t *testing.T) {
 			t.Error("a turn after the end")
 		}
 	}})
-	c.Turn() // though there is nothing to read
+	c.Turn() // Input must be called even though there is nothing to read
 	<-first
 	fd := <-released
 	if n := from.Stats().Conns; n != 0 {
 		t.Errorf("%d connections stay", n)
 	}
-	c.CloseWrite() // has no effect any more
+	c.CloseWrite() // has no effect after Release
 	if _, err := ours.Write([]byte("hello")); err != nil {
 		t.Fatal(err)
 	}

@@ -51,7 +51,7 @@ func (d *Door) receive(ctx context.Context, raw net.Conn, visit *Visit) {
 	var away turnedAway
 	switch {
 	case errors.As(err, &why):
-		defer visit.record.End(why.cause()) // unless answerClearText records another cause
+		defer visit.record.End(why.cause()) // has no effect if answerClearText has recorded another cause first
 		if why.secured && speaks == isHTTP {
 			finish(conn, d.answerClearText(conn, visit))
 			return

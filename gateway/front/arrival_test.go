@@ -26,7 +26,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// credentials are a server's and a client's side of TLS.
+// credentials returns matching TLS configurations for a server and a client.
 func credentials(t *testing.T) (server, client *tls.Config) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "tls")
@@ -46,7 +46,7 @@ func credentials(t *testing.T) (server, client *tls.Config) {
 	return keeper.TLS(), client
 }
 
-// echo opens a door behind which everything is sent back behind the name of what it was taken for and of where it came from.
+// echo starts a Door whose handlers reply with the detected protocol and the client's address, and then echo the input.
 func echo(t *testing.T, cfg Config) (*Door, string) {
 	t.Helper()
 	back := func(name string) func(net.Conn, *Visit) {
@@ -86,10 +86,10 @@ func echo(t *testing.T, cfg Config) (*Door, string) {
 	return d, ln.Addr().String()
 }
 
-// cutting writes its first bytes in two parts, or all of them one by one.
+// cutting is a connection that splits its output: in two at one offset, or into single bytes.
 type cutting struct {
 	*net.TCPConn
-	at int // below 0 = everywhere
+	at int // offset of the split; negative = after every byte
 }
 
 func (c *cutting) Write(b []byte) (n int, err error) {
@@ -110,13 +110,13 @@ func (c *cutting) Write(b []byte) (n int, err error) {
 			return n, err
 		}
 		if len(cuts) == 2 && n < len(b) {
-			time.Sleep(time.Millisecond) // so that it arrives alone; the test is as good without
+			time.Sleep(time.Millisecond) // makes it likely that the parts arrive separately; the test passes either way
 		}
 	}
 	return n, nil
 }
 
-// Who reads nothing of a handshake, however long the certificate is, holds no place either.
+// A handshake holds no CPU slot while it waits for a client that has stopped reading or writing.
 func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 	server, client := credentials(t)
 	synctest.Test(t, func(t *testing.T) {
@@ -148,13 +148,13 @@ func TestPlacesAreForThoseWhoCompute(t *testing.T) {
 
 const textHeader = "PROXY TCP4 192.0.2.7 192.0.2.2 50000 443\r\n"
 
-// deaf reads nothing, and says no more than that takes.
+// deaf is a connection whose reads fail at once, so a TLS client on it never reads the server's reply.
 type deaf struct{ net.Conn }
 
 func (deaf) Read([]byte) (int, error) { return 0, io.EOF }
 
-// Whatever stands before a client's own bytes, and however all of them are cut, he reaches whom he means, and
-// nothing is lost in either direction.
+// With or without a PROXY header and TLS, and however the bytes are split, a client reaches the right handler and no byte is lost in either
+// direction.
 func TestEveryWayIn(t *testing.T) {
 	server, client := credentials(t)
 	_, addr := echo(t, Config{TLS: server, Proxies: []netip.Prefix{netip.MustParsePrefix("127.3.0.0/16")}})
@@ -175,7 +175,7 @@ func TestEveryWayIn(t *testing.T) {
 	} {
 		for text, speaks := range map[string]string{"\x00\x00\x00\x03abc": "frames", "GET / HTTP/1.1\r\n\r\n": "http"} {
 			cuts, most := []int{-1, 100, 1000}, len(way.header)+24
-			if way.tls { // a handshake each
+			if way.tls { // try fewer offsets, because each costs a TLS handshake
 				most = len(way.header) + 7
 			}
 			for at := range most {
@@ -233,7 +233,7 @@ func dialFrom(t *testing.T, from, to string) *net.TCPConn {
 	return c.(*net.TCPConn)
 }
 
-// The limits of an address are those of the client, whatever proxy he comes through, and the proxy has none for others.
+// Per-address limits apply to the client address in the PROXY header, not to the proxy's address.
 func TestProxiesAreNotTheirClients(t *testing.T) {
 	d, addr := echo(t, Config{Limits: limit.Limits{Conns: 2}, Proxies: []netip.Prefix{netip.MustParsePrefix("127.3.0.0/16")}})
 	come := func(from byte) string {
@@ -264,7 +264,7 @@ func TestProxiesAreNotTheirClients(t *testing.T) {
 	}
 }
 
-// A header of the PROXY protocol is taken from whom it may come, and must come from there.
+// A PROXY header is required from the networks in Config.Proxies, and refused from all others.
 func TestProxiesAreKnown(t *testing.T) {
 	d, addr := echo(t, Config{Proxies: []netip.Prefix{netip.MustParsePrefix("127.3.0.0/16")}})
 	for i, c := range []struct{ from, says, answer string }{
@@ -287,12 +287,12 @@ func TestProxiesAreKnown(t *testing.T) {
 	}
 }
 
-// Who lets a handshake wait holds up nobody and is sent away, and what he keeps is bounded.
+// A client that stalls its TLS handshake delays no other client, holds limited memory, and is disconnected.
 func TestHalfHandshakes(t *testing.T) {
 	server, client := credentials(t)
 	d, addr := echo(t, Config{TLS: server, Memory: 4 * handshakeMemory, Handshake: time.Minute})
 	var half []net.Conn
-	for _, from := range []string{"127.1.0.1", "127.1.0.1", "127.1.0.2"} { // half of what is left, each
+	for _, from := range []string{"127.1.0.1", "127.1.0.1", "127.1.0.2"} { // each address may use half of the memory that the others leave
 		c := dialFrom(t, from, addr)
 		c.Write([]byte("\x16\x03\x01\x3f\x00\x01"))
 		half = append(half, c)
@@ -331,7 +331,7 @@ func TestHandshakesEnd(t *testing.T) {
 		t.Errorf("half a handshake ends with %q, %v", got, err)
 	}
 	silent := tls.Client(dialFrom(t, "127.0.0.1", addr), client)
-	for silent.Handshake() != nil { // on a slow machine it takes some tries
+	for silent.Handshake() != nil { // on a slow machine the handshake may time out, so retry
 		silent = tls.Client(dialFrom(t, "127.0.0.1", addr), client)
 	}
 	if got, err := io.ReadAll(silent); err != nil || len(got) > 0 {
@@ -358,7 +358,7 @@ func TestFailedHandshakesAreCounted(t *testing.T) {
 	}
 }
 
-// Who is refused hears why inside of TLS too, as long as that costs little.
+// A refused TLS client gets the reason inside TLS, up to the rate limit on such handshakes.
 func TestRefusedOverTLS(t *testing.T) {
 	server, client := credentials(t)
 	now := time.Unix(1000, 0)
@@ -410,7 +410,7 @@ func TestTLSOnly(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Body.Close()
-	if r.StatusCode != 400 || r.Header.Get("Location") != "" { // it would be sent in the clear again
+	if r.StatusCode != 400 || r.Header.Get("Location") != "" { // no redirect, or the client would keep sending such requests in clear text first
 		t.Error(r.Status)
 	}
 	c := tls.Client(dialFrom(t, "127.0.0.1", addr), client)
@@ -420,10 +420,10 @@ func TestTLSOnly(t *testing.T) {
 	}
 }
 
-// Whoever closes may hold locks that others need, so a client that reads nothing must not make him wait.
+// Closing must not block on a client that does not read, because the caller may hold locks.
 func TestNobodyWaitsForTheDeaf(t *testing.T) {
 	server, client := credentials(t)
-	client.InsecureSkipVerify = true // the fake time is before the certificate's
+	client.InsecureSkipVerify = true // the certificate is not yet valid on synctest's clock
 	for _, ways := range []string{"close", "half", "while writing"} {
 		synctest.Test(t, func(t *testing.T) {
 			ours, theirs := net.Pipe()

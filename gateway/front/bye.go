@@ -58,7 +58,7 @@ func encodeBye(p protocol, bye *wirepb.Bye) []byte {
 	}
 	out, err := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: bye}})
 	if err != nil {
-		return nil // there is no other way to report it
+		return nil // the connection is then closed without a Bye
 	}
 	return out
 }

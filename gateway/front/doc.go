@@ -3,7 +3,7 @@
 //
 //	room, err := front.Descriptors(cfg.MaxConns) // how many clients may come
 //	door, err := front.New(front.Config{Listener: ln, MaxConns: room.Clients, Serve: serve, HTTP: web})
-//	err = door.Run(ctx)
+//	door.Run(ctx)
 //
 // The first bytes of a connection select its handler, which can still read them. A client with an unsupported protocol gets
 // an error in that protocol where possible.

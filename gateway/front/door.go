@@ -94,8 +94,8 @@ type Door struct {
 	chosenLogins bool         // the operator has set Limits.Logins
 	stats        Stats
 	shared       sharedAddress
-	watchedUntil time.Time // see Watched
-	proxyWarned  time.Time // see noteUnlistedProxy
+	watchedUntil time.Time // until when a proxy is assumed to poll /acceptz; see Watched
+	proxyWarned  time.Time // time of the last warning about an unlisted proxy
 }
 
 // Stats counts accepted connections, and refusals by reason. An address is an IPv4 address or an IPv6 /64; see package limit.
@@ -106,13 +106,13 @@ type Stats struct {
 	Addresses int // client addresses tracked now: connected, or with rate limits still refilling
 
 	Accepted        uint64
-	Taken           uint64 // inherited in a hot restart
-	Full            uint64 // refused: no slot was free, or the address already held its share
+	Taken           uint64 // connections inherited in a hot restart
+	Full            uint64 // refused: no slot or file descriptor was free, or the address already held its share
 	AddressFull     uint64 // refused: the address was at its connection limit
 	AddressTooOften uint64 // refused: the address connected too often
 	Untold          uint64 // refused connections that were closed without a response
 	Silent          uint64 // refused: the protocol was not detected in time
-	NotUnderstood   uint64 // refused: unsupported protocol
+	NotUnderstood   uint64 // refused: unsupported protocol, clear text despite TLSOnly, or too many TLS records without data
 	ProxiesRefused  uint64 // refused: a PROXY header was missing, malformed, or from an unlisted peer
 
 	Handshakes       uint64 // completed TLS handshakes
@@ -315,7 +315,7 @@ func (v *Visit) comesFrom(addr netip.Addr) limit.Refusal {
 	defer v.door.mu.Unlock()
 	v.client = addr
 	if v.visit == nil {
-		return limit.Welcome // it is already being refused
+		return limit.Welcome // the connection has no slot, and is already being refused
 	}
 	v.visit.Leave(now)
 	return v.enterLocked(addr, now)

@@ -24,7 +24,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// open opens a door that keeps everybody until he leaves, and counts who is in.
+// open starts a Door that keeps each connection until the client closes it. in receives the address of each admitted client.
 func open(t *testing.T, cfg Config) (d *Door, addr string, in chan net.Addr) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -60,7 +60,7 @@ func dial(t *testing.T, from, addr string) net.Conn {
 	return c
 }
 
-// tryDial fails where the door was quicker: who is refused may hear of it before his own dial has returned.
+// tryDial is dial without failing the test: the Door may reset a refused connection before the dial has returned.
 func tryDial(t *testing.T, from, addr string) (net.Conn, error) {
 	t.Helper()
 	var a origin.Addresses
@@ -76,7 +76,7 @@ func tryDial(t *testing.T, from, addr string) (net.Conn, error) {
 	}
 	t.Cleanup(func() { c.Close() })
 	c.SetDeadline(time.Now().Add(time.Minute))
-	c.Write([]byte{0}) // the beginning of a frame; who is refused may have been sent away already
+	c.Write([]byte{0}) // first byte of a frame; the error is ignored, because a refused connection may already be closed
 	return c, nil
 }
 
@@ -93,7 +93,7 @@ func code(t *testing.T, c net.Conn) wirepb.Code {
 	return e.GetBye().Code
 }
 
-// One address takes what it may, and others are let in all the same.
+// When one address has reached its limits, other addresses are still admitted.
 func TestAddressesShareADoor(t *testing.T) {
 	now := time.Unix(1000, 0)
 	d, addr, in := open(t, Config{
@@ -111,7 +111,7 @@ func TestAddressesShareADoor(t *testing.T) {
 	dial(t, "127.1.0.2", addr)
 	<-in
 	for range 10 {
-		dial(t, "127.9.3.4", addr) // trusted
+		dial(t, "127.9.3.4", addr) // a trusted address, which is exempt from the limit
 		<-in
 	}
 	if s := d.Stats(); s.Conns != 14 || s.AddressFull != 1 || s.Accepted != 14 || s.Addresses != 2 {
@@ -121,7 +121,7 @@ func TestAddressesShareADoor(t *testing.T) {
 		greedy[0].Close()
 		greedy = greedy[1:]
 	}
-	for d.Stats().Conns > 11 { // they leave
+	for d.Stats().Conns > 11 { // wait until the Door has seen the closed connections
 		time.Sleep(time.Millisecond)
 	}
 	for range 2 {
@@ -148,9 +148,9 @@ func TestFull(t *testing.T) {
 	}
 }
 
-// Who is refused costs no more than the places of those who are being told.
+// At most maxRefusals refused connections stay open for a response. Any more are closed without one.
 func TestRefusalsAreBounded(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) { // time stands still, so every silent client that is being told is still waited for
+	synctest.Test(t, func(t *testing.T) { // the fake clock does not advance, so no pending refusal times out
 		const told, untold = 256, 20
 		ln := make(pipeListener)
 		records := new(access.Recorder)
@@ -199,7 +199,7 @@ func TestRoom(t *testing.T) {
 	for _, c := range []struct {
 		limit   uint64
 		wanted  int
-		clients int // 0 = too few files
+		clients int // expected limit on clients; 0 = an error, because too few open files are allowed
 	}{
 		{1 << 63, 0, usual}, {1 << 63, 200_000, 200_000}, {20_000, 0, 20_000 - inner - maxRefusals},
 		{20_000, 100, 100}, {1024, 0, 1024 - inner - maxRefusals}, {500, 0, 0},
@@ -249,7 +249,7 @@ func TestFailedAcceptsArePaused(t *testing.T) {
 	})
 }
 
-// Other limits hold for who comes from then on.
+// New limits from SetLimits apply to later connections.
 func TestLimitsChange(t *testing.T) {
 	d, addr, in := open(t, Config{MaxConns: 100, Limits: limit.Limits{Conns: 1}})
 	dial(t, "127.1.0.1", addr)

@@ -12,7 +12,7 @@ import (
 	"testing/iotest"
 )
 
-// header is one of the PROXY protocol, version 2.
+// header builds a PROXY protocol version 2 header.
 func header(command, family byte, rest ...byte) []byte {
 	b := append([]byte(proxySignature), command, family)
 	return append(binary.BigEndian.AppendUint16(b, uint16(len(rest))), rest...)
@@ -26,7 +26,7 @@ var (
 func TestProxyHeaders(t *testing.T) {
 	for name, c := range map[string]struct {
 		header []byte
-		from   string // "" = the proxy's own
+		from   string // expected client address; "" = none, so the proxy's own applies
 		fails  bool
 	}{
 		"IPv4":                  {overIPv4, "192.0.2.1:4660", false},
@@ -43,7 +43,7 @@ func TestProxyHeaders(t *testing.T) {
 		"long":                  {header(0x21, 0x11, make([]byte, maxProxy)...), "", true},
 		"something else":        {[]byte(strings.Repeat("\r\n", 20)), "", true},
 	} {
-		// What follows is left, however the bytes come.
+		// The header arrives one byte at a time, and the bytes after it must stay unread.
 		in := io.MultiReader(iotest.OneByteReader(bytes.NewReader(c.header)), strings.NewReader("rest"))
 		e, err := readProxy(in)
 		if (err != nil) != c.fails || err != nil && !errors.Is(err, errProxyHeader) {
@@ -64,7 +64,7 @@ func TestProxyHeaders(t *testing.T) {
 	}
 }
 
-// A proxy may say that it has spoken TLS with the client.
+// A PROXY header can report that the client uses TLS to the proxy.
 func TestProxiesTellOfTLS(t *testing.T) {
 	for name, c := range map[string]struct {
 		fields string
@@ -99,7 +99,7 @@ func FuzzParseProxy(f *testing.F) {
 		case need < proxyHead || need > maxProxy:
 			t.Fatal("it has", need, "bytes")
 		case need <= len(b):
-			// Neither what follows nor where it is cut makes a difference.
+			// The result must not depend on the bytes after the header, or on how the input is split.
 			if again, _, err := parseProxy(b[:need:need]); err != nil || again != e {
 				t.Fatal(again, err)
 			}

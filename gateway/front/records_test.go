@@ -18,11 +18,11 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-// However the bytes are cut, any number of records with data passes, and they excuse none without.
+// However the input is split, any number of TLS records with data is accepted, and they do not raise the limit on records without data.
 func TestRecordsWithoutData(t *testing.T) {
 	record := append([]byte{23, 3, 3, 0, 22}, make([]byte, 22)...)
 	for size := 1; size < 3*len(record); size++ {
-		for every, want := range map[int]error{0: nil, 40: nil, 10: errIdleRecords} { // each such record has none
+		for every, want := range map[int]error{0: nil, 40: nil, 10: errIdleRecords} { // key n: every nth record has no data; 0 = all have data
 			var r records
 			var err error
 			read, handled := 0, 0
@@ -57,7 +57,7 @@ func (f *forger) derive(label string, size int) []byte {
 	return b
 }
 
-// record takes the content and, behind it, its type.
+// record encrypts one record. plain is the content followed by the content type.
 func (f *forger) record(plain ...byte) []byte {
 	aead, _ := chacha20poly1305.New(f.derive("key", 32))
 	if f.suite == tls.TLS_AES_128_GCM_SHA256 {
@@ -70,7 +70,7 @@ func (f *forger) record(plain ...byte) []byte {
 	return append(head, aead.Seal(nil, nonce, plain, head)...)
 }
 
-// A client may update its key, but not behind every byte.
+// Occasional TLS key updates are accepted, but one after every byte closes the connection.
 func TestKeyUpdates(t *testing.T) {
 	server, client := credentials(t)
 	var keys bytes.Buffer

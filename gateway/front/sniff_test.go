@@ -25,7 +25,7 @@ func TestSniff(t *testing.T) {
 		"POST /api":                 isHTTP,
 		"PRI * HTTP/2.0":            isHTTP,
 		"PROPFIND /":                isHTTP,
-		"hello":                     isHTTP, // whoever speaks HTTP says what is wrong with it
+		"hello":                     isHTTP, // any other text goes to the HTTP server, which reports the error
 		"\r\nGET / HTTP/1.1":        isHTTP,
 		"\nGET":                     isHTTP,
 		"PROXY TCP4 1.2.3.4":        isProxyV1,
@@ -53,7 +53,7 @@ func TestSniff(t *testing.T) {
 	}
 }
 
-// pairs are the kinds of connections that there are: one that can be looked into, and one that cannot.
+// pairs returns constructors for two kinds of connection: one whose input can be peeked, and one whose input cannot.
 func pairs(t *testing.T) map[string]func() (client, server net.Conn) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -80,7 +80,7 @@ func pairs(t *testing.T) map[string]func() (client, server net.Conn) {
 	}
 }
 
-// However the first bytes are cut, none is lost, and the end is not either.
+// However the first bytes are split, detect loses none of them, nor the EOF.
 func TestNoByteIsLost(t *testing.T) {
 	for kind, pair := range pairs(t) {
 		for _, text := range []string{"\x00\x00\x00\x03abc", "\x16\x03\x01hello", "GET / HTTP/1.1\r\n\r\n", "PROXY TCP4 ", "PROPFIND / HTTP/1.1", proxySignature + "\x20\x00\x00\x00", "P", "\x16", ""} {
@@ -118,7 +118,7 @@ func TestNoByteIsLost(t *testing.T) {
 	}
 }
 
-// readFrom is a connection whose input comes from somewhere else.
+// readFrom is a connection that takes its input from a separate Reader.
 type readFrom struct {
 	net.Conn
 	io.Reader
@@ -139,7 +139,7 @@ func TestTheEndComesWithTheLastBytes(t *testing.T) {
 	}
 }
 
-// A session on a plain connection gets that itself, on which it can wait without a buffer.
+// detect returns a plain TCP connection unwrapped, so that a session can wait on it without a buffer.
 func TestPlainConnectionsStayThemselves(t *testing.T) {
 	client, server := pairs(t)["tcp"]()
 	defer client.Close()
@@ -150,7 +150,7 @@ func TestPlainConnectionsStayThemselves(t *testing.T) {
 	}
 }
 
-// What a newcomer does wrong is answered in his own words.
+// A client with an unsupported protocol gets an error in that protocol.
 func TestMistakesAreAnswered(t *testing.T) {
 	d, addr, _ := open(t, Config{MaxConns: 10, Handshake: 50 * time.Millisecond})
 	for text, want := range map[string]string{
@@ -175,7 +175,7 @@ func TestMistakesAreAnswered(t *testing.T) {
 	}
 }
 
-// A browser connects before it has a request, and would take whatever it is told then for the answer.
+// A client whose protocol is still unknown gets no error message. Browsers connect ahead of a request, and would take it for the response.
 func TestTheSilentAreToldNothing(t *testing.T) {
 	d, addr, _ := open(t, Config{MaxConns: 10, Handshake: 50 * time.Millisecond})
 	for _, text := range []string{"", "\x16", "P"} {
@@ -194,7 +194,7 @@ func TestTheSilentAreToldNothing(t *testing.T) {
 	}
 }
 
-// HTTP goes where it is spoken, as it came.
+// An HTTP connection is passed to Config.HTTP with its request unread.
 func TestHTTPIsHandedOn(t *testing.T) {
 	heard := make(chan string, 1)
 	_, addr, _ := open(t, Config{MaxConns: 10, HTTP: func(c net.Conn, v *Visit) {
@@ -215,7 +215,7 @@ func TestHTTPIsHandedOn(t *testing.T) {
 	}
 }
 
-// Who has said nothing yet does not hold up a gateway that is to end.
+// A client that has sent nothing yet does not delay shutdown.
 func TestTheSilentAreSentAwayAtTheEnd(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

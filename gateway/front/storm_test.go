@@ -21,7 +21,7 @@ func TestSignedHandshakesComplete(t *testing.T) {
 
 func storm(t *testing.T, delay time.Duration) {
 	server, client := credentials(t)
-	client.InsecureSkipVerify = true // the fake time is before the certificate's
+	client.InsecureSkipVerify = true // the certificate is not yet valid on synctest's clock
 	synctest.Test(t, func(t *testing.T) {
 		const clients = 60
 		var signed atomic.Uint64
@@ -30,7 +30,7 @@ func storm(t *testing.T, delay time.Duration) {
 			time.Sleep(250 * time.Millisecond)
 			cfg, err := server.GetConfigForClient(hello)
 			cfg = cfg.Clone()
-			cfg.SessionTicketsDisabled = true // a pipe has no buffer for them
+			cfg.SessionTicketsDisabled = true // net.Pipe is unbuffered, so writing a ticket would block
 			return cfg, err
 		}}
 		d, err := New(Config{Listener: &brokenListener{}, MaxConns: 4 * clients, Serve: func(net.Conn, *Visit) {}, TLS: slow})
@@ -63,7 +63,7 @@ func storm(t *testing.T, delay time.Duration) {
 	})
 }
 
-// Handshakes beyond the window wait instead of exhausting the memory, and stalled ones do not hold it for long.
+// Handshakes beyond the capacity of Door.window wait instead of exhausting memory, and stalled ones soon stop counting against it.
 func TestHandshakeWindow(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, err := New(Config{Listener: &brokenListener{}, MaxConns: 1, Serve: func(net.Conn, *Visit) {}, Memory: 2 * minWindow * handshakeMemory})
@@ -116,7 +116,7 @@ func FuzzProxyV1(f *testing.F) {
 	})
 }
 
-// A client that speaks frames from an HTTP proxy's address names no other client, so the limits of that address apply.
+// The native frame protocol has no forwarding header, so such a connection from an HTTP proxy gets the limits of the proxy's address.
 func TestFramesFromAnHTTPProxy(t *testing.T) {
 	cfg := Config{HTTPProxies: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}
 	cfg.Limits.Conns = 1

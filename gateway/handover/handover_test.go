@@ -18,7 +18,7 @@ import (
 	"teahouse/gateway/session/imagepb"
 )
 
-// ends are both ends of a channel.
+// ends returns both ends of a handover channel.
 func ends(t *testing.T) (old, next channel) {
 	t.Helper()
 	pair, err := sockets()
@@ -35,7 +35,7 @@ func ends(t *testing.T) (old, next channel) {
 	return old, next
 }
 
-// client is one who will be told a word by who has his connection.
+// client returns a Client whose descriptor is the write end of a pipe, and the read end, on which the test sees what its owner writes.
 func client(t *testing.T, id uint64) (Client, *os.File) {
 	t.Helper()
 	r, w, err := os.Pipe()
@@ -84,7 +84,7 @@ func TestPass(t *testing.T) {
 	}
 }
 
-// Those for whom there is no room stay where they are, and nobody dies of it.
+// Clients for which the new process has no room stay with the old one, and the new process is not killed.
 func TestFull(t *testing.T) {
 	old, next := ends(t)
 	n, b := &Next{to: old}, &Before{from: next, Room: func() int { return 1 }}
@@ -96,7 +96,7 @@ func TestFull(t *testing.T) {
 			passed <- fmt.Errorf("two clients, one seat: %w", err)
 			return
 		}
-		// Of two descriptors one comes, as when this process may open no more files.
+		// Announce two descriptors and send one, as happens when the receiver is at its limit on open files.
 		old.WriteMsgUnix([]byte{byte(kindGroup), 0, 0, 0, 0, 0, 2}, syscall.UnixRights(one.FD), nil)
 		if err := n.has(); err != ErrFull {
 			passed <- fmt.Errorf("a lost descriptor: %w", err)
@@ -120,7 +120,7 @@ func TestFull(t *testing.T) {
 	syscall.Close(got[0].FD)
 }
 
-// The old process dies after it has sent a group: who has it goes on with it.
+// If the old process dies after sending a batch, the new process keeps those clients.
 func TestOldProcessDies(t *testing.T) {
 	old, next := ends(t)
 	b := &Before{from: next}
@@ -140,7 +140,7 @@ func TestOldProcessDies(t *testing.T) {
 	}
 }
 
-// TestEnd: who is told that the gateway ends is not left alone, and goes on with nobody.
+// After an End message, the new process knows that it must shut down, and does not take the old process for dead.
 func TestEnd(t *testing.T) {
 	old, next := ends(t)
 	b := &Before{from: next}
@@ -152,7 +152,7 @@ func TestEnd(t *testing.T) {
 	}
 }
 
-// What is out of turn is refused, and the connections that came with it are closed.
+// A message of an unexpected kind is rejected, and the descriptors that came with it are closed.
 func TestOutOfTurn(t *testing.T) {
 	old, next := ends(t)
 	b := &Before{from: next}
@@ -169,7 +169,7 @@ func TestOutOfTurn(t *testing.T) {
 	}
 }
 
-// A socket is taken over only by who is asked for the same address by its settings, unless these did not decide.
+// A listener is inherited only if both processes are configured with the same address, or if it did not come from the settings.
 func TestListener(t *testing.T) {
 	for _, test := range []struct {
 		was, asked string
@@ -190,7 +190,7 @@ func TestListener(t *testing.T) {
 	}
 }
 
-// A listener that blocks cannot be closed until the next client comes.
+// Start must leave the listeners non-blocking: closing a blocking listener hangs until the next client connects.
 func TestFailedStartLeavesListeners(t *testing.T) {
 	ln, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err != nil {
@@ -211,7 +211,7 @@ func TestFailedStartLeavesListeners(t *testing.T) {
 	})
 }
 
-// Releases are often put in place by turning a link.
+// Start runs the program that os.Args[0] names now, because releases are often installed by changing a symbolic link.
 func TestStartsWhatHasItsNameNow(t *testing.T) {
 	current := filepath.Join(t.TempDir(), "gateway")
 	shell, err := exec.LookPath("sh")

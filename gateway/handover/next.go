@@ -162,7 +162,7 @@ func (n *Next) Pass(clients []Client) error {
 	if err == nil {
 		err = n.has()
 	}
-	if err != nil && !errors.Is(err, ErrFull) { // kill it before the clients are taken back
+	if err != nil && !errors.Is(err, ErrFull) { // kill the new process before this one resumes serving the clients
 		n.kill()
 		if n.to.SetDeadline(time.Now().Add(replies)); !errors.Is(err, os.ErrDeadlineExceeded) || n.has() != nil { // an acknowledgement that arrived just after the timeout still counts
 			return fmt.Errorf("handover: the new process has failed: %w", err)

@@ -219,7 +219,7 @@ func (s *Server) version(a *ask) {
 		Oldest   int    `json:"oldest_protocol"`
 	}{s.cfg.Version, wire.Version, wire.MinVersion})
 	if err != nil {
-		panic(err) // it holds only a string and numbers
+		panic(err) // cannot happen: a string and numbers always encode
 	}
 	a.json(http.StatusOK, body)
 }

@@ -12,13 +12,13 @@ import (
 	"teahouse/pkg/wire"
 )
 
-// attack is a request that must not do anything.
+// attack is a malformed request that must be rejected without effect.
 type attack struct {
 	query, body string
 	want        int
 }
 
-// attacks is what strangers may send to each method. A method without a row here is not finished.
+// attacks lists malformed requests by method. Every HTTP method of the protocol needs an entry.
 var attacks = map[string][]attack{
 	"auth.guest": {
 		{body: `{"name":7}`, want: 400}, {body: `{"player":"7"}`, want: 400}, {body: `{"name":"a"`, want: 400},
@@ -137,8 +137,8 @@ func TestAttacks(t *testing.T) {
 	}
 }
 
-// A proxy and the gateway must not see different ends of one request: what is ambiguous ends the connection, and what
-// stands behind it is nobody's request.
+// A proxy and the gateway must not disagree about where a request ends. An ambiguous request closes the connection, and the bytes after it
+// are not served as another request.
 func TestSmuggling(t *testing.T) {
 	w := newWorld(t, nil)
 	const hidden = "POST /api/v1/auth/guest HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"
@@ -229,7 +229,7 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// A good token makes room for one new connection, however often one connection shows it.
+// Valid resumes on one connection refund only one new connection to the address's rate limit.
 func TestOneConnectionMakesRoomForOne(t *testing.T) {
 	w := newWorld(t, nil)
 	cookie := w.login()
@@ -252,7 +252,7 @@ func TestOneConnectionMakesRoomForOne(t *testing.T) {
 	})
 }
 
-// Connections that wait for nothing end with Run, at once, and nothing is kept of an address.
+// Idle connections are closed as soon as Run ends, and release what they held of the address's limits.
 func TestFarewell(t *testing.T) {
 	w := newWorld(t, nil)
 	conn, err := net.Dial("tcp", w.addr)

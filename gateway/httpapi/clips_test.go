@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/passage"
 )
 
-// TestClips tells the nodes who asks, whoever he says that he is, and keeps from them who may not.
+// The gateway forwards clip requests with the authenticated player's id, whatever the client claims, and rejects unauthorized ones.
 func TestClips(t *testing.T) {
 	s := &store{status: 200, body: strings.NewReader(evil), length: int64(len(evil))}
 	w := newWorld(t, func(cfg *Config) { cfg.Objects = s })

@@ -1,7 +1,7 @@
 // Package httpapi is the gateway's HTTP server. It serves the web client, the protocol's methods that have an (http) option
 // as a JSON API, and the upgrade to WebSocket.
 //
-//	api, err := httpapi.New(httpapi.Config{Upstream: up, Logins: hub, Verifier: verifier, Page: web.Handler()})
+//	api, err := httpapi.New(httpapi.Config{Upstream: up, Logins: hub, Verifier: verifier, Socket: serve, Page: web.Handler()})
 //	go api.Run(ctx)
 //	api.Serve(conn, visit) // for each connection that is detected as HTTP
 //

@@ -26,14 +26,14 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// nodes answer calls as the real ones do, for player 7.
+// nodes is a fake Upstream that answers like real nodes, always for player 7.
 type nodes struct {
 	signer *token.Signer
 
 	mu     sync.Mutex
 	calls  []*linkpb.Request
-	refuse *linkpb.Response // to everything; nil = they do what they are asked for
-	ended  map[uint64]bool  // by family
+	refuse *linkpb.Response // the response to every call; nil = answer normally
+	ended  map[uint64]bool  // revoked logins, by token family
 }
 
 const player = 7
@@ -100,14 +100,14 @@ func (n *nodes) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.
 	done(&linkpb.Response{Payload: payload})
 }
 
-// answer makes the nodes answer everything like this; nil = as they do.
+// answer makes r the response to every call; nil restores the normal answers.
 func (n *nodes) answer(r *linkpb.Response) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.refuse = r
 }
 
-// forgive forgets which logins have ended.
+// forgive clears the revoked logins.
 func (n *nodes) forgive() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -137,12 +137,12 @@ func (n *nodes) Ended(_, family uint64) bool {
 
 func (n *nodes) Number() uint64 { return 77 }
 
-// visit counts what is taken of an address.
+// visit is a fake Visitor that counts the use of an address's limits.
 type visit struct {
 	mu                     sync.Mutex
-	left                   int // connections
+	left                   int // calls of Leave
 	held, good, bad        int
-	logins, resumes, asked int // left; below zero = as many as one likes
+	logins, resumes, asked int // remaining logins, resumes and requests; negative = unlimited
 	room                   bool
 	secure                 bool
 }
@@ -197,7 +197,7 @@ func (v *visit) Hold(n int) bool {
 	return true
 }
 
-// world is a Server with clients that come over real connections.
+// world is a running Server that tests reach over real TCP connections.
 type world struct {
 	t     *testing.T
 	nodes *nodes
@@ -230,7 +230,7 @@ func newWorld(t *testing.T, edit func(*Config)) *world {
 	if w.api, err = New(cfg); err != nil {
 		t.Fatal(err)
 	}
-	w.api.http.IdleTimeout, w.api.http.ReadHeaderTimeout = time.Hour, time.Hour // nothing here ends by them
+	w.api.http.IdleTimeout, w.api.http.ReadHeaderTimeout = time.Hour, time.Hour // so that no test passes because of a timeout
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -262,7 +262,7 @@ func newWorld(t *testing.T, edit func(*Config)) *world {
 	return w
 }
 
-// said is an answer that has been read.
+// said is an HTTP response whose body has been read.
 type said struct {
 	status int
 	header http.Header
@@ -292,7 +292,7 @@ func (s said) problem(t *testing.T) (p problem) {
 	return p
 }
 
-// ask sends a request over a connection of its own. Headers are pairs.
+// ask sends a request over a new connection. headers alternates names and values.
 func (w *world) ask(verb, path, body string, headers ...string) said {
 	w.t.Helper()
 	var text strings.Builder
@@ -359,7 +359,7 @@ func (w *world) access() string {
 	return m.Access
 }
 
-// Over TLS the token is in a cookie that no other host and nobody on the way can set, and only that one counts.
+// Over TLS only the __Host- cookie is used, which neither another host nor a network attacker can set.
 func TestCookiesOverTLS(t *testing.T) {
 	w := newWorld(t, nil)
 	w.visit.set(func(v *visit) { v.secure = true })
@@ -415,7 +415,7 @@ func TestGuestResumesReadsAndLogsOut(t *testing.T) {
 		t.Errorf("the nodes were asked for %v", got)
 	}
 
-	// What only reads ends nothing.
+	// An access token is read-only, so it cannot log out.
 	if r := w.ask("POST", "/api/v1/auth/logout", "", "Authorization", "Bearer "+access); r.status != 401 {
 		t.Errorf("logout by an access token: %d", r.status)
 	}

@@ -128,7 +128,7 @@ func (s *Server) reader(text string, now time.Time) (token.Claims, error) {
 	return claims, err
 }
 
-// login logs a player in without a session token: as a new player, or by password. With convert, the request's token names the
+// login handles the login methods other than resume, such as guest, password and OIDC. With convert, the request's token names the existing
 // player who gets the account.
 func (s *Server) login(a *ask, m wire.Method, payload []byte, convert bool) {
 	if !a.from.from.Login() {

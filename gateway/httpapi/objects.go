@@ -46,10 +46,10 @@ func (w s3Writer) WriteHeader(status int) {
 	h := w.Header()
 	for name, values := range h {
 		switch {
-		case strings.HasPrefix(name, "X-Amz-Meta-"): // net/http has capitalized it, and SDKs pass it to applications as it is sent
+		case strings.HasPrefix(name, "X-Amz-Meta-"): // undo net/http's capitalization, because SDKs pass the name to applications unchanged
 			delete(h, name)
 			h[strings.ToLower(name)] = values
-		case name == "Access-Control-Allow-Origin": // browsers refuse two
+		case name == "Access-Control-Allow-Origin": // browsers reject a response with two values
 			h[name] = values[:1]
 		case name == "Cross-Origin-Resource-Policy": // the bucket's policy replaces the gateway's
 			h[name] = values[len(values)-1:]
@@ -127,7 +127,7 @@ func (a *ask) fault(status int, code, detail string) {
 		Code, Message, RequestId string
 	}{Code: code, Message: detail, RequestId: a.id})
 	if err != nil {
-		panic(err) // it holds only strings
+		panic(err) // cannot happen: strings always encode
 	}
 	a.write(status, "application/xml", text)
 }

@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// store answers as nodes do, and keeps what it was asked.
+// store is a fake for Config.Objects that records the forwarded requests.
 type store struct {
 	mu     sync.Mutex
 	asked  []*http.Request
@@ -38,7 +38,7 @@ const (
 	evil          = "<script>alert(1)</script>"
 )
 
-// TestObjects passes on what is signed, at any path, and nothing that belongs to the game.
+// Signed S3 requests are forwarded at any path, without the session cookie.
 func TestObjects(t *testing.T) {
 	s := &store{status: 200}
 	w := newWorld(t, func(cfg *Config) { cfg.Objects = s })
@@ -68,7 +68,7 @@ func TestObjects(t *testing.T) {
 	if got := ask("/objects/clips/a?X-Amz-Signature=00"); got.status != 200 {
 		t.Errorf("a signed URL: %d", got.status)
 	}
-	// A client has its answer a moment before the connection is over.
+	// The memory is released shortly after the client has its response, so poll for it.
 	held := func() (n int) {
 		w.visit.set(func(v *visit) { n = v.held })
 		return n
@@ -79,7 +79,7 @@ func TestObjects(t *testing.T) {
 		}
 	}
 	w.visit.set(func(v *visit) { v.asked = 1 })
-	for range 3 { // who is known costs nothing
+	for range 3 { // validly signed requests are refunded, so a budget of one is enough
 		if got := ask("/objects/clips/a", "Authorization", authorization); got.status != 200 {
 			t.Errorf("a good request: %d", got.status)
 		}
@@ -117,7 +117,7 @@ func TestObjectsRefused(t *testing.T) {
 		t.Errorf("without nodes: %d %s", got.status, got.body)
 	}
 
-	// Half of an object must not look like all of it.
+	// A truncated object must not look like a complete response.
 	s.fails, s.body, s.length = nil, io.MultiReader(strings.NewReader("half"), iotest.ErrReader(io.ErrUnexpectedEOF)), 8
 	req, err := http.NewRequest("GET", "http://"+w.addr+"/objects/clips/a", nil)
 	if err != nil {
@@ -125,7 +125,7 @@ func TestObjectsRefused(t *testing.T) {
 	}
 	req.Header.Set("Authorization", authorization)
 	resp, err := http.DefaultTransport.RoundTrip(req)
-	if err != nil { // it broke off before anything was sent
+	if err != nil { // also correct: the response was aborted before its header was sent
 		return
 	}
 	defer resp.Body.Close()

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A cookie alone must not link its player: a browser sends it with every request.
+// A session cookie alone must not link the OIDC identity to its player, because a browser sends the cookie with every request.
 func TestOidcLinksOnlyOnRequest(t *testing.T) {
 	w := newWorld(t, nil)
 	cookie := w.login()

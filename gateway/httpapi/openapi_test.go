@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// api is the description, as far as this test reads it.
+// api is the part of the OpenAPI document that this test reads.
 type api struct {
 	Paths map[string]map[string]struct {
 		OperationID string `json:"operationId"`
@@ -51,7 +51,7 @@ func readAPI(t *testing.T, text string) *api {
 	return a
 }
 
-// check holds an answer against what the description says of it.
+// check validates a response against the OpenAPI document.
 func (a *api) check(t *testing.T, m wire.Method, s said) {
 	t.Helper()
 	op := a.Paths[m.HTTP.Path][strings.ToLower(m.HTTP.Verb)]
@@ -116,8 +116,7 @@ func fill(m protoreflect.Message) {
 	}
 }
 
-// What the gateway says of its API is true: every method is there and nothing else, its answers are as described, and
-// so are refusals with every code that it lists.
+// The OpenAPI document lists exactly the HTTP methods, and matches their responses, including those for every listed error code.
 func TestTheDescriptionIsTrue(t *testing.T) {
 	w := newWorld(t, nil)
 	shown := w.ask("GET", "/api/v1/openapi.json", "")

@@ -32,7 +32,7 @@ func (a *ask) tell(p problem) {
 	p.Title, p.Request = http.StatusText(p.Status), a.id
 	body, err := json.Marshal(p)
 	if err != nil {
-		panic(err) // it holds only strings and a number
+		panic(err) // cannot happen: strings and a number always encode
 	}
 	a.write(p.Status, "application/problem+json", body)
 }

@@ -69,7 +69,8 @@ func FuzzForgedHops(f *testing.F) {
 	})
 }
 
-// behindProxy is a world behind a real Door, to which the test is a proxy. Sockets stay open until their client closes them.
+// behindProxy starts a Server behind a real front.Door that trusts the test as an HTTP proxy. WebSockets stay open until their client
+// closes them.
 func behindProxy(t *testing.T, limits limit.Limits, edit func(*Config)) (*world, *front.Door, <-chan session.Via) {
 	t.Helper()
 	_, secret, _ := ed25519.GenerateKey(nil)
@@ -212,7 +213,7 @@ func TestSharedForwardedAddress(t *testing.T) {
 		{"", ""}: "127.0.0.1",
 		{"192.0.2.1, 203.0.113.9", "192.0.2.2, 203.0.113.9"}: "203.0.113.9",
 		{"192.0.2.1", "192.0.2.2"}:                           "",
-		{"198.51.100.1", "198.51.100.1"}:                     "", // exempt from limits
+		{"198.51.100.1", "198.51.100.1"}:                     "", // no warning for a trusted address, which is exempt from limits
 	} {
 		var logged strings.Builder
 		w, _, _ := behindProxy(t, limit.Limits{}, func(c *Config) { c.Logger = slog.New(slog.NewTextHandler(&logged, nil)) })

@@ -31,7 +31,7 @@ const (
 	// default, and single sign-on cookies come close to that.
 	maxHeader = 32 << 10
 	maxBody   = 4 << 10
-	// maxIDToken limits the body of auth.oidc. ID tokens that list groups or roles exceed maxBody.
+	// maxIDToken limits the body of auth.oidc and auth.exchange. ID tokens that list groups or roles exceed maxBody.
 	maxIDToken = 16 << 10
 	// maxFile limits a body with a recorded hand. maxFiles limits how many large requests are in progress at once.
 	maxFile  = 56 << 10
@@ -124,7 +124,7 @@ type Server struct {
 
 	warned  struct{ origin, proxy, header throttle }
 	stats   counters
-	parting atomic.Bool // see Part
+	parting atomic.Bool // Part was called: the gateway is shutting down
 }
 
 // New makes a Server. Until Run, connections wait.
@@ -208,7 +208,7 @@ func (l listener) Addr() net.Addr { return &net.TCPAddr{} }
 type client struct {
 	net.Conn
 	from   Visitor
-	record *access.Conn  // the access record of from; nil = it has none
+	record *access.Conn  // the connection's access log record; nil = the Visitor has none
 	secure bool          // over TLS
 	id     uint64        // the session id that nodes see
 	over   chan struct{} // closed when net/http is done with the connection
@@ -220,8 +220,8 @@ type client struct {
 	outcome   outcome
 
 	// Owned by the current request. Requests on a connection run one at a time.
-	resumed bool   // a valid resume has already refunded the connection
-	then    func() // continues the connection as a WebSocket, once over is closed
+	resumed bool   // a resume refunds nothing to the rate limit on connections: one already has, or the peer is a proxy
+	then    func() // set by an upgrade: serves the WebSocket once net/http is done with the connection
 }
 
 type clientKey struct{}

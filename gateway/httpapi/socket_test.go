@@ -14,14 +14,14 @@ import (
 	"teahouse/gateway/websocket"
 )
 
-// opened is a socket that has come to be.
+// opened holds the arguments of a call of Config.Socket.
 type opened struct {
 	conn net.Conn
 	from Visitor
 	via  session.Via
 }
 
-// upgrade is a good request for a socket, with changes: pairs of a header and its value, "" = without it.
+// upgrade returns a valid WebSocket upgrade request. changes alternates header names and values; "" removes the header.
 func (w *world) upgrade(changes ...string) string {
 	headers := map[string]string{
 		"Host": w.addr, "Connection": "keep-alive, Upgrade", "Upgrade": "WebSocket", "Sec-WebSocket-Version": "13",
@@ -55,7 +55,7 @@ func TestSocket(t *testing.T) {
 		"a page":                   {[]string{"Cookie", cookie}},
 		"a page of a friend":       {[]string{"Cookie", cookie, "Origin", "https://play.example"}},
 		"a program":                {[]string{"Origin", ""}},
-		"a browser's opinion":      {[]string{"Sec-Fetch-Site", "cross-site"}}, // of sockets they have had several
+		"a browser's opinion":      {[]string{"Sec-Fetch-Site", "cross-site"}}, // ignored, because browsers differ in what they send for WebSockets
 		"a program that is hasty":  {[]string{"Origin", "", "X", "hasty"}},
 		"a page with other tokens": {[]string{"Cookie", "a=b; " + cookie, "Authorization", "Bearer x"}},
 	} {
@@ -123,7 +123,7 @@ func TestSocket(t *testing.T) {
 	}
 }
 
-// Sockets outlive the end of HTTP: the gateway serves them on until they have gone elsewhere.
+// WebSockets stay open after the HTTP server stops, so that the gateway can drain them.
 func TestSocketsOutliveTheFarewell(t *testing.T) {
 	sockets := make(chan opened, 1)
 	w := newWorld(t, func(c *Config) {

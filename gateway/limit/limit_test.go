@@ -11,7 +11,7 @@ import (
 
 var start = time.Unix(1_700_000_000, 0)
 
-// In any time a bucket gives its burst and what the rate gives back, no more; and who waits for that gets it.
+// In any period a bucket grants at most its burst plus the refill at its rate, and a caller that waits for the refill gets a token.
 func TestBucket(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := Rate{rapid.IntRange(1, 1000).Draw(t, "rate"), rapid.IntRange(1, 1000).Draw(t, "burst")}
@@ -50,9 +50,9 @@ func TestRateIsAFlag(t *testing.T) {
 }
 
 func address6(n uint64) netip.Addr {
-	b := [16]byte{0x20, 0x01, 0x0d, 0xb8} // one /32
+	b := [16]byte{0x20, 0x01, 0x0d, 0xb8} // all addresses are in 2001:db8::/32
 	binary.BigEndian.PutUint32(b[4:], uint32(n))
-	b[15] = byte(n >> 32) // within the same prefix
+	b[15] = byte(n >> 32) // the high bits of n select a host within the /64
 	return netip.AddrFrom16(b)
 }
 
@@ -65,8 +65,8 @@ func newAddresses(t testing.TB, l Limits, seats, memory int) *Addresses {
 	return NewAddresses(l, seats, memory)
 }
 
-// Whatever comes and goes: no bound is exceeded, by nobody and by all together, and once everybody has left
-// and rested nothing is left of them.
+// No sequence of connects and disconnects exceeds a per-address or total limit. Once all have left and their rate limits have refilled, no
+// state remains.
 func TestAddresses(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		l, err := Limits{Conns: 5, New: Rate{2, 10}}.WithDefaults()
@@ -151,7 +151,7 @@ func TestAddresses(t *testing.T) {
 	})
 }
 
-// A few who take all that they can leave seats and memory to everybody else.
+// A few addresses that take all they can still leave connection slots and memory for others.
 func TestAFewLeaveSomethingToAll(t *testing.T) {
 	const seats, memory = 20_000, 64 << 20
 	a := newAddresses(t, Limits{Conns: 20_000, New: Rate{maxRate, maxRate}}, seats, memory)
@@ -172,7 +172,7 @@ func TestAFewLeaveSomethingToAll(t *testing.T) {
 	}
 }
 
-// Who owns a network of any number of prefixes neither takes all seats nor fills the memory of those at rest.
+// An IPv6 network with any number of /64s can neither take all connection slots nor fill the table of idle addresses.
 func TestNetworkOfHomes(t *testing.T) {
 	const seats = 1000
 	a := newAddresses(t, Limits{}, seats, 1<<20)
@@ -195,7 +195,7 @@ func TestNetworkOfHomes(t *testing.T) {
 	}
 }
 
-// A campus behind one address whose gateway has died: all of its 1,000 players have resumed within seconds.
+// After a gateway failure, 1,000 players behind one NAT address can all resume within seconds.
 func TestMassReconnect(t *testing.T) {
 	a := newAddresses(t, Limits{}, 20_000, 1<<20)
 	campus := netip.MustParseAddr("192.0.2.1")
@@ -207,7 +207,7 @@ func TestMassReconnect(t *testing.T) {
 				in = append(in, v)
 			}
 		}
-		now = now.Add(50 * time.Millisecond) // Hello, Welcome, auth.resume
+		now = now.Add(50 * time.Millisecond) // time for Hello, Welcome and auth.resume
 		for _, v := range in {
 			if !v.Resume(now) {
 				t.Fatal("a resume is refused")
@@ -215,12 +215,12 @@ func TestMassReconnect(t *testing.T) {
 			v.Resumed()
 			waiting--
 		}
-		now = now.Add(time.Second) // for those who were refused
+		now = now.Add(time.Second) // refused clients retry after a second
 	}
 	if took := now.Sub(start); took > 3*time.Second+200*time.Millisecond {
 		t.Errorf("all are back after %v", took)
 	}
-	// Who comes again and again with one good token is bounded all the same.
+	// A client that keeps reconnecting with a valid token is still rate-limited.
 	resumes := 0
 	for range 10_000 {
 		if v, why := a.Enter(campus, now); why == Welcome {

@@ -89,7 +89,7 @@ type entry struct {
 	registration registry.Registration
 	told         map[string]string
 	peers        []registry.Instance // the other gateways
-	others       []string            // the metaKey values of those that accept clients
+	others       []string            // the metaKey value (unreachable groups) of each peer that accepts clients
 	lacks, alone streaks             // groups that this gateway does not reach; those of them that another gateway reaches
 }
 

@@ -15,7 +15,7 @@ import (
 	"teahouse/registry"
 )
 
-// world is a registry, and what its gateways reach and do.
+// world is a fake registry. It also holds the groups that each gateway cannot reach, and those that it diverts.
 type world struct {
 	mu        sync.Mutex
 	entries   map[string]registry.Instance

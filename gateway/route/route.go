@@ -22,7 +22,7 @@ import (
 // Snapshot maps calls to the nodes that execute them. The zero value knows no node. It is immutable.
 type Snapshot struct {
 	leaders link.Leaders
-	number  uint64     // of the member list; 0 = none yet
+	number  uint64     // version number of the member list; 0 = no list yet
 	members *ring.Ring // hash ring of the members, without nodes that are being drained; nil = no list yet
 	names   []string   // all nodes in the list
 	shards  uint32     // highest shard id in the list

@@ -26,7 +26,7 @@ func announce(group game.GroupID, term uint64) *linkpb.Announce {
 
 func everybody(string) bool { return true }
 
-// A node that cannot be reached is nobody's home; all other homes stay where they are.
+// An unreachable node is skipped on the hash ring. The players of the other nodes keep their home node.
 func TestHomesSkipWhoIsNotReached(t *testing.T) {
 	s, _, err := (&Snapshot{}).WithMembers(members(1, "a", "b", "c"))
 	if err != nil {
@@ -95,7 +95,7 @@ func TestEqualTermComesBackAfterABrokenLink(t *testing.T) {
 	}
 }
 
-// A node that is being emptied is a member and nobody's home; if all are, they serve until the end.
+// A draining node is still a member, but is no player's home node unless all nodes are draining.
 func TestDrainingNodesAreNoHomes(t *testing.T) {
 	list := members(1, "a", "b")
 	list.Members[1].Draining = true
@@ -114,7 +114,7 @@ func TestDrainingNodesAreNoHomes(t *testing.T) {
 	}
 }
 
-// Shards that have ended need no leader, and their tables are over; neither do those that have just been opened.
+// Closed shards and newly opened ones need no leader. The tables of closed shards are over.
 func TestShardsComeAndGo(t *testing.T) {
 	list := members(1, "a")
 	list.Shards, list.Closed, list.Opening = 4, []uint32{1, 3}, []uint32{4}
@@ -228,7 +228,7 @@ func TestUnheardShard(t *testing.T) {
 	}
 }
 
-// A snapshot lacks something until every group's leader is known and reachable.
+// Missing returns reasons until every group's leader is known and reachable.
 func TestMissing(t *testing.T) {
 	all := func(string) bool { return true }
 	s := &Snapshot{}

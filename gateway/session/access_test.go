@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// recorded is a logged-in session of player 7 with a record and a manual clock.
+// recorded is a logged-in session of player 7, with an access log record and a manual clock.
 type recorded struct {
 	*testHub
 	*Steps
@@ -72,8 +72,8 @@ func TestCloseReasons(t *testing.T) {
 
 func TestOpenConnectionShowsUnansweredPings(t *testing.T) {
 	r := newRecorded(t)
-	r.wait(11) // a Ping
-	r.wait(11) // another
+	r.wait(11) // the gateway sends a heartbeat Ping
+	r.wait(11) // a second Ping, while the first is unanswered
 	r.wait(2)
 	if m := r.hub.Connection(7); m.SilentMs != 24_000 || m.IdleMs != 2000 || m.UnansweredMs != 13_000 || m.Reason != "" {
 		t.Errorf("before the Pong: %v", m)

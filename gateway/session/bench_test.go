@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// sink is a client that takes everything at once.
+// sink is a connection that accepts and discards all writes.
 type sink struct {
 	net.Conn
 	bytes int
@@ -30,7 +30,7 @@ func (s *sink) frame(e *wirepb.Envelope) []byte {
 	return b[wire.HeaderLen:]
 }
 
-// BenchmarkPush is an event on its way through a session, written in bursts of eight.
+// BenchmarkPush measures forwarding an event through a session, with one write per eight events.
 func BenchmarkPush(b *testing.B) {
 	d := newTestHub(b, nil)
 	out := &sink{}
@@ -60,7 +60,7 @@ func BenchmarkPush(b *testing.B) {
 	}
 }
 
-// BenchmarkPing is a frame from a client and its answer, with the limits and without them.
+// BenchmarkPing measures handling a client's Ping, with and without rate limits.
 func BenchmarkPing(b *testing.B) {
 	for _, trusted := range []bool{false, true} {
 		b.Run(map[bool]string{false: "limited", true: "trusted"}[trusted], func(b *testing.B) {
@@ -84,7 +84,7 @@ func BenchmarkPing(b *testing.B) {
 	}
 }
 
-// source is a client whose input comes in bursts.
+// source is a connection whose input arrives in bursts.
 type source struct {
 	sink
 	burst []byte
@@ -105,7 +105,7 @@ func (s *source) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// BenchmarkInput is the way of a frame from the connection to the session, in bursts of eight.
+// BenchmarkInput measures reading a frame from the connection into the session, in bursts of eight.
 func BenchmarkInput(b *testing.B) {
 	d := newTestHub(b, nil)
 	conn := &source{}

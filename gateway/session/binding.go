@@ -17,9 +17,9 @@ type binding struct {
 	ticket uint64       // the client's queue ticket, or 0
 	newest uint64       // the highest ticket seen; ticket numbers only rise
 	told   game.TableID // the last table announced to the client
-	asking bool         // a read is in flight
+	asking bool         // a presence report or a read of the binding is in flight
 	news   bool         // the client logged in with the ticket and has not received its Progress yet
-	next   time.Time    // when to read again
+	next   time.Time    // when the next presence report or read is due
 }
 
 // holds records the client's ticket and the table that it knows of. Either may be 0 for none.

@@ -16,7 +16,7 @@ type blocking struct {
 	conn    net.Conn
 	raw     syscall.RawConn // nil = conn cannot wait without a buffer
 	start   func(func())
-	writing bool // guarded by the session's lock
+	writing bool // the writer goroutine is running; guarded by the session's lock
 }
 
 func newBlocking(s *session, conn net.Conn, start func(func())) *blocking {

@@ -129,7 +129,7 @@ func TestTheClock(t *testing.T) {
 			if err := proto.Unmarshal(p.Payload, n); err != nil || n.GetMatched().GetTable() != uint64(table) || n.GetMatched().Ticket != 77 {
 				t.Errorf("told %v %v", p, err)
 			}
-			// The coordinator's own hint arrives late: the client already knows.
+			// The coordinator's own Matched notice arrives late, and must not be sent to the client again.
 			notice := event(d.hub.all()[0].id, 4, 0, 0)
 			notice.Kind, notice.Payload = wirepb.Push_NOTICE, p.Payload
 			d.hub.Push(notice)
@@ -149,7 +149,7 @@ func TestTheClock(t *testing.T) {
 			c.call("queue.cancel", 0, &wirepb.CancelRequest{Number: 2, Ticket: 77})
 			receive(t, d.up.calls).answer(wirepb.Code_AT_TABLE, &wirepb.CancelReply{Table: uint64(table)})
 			c.reply(wirepb.Code_AT_TABLE)
-			receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.BindingReply{Ticket: 77}) // back in the queue
+			receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.BindingReply{Ticket: 77}) // the ticket is back in the queue
 			go receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.BindingReply{Table: uint64(table + 1)})
 			n := &wirepb.Notice{}
 			p := c.push()
@@ -160,7 +160,7 @@ func TestTheClock(t *testing.T) {
 	})
 }
 
-// After a pause of the process, what the clients sent meanwhile is still unread.
+// A pause of the gateway process must not time clients out: their messages from that time are still unread.
 func TestAPauseOfTheProcessIsNotTheClientsSilence(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
@@ -170,7 +170,7 @@ func TestAPauseOfTheProcessIsNotTheClientsSilence(t *testing.T) {
 		t.Fatalf("said goodbye: %v", s.Byes)
 	}
 	now = now.Add(time.Minute)
-	for range 31 * 4 { // from now on the process runs and hears nothing
+	for range 31 * 4 { // 31 s of regular sweeps with no input from the client
 		d.hub.sweep(now, now.Add(250*time.Millisecond))
 		now = now.Add(250 * time.Millisecond)
 	}

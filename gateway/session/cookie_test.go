@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A page is who its cookie says, and its script learns no token, neither by the login nor later.
+// A browser logs in with the token in its cookie, and no token is sent to its script, either at login or on renewal.
 func TestALoginByCookie(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, func(c *Config) { c.RenewAfter = 5 * time.Second })
@@ -61,7 +61,7 @@ func TestALoginByCookie(t *testing.T) {
 	})
 }
 
-// What was read before the session began is its first input, also if that is half of a frame.
+// Via.Input is handled as the session's first input, even if it ends in the middle of a frame.
 func TestInputReadBefore(t *testing.T) {
 	hello, err := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Each script has the steps at the gateway, and in capitals what the client receives in between.
+// In each script, lowercase words are what happens at the gateway, and uppercase words are what the client must receive at that point.
 func TestReleasedOfAMoveWaitsForMatched(t *testing.T) {
 	for _, script := range []string{
 		"moved 30s matched MATCHED 1s attach 90s",
@@ -94,7 +94,7 @@ func (c mover) do(step string) {
 	push := func(kind wirepb.Push_Kind, m proto.Message) {
 		payload, _ := proto.Marshal(m)
 		c.d.hub.Push(&linkpb.Push{Session: c.session.id, Epoch: 3, Kind: kind, Table: uint64(table), Number: 5, Payload: payload})
-		clear(payload) // the link may reuse it
+		clear(payload) // the session must copy the payload, because a link may reuse the buffer
 	}
 	switch step {
 	case "moved", "closed":

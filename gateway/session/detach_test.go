@@ -24,7 +24,7 @@ func (d *testHub) called(method string, table game.TableID) upCall {
 	return c
 }
 
-// follows checks which of the two tables the client gets an event of, and that no other call was made.
+// follows pushes an event of both test tables, and checks that the client gets only that of want, and that no call is pending.
 func (c *testClient) follows(want game.TableID, number uint64) {
 	c.t.Helper()
 	id := c.d.hub.all()[0].id
@@ -67,13 +67,13 @@ func TestDetachEndsTheStream(t *testing.T) {
 	c.reply(wirepb.Code_OK)
 	c.follows(table, 1)
 	c.call(wirepb.MethodTableDetach, table, &wirepb.DetachRequest{})
-	c.reply(wirepb.Code_OK) // without waiting for the table
+	c.reply(wirepb.Code_OK) // the reply does not wait for the table's leader
 	d.called(wirepb.MethodTableDetach, table)
 	d.hub.Led(table.Shard())
 	c.follows(0, 2)
 }
 
-// Tables of different shards answer in any order.
+// Shards answer in any order. An attach that succeeds after a later attach or detach must be undone.
 func TestAnOvertakenAttachIsUndone(t *testing.T) {
 	for name, want := range map[string]game.TableID{wirepb.MethodTableAttach: second, wirepb.MethodTableDetach: 0} {
 		t.Run(name, func(t *testing.T) {
@@ -108,7 +108,7 @@ func TestAReattachThatOutlivesItsStreamIsUndone(t *testing.T) {
 	c.follows(second, 1)
 }
 
-// A leaderless table is told only if its next leader has confirmed the attachment meanwhile.
+// When a client switches away from a leaderless table, a detach is sent only if the next leader has confirmed the attachment meanwhile.
 func TestSwitchingAwayFromALeaderlessTable(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	d.up.bulk = make(chan upCall, 1)

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Only those are sent away who need a group that is out of reach.
+// Divert disconnects only the clients that need an unreachable group.
 func TestDivert(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	cut, other, idle := d.client().login(9, 4), d.client().login(8, 5), d.client().login(7, 6)

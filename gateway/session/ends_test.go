@@ -12,13 +12,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The coordinator announces the newer login, and only to the session that it replaces.
+// The coordinator's push about a newer login closes only the session that this login supersedes.
 func TestSupersededThroughAnotherGateway(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
 	id := c.attach(table, 0)
 	for _, other := range []*linkpb.Push{
-		{Session: id, Epoch: 3, SupersededBy: 4}, // of the previous session
+		{Session: id, Epoch: 3, SupersededBy: 4}, // addressed to the player's previous session
 		{Session: id, Epoch: 4, SupersededBy: 4},
 		{Session: id + 1, Epoch: 4, SupersededBy: 5},
 	} {
@@ -32,7 +32,7 @@ func TestSupersededThroughAnotherGateway(t *testing.T) {
 	c.bye(wirepb.Code_SUPERSEDED, false)
 }
 
-// A forgotten session has no successor, so its client should come back.
+// No newer login has replaced a session that the cluster has forgotten, so its client is asked to reconnect.
 func TestForgotten(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
@@ -62,8 +62,7 @@ func TestForgottenWhileTheBindingIsRead(t *testing.T) {
 	c.bye(wirepb.Code_SESSION_FORGOTTEN, true)
 }
 
-// Each attach may cost a whole hand of events, so attaches are bounded; other calls and the stream
-// go on.
+// Attaches are rate-limited, because each may resend a whole hand of events. Other calls and the event stream are unaffected.
 func TestAttachingTooOften(t *testing.T) {
 	d := newTestHub(t, func(c *Config) {
 		c.Attaches = limit.Rate{PerSecond: 1, Burst: 2}
@@ -87,7 +86,7 @@ func TestAttachingTooOften(t *testing.T) {
 	}
 }
 
-// A hint costs a node the thinking of a bot.
+// Hint requests are rate-limited, because each runs a bot on a node.
 func TestHintsTooOften(t *testing.T) {
 	d := newTestHub(t, func(c *Config) {
 		c.Hints = limit.Rate{PerSecond: 1, Burst: 2}
@@ -152,7 +151,7 @@ func TestACutFrameIsCounted(t *testing.T) {
 	}
 }
 
-// TestLateCloseOfTheOldSession: a late close removes only what is its own.
+// When a superseded session closes late, the player's newer session stays registered.
 func TestLateCloseOfTheOldSession(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	old := d.client().login(9, 4)

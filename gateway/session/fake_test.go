@@ -27,10 +27,10 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(onBothEngines{m}) }
 
-// loops drive the connections of all tests that have real ones; nil = goroutines do.
+// loops drive the TCP connections of all tests; nil = each connection has a goroutine.
 var loops *engine.Loops
 
-// onBothEngines runs all tests again with loops, where there are any.
+// onBothEngines runs all tests a second time on event loops, if the platform supports them.
 type onBothEngines struct{ *testing.M }
 
 func (m onBothEngines) Run() (code int) {
@@ -66,11 +66,11 @@ func receive[T any](t testing.TB, from <-chan T) T {
 type fakeUpstream struct {
 	calls  chan upCall
 	closed chan *linkpb.SessionClosed
-	// present answers who is told to be here; nil = there is news of all of them.
+	// present answers the presence reports; nil = every reported ticket has changed.
 	present func(*linkpb.Present) *linkpb.Response
 
 	bulk    chan upCall // gets the bulk reattaches; nil = the node is of release 0.3.0, which rejects them
-	revoked chan upCall // gets the questions which logins have ended; nil = none has
+	revoked chan upCall // receives the polls for revoked logins; nil = no login is revoked
 }
 
 type upCall struct {
@@ -101,7 +101,7 @@ func (u *fakeUpstream) Call(req *linkpb.Request, scope wirepb.Scope, done func(*
 	}
 }
 
-// heard answers who is told to be here.
+// heard answers a presence report.
 func (u *fakeUpstream) heard(req *linkpb.Request, scope wirepb.Scope, done func(*linkpb.Response)) {
 	m := &linkpb.Present{}
 	if err := proto.Unmarshal(req.Payload, m); err != nil || scope != wirepb.Scope_CLUSTER {
@@ -135,7 +135,7 @@ type testHub struct {
 	up     *fakeUpstream
 	signer *token.Signer
 	ln     net.Listener
-	left   chan struct{} // a token for each connection that has left
+	left   chan struct{} // receives a value for each closed connection
 }
 
 func newTestHub(t testing.TB, change func(*Config)) *testHub {
@@ -183,7 +183,7 @@ func (d *testHub) listen() *testHub {
 	return d
 }
 
-// leaver tells when a connection is closed.
+// leaver is a Visitor that calls left when its connection is closed.
 type leaver struct {
 	anybody
 	left func()
@@ -191,7 +191,7 @@ type leaver struct {
 
 func (l leaver) Leave() { l.left() }
 
-// testClient speaks the protocol by hand.
+// testClient sends and reads raw protocol messages.
 type testClient struct {
 	t    testing.TB
 	d    *testHub
@@ -231,7 +231,7 @@ func (c *testClient) sendRaw(b []byte) {
 	}
 }
 
-// next is the next message but those that measure the lag, which stay unanswered.
+// next returns the next message. It skips the Pings that measure lag, and leaves them unanswered.
 func (c *testClient) next() *wirepb.Envelope {
 	c.t.Helper()
 	for {

@@ -147,7 +147,7 @@ func (h *Hub) askRevoked(now time.Time) {
 	v.mu.Unlock()
 	payload, err := proto.Marshal(&linkpb.Revoked{After: heard})
 	if err != nil {
-		panic(err) // it holds only a number
+		panic(err) // cannot happen: the message holds only a number
 	}
 	h.up.Call(&linkpb.Request{Method: link.MethodRevoked, Payload: payload}, wirepb.Scope_CLUSTER, h.hearRevoked)
 }

@@ -55,7 +55,7 @@ func (c *stepped) call(method string, m proto.Message) {
 	c.say(&wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 1, Method: method, Payload: payload}}})
 }
 
-// next is the next message but heartbeats.
+// next returns the next message that is not a heartbeat.
 func (c *stepped) next() *wirepb.Envelope {
 	c.t.Helper()
 	c.Flush()
@@ -76,7 +76,7 @@ func (c *stepped) login(player, epoch uint64) *stepped {
 	return c
 }
 
-// pass lets time pass as for a client that is alive.
+// pass advances the clock, and keeps the client from timing out.
 func (c *stepped) pass(d time.Duration) {
 	for d > 0 {
 		step := min(d, 10*time.Second)
@@ -139,7 +139,7 @@ func TestARefusedRenewalClosesTheSession(t *testing.T) {
 	}
 }
 
-// Who comes back shows a token: it is refused, or the nodes are told whose it is, and never the token.
+// The gateway either rejects a returning client's token, or forwards the player's identity to the nodes without the token.
 func TestWhoComesBack(t *testing.T) {
 	d, client := newStepped(t)
 	now := time.Unix(1_000_000, 0)
@@ -175,7 +175,7 @@ func TestWhoComesBack(t *testing.T) {
 					t.Errorf("passed on %v, %v", m, err)
 				}
 				player, lapsed := uint64(7), uint64(0)
-				if c.age >= token.GuestAbsence { // the coordinator decides
+				if c.age >= token.GuestAbsence { // the guest's token has lapsed, and the coordinator decides whether to accept it
 					player, lapsed = 0, 7
 				}
 				if q.Method != "auth.resume" || q.Player != player || q.Family.GetLapsed() != lapsed || q.Family.GetNumber() != 3 || q.Family.GetEndsUnix() != c.ends {
@@ -200,7 +200,7 @@ func TestWhoComesBack(t *testing.T) {
 	}
 }
 
-// news answers the question which logins have ended.
+// news answers the gateway's next poll for revoked logins.
 func (c *stepped) news(after uint64, more bool, ended ...*linkpb.Revocation) {
 	c.t.Helper()
 	q := receive(c.t, c.d.up.revoked)
@@ -242,7 +242,7 @@ func TestEndedLogins(t *testing.T) {
 		t.Errorf("another family's client got %v", b.next())
 	}
 
-	// What was heard counts for who comes now, and for who was on the way.
+	// A received revocation applies to new logins, and to logins that were already in flight.
 	text, err := d.signer.Sign(token.Claims{Player: 1, Guest: true, Family: 11}, *b.now)
 	if err != nil {
 		t.Fatal(err)
@@ -266,7 +266,7 @@ func TestEndedLogins(t *testing.T) {
 	}
 }
 
-// A restore undoes a kick while the gateway has no player.
+// A gateway without players still learns that a restore from backup has undone a revocation.
 func TestIdleGatewayForgetsRevocations(t *testing.T) {
 	d, client := newStepped(t)
 	c := client().login(1, 11)

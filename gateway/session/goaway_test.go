@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestGoAway runs on fake time: all clients are told once when the end comes, whenever they said Hello,
-// and are served until then. Drain waits for who has come into an empty gateway after the warning.
+// Every client gets GoingAway once, whether it sent Hello before or after Warn, and is served until Drain. Drain also waits for a client
+// that connected after an empty gateway was warned.
 func TestGoAway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
@@ -40,7 +40,7 @@ func TestGoAway(t *testing.T) {
 		told(silent, 6500)
 		late := client().hello()
 		told(late, 6500)
-		// Everybody is served.
+		// Clients are still served after GoingAway.
 		played.attach(table, 0)
 		d.hub.Push(event(d.hub.players[9].id, 4, table, 1))
 		if played.push().Number != 1 {
@@ -56,7 +56,7 @@ func TestGoAway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
 		began := time.Now()
-		d.hub.Warn(time.Hour) // nobody is there
+		d.hub.Warn(time.Hour) // no client is connected yet
 		ours, theirs := net.Pipe()
 		go d.hub.Serve(theirs, nil, Via{})
 		c := d.over(ours).hello()

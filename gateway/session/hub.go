@@ -208,7 +208,7 @@ type Hub struct {
 	input    sync.Pool // pool of input buffers, as *[]byte
 	output   sync.Pool
 
-	unverified chan verification // nil = there are no workers
+	unverified chan verification // logins that wait for a token check; nil = Config.VerifyWorkers is 0
 
 	stats counters
 	rates atomic.Pointer[rates]

@@ -28,7 +28,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// tap is a connection that a test drives by hand.
+// tap is a fake engine.Conn whose input and output the test controls.
 type tap struct {
 	in      []byte
 	out     *bytes.Buffer // what has reached the client
@@ -65,11 +65,11 @@ func (t *tap) Abort()               {}
 func (t *tap) Release() int         { t.gone = true; return 3 }
 func (t *tap) Close()               { t.gone = true }
 
-// talk is a conversation that may be passed on to another process in its midst.
+// talk is a scripted exchange between a client and its session, which may be handed over to another Hub at any byte.
 type talk struct {
 	t     *testing.T
 	clock time.Time
-	last  time.Time // sweep
+	last  time.Time // time of the last sweep
 	hub   *Hub
 	s     *session
 	conn  *tap
@@ -79,11 +79,11 @@ type talk struct {
 
 	verifier Verifier
 
-	cut     int  // the session is passed on before this byte of the client's; -1 = never
-	stalled bool // the message in which that happens finds a client who does not read
-	waits   bool // the rest of that message is read, and waits behind an open call
+	cut     int  // offset in the client's input at which the session is handed over; -1 = never
+	stalled bool // the client is not reading its output during the handover
+	waits   bool // at the handover, the rest of the split message is buffered behind a call in flight
 	sent    int
-	known   int // where messages begin that are all the same
+	known   int // offset in the client's input at which the repeated moves begin
 	moved   bool
 
 	matched bool // the coordinator has a table for the client's ticket
@@ -141,7 +141,7 @@ func (k *talk) process() *Hub {
 	return h
 }
 
-// flush writes what there is to write.
+// flush writes the session's pending output, as an event loop would.
 func (k *talk) flush() {
 	if k.conn.woken || k.conn.stalled {
 		k.conn.woken = false
@@ -149,7 +149,7 @@ func (k *talk) flush() {
 	}
 }
 
-// move passes the session on to another process.
+// move hands the session over to a new Hub, as in a hot restart.
 func (k *talk) move() {
 	k.moved = true
 	leavers := k.hub.Leavers()
@@ -159,13 +159,13 @@ func (k *talk) move() {
 		k.s.Input(k.conn)
 		k.s.calls--
 	}
-	k.s.Input(k.conn) // the turn that it has asked for
+	k.s.Input(k.conn) // the call of Input that the session has requested with Turn
 	left := leavers.Next(k.t.Context(), 1)
 	leavers.Stop()
 	if len(left) != 1 || !k.conn.gone || k.hub.Len() != 0 {
 		k.t.Fatalf("byte %d: %d have left, %d are here", k.sent, len(left), k.hub.Len())
 	}
-	k.s.push(event(k.s.id, 70, talkTable, 1)) // what comes too late has no effect
+	k.s.push(event(k.s.id, 70, talkTable, 1)) // a push to the departed session must have no effect
 	wire, err := proto.Marshal(left[0].Image)
 	if err != nil {
 		k.t.Fatal(err)
@@ -233,7 +233,7 @@ func (k *talk) later(d time.Duration) {
 	k.flush()
 }
 
-// run is the whole conversation. Each of its parts depends on something that a session remembers.
+// run plays the whole script and returns the bytes sent to the client. Each step depends on session state that a handover must keep.
 func (k *talk) run(framer wire.Framer) []byte {
 	k.clock = time.Unix(1_800_000_000, 0)
 	k.last = k.clock
@@ -245,32 +245,32 @@ func (k *talk) run(framer wire.Framer) []byte {
 
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version}}})
 	k.call("auth.guest", 0, &wirepb.GuestRequest{})
-	k.later(3 * time.Second) // the client is told how far its ticket has come
+	k.later(3 * time.Second) // the client gets its ticket's Progress
 	k.matched = true
 	k.later(3 * time.Second)
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: 1}}})
 	k.call(wirepb.MethodTableAttach, talkTable, &wirepb.AttachRequest{LastEvent: 2})
 	k.clock = k.clock.Add(40 * time.Millisecond)
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 77}}})
-	for number := uint64(1); number < 6; number++ { // 1 and 2 are known
+	for number := uint64(1); number < 6; number++ { // the client already has events 1 and 2
 		k.node(event(k.s.id, 70, talkTable, number))
 		k.node(event(k.s.id, 70, talkTable, number))
 	}
 	k.client(&wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: 2}}})
-	for range 3 { // the last one is too many
+	for range 3 { // the last attach exceeds the rate limit
 		k.call(wirepb.MethodTableAttach, talkTable, &wirepb.AttachRequest{LastEvent: 5})
 	}
 	k.known = k.sent
-	for range 36 { // and so are some of these; the client has to prove that it reads
+	for range 36 { // enough to exceed the rate limit on calls, and to trigger the Ping that checks that the client reads
 		k.call(wirepb.MethodTableMove, talkTable, &wirepb.MoveRequest{})
 	}
 	k.node(event(k.s.id, 70, talkTable, 6))
-	k.later(10 * time.Second) // a heartbeat
+	k.later(10 * time.Second) // long enough for a heartbeat
 	k.later(5 * time.Second)
 	return bytes.Clone(k.out.Bytes())
 }
 
-// fragments says a message in two fragments of a WebSocket, with a ping between them.
+// fragments encodes a message as two WebSocket fragments with a ping frame between them.
 func fragments(body []byte, op byte) []byte {
 	mask := [4]byte{1, 2, 3, 4}
 	frame := func(first byte, payload []byte) []byte {
@@ -289,16 +289,16 @@ func fragments(body []byte, op byte) []byte {
 	return bytes.Join([][]byte{frame(op, body[:half]), frame(0x89, []byte("?")), frame(0x80, body[half:])}, nil)
 }
 
-// TestImageAtAnyByte: whoever takes a session over says what the first process would have said, byte by byte.
+// Wherever in its input a session is handed over, the client receives the same bytes as without a handover.
 func TestImageAtAnyByte(t *testing.T) {
 	if loops != nil {
-		return // it has no connection, and so no engine
+		return // the test uses a fake connection, so one engine is enough
 	}
 	for _, c := range []struct {
 		name   string
 		framer func() wire.Framer
 		say    func(*wirepb.Envelope) []byte
-		step   int // bytes; JSON has many, and no more to say of them than the other WebSocket
+		step   int // bytes between the handover points tried; JSON is long and adds little, so it is only sampled
 	}{
 		{"frames", func() wire.Framer { return wire.Binary{} }, func(e *wirepb.Envelope) []byte {
 			b, _ := wire.AppendEnvelope(nil, e)
@@ -338,7 +338,7 @@ func TestImageAtAnyByte(t *testing.T) {
 	}
 }
 
-// moveAll passes all sessions of one hub on to another, through an image's bytes.
+// moveAll hands all sessions of one Hub over to another, encoding and decoding each image.
 func moveAll(t *testing.T, ctx context.Context, from, to *Hub) (moved int) {
 	t.Helper()
 	leavers := from.Leavers()
@@ -361,7 +361,7 @@ func moveAll(t *testing.T, ctx context.Context, from, to *Hub) (moved int) {
 	}
 }
 
-// Who waits for an answer stays until it has come; what he says meanwhile is read by who serves him next.
+// A session with a call in flight is handed over only after the answer. The input that arrives meanwhile is not lost.
 func TestOpenCallsAreAwaited(t *testing.T) {
 	if loops == nil {
 		return
@@ -380,7 +380,7 @@ func TestOpenCallsAreAwaited(t *testing.T) {
 	if pong := idle.next().GetPong(); pong.GetNonce() != 9 {
 		t.Fatalf("no Pong but %v", pong)
 	}
-	for next.hub.Len() == 0 { // the Pong may have come from either
+	for next.hub.Len() == 0 { // wait for the handover, because the old Hub may have sent the Pong
 		time.Sleep(time.Millisecond)
 	}
 	if n := d.hub.Len(); n != 1 {
@@ -415,7 +415,7 @@ func TestOpenCallsAreAwaited(t *testing.T) {
 	}
 }
 
-// Who cannot leave in time is served on.
+// A session that stays busy for too long to be handed over is served again by the old Hub.
 func TestWhoStays(t *testing.T) {
 	if loops == nil {
 		return
@@ -429,7 +429,7 @@ func TestWhoStays(t *testing.T) {
 	gone := make(chan []Departure)
 	go func() { gone <- leavers.Next(ctx, 10) }()
 	c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 8}}})
-	if pong := c.next().GetPong(); pong.GetNonce() != 8 { // once it has been given up for a while
+	if pong := c.next().GetPong(); pong.GetNonce() != 8 { // answered once the handover stops waiting for this session
 		t.Fatalf("no Pong but %v", pong)
 	}
 	stop()
@@ -443,8 +443,7 @@ func TestWhoStays(t *testing.T) {
 	}
 }
 
-// TestImagesOfOldBuilds: what the first version has written is read for ever. The file is a session of the conversation above, between the
-// two halves of a message.
+// Every build must read version 1 session images. The file holds the session of talk.run, in the middle of a message.
 func TestImagesOfOldBuilds(t *testing.T) {
 	text, err := os.ReadFile("testdata/image-1.txtpb")
 	if err != nil {
@@ -470,7 +469,7 @@ func TestImagesOfOldBuilds(t *testing.T) {
 	k.s.proceed()
 	k.flush()
 	k.out.Reset()
-	k.node(event(m.Id, 70, talkTable, 5)) // known
+	k.node(event(m.Id, 70, talkTable, 5)) // already forwarded, so it must be dropped
 	k.node(event(m.Id, 70, talkTable, 6))
 	read := wire.NewReader(&k.out, 1<<20, 4096)
 	body, err := read.Next()
@@ -489,7 +488,7 @@ func TestImagesOfOldBuilds(t *testing.T) {
 	}
 }
 
-// Who watches a table goes on where he was, also if its node does not answer at first.
+// After a handover a spectator continues from its position, even if the table's node does not answer at first.
 func TestWatchersMove(t *testing.T) {
 	if loops == nil {
 		return
@@ -515,7 +514,7 @@ func TestWatchersMove(t *testing.T) {
 	next.asked(table, 3, 5)
 }
 
-// What a client has said last counts: he has left the table, but nobody had read that before he moved.
+// An unwatch call that is still unread at the handover takes effect in the new Hub.
 func TestWatcherLeavesWhileHeMoves(t *testing.T) {
 	if loops == nil {
 		return
@@ -546,7 +545,7 @@ func TestWatcherLeavesWhileHeMoves(t *testing.T) {
 	}
 }
 
-// Whenever taking them out is given up, each session is either still here or handed over, and none is lost in between.
+// Whenever a handover is stopped, each session is either still in the Hub or returned as a Departure.
 func TestNobodyIsLostInBetween(t *testing.T) {
 	if loops == nil {
 		return

@@ -17,7 +17,7 @@ const readBuffer = 2 << 10
 // inbound buffers a client's input that has been read but not handled. It does no I/O: the session's driver reads into
 // room. The memory for an incomplete frame follows the bytes received, not the length that the header announces.
 type inbound struct {
-	buffers *sync.Pool // of *[]byte with readBuffer bytes
+	buffers *sync.Pool // pool of *[]byte, each readBuffer bytes long
 	owner   keeper
 
 	pooled *[]byte // backs buf; nil if buf outgrew it, or is a copy of an incomplete frame

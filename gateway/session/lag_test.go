@@ -69,8 +69,7 @@ func TestLagIsMeasuredRarely(t *testing.T) {
 	}
 }
 
-// TestForgedPongsGainNothing: whatever a client answers beside what it is asked, in whatever order,
-// its lag is what it would be without.
+// Unsolicited Pongs, in any order, do not change a client's measured lag.
 func TestForgedPongsGainNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var honest, forged lag
@@ -105,7 +104,7 @@ func TestForgedPongsGainNothing(t *testing.T) {
 	})
 }
 
-// slowClient answers Pings after a while, on fake time; all else it passes on.
+// slowClient answers each Ping after a delay on the fake clock, and passes all other messages to the test.
 type slowClient struct {
 	*testClient
 	trip time.Duration
@@ -154,7 +153,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 			t.Helper()
 			c.call(method, table, m)
 			q := <-d.up.calls
-			for q.Method == wirepb.MethodQueueBinding { // not the client's
+			for q.Method == wirepb.MethodQueueBinding { // skip the gateway's own binding reads
 				q = <-d.up.calls
 			}
 			if q.Method != method {
@@ -173,7 +172,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 				t.Errorf("no reply to %s", method)
 			}
 		}
-		// Who comes back to a table is measured beside the login, before the attach.
+		// A client that returns to a table gets a Ping with its login reply, so the lag is known before the attach.
 		ask("auth.guest", 0, &wirepb.GuestRequest{}).answer(wirepb.Code_OK, &wirepb.LoginReply{Player: 9, Epoch: 4, Table: uint64(table)})
 		<-c.got
 		time.Sleep(c.trip)
@@ -183,7 +182,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 		lagOf(wirepb.MethodTableLeave, 0)
 		lagOf("queue.list", 0)
 		lagOf(wirepb.MethodTableAttach, 80)
-		// The line becomes slower, and later better.
+		// The network latency rises, and later falls.
 		id := d.hub.all()[0].id
 		number := uint64(0)
 		play := func(d2 time.Duration) {
@@ -200,7 +199,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 		c.trip = 31 * ms
 		play(20 * time.Second)
 		lagOf(wirepb.MethodTableMove, 30)
-		// The gateway's own attach tells it too.
+		// The gateway's own attach carries the lag too.
 		d.hub.Led(table.Shard())
 		if q := <-d.up.calls; q.Method != wirepb.MethodTableAttach || q.LagMs != 30 {
 			t.Errorf("the gateway's %s tells a lag of %d", q.Method, q.LagMs)
@@ -210,7 +209,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 		if n := d.hub.Stats().RoundTrips; n < 9 || n > 13 {
 			t.Errorf("%d round trips in 80 s", n)
 		}
-		// Nothing to say, nothing to measure.
+		// Lag is not measured while there is no other output.
 		before := d.hub.Stats()
 		time.Sleep(5 * time.Minute)
 		after := d.hub.Stats()
@@ -220,7 +219,7 @@ func TestTablesAreToldTheLag(t *testing.T) {
 	})
 }
 
-// Whoever is in the lobby is not measured, and a match is told after a Ping.
+// Lag is not measured for a client without a table. The first Ping precedes the Matched notice.
 func TestNobodyIsMeasuredBeforeHeHasATable(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
@@ -236,7 +235,7 @@ func TestNobodyIsMeasuredBeforeHeHasATable(t *testing.T) {
 	if e := c.any(); e.GetPush() == nil {
 		t.Errorf("beside a notice came %v", e)
 	}
-	c.send(pong(1)) // nobody has asked
+	c.send(pong(1)) // unsolicited
 	notice(&wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 1, Table: uint64(table)}}})
 	ping := c.any().GetPing()
 	if ping.GetNonce() == 0 || c.any().GetPush() == nil {

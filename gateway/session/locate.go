@@ -168,7 +168,7 @@ func (a alias) rename(p wire.Push) wire.Push {
 	default:
 		return p
 	}
-	p.Payload, _ = proto.Marshal(n) // it was decoded from such a message
+	p.Payload, _ = proto.Marshal(n) // cannot fail: the notice has just been decoded
 	return p
 }
 

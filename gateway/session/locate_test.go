@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// locating is a fakeUpstream that has a coordinator.
+// locating is a fakeUpstream that also implements Locate.
 type locating struct{ *fakeUpstream }
 
 func (u locating) Locate(table game.TableID, done func(*linkpb.Response)) {
@@ -25,7 +25,7 @@ func newLocatingHub(t *testing.T) *testHub {
 	return d.listen()
 }
 
-// located returns the next call, which must look for the match.
+// located returns the next call, which must be a Locate for the match.
 func (d *testHub) located(match game.TableID) upCall {
 	d.t.Helper()
 	c := receive(d.t, d.up.calls)
@@ -71,7 +71,7 @@ func TestAMatchIsPlayedUnderItsID(t *testing.T) {
 		t.Error("a hot restart loses the alias")
 	}
 
-	c.attach(second, 1) // from now on by the table's own id
+	c.attach(second, 1) // attach by the table's own id instead of the match id
 	d.hub.Push(event(attach.Session, 4, second, 2))
 	if p := c.push(); p.Table != uint64(second) {
 		t.Errorf("the event is %v, want one of the table", p)
@@ -140,7 +140,7 @@ func TestSpectatorsFollowAMatch(t *testing.T) {
 	}
 }
 
-// A match is transferred twice while its client stays: first unnoticed by a stream, then by a repeated move.
+// A match is transferred twice while its client stays connected. The gateway finds it first by reattaching, then for a repeated move.
 func TestFollowingATransferredMatch(t *testing.T) {
 	d, third := newLocatingHub(t), game.MakeTableID(second.Shard()+1, 9)
 	transferredTo := func(now game.TableID) {
@@ -152,7 +152,7 @@ func TestFollowingATransferredMatch(t *testing.T) {
 	attach.answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})
 	c.reply(wirepb.Code_OK)
 
-	d.hub.Push(event(attach.Session, 4, table, 2)) // a gap
+	d.hub.Push(event(attach.Session, 4, table, 2)) // a gap in the events makes the gateway reattach
 	d.called(wirepb.MethodTableAttach, table).answer(wirepb.Code_TABLE_GONE, nil)
 	transferredTo(second)
 	d.called(wirepb.MethodTableAttach, second).answer(wirepb.Code_OK, &wirepb.AttachReply{Match: uint64(table)})

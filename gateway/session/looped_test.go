@@ -8,10 +8,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What a loop has read at once is answered at once: many messages to a client are one write.
+// The replies to messages that an event loop has read together go out in one write.
 func TestAnswersShareAWrite(t *testing.T) {
 	if loops == nil {
-		return // a goroutine may write as soon as there is one answer
+		return // without event loops, the writer goroutine may send the first reply alone
 	}
 	d := newTestHub(t, nil).listen()
 	c := d.client().hello()

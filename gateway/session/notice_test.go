@@ -25,7 +25,7 @@ func (c *testClient) waiting(table game.TableID, over bool) {
 	}
 }
 
-// Whoever sits at a table is told once that nobody runs it, and that it is over when it was told.
+// A client at a leaderless table gets the Waiting notice once. Only a client that got it is notified when the wait is over.
 func TestWaiting(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c, other, idle := d.client().login(9, 4), d.client().login(8, 5), d.client().login(7, 6)
@@ -35,7 +35,7 @@ func TestWaiting(t *testing.T) {
 	shard := table.Shard()
 
 	d.hub.Led(shard)
-	attached(wirepb.Code_OK) // a failover within a moment: nothing is told
+	attached(wirepb.Code_OK) // a quick failover causes no notice
 	d.hub.Waiting(shard)
 	d.hub.Waiting(shard)
 	c.waiting(table, false)
@@ -43,7 +43,7 @@ func TestWaiting(t *testing.T) {
 	attached(wirepb.Code_OK)
 	c.waiting(table, true)
 
-	// An event is a proof too, and so is the answer to the client's own attach.
+	// An event also ends the wait, and so does the answer to the client's own attach.
 	d.hub.Waiting(shard)
 	c.waiting(table, false)
 	d.hub.Push(event(id, 4, table, 1))
@@ -58,7 +58,7 @@ func TestWaiting(t *testing.T) {
 	c.waiting(table, true)
 	c.reply(wirepb.Code_RESUME_INVALID)
 
-	// At another table nobody remembers it, and a table that is gone is not heard.
+	// No notice ends the wait if the client attaches to another table, or if the table is gone.
 	d.hub.Waiting(shard)
 	c.waiting(table, false)
 	c.call("table.attach", table+1, &wirepb.AttachRequest{})

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// told are the codes of the Byes and the numbers of the events in a client's output.
+// told returns the Bye codes and event numbers in a client's output.
 func told(t *rapid.T, w *written) (byes []wirepb.Code, events []uint64) {
 	for len(w.buf) > 0 {
 		body, rest, err := wire.Split(w.buf, 1<<20)
@@ -38,16 +38,15 @@ func told(t *rapid.T, w *written) (byes []wirepb.Code, events []uint64) {
 	return byes, events
 }
 
-// Players who log in again and again, whose logins are answered in any order and whose
-// connections end in any order: only a lower epoch is superseded, the highest stays, and in the
-// end the gateway knows of nobody.
+// Players log in repeatedly, and logins are answered and connections closed in any order. Only sessions with a lower epoch are superseded,
+// and no player remains registered at the end.
 func TestSessionsOfAPlayerInAnyOrder(t *testing.T) {
 	type visitor struct {
 		steps  *Steps
 		conn   *written
 		player game.PlayerID
 		epoch  uint64
-		login  *upCall // not answered yet
+		login  *upCall // the login in flight; nil = answered
 		behind bool    // a login with a higher epoch is known
 		closed bool
 		byes   []wirepb.Code
@@ -62,7 +61,7 @@ func TestSessionsOfAPlayerInAnyOrder(t *testing.T) {
 			}
 			v.steps.Frame(body)
 		}
-		// check looks at everybody after a step.
+		// check verifies the state of all sessions after a step.
 		newest := make(map[game.PlayerID]*visitor)
 		check := func() {
 			known := 0
@@ -104,7 +103,7 @@ func TestSessionsOfAPlayerInAnyOrder(t *testing.T) {
 		}
 		for range rapid.IntRange(1, 30).Draw(rt, "steps") {
 			switch rapid.IntRange(0, 2).Draw(rt, "kind") {
-			case 0: // somebody comes
+			case 0: // a client connects and starts a login
 				v := &visitor{conn: &written{}, player: game.PlayerID(rapid.IntRange(1, 2).Draw(rt, "player"))}
 				v.epoch = uint64(len(all) + 1)
 				v.steps = d.hub.Steps(v.conn)
@@ -175,7 +174,7 @@ func (c *slowConn) Write(b []byte) (int, error) {
 	return c.written.Write(b)
 }
 
-// speaker is a session of which there is only the output.
+// speaker returns a session that has only its output side.
 func speaker(conn net.Conn, start func(func())) *session {
 	s := &session{hub: &Hub{cfg: Config{Now: time.Now}, made: time.Unix(-1, 0)}, framer: wire.Binary{}}
 	s.hub.output.New = func() any { b := make([]byte, 0, 8); return &b }
@@ -188,8 +187,8 @@ func (s *session) speak(e *wirepb.Envelope, bound int, now time.Time) bool {
 	return s.out.closing || s.queueLocked(now, bound, func(b []byte) ([]byte, error) { return s.framer.Append(b, e) })
 }
 
-// What waits and what is being written count together against the bound, at every moment. What was
-// taken comes out once, in order; what was refused leaves nothing behind.
+// Queued output and output being written count together against the limit. Accepted messages are written once and in order, and refused
+// ones leave no bytes behind.
 func TestOutputIsBounded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var writers []func()
@@ -197,7 +196,7 @@ func TestOutputIsBounded(t *testing.T) {
 		conn := &slowConn{}
 		s := speaker(conn, func(f func()) { writers = append(writers, f) })
 		o, lock, stats := &s.out, &s.mu, &s.hub.stats
-		fails := rapid.IntRange(0, 9).Draw(t, "fails at") // the write with this number, if there are so many
+		fails := rapid.IntRange(0, 9).Draw(t, "fails at") // number of the write that fails, if the test gets that far
 		var want []byte
 		waiting, flying, writes, failed, frames := 0, 0, 0, false, uint64(0)
 		add := func() {
@@ -272,7 +271,7 @@ func TestOutputIsBounded(t *testing.T) {
 	})
 }
 
-// The last word: behind what waits, or instead of it, once, and then the connection closes.
+// A Bye is written once, after the pending output or instead of it, and then the connection closes.
 func TestOutputEnds(t *testing.T) {
 	message := func(text string) *wirepb.Envelope {
 		return &wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: &wirepb.Bye{Detail: text}}}
@@ -319,7 +318,7 @@ func TestOutputEnds(t *testing.T) {
 	}
 }
 
-// Large buffers are not kept, and one that is kept is used again.
+// Small output buffers are reused through the pool, and large ones are not.
 func TestOutputBuffersAreReused(t *testing.T) {
 	for _, c := range []struct {
 		size int
@@ -330,7 +329,7 @@ func TestOutputBuffersAreReused(t *testing.T) {
 		pool := &s.hub.output
 		pool.New = func() any { made++; b := []byte(nil); return &b }
 		returned := false
-		for range 100 { // the race detector lets a pool forget
+		for range 100 { // retry, because sync.Pool drops items at random under the race detector
 			before := made
 			used := make([]byte, c.size)
 			s.recycle(&used)

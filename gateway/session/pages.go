@@ -29,7 +29,7 @@ func notices(pages []*wirepb.Watched) (all [][]byte) {
 	for _, page := range pages {
 		notice, err := proto.Marshal(&wirepb.Notice{Body: &wirepb.Notice_Watched{Watched: page}})
 		if err != nil {
-			panic(err) // it was decoded from such a message
+			panic(err) // cannot happen: the data was decoded from protobuf
 		}
 		all = append(all, notice)
 	}

@@ -19,7 +19,7 @@ import (
 type waiting struct {
 	*testHub
 	now   time.Time
-	told  []string // calls that told who is here, and who has gone
+	told  []string // the presence reports received, as text
 	reply func(*linkpb.Present) *linkpb.Response
 }
 
@@ -43,7 +43,7 @@ func newWaiting(t *testing.T) *waiting {
 	return w
 }
 
-// client logs a player in with a ticket, of which there is nothing more to tell.
+// client logs in a player that holds a ticket, and answers the first binding read.
 func (w *waiting) client(player, epoch, ticket uint64) *Steps {
 	w.t.Helper()
 	st := w.hub.Steps(&written{})
@@ -65,7 +65,7 @@ func (w *waiting) client(player, epoch, ticket uint64) *Steps {
 	return st
 }
 
-// pass lets time pass and returns what was told.
+// pass advances the clock, sweeps, and returns the presence reports that were sent.
 func (w *waiting) pass(d time.Duration) string {
 	last := w.now
 	w.now = w.now.Add(d)
@@ -75,7 +75,7 @@ func (w *waiting) pass(d time.Duration) string {
 	return fmt.Sprint(told)
 }
 
-// Clients with a ticket are told of together, again and again, and at once to a new leader; who hangs up is told of once.
+// Clients with a ticket are reported in periodic batches, and at once to a new leader. A disconnect is reported once.
 func TestPresence(t *testing.T) {
 	w := newWaiting(t)
 	first := w.client(1, 4, 70)
@@ -111,7 +111,7 @@ func TestPresence(t *testing.T) {
 	}
 }
 
-// Clients of a gateway that is about to end have not gone: they go elsewhere.
+// A gateway that shuts down does not report its clients as gone, because they reconnect to another one.
 func TestAPlannedDepartureIsNoAbsence(t *testing.T) {
 	w := newWaiting(t)
 	st := w.client(1, 4, 70)
@@ -164,7 +164,7 @@ func TestOrigin(t *testing.T) {
 	}
 }
 
-// A login says from where it comes, unless the gateway trusts that.
+// A login carries the client's network (Origin), unless the address is trusted.
 func TestLoginsHaveAnOrigin(t *testing.T) {
 	d := newTestHub(t, nil)
 	for _, trusted := range []bool{false, true} {
@@ -193,7 +193,7 @@ func TestLoginsHaveAnOrigin(t *testing.T) {
 	}
 }
 
-// Sweeps pass over a seated session until its heartbeat, or until it gets something that needs them.
+// Sweeps skip a session at a table until its heartbeat, or other work for a sweep, is due.
 func TestSweepsVisitOnlyWhatIsDue(t *testing.T) {
 	const tick = 250 * time.Millisecond
 	w := newWaiting(t)

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The client hears of its own ticket's progress, and once it has a table of none.
+// A client gets Progress notices only for its own ticket, and none once it has a table.
 func TestProgressOfTheTicket(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
@@ -44,7 +44,7 @@ func TestProgressOfTheTicket(t *testing.T) {
 	progress(77, 3)
 	told(3)
 	d.hub.Push(notice(t, id, &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: 77, Table: uint64(table)}}}))
-	for range 2 { // a Ping comes before a match
+	for range 2 { // a lag Ping precedes the Matched notice
 		if e := c.any(); e.GetPush() != nil {
 			break
 		}
@@ -66,7 +66,7 @@ func notice(t *testing.T, session uint64, n *wirepb.Notice) *linkpb.Push {
 	return &linkpb.Push{Session: session, Epoch: 4, Kind: wirepb.Push_NOTICE, Payload: payload}
 }
 
-// Who logs in with a ticket is told at once how far it has come, and not again by each read.
+// A client that logs in with a ticket gets its Progress from the first binding read, and not again from later reads.
 func TestProgressAtTheLogin(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)

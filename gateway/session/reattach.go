@@ -37,7 +37,7 @@ func (h *Hub) reattachAll(group game.GroupID) {
 		for i, l := range part {
 			m.Sessions[i] = l.Reattach_Session
 		}
-		payload, _ := proto.Marshal(m) // it holds only numbers
+		payload, _ := proto.Marshal(m) // cannot fail: the message holds only numbers
 		req := &linkpb.Request{Method: link.MethodReattach, Table: part[0].Table, Payload: payload}
 		h.up.Call(req, wirepb.Scope_TABLE, func(r *linkpb.Response) { h.reattachedAll(part, r) })
 	}

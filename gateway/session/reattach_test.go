@@ -67,7 +67,7 @@ func TestASessionThatClosesDuringABulkReattachIsReported(t *testing.T) {
 	c.attach(table, 5)
 	d.hub.Led(table.Shard())
 	c.conn.Close()
-	receive(t, d.up.closed) // it may be lost
+	receive(t, d.up.closed) // this first SessionClosed may not reach the new leader, so it must be repeated
 	d.answerBulk(map[uint64]uint64{9: 6})
 	if m := receive(t, d.up.closed); m.Player != 9 {
 		t.Errorf("told %v", m)

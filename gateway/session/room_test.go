@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The client is told of its room in order, and of what a push that was lost has said: the coordinator hears which revision it knows.
+// A client gets its room's revisions in order. A lost push is recovered, because presence reports carry the client's revision.
 func TestRoomIsTold(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
@@ -23,7 +23,7 @@ func TestRoomIsTold(t *testing.T) {
 		t.Helper()
 		for {
 			e, n := c.any(), &wirepb.Notice{}
-			if e.GetPing() != nil { // a heartbeat, by the clock of the sweeps
+			if e.GetPing() != nil { // skip heartbeats, which the test's sweeps cause
 				continue
 			}
 			if err := proto.Unmarshal(e.GetPush().GetPayload(), n); err != nil || n.GetRoom() == nil {
@@ -41,11 +41,11 @@ func TestRoomIsTold(t *testing.T) {
 	c.call("room.enter", 0, &wirepb.RoomEnterRequest{Number: 1, Code: 123456})
 	receive(t, d.up.calls).answer(wirepb.Code_OK, &wirepb.RoomReply{Room: room(10, 0)})
 	c.reply(wirepb.Code_OK)
-	push(room(9, 0)) // overtaken by the answer
+	push(room(9, 0)) // older than the revision in the reply, so it is dropped
 	push(room(12, 0))
 	told(12)
 
-	// The clock of the sweeps is the test's own.
+	// The test runs the sweeps itself, with its own clock.
 	now := time.Now()
 	present := func(revision, ticket uint64, news ...uint64) {
 		t.Helper()
@@ -72,7 +72,7 @@ func TestRoomIsTold(t *testing.T) {
 	}
 	read.answer(wirepb.Code_OK, &wirepb.RoomReply{Room: room(15, 77)})
 	told(15)
-	present(15, 77) // the host has started: the ticket is everybody's
+	present(15, 77) // the host has started the game, so all members hold the room's ticket
 
 	push(&wirepb.Room{Revision: 20, Left: wirepb.Code_KICKED})
 	if m := heard(); m.GetCode() != 0 || m.GetLeft() != wirepb.Code_KICKED {

@@ -34,10 +34,10 @@ type session struct {
 	line       driver
 	framer     wire.Framer
 	from       Visitor
-	record     *access.Conn  // the access record of from; nil = it has none
+	record     *access.Conn  // the connection's access log record; nil = the Visitor has none
 	origin     uint64        // the client's network (see Origin); 0 = trusted or unknown
 	token      string        // from a cookie, never sent to the client; empty = the client has its own
-	id         uint64        // 0 = never admitted
+	id         uint64        // session id; 0 = the Hub never admitted the session
 	epoch      atomic.Uint64 // set once, by the login; atomic because Hub.claim reads it
 	lobby      atomic.Bool   // the client follows the lobby's chat
 	deltas     bool          // Hello.view_deltas; guarded by mu
@@ -72,7 +72,7 @@ type caller struct {
 	asked      moment // when the login in flight began
 	calls      int    // the client's own unanswered calls
 	stream     stream
-	deferred   *deferral // nil = none
+	deferred   *deferral // a Released push that is being held back; nil = none
 	alias      alias
 	base       []byte // the last large view sent, which is the base of the next delta; nil = none
 	binding    binding

@@ -69,7 +69,7 @@ func TestCallsThatTheGatewayRefuses(t *testing.T) {
 	c.call("auth.guest", 0, &wirepb.GuestRequest{})
 	first := receive(t, d.up.calls)
 	c.call("auth.guest", 0, &wirepb.GuestRequest{})
-	c.reply(wirepb.Code_ALREADY_LOGGED_IN) // while the first is in flight
+	c.reply(wirepb.Code_ALREADY_LOGGED_IN) // a second login is refused while the first is in flight
 	c.call("queue.binding", 0, &wirepb.BindingRequest{})
 	c.reply(wirepb.Code_NOT_LOGGED_IN)
 	first.answer(wirepb.Code_UNAVAILABLE, nil)
@@ -147,10 +147,10 @@ func TestStreamIsForwardedOnceInOrder(t *testing.T) {
 	for _, number := range []uint64{11, 11, 5, 12} {
 		d.hub.Push(event(id, 4, table, number))
 	}
-	d.hub.Push(event(id, 3, table, 13))      // of an older attach
-	d.hub.Push(event(id, 4, table+1, 13))    // of another table
-	d.hub.Push(event(id+1000, 4, table, 13)) // of nobody here
-	d.hub.Push(event(id, 4, table, 15))      // a gap
+	d.hub.Push(event(id, 3, table, 13))      // dropped: older epoch
+	d.hub.Push(event(id, 4, table+1, 13))    // dropped: another table
+	d.hub.Push(event(id+1000, 4, table, 13)) // dropped: unknown session
+	d.hub.Push(event(id, 4, table, 15))      // a gap: events 13 and 14 are missing
 	d.hub.Push(event(id, 4, table, 16))      // still the same gap
 	again := receive(t, d.up.calls)
 	m := &wirepb.AttachRequest{}
@@ -184,7 +184,7 @@ func TestANewLeaderIsAttachedTo(t *testing.T) {
 	}
 	d.hub.Led(table.Shard())
 	first := receive(t, d.up.calls)
-	d.hub.Led(table.Shard()) // once more, while the attach is in flight
+	d.hub.Led(table.Shard()) // another leader change, while the attach is in flight
 	first.answer(wirepb.Code_OK, &wirepb.AttachReply{})
 	receive(t, d.up.calls).answer(wirepb.Code_RESUME_INVALID, &wirepb.AttachReply{})
 	snapshot := event(id, 4, table, 0)
@@ -238,7 +238,7 @@ func TestAStreamThatIsOverIsTold(t *testing.T) {
 	}
 	c.call("table.attach", table, &wirepb.AttachRequest{})
 	receive(t, d.up.calls).answer(wirepb.Code_TABLE_GONE, nil)
-	c.reply(wirepb.Code_TABLE_GONE) // no hint after the reply: the attach was the client's own
+	c.reply(wirepb.Code_TABLE_GONE) // no Detached notice follows, because the client sent this attach itself
 	c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{}}})
 	if e := c.next(); e.GetPong() == nil {
 		t.Fatalf("no pong but %v", e)
@@ -326,7 +326,7 @@ func TestSlowReaderHurtsNobodyElse(t *testing.T) {
 func TestDrainSaysGoodbye(t *testing.T) {
 	d := newTestHub(t, nil).listen()
 	c := d.client().login(9, 4)
-	silent := d.client().hello() // never closes, so it is cut off in the end
+	silent := d.client().hello() // this client never closes its connection, so the gateway has to
 	drained := make(chan struct{})
 	go func() {
 		defer close(drained)

@@ -39,11 +39,11 @@ type Stats struct {
 	Pings         uint64 `help:"Pings received from clients. Each is answered with a Pong."`
 	Heartbeats    uint64 `help:"Pings sent to clients because nothing else was sent to them."`
 	Calls         uint64 // calls accepted, as opposed to Refused
-	Refused       uint64 // calls answered by the gateway itself
-	TooOften      uint64 // of Refused, attach and watch calls beyond Config.Attaches
-	CallsTooOften uint64 // of Refused, calls beyond Config.Calls or the rate limit of challenges
-	HintsTooOften uint64 // of Refused, hint requests beyond Config.Hints
-	Unread        uint64 // of Refused, calls of clients that do not read their replies
+	Refused       uint64 // calls that the gateway has rejected without asking a node
+	TooOften      uint64 // attach and watch calls beyond Config.Attaches; included in Refused
+	CallsTooOften uint64 // calls beyond Config.Calls or the rate limit of challenges; included in Refused
+	HintsTooOften uint64 // hint requests beyond Config.Hints; included in Refused
+	Unread        uint64 // calls of clients that do not read their replies; included in Refused
 	Pushes        uint64 // pushes from nodes that were forwarded to clients
 	PushesDropped uint64 // not forwarded, as for an unknown session, or another stream or epoch
 	Repeats       uint64 // pushes that had been forwarded before
@@ -60,8 +60,8 @@ type Stats struct {
 	Departed      uint64                 // sessions released for a hot restart
 	Adopted       uint64                 // sessions taken over in a hot restart
 	Unseen        uint64                 // updates that a spectator missed because it read too slowly
-	Byes          map[wirepb.Code]uint64 `metric:"label=code"`      // by reason
-	Connections   map[string]int         `metric:"label=transport"` // Sessions by the scheme of their URL
+	Byes          map[wirepb.Code]uint64 `metric:"label=code"`      // Byes sent, by code
+	Connections   map[string]int         `metric:"label=transport"` // open sessions by transport: tcp, tls, ws or wss
 	Lag           latency.Snapshot       // durations of the RoundTrips
 }
 

@@ -23,7 +23,7 @@ func (w *written) Close() error                { w.closed = true; return nil }
 func (w *written) RemoteAddr() net.Addr        { return nil }
 func (w *written) SetDeadline(time.Time) error { return nil }
 
-// next is the oldest recorded message.
+// next removes and returns the oldest recorded message.
 func (w *written) next(t *testing.T) *wirepb.Envelope {
 	t.Helper()
 	body, rest, err := wire.Split(w.buf, 1<<20)
@@ -38,8 +38,7 @@ func (w *written) next(t *testing.T) *wirepb.Envelope {
 	return e
 }
 
-// A ticket whose round was over before anybody told the client of it: the client hears once that it
-// is gone.
+// If a ticket's round is over before the client has learned of the match, the client gets the notice Unqueued once.
 func TestATicketThatIsGoneIsTold(t *testing.T) {
 	now := time.Unix(1000, 0)
 	d := newTestHub(t, func(c *Config) { c.Now = func() time.Time { return now } })

@@ -18,14 +18,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// place is a Visitor that takes notes.
+// place is a Visitor that records how it is used.
 type place struct {
 	trusted, closed bool
 
 	mu         sync.Mutex
 	held, most int
-	left       int // bytes; 0 = any number
-	good, bad  int // resumes
+	left       int // memory limit in bytes; 0 = unlimited
+	good, bad  int // resumes with a valid and with an invalid token
 }
 
 func (p *place) Trusted() bool { return p.trusted }
@@ -55,7 +55,7 @@ func (p *place) Hold(bytes int) bool {
 	return true
 }
 
-// from connects a client that comes from there, over a pipe. The clock is that of the test.
+// from connects a client over a pipe, with p as its Visitor, so that the test can use a fake clock.
 func (d *testHub) from(p *place) *testClient {
 	d.t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -71,7 +71,7 @@ func (d *testHub) from(p *place) *testClient {
 	return d.over(ours)
 }
 
-// Nobody keeps a seat without saying who he is, whatever else he says.
+// A client that does not log in is disconnected in time, whatever else it sends.
 func TestAStrangerLeavesInTime(t *testing.T) {
 	ping := &wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{}}}
 	for name, say := range map[string]func(*testHub, *testClient){
@@ -109,7 +109,7 @@ func TestAStrangerLeavesInTime(t *testing.T) {
 	}
 }
 
-// A log-in that waits for the cluster does not count against the client.
+// The time that a login waits for the cluster does not count toward the login deadline.
 func TestALoginInFlightIsWaitedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, func(cfg *Config) { cfg.Limits.Heartbeat = 20 * time.Second })
@@ -129,7 +129,7 @@ func TestALoginInFlightIsWaitedFor(t *testing.T) {
 	})
 }
 
-// A frame has to come to its end, before the log-in and after it, even if it comes byte by byte.
+// A frame must be complete within the time limit, before and after login, even if its bytes keep trickling in.
 func TestAFrameEndsInTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
@@ -167,7 +167,7 @@ func TestLongFramesAreForPlayers(t *testing.T) {
 	c.reply(wirepb.Code_OK)
 }
 
-// Who floods is sent away; who comes from a trusted place may.
+// A client that floods the gateway with Pings is disconnected, unless its address is trusted.
 func TestPingFlood(t *testing.T) {
 	for _, trusted := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
@@ -181,7 +181,7 @@ func TestPingFlood(t *testing.T) {
 			pongs := 0
 			for ; pongs < 1000 && c.next().GetPong() != nil; pongs++ {
 			}
-			if want := map[bool]int{false: 198, true: 1000}[trusted]; pongs != want { // less Hello and log-in
+			if want := map[bool]int{false: 198, true: 1000}[trusted]; pongs != want { // the burst of 200 frames, minus Hello and the login
 				t.Errorf("trusted %t: %d pings are answered, want %d", trusted, pongs, want)
 			}
 			if n := d.hub.Stats().Byes[wirepb.Code_TOO_OFTEN]; n > 0 == trusted {
@@ -191,7 +191,7 @@ func TestPingFlood(t *testing.T) {
 	}
 }
 
-// What a node is asked for has a rate of its own, and comes back with time.
+// Calls to nodes have their own rate limit, which refills over time.
 func TestCallsTooOften(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
@@ -222,7 +222,7 @@ func TestCallsTooOften(t *testing.T) {
 	})
 }
 
-// read is next for a client that proves that it reads.
+// read is like next, but answers the Pings with which the gateway checks that the client reads.
 func (c *testClient) read() *wirepb.Envelope {
 	c.t.Helper()
 	for {
@@ -234,7 +234,7 @@ func (c *testClient) read() *wirepb.Envelope {
 	}
 }
 
-// Who does not read his answers gets no more calls made, also if he claims that he does.
+// The calls of a client that does not read its replies are refused, even if it sends forged Pongs.
 func TestDeafReader(t *testing.T) {
 	for name, lie := range map[string]bool{"silent": false, "with made-up pongs": true} {
 		t.Run(name, func(t *testing.T) {
@@ -274,7 +274,7 @@ func TestDeafReader(t *testing.T) {
 	}
 }
 
-// The address decides before anybody looks at a token, and hears what it was.
+// The address's rate limit is checked before a token is verified, and the Visitor then learns whether the token was valid.
 func TestLoginsOfAnAddress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
@@ -297,11 +297,12 @@ func TestLoginsOfAnAddress(t *testing.T) {
 	})
 }
 
-// keeping tells how much is kept, and of which frame: a reader may say the same twice, the second time after the test has gone on.
+// keeping is a Visitor that reports the bytes held, with the frame's number. The number identifies a repeated report that arrives after the
+// test has moved on to the next frame.
 type keeping struct {
 	anybody
 	kept chan share
-	now  share // the reader's
+	now  share // owned by the session's reader
 }
 
 type share struct{ frame, bytes int }
@@ -312,8 +313,8 @@ func (k *keeping) Hold(bytes int) bool {
 	return true
 }
 
-// Frames arrive whole, however they are cut, and what is kept of one is never more than twice what has come
-// of it, whatever its header says.
+// Frames arrive intact however they are split. The memory held for one is at most twice the bytes received, whatever length its header
+// announces.
 func TestOnlyWhatHasComeIsKept(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -376,7 +377,7 @@ func TestOnlyWhatHasComeIsKept(t *testing.T) {
 			if at == begins {
 				continue
 			}
-			for { // until it waits for the rest
+			for { // until the session waits for the rest of the frame
 				kept := <-k.kept
 				if kept.frame == frame && kept.bytes > 2*(at-begins) {
 					t.Fatalf("%d bytes are kept of %d", kept.bytes, at-begins)
@@ -389,7 +390,7 @@ func TestOnlyWhatHasComeIsKept(t *testing.T) {
 	})
 }
 
-// Rates may change while clients are there.
+// SetRates applies to clients that are already connected.
 func TestRatesChange(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)

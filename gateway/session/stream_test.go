@@ -17,7 +17,7 @@ func TestStreamOverALossyTable(t *testing.T) {
 		var s stream
 		var happened, seen uint64 // events of the table, and those the client has got
 		var answers []uint64      // last events of the attaches in flight
-		var waiting bool          // as the client was told
+		var waiting bool          // the client has received the Waiting notice
 		over := func(told bool) {
 			if told != waiting {
 				t.Fatalf("told that waiting is over: %v; told before to wait: %v", told, waiting)
@@ -130,8 +130,8 @@ func TestStreamFollowsTheClientToAnotherTable(t *testing.T) {
 	}
 }
 
-// The previous leader's answer may arrive right after the news of the next leader, which must hear
-// of the session too or it will detach the seat after a while.
+// The previous leader's answer to an attach may arrive just after a new leader is announced. The stream must then attach again, or the new
+// leader would eventually detach the seat.
 func TestALeaderThatComesDuringTheFirstAttach(t *testing.T) {
 	var s stream
 	s.begin(table)
@@ -185,7 +185,7 @@ func TestBindingTellsAMatchOnce(t *testing.T) {
 	if !b.read(8, 0, table+1) || b.matched(8, table+1) {
 		t.Fatal("the next match was announced never or twice")
 	}
-	// A round that was over before anybody told the client: both ticket and table are gone.
+	// The round ended before the client learned of the match, so both ticket and table are gone.
 	b.holds(9, 0, now)
 	if !b.read(9, 0, 0) || b.read(9, 0, 0) {
 		t.Fatal("the loss of the ticket was announced never or twice")

@@ -10,8 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestServerTime: pongs and pushes carry the gateway's clock, and what is told again the time when it
-// happened.
+// Pongs and pushes carry the gateway's time. A resent event carries the time at which it happened.
 func TestServerTime(t *testing.T) {
 	now := time.UnixMilli(1_700_000_000_123).Add(999 * time.Microsecond)
 	d := newTestHub(t, func(c *Config) { c.Now = func() time.Time { return now } }).listen()
@@ -45,7 +44,7 @@ func TestServerTime(t *testing.T) {
 	if p := c.push(); p.Kind != wirepb.Push_NOTICE || p.TimeMs != 1_700_000_000_123 {
 		t.Errorf("the notice is %v", p)
 	}
-	// And one of the gateway's own.
+	// A notice that the gateway creates itself carries the time too.
 	d.hub.Led(table.Shard())
 	receive(t, d.up.calls).answer(wirepb.Code_TABLE_GONE, nil)
 	if p := c.push(); p.Kind != wirepb.Push_NOTICE || p.TimeMs != 1_700_000_000_123 {

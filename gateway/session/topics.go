@@ -49,7 +49,7 @@ type topics struct {
 // client responds with several calls.
 const missedAtOnce = 250
 
-// heard is a node's answer.
+// heard is a node's answer to a long poll for notices.
 type heard struct {
 	node string
 	run  uint64

@@ -15,12 +15,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// fakeNodes is one node, which passes what it is told to the test.
+// fakeNodes is a single fake node, which passes the gateway's calls to the test.
 type fakeNodes struct {
 	calls chan followCall
 
 	mu     sync.Mutex
-	number uint64 // of the homes
+	number uint64 // the version number that Homes returns
 }
 
 type followCall struct {
@@ -48,7 +48,7 @@ func (c followCall) answer(m *linkpb.FollowReply) {
 	c.done(&linkpb.Response{Payload: payload}, nil)
 }
 
-// following runs a hub whose one node the test plays.
+// following runs a Hub with one fake node, whose calls the test answers.
 func following(t *testing.T) (*testHub, *fakeNodes) {
 	nodes := &fakeNodes{calls: make(chan followCall, 64), number: 1}
 	d := newTestHub(t, func(c *Config) { c.Nodes, c.SweepEvery = nodes, time.Millisecond })
@@ -59,7 +59,7 @@ func following(t *testing.T) (*testHub, *fakeNodes) {
 	return d.listen(), nodes
 }
 
-// heard is the next call in which the node hears of somebody; those before are answered.
+// heard returns the next call that reports a player, and answers the calls before it.
 func (n *fakeNodes) heard(t *testing.T) followCall {
 	t.Helper()
 	for {
@@ -76,7 +76,7 @@ func news(token string) []byte {
 	return notice
 }
 
-// Nodes hear who is here and what he does; what they answer reaches whom it is for, and the next call is open at once.
+// The gateway reports its players and their activity to the nodes, delivers the notices in the answers, and polls again at once.
 func TestTopics(t *testing.T) {
 	d, nodes := following(t)
 	one := d.client().login(9, 4)
@@ -105,7 +105,7 @@ func TestTopics(t *testing.T) {
 	}
 }
 
-// After a broken call the node hears of everybody again, and who was here before hears that he may have missed something.
+// After a failed call all players are reported again, and those that were reported before get the notice Missed.
 func TestTopicsAnew(t *testing.T) {
 	d, nodes := following(t)
 	one := d.client().login(9, 4)
@@ -119,7 +119,7 @@ func TestTopicsAnew(t *testing.T) {
 	}
 }
 
-// When thousands may have missed something they do not all read again at once.
+// Missed notices are spread over several sweeps, so that thousands of clients do not reload their state at once.
 func TestMissedInTurns(t *testing.T) {
 	h := newTestHub(t, nil).hub
 	for id := range game.PlayerID(2*missedAtOnce + 1) {
@@ -132,7 +132,7 @@ func TestMissedInTurns(t *testing.T) {
 	}
 }
 
-// A node that does not know the call has forgotten nobody, and nobody is sent to read again for it.
+// UNKNOWN_METHOD from an older node does not mean lost state, so no client gets the notice Missed.
 func TestTopicsOfAnOlderNode(t *testing.T) {
 	d, nodes := following(t)
 	one := d.client().login(9, 4)
@@ -149,7 +149,7 @@ func TestTopicsOfAnOlderNode(t *testing.T) {
 	}
 }
 
-// countingNodes are one that counts the calls.
+// countingNodes is a single fake node that checks the sequence numbers of the calls.
 type countingNodes struct {
 	mu          sync.Mutex
 	last, wrong uint64
@@ -171,7 +171,7 @@ func (n *countingNodes) Ask(_ string, req *linkpb.Request, _ func(*linkpb.Respon
 	return nil
 }
 
-// Nodes begin anew with who counts wrong. So calls are sent in their order, although both who sweeps and who hears make some.
+// Calls must be sent in order although both Hub.sweep and Hub.hear make them, because a wrong sequence number resets the node's state.
 func TestFollowsAreSentInOrder(t *testing.T) {
 	nodes := new(countingNodes)
 	hub := newTestHub(t, func(c *Config) { c.Nodes = nodes }).hub

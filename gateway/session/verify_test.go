@@ -43,7 +43,7 @@ func TestTokensAreVerifiedByBoundedWorkers(t *testing.T) {
 	running.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good})
 	receive(t, held.began)
 	queued.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: "forged"})
-	for _, c := range []*testClient{running, queued} { // their connections are still read
+	for _, c := range []*testClient{running, queued} { // connections are still read while their logins wait
 		c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: 1}}})
 		if e := c.any(); e.GetPong() == nil {
 			t.Fatalf("got %v, want a Pong", e)
@@ -54,7 +54,7 @@ func TestTokensAreVerifiedByBoundedWorkers(t *testing.T) {
 
 	release()
 	queued.reply(wirepb.Code_TOKEN_INVALID)
-	refused.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good}) // it may try again
+	refused.call(wirepb.MethodAuthResume, 0, &wirepb.ResumeRequest{Token: good}) // the refused client may retry
 	for range 2 {
 		if call := receive(t, d.up.calls); call.Request.Player != 7 {
 			t.Errorf("the nodes get %v", call.Request)

@@ -36,13 +36,13 @@ type watchedTable struct {
 	asking  bool
 }
 
-// waiter is a client's call.
+// waiter is a client's table.watch call that has not been answered yet.
 type waiter struct {
 	s *session
 	c *wirepb.Call
 }
 
-// watched is a node's answer.
+// watched is the outcome of polling a watched table.
 type watched struct {
 	stand *watchedTable
 	whereabouts
@@ -81,7 +81,7 @@ func (h *Hub) answerWatch(st *watchedTable, to waiter) {
 	all := pages(st.seen.Watched)
 	payload, err := proto.Marshal(&wirepb.WatchReply{Watched: all[0], DelayMs: st.seen.DelayMs})
 	if err != nil {
-		panic(err) // it was decoded from such a message
+		panic(err) // cannot happen: the data was decoded from protobuf
 	}
 	to.s.answered(to.c, 0, &linkpb.Response{Payload: payload})
 	to.s.notePages(h.cfg.Now(), notices(all[1:]))
@@ -211,7 +211,7 @@ func (h *Hub) askTable(st *watchedTable) {
 	w.mu.Unlock()
 	payload, err := proto.Marshal(ask)
 	if err != nil {
-		panic(err) // it holds only numbers
+		panic(err) // cannot happen: the message holds only numbers
 	}
 	req := &linkpb.Request{Method: link.MethodWatch, Table: uint64(table), Payload: payload}
 	h.up.Call(req, wirepb.Scope_TABLE, func(r *linkpb.Response) {

@@ -30,7 +30,7 @@ func watching(t *testing.T, change func(*Config)) *testHub {
 	return d.listen()
 }
 
-// asked is the next question for what there is to see.
+// asked returns the gateway's next poll for a watched table, and checks its position.
 func (d *testHub) asked(table game.TableID, hand, from uint32) upCall {
 	d.t.Helper()
 	c := receive(d.t, d.up.calls)
@@ -59,7 +59,7 @@ func (c *testClient) watched(code wirepb.Code) *wirepb.Watched {
 	return m.Watched
 }
 
-// However many watch a table, its node is asked once, and each sees all of the hand.
+// The gateway polls a table once for all its spectators, and each of them gets the whole hand.
 func TestWatch(t *testing.T) {
 	d := watching(t, nil)
 	one, two, three := d.client().login(9, 4), d.client().login(8, 5), d.client().login(7, 6)
@@ -96,7 +96,7 @@ func TestWatch(t *testing.T) {
 	if m := three.notice().GetWatched(); !m.Over {
 		t.Errorf("at the end there is %v", m)
 	}
-	one.call("queue.binding", 0, &wirepb.BindingRequest{}) // the next thing that it hears is the answer
+	one.call("queue.binding", 0, &wirepb.BindingRequest{}) // the client's next message must be the reply to this call
 	if c := receive(t, d.up.calls); c.Method != "queue.binding" {
 		t.Errorf("a table that is over is asked for again: %v", c.Request)
 	} else {
@@ -105,7 +105,7 @@ func TestWatch(t *testing.T) {
 	one.reply(wirepb.Code_OK)
 }
 
-// What those who watch say comes with the rest, once, and who comes later reads the last of it.
+// Spectator chat is delivered once, with the table's updates. A spectator that joins later gets the most recent messages.
 func TestWatchersTalk(t *testing.T) {
 	d := watching(t, nil)
 	one, two := d.client().login(9, 4), d.client().login(8, 5)
@@ -132,7 +132,7 @@ func TestWatchersTalk(t *testing.T) {
 	}
 }
 
-// A node that does not answer is asked again; what those who watch know stays. Of a table that is not there they hear at once.
+// A failed poll is retried, and the cached hand is kept. Spectators learn at once that a table is gone.
 func TestWatchThroughTrouble(t *testing.T) {
 	d := watching(t, nil)
 	one := d.client().login(9, 4)
@@ -151,7 +151,7 @@ func TestWatchThroughTrouble(t *testing.T) {
 	if m := one.notice().GetWatched(); m.From != 3 || !m.Over {
 		t.Errorf("of a table that is gone there is %v", m)
 	}
-	// Who has gone on to another table is told nothing of the first one, and each of his calls is answered.
+	// A client that switches to another table gets no update of the first, but each of its calls is answered.
 	one.call(wirepb.MethodTableWatch, table+1, &wirepb.WatchRequest{})
 	late := d.asked(table+1, 0, 0)
 	one.call(wirepb.MethodTableWatch, table+2, &wirepb.WatchRequest{})
@@ -164,7 +164,7 @@ func TestWatchThroughTrouble(t *testing.T) {
 	d.asked(table+2, 1, 1)
 }
 
-// Who does not read what he watches misses it, and keeps his connection.
+// A spectator that does not read misses updates, but stays connected.
 func TestWatchUnread(t *testing.T) {
 	d := watching(t, func(c *Config) { c.MaxOutbound = 70_000 })
 	one := d.client().login(9, 4)
@@ -184,7 +184,7 @@ func TestWatchUnread(t *testing.T) {
 	}
 }
 
-// Who takes up one table after another, each time with all that has happened there, is refused as if he sat there.
+// Watch calls share the rate limit of attaches, because each sends a whole hand.
 func TestWatchTooOften(t *testing.T) {
 	d := watching(t, func(c *Config) {
 		c.Attaches = limit.Rate{PerSecond: 1, Burst: 2}

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// page is a client that speaks WebSocket by hand, behind the upgrade.
+// page is a client that sends and reads raw WebSocket frames, after the upgrade.
 type page struct {
 	*testClient
 	served chan struct{}
@@ -52,7 +52,7 @@ func (p *page) say(e *wirepb.Envelope) {
 	p.frame(0x82, body)
 }
 
-// hear reads a frame of the gateway's; nil = the connection has ended.
+// hear reads a WebSocket frame from the gateway. A nil payload means that the connection has ended.
 func (p *page) hear() (first byte, payload []byte) {
 	p.t.Helper()
 	var head [2]byte
@@ -79,7 +79,7 @@ func (p *page) envelope() *wirepb.Envelope {
 	return e
 }
 
-// bye reads the last words: the Bye, the close frame and the end.
+// bye expects a Bye, a close frame and EOF.
 func (p *page) bye(code wirepb.Code, status uint16) {
 	p.t.Helper()
 	if bye := p.envelope().GetBye(); bye.GetCode() != code {
@@ -109,7 +109,7 @@ func (p *page) login() *page {
 	return p
 }
 
-// A socket closes as RFC 6455 wants it, whoever begins, and the table hears of it.
+// A WebSocket closes as RFC 6455 requires, whichever side begins, and the table is notified.
 func TestASocketCloses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
@@ -168,7 +168,7 @@ func TestSocketFloods(t *testing.T) {
 	}
 }
 
-// A message in fragments is an unfinished one: it has to end in time, and what has come of it is counted.
+// A fragmented message counts as incomplete: it must end within the time limit, and its bytes count against the memory limit.
 func TestFragmentsEndInTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, func(cfg *Config) { cfg.Limits.Heartbeat = 20 * time.Second })
@@ -180,7 +180,7 @@ func TestFragmentsEndInTime(t *testing.T) {
 			defer close(ended)
 			for first := byte(2); time.Since(began) < 9*time.Second; first = 0 {
 				p.frame(first, make([]byte, 100))
-				p.frame(0x8a, nil) // in between
+				p.frame(0x8a, nil) // a pong frame between the fragments must not reset the time limit
 				time.Sleep(time.Second)
 			}
 		}()

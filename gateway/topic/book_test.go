@@ -12,13 +12,13 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// told is a node as node/topic has it: what it knows of the players of one gateway.
+// told models the node's side (node/topic): what it knows of one gateway's players.
 type told struct {
 	run, number uint64
 	players     map[game.PlayerID]linkpb.Doing
 }
 
-// call takes a call, and reports whether the node wants to begin anew.
+// call applies a call, and reports whether the node needs all players to be reported again.
 func (n *told) call(m *linkpb.Follow) (anew bool) {
 	if m.Number == 1 && m.Run != n.run {
 		*n = told{run: m.Run, players: make(map[game.PlayerID]linkpb.Doing)}
@@ -37,7 +37,7 @@ func (n *told) call(m *linkpb.Follow) (anew bool) {
 	return false
 }
 
-// Whatever players do, however homes move and whichever calls are lost: once it is quiet, each node knows exactly those whose home it is.
+// After any player activity, changes of home nodes and lost calls, each node eventually knows exactly the players that it is home to.
 func TestNodesKnowTheirs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var random uint64
@@ -47,7 +47,7 @@ func TestNodesKnowTheirs(t *testing.T) {
 		homeBy := func(turn int) func(game.PlayerID) string {
 			return func(id game.PlayerID) string {
 				if turn%5 == 4 && id%3 == 0 {
-					return "" // cannot be reached
+					return "" // no home node is reachable
 				}
 				return names[(int(id)+turn)%3]
 			}
@@ -98,7 +98,7 @@ func TestNodesKnowTheirs(t *testing.T) {
 			"restart": func(t *rapid.T) { *nodes[rapid.SampledFrom(names).Draw(t, "node")] = told{} },
 			"": func(t *rapid.T) {
 				for _, name := range names {
-					ask(name) // a node that was started anew says so now
+					ask(name) // a restarted node asks for a full report, which the second call sends
 					ask(name)
 					have := nodes[name].players
 					theirs := make(map[game.PlayerID]linkpb.Doing)
@@ -116,7 +116,7 @@ func TestNodesKnowTheirs(t *testing.T) {
 	})
 }
 
-// A call is open at each node, and another one is made only if there is news.
+// One long poll is open at each node, and another call is made only if there is a change to report.
 func TestOneCallIsOpen(t *testing.T) {
 	b := NewBook(func() uint64 { return 7 })
 	b.Homes(func(game.PlayerID) string { return "a" })
@@ -144,7 +144,7 @@ func TestOneCallIsOpen(t *testing.T) {
 	}
 }
 
-// Who had been told of, and is told of anew, may have missed something: he hears it with that, and once. Who has just come has not.
+// A player that has to be reported to a node again may have missed notices, and is listed as such once. A new player is not.
 func TestMissed(t *testing.T) {
 	var random uint64
 	b := NewBook(func() uint64 { random++; return random })
@@ -165,9 +165,9 @@ func TestMissed(t *testing.T) {
 	b.Answered("a", m.Run, true)
 	next("a", "[1]")
 	next("a", "[]")
-	b.Homes(at("")) // nobody can be reached
+	b.Homes(at("")) // no node is reachable
 	b.Homes(at("b"))
-	b.Answered("a", m.Run, true) // the end of an old run
+	b.Answered("a", m.Run, true) // a late failure of an earlier series of calls, which must be ignored
 	next("a", "[]")
 	next("b", "[1 2]")
 }

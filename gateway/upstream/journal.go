@@ -14,9 +14,9 @@ import (
 
 // Kinds of a Turn.
 const (
-	LinkLost = "link lost" // to a node
+	LinkLost = "link lost" // the link to a node has ended
 	LinkBack = "link back"
-	NewLead  = "new leader" // of a group
+	NewLead  = "new leader" // a Raft group has a new leader
 
 	// Changes of the member list.
 	Joined    = "joined"
@@ -31,7 +31,7 @@ type Turn struct {
 	Number uint64 // sequence number, from 1
 	At     time.Time
 	Kind   string
-	Node   string       // the link's node, or the new leader
+	Node   string       // the link's node, the new leader, or the member that has changed
 	Group  game.GroupID // for NewLead
 	Term   uint64
 	// Gap is how long this gateway knew no leader of the group, after it lost the link to the previous leader or that one

@@ -18,6 +18,6 @@ func (u *Upstream) Locate(table game.TableID, done func(*linkpb.Response)) {
 		done(&linkpb.Response{Code: wirepb.Code_NOT_SENT})
 		return
 	}
-	payload, _ := proto.Marshal(&linkpb.Locate{Table: uint64(table)}) // it holds only a number
+	payload, _ := proto.Marshal(&linkpb.Locate{Table: uint64(table)}) // cannot fail: the message holds only a number
 	u.Call(&linkpb.Request{Method: link.MethodLocate, Payload: payload}, wirepb.Scope_CLUSTER, done)
 }

@@ -31,7 +31,7 @@ type call struct {
 	sent     bool          // it has been sent at least once
 	inFlight bool          // the newest attempt is unanswered
 	inDoubt  bool          // an earlier attempt may have had its effect, or may still have it
-	held     bool          // it waits in the backlog of node
+	held     bool          // the call waits in a node's backlog, because that link is full
 	attempt  uint32        // number of the newest attempt; answers to older ones are ignored
 	node     string        // the node of the newest attempt, or of the backlog that holds the call
 	left     time.Duration // time left until the deadline when the newest attempt was sent

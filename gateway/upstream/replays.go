@@ -21,7 +21,7 @@ const (
 type replays struct {
 	known  map[string]*replayed
 	order  []*replayed // oldest request first
-	bytes  int         // size of all entries in order
+	bytes  int         // total size of the cache's entries
 	parked int         // callers that wait for another call's answer
 }
 
@@ -29,7 +29,7 @@ type replays struct {
 type replayed struct {
 	key    string
 	asked  time.Time
-	answer *linkpb.Response         // nil = pending
+	answer *linkpb.Response         // nil = the call is pending or has failed
 	others []func(*linkpb.Response) // callers that wait for it
 }
 

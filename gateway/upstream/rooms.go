@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	usualRoomPage, maxRoomPage = 20, 50 // rooms
+	usualRoomPage, maxRoomPage = 20, 50 // default and maximum number of rooms in a page
 	// roomPageBytes ends a page early. It leaves space in a frame for the JSON subprotocol.
 	roomPageBytes = wire.PageBytes / 3
 )
@@ -24,10 +24,10 @@ type roomPages struct {
 
 	mu     sync.Mutex // callbacks run outside the dispatcher
 	parsed *linkpb.Response
-	byGame map[string][]*wirepb.ListedRoom // of parsed, with all games under ""; never modified
+	byGame map[string][]*wirepb.ListedRoom // the rooms of the parsed answer by game, and all rooms under ""; never modified
 }
 
-// shareRooms is share for room.list.
+// shareRooms handles room.list for Dispatcher.share: all callers share one list, and each gets the page that it asked for.
 func (d *Dispatcher) shareRooms(now time.Time, c *call) bool {
 	asked := &wirepb.RoomListRequest{}
 	if proto.Unmarshal(c.req.Payload, asked) != nil || asked.Limit > maxRoomPage {

@@ -97,7 +97,7 @@ func TestNamesStayText(t *testing.T) {
 	}
 }
 
-// disk is frozen until thaw is closed, and then full.
+// disk is a writer that blocks until thaw is closed, and then fails like a full disk.
 type disk struct{ thaw chan struct{} }
 
 func (d disk) Write([]byte) (int, error) {

@@ -53,8 +53,8 @@ type Conn struct {
 
 	mu         sync.Mutex
 	client     netip.AddrPort
-	opened     time.Duration // since processStart
-	end        *ending       // nil = open
+	opened     time.Duration // when the connection was accepted, as a duration since processStart
+	end        *ending       // why and when the connection ended; nil = still open
 	transport  Transport
 	partial    bool // the counters are incomplete, because an earlier process served the connection and kept none
 	handedOver bool // another process has taken over the connection and will record it

@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// cluster has nodes that keep one challenge each, unless their name is a fault.
+// cluster fakes nodes that store one challenge each. A node that is named after a fault shows that fault instead.
 type cluster struct {
 	mu    sync.Mutex
 	held  map[string]string // key authorizations by node

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The model's CPU times. A join costs a share of a table too, some time after its answer.
+// CPU costs in the model. A join also costs its share of creating a table, tableLag after it is answered.
 const (
 	entryCost, callCost, tableCost = 500 * time.Microsecond, 100 * time.Microsecond, 200 * time.Microsecond
 	tableLag                       = 60 * time.Millisecond
@@ -31,14 +31,14 @@ type cluster struct {
 	*Gate   // the first of gates
 	gates   []*Gate
 	speed   time.Duration            // divides the CPU times
-	engaged func(player uint64) bool // nil = release 0.4.0
+	engaged func(player uint64) bool // answers the gate's lookups; nil = they fail, as with release 0.4.0
 	rand    *rand.Rand
 
 	mu       sync.Mutex
 	groups   [1 + shards]group
 	idleFrom time.Time
-	admitted []*linkpb.Request // logins and joins
-	moves    []time.Duration   // latencies
+	admitted []*linkpb.Request // logins and joins that have passed a gate
+	moves    []time.Duration   // latencies of the answered moves
 	answers  map[uint64][]wirepb.Code
 }
 
@@ -46,7 +46,7 @@ type group struct {
 	waiting []func()
 	flying  bool
 	entries int
-	disk    time.Duration // for a commit
+	disk    time.Duration // disk latency of a commit
 	stalled time.Duration // added to the answers of the calls that arrive now
 }
 
@@ -138,11 +138,11 @@ func (c *cluster) setDisks(commit time.Duration) {
 func (c *cluster) addGates(n int) {
 	for range n {
 		c.gates = append(c.gates, New(backend{c}))
-		time.Sleep(3 * time.Millisecond) // so that their periods differ
+		time.Sleep(3 * time.Millisecond) // stagger the times at which the gates adjust their limits
 	}
 }
 
-// arrive makes one call for each of n sessions, whose numbers are those of their players, spread over the gates.
+// arrive makes one call for each of n sessions, spread over the gates. Session and player ids count up from first.
 func (c *cluster) arrive(method string, first, n uint64) {
 	for id := first; id < first+n; id++ {
 		c.gates[id%uint64(len(c.gates))].Call(&linkpb.Request{Method: method, Session: id, Player: id}, wirepb.Scope_CLUSTER, func(r *linkpb.Response) {
@@ -174,7 +174,7 @@ func (c *cluster) drained() bool {
 	return !slices.ContainsFunc(c.gates, func(g *Gate) bool { return g.Stats().Waiting > 0 })
 }
 
-// p99 waits for all answers and returns that of the moves since its last call.
+// p99 waits for the pending answers, and returns the 99th percentile of the move latencies since p99 was last called.
 func (c *cluster) p99() time.Duration {
 	time.Sleep(time.Second)
 	c.mu.Lock()

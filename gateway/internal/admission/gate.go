@@ -70,7 +70,7 @@ type Gate struct {
 
 // place is a position in a lane.
 type place struct {
-	session uint64 // 0 = a call over HTTP
+	session uint64 // 0 = the call has no session id, so its place is not kept for a retry
 	class   class
 	element *list.Element
 	call    *call // nil = the place is kept for a retry, or has left its lane
@@ -157,7 +157,7 @@ func (g *Gate) send(c *call) {
 		g.mu.Lock()
 		now := g.now()
 		g.pace.answered(now, c.class, now-began, r.Code == wirepb.Code_OK)
-		if c.class == engaged && r.Code == wirepb.Code_BUSY { // with many gateways, this comes before engagedTarget is reached
+		if c.class == engaged && r.Code == wirepb.Code_BUSY { // with many gateways, the coordinator reports BUSY before the latency reaches engagedTarget
 			g.pace.overflow(engaged)
 		}
 		g.mu.Unlock()

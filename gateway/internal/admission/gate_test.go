@@ -50,7 +50,7 @@ func TestALoginDoesNotWaitForAllJoins(t *testing.T) {
 
 const hangs = time.Minute
 
-// hang fills the limits, once they have stopped rising, with calls that are answered only after hangs.
+// hang sets all limits to safeLimit, and fills those of logins and joins with calls that stay unanswered for the duration hangs.
 func (c *cluster) hang() {
 	c.stall(game.Coordinator, hangs)
 	for of := range c.pace.limits {
@@ -65,7 +65,7 @@ func (c *cluster) hang() {
 func TestWaitsHaveALimit(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		c.hang()
-		c.arrive("auth.guest", 0, 101) // the first is a call over HTTP
+		c.arrive("auth.guest", 0, 101) // the first call has no session id
 		c.arrive("queue.join", 1001, 100)
 		time.Sleep(loginWait * 5 / 4)
 		if n := c.count(1, 100, wirepb.Code_SERVER_FULL); n == 0 || n == 100 {

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// overloaded answers no call by itself, and passes on the answers to lookups.
+// overloaded is an Upstream that answers no call. It hands the callback of each lookup to the test.
 type overloaded chan func(*linkpb.Response)
 
 func (lookups overloaded) Call(req *linkpb.Request, _ wirepb.Scope, done func(*linkpb.Response)) {

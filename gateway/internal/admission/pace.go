@@ -18,8 +18,8 @@ const (
 	safeLimit = 256
 	// callTarget is the latency of admitted calls beyond which they only queue in the cluster.
 	callTarget = 500 * time.Millisecond
-	// engagedTarget takes its place for engaged players. Their turns run while they wait, so the cluster must never lack their calls,
-	// however slowly it answers. It is well below the timeout of a call.
+	// engagedTarget replaces callTarget for the resumes of players with a table, a ticket or a room. Their turn timers run while they wait,
+	// so their calls must keep flowing even to a slow cluster. It is well below the timeout of a call.
 	engagedTarget = 3 * time.Second
 	// The target for moves is tolerance times their usual latency, within bounds. The lower one allows for a node's commit interval.
 	tolerance                    = 1.5
@@ -66,11 +66,11 @@ type pace struct {
 type limit struct {
 	// immutable
 	least, start float64
-	target       time.Duration // for the latency of its calls
+	target       time.Duration // target latency of the class's calls
 
 	size     float64
 	step     float64       // size of the last additive increase
-	open     int           // admitted and not answered
+	open     int           // calls admitted and not answered yet
 	lastFull time.Duration // when a call last found no room
 	// fastest is the lowest latency of a successful call in this period; 0 = none. A queue in the cluster delays even that call,
 	// whereas a password hash does not.

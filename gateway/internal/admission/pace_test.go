@@ -89,7 +89,7 @@ func TestALateGatewayGetsItsShare(t *testing.T) {
 	})
 }
 
-// The trouble begins half a second into the crowd, which has not caused it.
+// An unrelated fault that begins half a second into a burst of arrivals must not keep them from being admitted.
 func TestTroubleDoesNotKeepACrowdOut(t *testing.T) {
 	pause := func(c *cluster, first, last game.GroupID) {
 		for _, by := range []time.Duration{2 * time.Second, 0} {
@@ -101,7 +101,7 @@ func TestTroubleDoesNotKeepACrowdOut(t *testing.T) {
 	}
 	for name, tc := range map[string]struct {
 		trouble func(*cluster)
-		within  time.Duration // afterwards
+		within  time.Duration // time limit for admitting the rest, after trouble returns
 	}{
 		"a stalled shard":        {func(c *cluster) { c.stall(3, 2*time.Second) }, 2500 * ms},
 		"a slow node":            {func(c *cluster) { c.stall(3, 200*ms); c.stall(4, 200*ms) }, 2500 * ms},

@@ -23,7 +23,7 @@ func TestTraits(t *testing.T) {
 		"queue.join": joins, "match.join": joins, "match.rematch": joins, "challenge.send": joins, "challenge.accept": joins, "room.start": joins,
 	}
 	for _, m := range wire.NewMethods().All() {
-		g := &Gate{up: silentUpstream{}, methods: wire.NewMethods(), places: make(map[uint64]*place), ticking: true} // its limits are 0
+		g := &Gate{up: silentUpstream{}, methods: wire.NewMethods(), places: make(map[uint64]*place), ticking: true} // all limits are 0, so every limited call waits
 		g.Call(&linkpb.Request{Method: m.Name, Session: 1}, m.Scope, func(*linkpb.Response) {})
 		got := ""
 		if p := g.places[1]; p != nil {

@@ -75,7 +75,7 @@ type Check struct {
 	Path    string
 	word    string // the body of a success
 	failsOn State
-	failure int // HTTP status
+	failure int // HTTP status of a failure
 }
 
 // The health checks.

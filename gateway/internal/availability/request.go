@@ -21,7 +21,7 @@ func Requested(method, path string) (Check, bool) {
 
 // ReadRequest is Requested for a connection that has no memory for a whole request. It consumes the first bytes of the request line.
 func ReadRequest(conn io.Reader) (c Check, method string, ok bool) {
-	var start [len("HEAD /acceptz ")]byte // shorter than any request
+	var start [len("HEAD /acceptz ")]byte // no valid request is shorter, so ReadFull does not wait in vain
 	if _, err := io.ReadFull(conn, start[:]); err != nil {
 		return Check{}, "", false
 	}

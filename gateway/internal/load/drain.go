@@ -12,7 +12,7 @@ import (
 // movesPerSecond limits how many clients are asked to move. Each move costs a handshake and an entry in the coordinator's log.
 const movesPerSecond = 500
 
-// Clients is a session.Hub.
+// Clients moves a gateway's clients to other gateways. *session.Hub implements it.
 type Clients interface {
 	Shed(more, room int, grace time.Duration)
 	StopShedding()
@@ -21,7 +21,7 @@ type Clients interface {
 // Drain moves the clients of a drained gateway to the others. Unless it is forced, it is suspended when no other gateway has room,
 // until they have room for all its clients. Set the exported fields before the first call.
 type Drain struct {
-	Order   func() *linkpb.DrainedGateway // this gateway's entry in the member list, or nil
+	Order   func() *linkpb.DrainedGateway // returns the operator's drain order for this gateway from the member list, or nil
 	Clients Clients
 	Delay   time.Duration // wait before the first client moves, so that load balancers notice the drain
 	Grace   time.Duration // time for each client to reconnect elsewhere by itself

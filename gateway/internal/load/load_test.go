@@ -33,15 +33,15 @@ func TestDrain(t *testing.T) {
 			inEffect      bool
 			does          string
 		}{
-			{plain, 0, 0, false, ""}, // it starts as the only gateway
+			{plain, 0, 0, false, ""}, // the gateway starts as the only one, so its drain is suspended
 			{nil, 0, 0, false, ""},
-			{plain, 900, 0, true, ""}, // the balancers' delay
+			{plain, 900, 0, true, ""}, // no client moves until Drain.Delay has passed
 			{plain, 900, 0, true, ""},
 			{plain, 900, 0, true, "500 into 900"},
 			{plain, 400, 100, true, "150 into 400"},
-			{plain, 0, 0, true, ""}, // the others die
+			{plain, 0, 0, true, ""}, // the other gateways die
 			{plain, 0, 0, false, "stop"},
-			{plain, 1, 0, false, ""}, // too little for its 9 clients
+			{plain, 1, 0, false, ""}, // too little room elsewhere for this gateway's 9 clients
 			{plain, 8, 0, false, ""},
 			{plain, 9, 0, true, ""},
 			{plain, 1, 0, true, ""}, // a running drain uses any room
@@ -61,7 +61,7 @@ func TestDrain(t *testing.T) {
 	})
 }
 
-// nodes behave as their names say.
+// nodes is a fake Nodes that records the load reports by node. A node's name selects how it responds.
 type nodes map[string][]*linkpb.Load
 
 func (nodes) Routes() *route.Snapshot {

@@ -28,14 +28,15 @@ const (
 	window = 15 * time.Second
 )
 
-// Nodes is an upstream.Upstream.
+// Nodes is the gateway's access to the nodes. *upstream.Upstream implements it.
 type Nodes interface {
 	Routes() *route.Snapshot
 	NodeStats() []upstream.NodeStats
 	Probe(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error
 }
 
-// Report sends what own returns to every node until ctx ends, and calls advise with each answer of the coordinator's leader.
+// Report periodically sends the gateway's load, which own returns, to every node until ctx ends. It calls advise with each answer of the
+// coordinator's leader.
 func Report(ctx context.Context, nodes Nodes, own func() *linkpb.Load, advise func(*linkpb.LoadReply)) {
 	r := &reporter{nodes: nodes, advice: make(chan *linkpb.LoadReply, 1), rotated: time.Now()}
 	timer := time.NewTimer(0)

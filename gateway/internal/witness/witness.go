@@ -23,12 +23,12 @@ import (
 const (
 	// maxBytes holds about 100,000 matches of two players. Beyond it the oldest are forgotten.
 	maxBytes      = 16 << 20
-	entryOverhead = 48 // bytes
+	entryOverhead = 48 // bytes counted per entry, in addition to its length
 	batch         = 64 // matches in one report
 	retryAfter    = time.Second
 )
 
-// Call is upstream.Upstream.Call.
+// Call sends a request to the nodes, like upstream.Upstream.Call.
 type Call func(*linkpb.Request, wirepb.Scope, func(*linkpb.Response))
 
 // Journal is safe for concurrent use. The zero value is empty.

@@ -12,10 +12,10 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// coordinator counts the reports of each match.
+// coordinator is a fake that counts how often each match is reported.
 type coordinator struct {
 	generation uint64
-	failAt     int // the call that fails, from 1
+	failAt     int // number of the call that fails, counted from 1
 	calls      int
 	reported   map[uint64]int
 }
