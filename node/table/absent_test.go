@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// newerMatch is newMatch at cluster level 12, from a queue that allows aborts if it is not "".
+// newerMatch is newMatch at cluster level 12. If queue is not "", the match comes from that queue and allows aborts.
 func newerMatch(t *testing.T, g game.Game, people int, hands uint32, queue string) *party {
 	c := &tablepb.Clock{Declared: true, Correspondence: true, NoAuto: true, TurnMs: 3 * dayMS}
 	return newParty(t, g, people, 0, hands, c, func(c *tablepb.Create) {
@@ -104,7 +104,7 @@ func TestRulesPassAnAbsentSeat(t *testing.T) {
 			if listed.Out != wirepb.Out_OUT_RESIGNED || listed.YourTurn || !listed.Rated || exit.Reason != game.LeftRemoved || exit.Seat != 1 {
 				t.Errorf("the player has %v and %+v", listed, exit)
 			}
-			for range 6 { // in both hands, and without waiting for the seat's time
+			for range 6 { // covers both hands, without waiting for the absent seat's deadline
 				p.relayMoves(0)
 				p.wait(1000)
 				p.relayMoves(2)

@@ -52,7 +52,7 @@ func TestAttachBeyondTheStreamGetsASnapshot(t *testing.T) {
 	last := uint64(len(r.pushed[2]))
 	r.want(r.attach(13, 1, last+1), wirepb.Code_RESUME_INVALID)
 	checkSnapshot(t, r, last)
-	// It is attached nevertheless.
+	// The session is attached despite RESUME_INVALID.
 	before := len(r.pushed[2])
 	r.answer(2, 1)
 	if len(r.pushed[2]) <= before || r.pushed[2][before].Number != last+1 {
@@ -179,7 +179,7 @@ func TestRetentionEndsWhenAllAreAway(t *testing.T) {
 	for name, c := range map[string]struct {
 		players []uint64
 		steps   []step
-		last    step // that ends it
+		last    step // the step that ends the retention
 	}{
 		"one after the other": {everybody, []step{{"free", 0}, {"leave", 11}, {"leave", 13}, {"leave", 12}}, step{"leave", 14}},
 		"twice is once":       {everybody, []step{{"free", 0}, {"leave", 11}, {"leave", 11}, {"leave", 13}, {"leave", 12}}, step{"leave", 14}},

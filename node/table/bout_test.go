@@ -17,7 +17,7 @@ type bout struct {
 	Stage, Turn     int
 	Scores          []int64
 	Moved, Finished []bool
-	Given           string // what the table has told the rules
+	Given           string // describes the input that the table has passed to the rules
 }
 
 // boutStyle selects the optional parts of the rules.
@@ -58,7 +58,7 @@ func (b *bout) moves(seat int) []string {
 	return []string{"ask"}
 }
 
-// move applies a move. To ask changes nothing but the view, and earns no increment.
+// move applies a move. The move "ask" changes only the view, and earns no time increment.
 func (b *bout) move(seat int, move string, elapsed time.Duration) {
 	if move == "ask" {
 		b.Given = fmt.Sprint("asked after ", elapsed)

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// swollen is a game without package typed, of which one part is beyond its limit.
+// swollen is a game, written without package typed, in which the output named by part exceeds its size limit.
 type swollen struct {
 	tabletest.Game
 	part string
@@ -86,7 +86,7 @@ func expire(tb *table.Table) {
 	tb.Apply(table.Entry{NowMS: now, Room: 1, Command: &tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: tb.Due(now)[0]}}})
 }
 
-// countdown is a table whose one player never comes, and whose hand ends after some timeouts.
+// countdown returns a table whose only player never attaches, and whose hand ends after the given number of timeouts.
 func countdown(t *testing.T, timeouts, view int) *table.Table {
 	g := typed.New(typed.Game[int, int, map[int]string]{
 		Name: "countdown", MinSeats: 1,

@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// timed is a round of the tiny game at its first turn, that of seat 1, with a clock. Its questions have
-// 1000 ms.
+// timed returns a round of the tiny game with clock c, at its first turn, which is seat 1's. Prompts have a
+// limit of 1000 ms.
 func timed(t *testing.T, c *tablepb.Clock, hands uint32, lags ...uint32) *rig {
 	t.Helper()
 	r := newRig(t, `{"turns":40}`, hands).withClock(c)
@@ -35,7 +35,7 @@ func (r *rig) due(seat int) uint64 {
 	return r.table.Message().GetSeats()[seat].GetPrompt().GetDueMs()
 }
 
-// asked returns the newest question to a seat, as it was pushed.
+// asked returns the newest prompt that was pushed to a seat.
 func (r *rig) asked(seat int) *wirepb.Prompt {
 	r.t.Helper()
 	var p *wirepb.Prompt
@@ -47,8 +47,8 @@ func (r *rig) asked(seat int) *wirepb.Prompt {
 	return p
 }
 
-// The reserve begins when the limit is over, lasts for the whole hand, and what the longest line takes costs
-// nothing.
+// The time bank (reserve) starts running when a prompt's limit is over, and must last for the whole hand. The
+// first MaxGrace of each overrun is free.
 func TestReserve(t *testing.T) {
 	r := timed(t, &tablepb.Clock{ReserveMs: 3000}, 2)
 	if p := r.asked(1); p.GetLimitMs() != 1000 || p.GetReserveMs() != 3000 || r.due(1) != r.now+4000 {
@@ -56,10 +56,10 @@ func TestReserve(t *testing.T) {
 	}
 	for n, c := range []struct {
 		takes uint64 // milliseconds to answer
-		left  uint32 // of the reserve, after that
+		left  uint32 // ms left in the time bank afterwards
 	}{{900, 3000}, {1000, 3000}, {1500, 3000}, {1501, 2999}, {3700, 799}} {
 		r.now += c.takes
-		r.answer(1, 4) // seat 1 takes 4: nobody may claim
+		r.answer(1, 4) // seat 1 plays an even number, so no seat may claim
 		for _, seat := range []int{2, 3, 0} {
 			r.answer(seat, 4)
 		}
@@ -70,7 +70,7 @@ func TestReserve(t *testing.T) {
 	if p := r.asked(2); p.GetReserveMs() != 3000 {
 		t.Errorf("seat 2 has paid for seat 1: %v", p)
 	}
-	r.pass() // seat 1 lets it all run out
+	r.pass() // seat 1 uses up its limit and its time bank
 	for _, seat := range []int{2, 3, 0} {
 		r.answer(seat, 4)
 	}
@@ -84,7 +84,7 @@ func TestReserve(t *testing.T) {
 	}
 }
 
-// A slow line's answer may come later by its round trip, 500 ms at most.
+// A deadline is extended by the player's round-trip time, up to 500 ms.
 func TestGrace(t *testing.T) {
 	for lag, want := range map[uint32]uint64{0: 0, 120: 120, 500: 500, 60_000: 500} {
 		r := timed(t, &tablepb.Clock{ReserveMs: 3000}, 1, 0, lag, 0, 0)
@@ -106,7 +106,7 @@ func TestGrace(t *testing.T) {
 	}
 }
 
-// Everybody sees when a window closes. That must not show who was asked, by his line or his reserve.
+// All seats see when a claim window closes, so its length must not depend on the prompted seat's latency or time bank.
 func TestSecretWindowsLastEquallyLong(t *testing.T) {
 	lags := []uint32{0, 80, 0, 440}
 	for _, claimer := range []int{0, 2} {
@@ -122,7 +122,7 @@ func TestSecretWindowsLastEquallyLong(t *testing.T) {
 	}
 }
 
-// Lines are nobody else's business: neither pushes nor archives depend on them.
+// A player's latency is private: neither pushes nor archives depend on it.
 func TestLagIsToldToNobody(t *testing.T) {
 	var archives [2][]byte
 	var pushed [2][4][]table.Push
@@ -157,7 +157,7 @@ func TestLagIsToldToNobody(t *testing.T) {
 	}
 }
 
-// Without limits a table waits an hour, and no longer; whoever is away is played for at once.
+// An untimed table waits at most an hour for an answer. Auto-play takes over for a disconnected player without that wait.
 func TestUntimed(t *testing.T) {
 	r := timed(t, &tablepb.Clock{ReserveMs: 3000, Untimed: true}, 1)
 	if p := r.asked(1); p.GetLimitMs() != 0 || p.GetReserveMs() != 0 || r.due(1) != r.now+3_600_000 {
@@ -186,7 +186,7 @@ func TestUntimed(t *testing.T) {
 	}
 }
 
-// A hand without time limits is practice, and only that.
+// Of these clocks, only the untimed one makes a hand count as practice.
 func TestUntimedIsPractice(t *testing.T) {
 	for _, clock := range []*tablepb.Clock{nil, {}, {ReserveMs: 20_000, Strength: 2}, {Untimed: true}} {
 		r := timed(t, clock, 1)
@@ -203,7 +203,7 @@ func TestUntimedIsPractice(t *testing.T) {
 	}
 }
 
-// turns lists what a seat was told of open questions since its push from.
+// turns lists the Turn messages in a seat's pushes, starting at index from.
 func (r *rig) turns(seat, from int) (all []string) {
 	r.t.Helper()
 	for _, p := range r.pushed[seat][from:] {
@@ -214,8 +214,8 @@ func (r *rig) turns(seat, from int) (all []string) {
 	return all
 }
 
-// All seats are told the same of whom the table waits for, whatever that seat has left; nobody is told of
-// a claim.
+// All seats get the same Turn, which does not reveal the awaited seat's remaining time bank. A claim prompt
+// causes no Turn.
 func TestTurnIsPublic(t *testing.T) {
 	r := timed(t, &tablepb.Clock{ReserveMs: 3000}, 1)
 	r.now += 3000
@@ -239,7 +239,7 @@ func TestTurnIsPublic(t *testing.T) {
 	}
 }
 
-// Who of several has answered is not shown by a snapshot.
+// When several seats are prompted, a snapshot does not reveal which of them have answered.
 func TestTurnKeepsWhoHasAnswered(t *testing.T) {
 	r := newRig(t, `{"turns":20}`, 1).withClock(&tablepb.Clock{})
 	r.attachAll()
@@ -256,8 +256,8 @@ func TestTurnKeepsWhoHasAnswered(t *testing.T) {
 	}
 }
 
-// A take-over is told to whom it gives time: the asked one, and all of an open turn. Soon after another
-// it is no news.
+// A leader change sends Prolonged to the prompted seat, and to all seats if the turn is public. It sends
+// nothing within a second of the previous change.
 func TestTakeOverIsTold(t *testing.T) {
 	prolonged := func(r *rig, seat int) (all []string) {
 		for _, p := range r.pushed[seat] {
@@ -291,7 +291,7 @@ func TestTakeOverIsTold(t *testing.T) {
 	}
 }
 
-// Who is there is told to all, once, and as often as a hand may be told it.
+// Each change in a seat's presence is broadcast once, up to the limit per hand.
 func TestSeatsComeAndGo(t *testing.T) {
 	r := newRig(t, `{"turns":20}`, 2).withClock(&tablepb.Clock{})
 	told := func() (all []string) {
@@ -330,7 +330,7 @@ func TestSeatsComeAndGo(t *testing.T) {
 	}
 }
 
-// Ready seats shorten the pause; whoever is away does not hold it up.
+// The pause between hands ends early once all attached players are ready.
 func TestReady(t *testing.T) {
 	r := newRig(t, `{"turns":1}`, 3, 11, 12, 13, 0).withClock(&tablepb.Clock{})
 	for p := uint64(11); p <= 13; p++ {
@@ -347,7 +347,7 @@ func TestReady(t *testing.T) {
 		return r.apply(readyCommand(11+uint64(seat), next, hand))
 	}
 	r.want(ready(0, 1), wirepb.Code_NOT_OFFERED)
-	r.pass() // nobody sends a nonce
+	r.pass() // the wait for nonces times out
 	r.want(ready(0, 2), wirepb.Code_NOT_OFFERED)
 	finish()
 	r.want(ready(0, 1), wirepb.Code_NOT_OFFERED)
@@ -366,7 +366,7 @@ func TestReady(t *testing.T) {
 	finish()
 	r.apply(detachCommand(2, 0))
 	r.want(ready(0, 3), wirepb.Code_OK)
-	r.apply(detachCommand(1, 0)) // the last one that was not ready
+	r.apply(detachCommand(1, 0)) // the last seat that was not ready
 	if m := r.table.Message(); m.GetHand() != 3 {
 		t.Fatalf("phase %v, hand %d: who is away is waited for", m.GetPhase(), m.GetHand())
 	}
@@ -380,7 +380,7 @@ func TestReady(t *testing.T) {
 	r.want(r.apply(m), wirepb.Code_MOVE_MALFORMED)
 }
 
-// What others are told of a seat's auto-play names the reason that they can see.
+// Other seats learn of an auto-play switch only if its cause is public.
 func TestReasonsOfAutoPlay(t *testing.T) {
 	r := timed(t, &tablepb.Clock{}, 1)
 	reasons := func(seat int) (all []string) {
@@ -393,16 +393,16 @@ func TestReasonsOfAutoPlay(t *testing.T) {
 	}
 	r.answer(1, 1) // seat 2 may claim, and does not
 	r.pass()
-	r.pass() // its turn: the second one in a row
+	r.pass() // seat 2 misses its turn: its second timeout in a row
 	r.answer(3, 4)
 	r.answer(0, 4)
 	r.answer(1, 4)
-	r.answer(2, 4) // it answers itself
+	r.answer(2, 4) // seat 2's player answers, which ends auto-play
 	r.want(r.apply(autoCommand(13, 3, wirepb.AutoPlay_AUTO_ON)), wirepb.Code_OK)
 	r.want(r.apply(autoCommand(13, 4, wirepb.AutoPlay_AUTO_OFF)), wirepb.Code_OK)
 	r.apply(detachCommand(2, 0))
 	own := "[true TIMEOUTS false ANSWERED true ASKED false ASKED]"
-	others := "[true ASKED false ASKED true AWAY]" // one open question was missed, not two
+	others := "[true ASKED false ASKED true AWAY]" // only one of the two missed prompts was public
 	for seat := range 4 {
 		want := others
 		if seat == 2 {
@@ -414,7 +414,7 @@ func TestReasonsOfAutoPlay(t *testing.T) {
 	}
 }
 
-// The table says at its beginning what its people need to know of the clock and of the bots.
+// The Opened event has the time limits, the time bank and the bots' strength.
 func TestOpenedSaysTheClock(t *testing.T) {
 	r := newRig(t, ``, 1, 11, 0, 13, 14).withClock(&tablepb.Clock{ReserveMs: 3000, Strength: 3})
 	r.attach(11, 1, 0)
@@ -425,7 +425,7 @@ func TestOpenedSaysTheClock(t *testing.T) {
 	}
 }
 
-// What is pushed again says how old it is.
+// An event that is resent on attach carries its age.
 func TestAgeOfWhatIsPushedAgain(t *testing.T) {
 	r := timed(t, &tablepb.Clock{}, 1)
 	asked, _ := r.open(1)

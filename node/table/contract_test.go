@@ -62,7 +62,7 @@ type noView struct{ game.Hand }
 
 func (noView) View(int) []byte { panic("no view") }
 
-// If a game panics over what only a leader tells, the table is void on its followers too.
+// If a game panics in View, whose result only the leader sends, the followers void the table too.
 func TestVoidOnAllReplicas(t *testing.T) {
 	r := newRig(t, "", 2)
 	g := faulty{hand: func(h game.Hand) game.Hand { return noView{h} }}
@@ -85,8 +85,8 @@ func TestVoidOnAllReplicas(t *testing.T) {
 	}
 }
 
-// If a game breaks its contract in any way, the table is voided: the seats are told of the end and of
-// nothing that the broken step did, and nothing of that step counts.
+// If a game breaks its contract in any way, the table is voided. The seats receive the end of the round but
+// no event of the broken step, and that step has no effect.
 func TestGameThatBreaksItsContract(t *testing.T) {
 	result := func(f func(*game.Result)) faulty {
 		return faulty{hand: func(h game.Hand) game.Hand { return badResult{h, f} }}
@@ -205,7 +205,7 @@ func TestRestoreRefuses(t *testing.T) {
 	}
 }
 
-// The hash distinguishes results under the same key, so it covers everything but the key and the time.
+// The hash distinguishes results under the same key, so it must cover every field that is not listed in aside.
 func TestHashCoversEveryField(t *testing.T) {
 	base := game.HandResult{
 		Key: game.HandKey{Table: 1, Hand: 2}, Game: "tiny", Queue: "standard", Stake: 5,

@@ -56,7 +56,7 @@ func TestMissedDeadlines(t *testing.T) {
 	for name, c := range map[string]struct {
 		g      game.Game
 		seats  int
-		days   uint64 // until the end
+		days   uint64 // days until the match ends
 		ending wirepb.Ending
 		places []uint32
 		view   string
@@ -88,7 +88,7 @@ func TestMissedDeadlines(t *testing.T) {
 	}
 }
 
-// Mahjong's own timeouts act for everybody, also in a claim. They do not keep a forgotten match open for years.
+// Mahjong's timeout rule can move for every seat, even in a claim. That must not keep an abandoned match open for years.
 func TestForgottenMatchEnds(t *testing.T) {
 	g, err := tablegame.New(tablegame.Config{})
 	if err != nil {
@@ -189,7 +189,7 @@ func TestForfeit(t *testing.T) {
 		t.Fatalf("the table frees %v", free)
 	}
 	p.apply(forfeitCommand(3))
-	p.apply(forfeitCommand(1)) // too late
+	p.apply(forfeitCommand(1)) // no effect: the match is already decided
 	if end := p.replays(); !slices.Equal(end.Places, []uint32{1, 3, 2}) || len(p.results) != 1 {
 		t.Errorf("the match ends with %v", end)
 	}
@@ -280,7 +280,7 @@ func TestResumedTurnIsAnnouncedAgain(t *testing.T) {
 	}
 }
 
-// The coordinator forgets a match with its last player, and could then not restore it.
+// The last player to resign is not freed early: the coordinator would forget the match, and could not restore it.
 func TestLastResignerStaysBound(t *testing.T) {
 	p := newMatch(t, relay(nil, 4), 2, 2, 4, &tablepb.Clock{})
 	p.apply(forfeitCommand(1))

@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// declare returns a party at a declared table that has dealt its hand.
+// declare returns a party at a table with a policy (see Table.Declared) that has dealt its hand.
 func declare(t *testing.T, g game.Game, people int, clock *tablepb.Clock, change ...func(*tablepb.Create)) *party {
 	clock.Declared = true
 	return newParty(t, g, people, 0, 1, clock, append(change, func(c *tablepb.Create) { c.Timing.DesertedMs = 120_000 })...)

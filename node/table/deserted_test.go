@@ -13,8 +13,8 @@ import (
 
 const desertedAfter = 120_000
 
-// abandoned is a table of mahjong whose four players have played a little and gone; with limit 0 it is never
-// deserted.
+// abandoned returns a mahjong table whose four players have made some moves and disconnected. It becomes
+// deserted after limit ms; 0 = never.
 func abandoned(t testing.TB, secret byte, limit uint32) *rig {
 	t.Helper()
 	g, err := tablegame.New(tablegame.Config{})
@@ -35,7 +35,7 @@ func abandoned(t testing.TB, secret byte, limit uint32) *rig {
 	return r
 }
 
-// results plays the round to its end by the clock and returns the scores of its hands and how long it took.
+// results finishes the round by timeouts alone, and returns the scores of its hands and how long it took.
 func (r *rig) results() (scores [][]int64, lasted uint64) {
 	r.t.Helper()
 	began, last := r.now, uint64(0)
@@ -63,7 +63,7 @@ func (r *rig) results() (scores [][]int64, lasted uint64) {
 	return scores, r.now - began
 }
 
-// A round that nobody is at ends as it would have, hand for hand, only at once.
+// A deserted table gives each hand the same scores as it would at the usual pace, only sooner.
 func TestDesertedTablesEndAlike(t *testing.T) {
 	for secret := range byte(8) {
 		slow, long := abandoned(t, secret, 0).results()
@@ -77,11 +77,11 @@ func TestDesertedTablesEndAlike(t *testing.T) {
 	}
 }
 
-// What counts as being there, and when counting begins anew.
+// The cases show which events stop or restart the countdown to desertion.
 func TestDesertion(t *testing.T) {
 	for name, c := range map[string]struct {
 		meanwhile func(r *rig)
-		deserted  bool // at the time at which it would be otherwise
+		deserted  bool // whether the table is deserted at the original deadline
 	}{
 		"nothing":        {func(*rig) {}, true},
 		"a stranger":     {func(r *rig) { r.want(r.attach(99, 1, 0), wirepb.Code_NOT_SEATED) }, true},
@@ -114,7 +114,7 @@ func TestDesertion(t *testing.T) {
 	}
 }
 
-// Who comes back finds the table at its usual pace.
+// A deserted table returns to its usual pace when a player reconnects.
 func TestDesertedNoMore(t *testing.T) {
 	r := abandoned(t, 2, desertedAfter)
 	for !r.table.Deserted() {

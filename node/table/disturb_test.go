@@ -30,7 +30,7 @@ func (w *twins) disturb() string {
 		})
 	case 2:
 		return w.both(seat, func(uint64, uint64) *tablepb.Command { return attachCommand(player, 1, 1_000_000) })
-	case 3, 4, 5: // the viewer comes back: after the last event, from far behind, or lost
+	case 3, 4, 5: // the viewer reattaches from a random event number, which may be invalid
 		seen := w.rng.Uint64N(200)
 		if seen > 150 {
 			seen = 1_000_000

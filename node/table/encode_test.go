@@ -29,7 +29,7 @@ func TestEncodedByHand(t *testing.T) {
 		if got := encodeTurn(c, 5); !bytes.Equal(got, want) {
 			t.Fatalf("turn %x, want %x", got, want)
 		}
-		want = append(encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Game{Game: payload}}), want...) // the generated code has them the other way round
+		want = append(encode(&wirepb.TableEvent{Body: &wirepb.TableEvent_Game{Game: payload}}), want...) // the generated code writes the two fields in the opposite order
 		if got := encodeGame(payload, encodeTurn(c, 5)); !bytes.Equal(got, want) {
 			t.Fatalf("game event with turn %x, want %x", got, want)
 		}

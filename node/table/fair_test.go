@@ -67,7 +67,7 @@ func TestDealIsCommittedMixedAndRevealed(t *testing.T) {
 				t.Error("the seats were told different commitments")
 			}
 			if hand == 2 && seat == 3 {
-				continue // this seat sends none
+				continue // this seat sends no nonce
 			}
 			_, next := r.open(seat)
 			nonces[hand][seat] = fmt.Appendf(nil, "nonce %d of seat %d", hand, seat)
@@ -89,7 +89,7 @@ func TestDealIsCommittedMixedAndRevealed(t *testing.T) {
 		r.finishHand()
 	}
 
-	// Up to here nobody was told a seed in any form.
+	// So far, no seat may have received a seed in any form.
 	hidden := [][]byte{secret}
 	for hand := uint32(1); hand <= 2; hand++ {
 		seed := table.HandSeed(secret, hand)
@@ -158,7 +158,7 @@ func TestNonceRefusals(t *testing.T) {
 	r.want(r.apply(both), wirepb.Code_MOVE_MALFORMED)
 	r.want(r.apply(nonceCommand(11, 1, 1, 5)), wirepb.Code_OK)
 	r.want(r.apply(nonceCommand(11, 1, 1, 6)), wirepb.Code_NUMBER_REUSED)
-	r.want(r.apply(nonceCommand(11, 2, 1, 6)), wirepb.Code_NOT_OFFERED) // only one per hand
+	r.want(r.apply(nonceCommand(11, 2, 1, 6)), wirepb.Code_NOT_OFFERED) // only one nonce per seat and hand
 	r.pass()
 	r.want(r.apply(nonceCommand(12, 1, 1, 6)), wirepb.Code_NOT_OFFERED) // already dealt
 	prompt, next := r.open(1)

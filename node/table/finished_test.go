@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// knockout is a game whose four seats drop out in turn. Its state is the number of those that have.
+// knockout is a game whose four seats drop out in turn. Its state is the number of seats that are out.
 func knockout() game.Game {
 	return typed.New(typed.Game[int, string, struct{ Out int }]{
 		Name: "knockout", MinSeats: 4, Scoring: game.Ranks,

@@ -20,10 +20,10 @@ import (
 // fixture is a game whose results are fixed in advance, in Go or as a script. The move "end" ends a hand, and "finish" finishes a seat.
 // TestReleasedHistories depends on these rules, so they must not change.
 type fixture struct {
-	scores   []int64 // of each hand, by seat
+	scores   []int64 // the scores of every hand, by seat
 	teams    [][]int
 	active   []int // nil = all seats
-	fine     int64 // with which a resignation ends the hand; 0 = the hand continues
+	fine     int64 // penalty with which a resignation ends the hand; 0 = the hand continues
 	timeout  bool  // a timeout function ends the hand
 	strength game.Strength
 	scripted bool
@@ -98,7 +98,7 @@ func (f fixture) Call(_ context.Context, r *script.Request) (*script.Reply, erro
 		return &script.Reply{Move: asJSON("end")}, nil
 	}
 	s, what := new(fixtureState), string(r.Op)
-	_ = json.Unmarshal(r.State, s) // the setup has no state, and only a move has a move
+	_ = json.Unmarshal(r.State, s) // may be empty: a setup request has no State, and only a move request has a Move
 	_ = json.Unmarshal(r.Move, &what)
 	f.act(s, r.Seat, what)
 	p := script.Position{State: asJSON(s), Public: asJSON(s), Result: s.Scores, Finished: s.Finished}
@@ -110,7 +110,7 @@ func (f fixture) Call(_ context.Context, r *script.Request) (*script.Reply, erro
 	return &script.Reply{Position: p}, nil
 }
 
-// fixtureRound is a table of a fixture, which restarts before each command.
+// fixtureRound is a table that plays a fixture, and is restored from a snapshot before each command.
 type fixtureRound struct {
 	*history
 	sent map[[2]uint64][]byte // events by player and number

@@ -43,7 +43,7 @@ func FuzzRestore(f *testing.F) {
 	})
 }
 
-// FuzzReplay replays hostile archives, as whoever reads the database may meet them.
+// FuzzReplay replays malformed archives, such as a reader of the database may find.
 func FuzzReplay(f *testing.F) {
 	r := newRig(f, `{"turns":3}`, 1)
 	r.attachAll()

@@ -22,7 +22,7 @@ import (
 // judged is bout with an AfterHand function, which ranks the seats from the last to the first.
 type judged struct {
 	boutStyle
-	ending *game.Ending // the last one that the rules were given
+	ending *game.Ending // the last Ending that was passed to the rules
 }
 
 func (j judged) places(e game.Ending, seats int) []int64 {
@@ -45,7 +45,7 @@ func (j judged) Call(ctx context.Context, r *script.Request) (*script.Reply, err
 	return &script.Reply{Places: j.places(e, r.Seats)}, err
 }
 
-// judge makes a history one of level 13, with the game judged.
+// judge switches a history to cluster level 13 and to the game type judged.
 func (h *history) judge(scripted bool) *game.Ending {
 	j := judged{h.style, new(game.Ending)}
 	h.create.Timing.Rounds.Endings, h.create.Timing.Rounds.TracksPresence = true, true
@@ -160,7 +160,7 @@ func TestHistoriesOfLevel14(t *testing.T) {
 	for seed := range uint64(30) {
 		h := newHistoryOfLevel13(t, seed)
 		h.create.Timing.Rounds.FairResults = true
-		sent := make(map[[2]uint64][]byte) // by player and number
+		sent := make(map[[2]uint64][]byte) // events by player and event number
 		for h.start(); !h.done(); {
 			e, follower := h.next(), h.restored()
 			if r, ok := h.table.Result(e.Command.GetSettled().GetHand()); ok {

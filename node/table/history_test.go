@@ -45,7 +45,7 @@ func (h *history) oneIn(n int) bool { return h.rng.IntN(n) == 0 }
 
 func oneOf[T any](h *history, values ...T) T { return values[h.rng.IntN(len(values))] }
 
-// newHistory chooses a game and a policy of cluster level 12 or below. The table begins with start.
+// newHistory chooses a game and a policy of cluster level 12 or below. Call start to create the table.
 func newHistory(t *testing.T, seed uint64) *history {
 	h := &history{T: t, rng: rand.New(rand.NewPCG(seed, 12)), now: 1000}
 	level := oneOf(h, 1, 10, 11, 11, 12, 12, 12, 12, 12, 12)

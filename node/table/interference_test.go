@@ -41,7 +41,7 @@ func (g rigged) Deal(s game.Setup) (game.Hand, error) {
 	if err != nil {
 		return nil, err
 	}
-	return g.Restore(append([]byte{0x80 + byte(s.Version)}, snapshot...)) // as hands are from version 6 on
+	return g.Restore(append([]byte{0x80 + byte(s.Version)}, snapshot...)) // from version 6 on, a snapshot starts with a version byte
 }
 
 func (g rigged) Restore(snapshot []byte) (game.Hand, error) {
@@ -52,7 +52,7 @@ func (g rigged) Restore(snapshot []byte) (game.Hand, error) {
 	return h, err
 }
 
-// twins are two tables with a pair of deals and a common clock. All seats are people's; the viewer's is
+// twins are two tables with a pair of deals and a common clock. No seat is a bot. The viewer's seat is
 // the one whose stream is compared.
 type twins struct {
 	t      testing.TB
@@ -110,7 +110,7 @@ func newTwins(t testing.TB, n uint64, leak func(game.Hand) game.Hand) *twins {
 			spec.Seats = append(spec.Seats, &linkpb.Seat{Player: p, Name: fmt.Sprint("p", p)})
 		}
 		r := &rig{t: t, now: 1000, term: 1, room: 100, spec: &tablepb.Create{Spec: spec, Timing: &tablepb.Timing{AutoMs: 500}}}
-		if n%2 == 1 { // without a reserve, for the same reason as the limits
+		if n%2 == 1 { // no time bank, so that timing does not depend on whether a seat answers
 			r.spec.Timing.Clock = &tablepb.Clock{Strength: 3}
 		}
 		if r.table, err = table.New(w.games[i], r.spec, r.now); err != nil {

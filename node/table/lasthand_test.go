@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// snapshotFor returns the view that a player gets whose last event the table does not know.
+// snapshotFor returns the view that a player gets by attaching with an invalid last event number.
 func (r fixtureRound) snapshotFor(player uint64) *wirepb.TableView {
 	r.Helper()
 	out := r.restored().Apply(table.Entry{NowMS: r.now, Command: attachCommand(player, 1, 1000)})

@@ -6,7 +6,7 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// A game that cannot end a hand against a seat loses on time by a resignation.
+// If the game cannot end a hand against a seat that runs out of time, the table resigns that seat.
 func TestEmptyBankResigns(t *testing.T) {
 	for _, bankOnly := range []bool{true, false} {
 		r := newRig(t, `{}`, 1).withClock(&tablepb.Clock{Declared: true, NoAuto: true, ReserveMs: 300, NoTurnLimit: bankOnly, Late: tablepb.Clock_LATE_RESIGN})

@@ -89,7 +89,7 @@ func TestBuildChecksAStoredHand(t *testing.T) {
 		stores, reads game.Game
 		from          table.Lineage
 		fault         string
-		state         string // if there is no fault
+		state         string // the expected state, if there is no fault
 	}{
 		"an added field":          {firstBuild(nil), widerBuild(2, 1), table.OtherBuild, "", `"Moves":1`},
 		"a renamed field":         {firstBuild(nil), renamedBuild(2), table.UnknownBuild, `lacks the state field "Moves"`, ""},
@@ -116,7 +116,7 @@ func TestBuildChecksAStoredHand(t *testing.T) {
 	}
 }
 
-// The operator learns whether a game is at fault for its own snapshot, or a release for that of another build.
+// The fault says whether the game rejected its own snapshot, or one that another build wrote.
 func TestUnreadableStateNamesItsCause(t *testing.T) {
 	for from, want := range map[table.Lineage]string{table.SameBuild: "the game's own snapshot", table.OtherBuild: "a change to a field's type"} {
 		p := pinnedMatch(t, firstBuild(nil))
@@ -150,7 +150,7 @@ func TestFollowerComparesWithAnotherBuild(t *testing.T) {
 	for name, c := range map[string]struct {
 		leader, follower game.Game
 		lineage          table.Lineage
-		state            string // of the follower afterwards; "" = it has diverged
+		state            string // the follower's state after the Check; "" = it has diverged
 		incompatible     bool
 	}{
 		"a newer follower":       {firstBuild(nil), widerBuild(2, 1), table.OtherBuild, `{"Moves":1}`, false},
@@ -243,7 +243,7 @@ func TestResignationDuringAStallTakesEffect(t *testing.T) {
 	}
 }
 
-// A replica that stands aside may lead later, and must not accept a move number again.
+// A replica that cannot play a match may become leader later, so it must track the move numbers that were used.
 func TestReplicaThatStandsAsideFollowsMoveNumbers(t *testing.T) {
 	p := pinnedMatch(t, firstBuild(nil))
 	aside := reread(t, p.table, renamedBuild(2), table.OtherBuild)

@@ -21,10 +21,10 @@ import (
 const anteStack = 6
 
 type ante struct {
-	Cards          []string // each names its player
+	Cards          []string // each card names its owner
 	Stacks, Scores []int64
 	Turn, Left     int
-	Winner, Dealt  int // Dealt counts the hands by the carried value
+	Winner, Dealt  int // Dealt counts the hands, and is passed on in the carried value
 }
 
 type anteView struct {
@@ -47,7 +47,7 @@ func anteGame() game.Game {
 		Name: "ante", MinSeats: 2, MaxSeats: 5, Scoring: game.ZeroSum, OpenSeats: true,
 		Setup: func(t typed.Table) ante {
 			s := ante{Scores: make([]int64, t.Seats), Turn: t.Dealer, Left: t.Seats, Winner: t.Rand.IntN(t.Seats)}
-			_, _ = fmt.Sscan(string(t.Carried), &s.Dealt) // there is none in the first hand
+			_, _ = fmt.Sscan(string(t.Carried), &s.Dealt) // the first hand has no carried value
 			for seat, p := range t.Players {
 				s.Cards, s.Stacks = append(s.Cards, fmt.Sprintf("card-of-%d-", p.ID)), append(s.Stacks, anteStack+t.Totals[seat])
 			}
@@ -76,13 +76,13 @@ func anteGame() game.Game {
 // guest is a player's client.
 type guest struct {
 	ticket uint64 // 0 = the coordinator has freed the player
-	last   uint64 // event
-	next   uint64 // move
+	last   uint64 // number of the last event received
+	next   uint64 // number of the next move
 	prompt uint64
 
 	seating  *wirepb.Seating
-	events   map[uint64][]byte // by number, of all stays
-	snapshot *wirepb.TableView // the last one
+	events   map[uint64][]byte // events by number, across all of the player's stays
+	snapshot *wirepb.TableView // the last snapshot received
 	released bool
 }
 
@@ -96,10 +96,10 @@ type lounge struct {
 	tickets uint64
 	guests  map[uint64]*guest
 
-	dealt    map[uint32][]game.PlayerID // by hand, as the clients were told
+	dealt    map[uint32][]game.PlayerID // each hand's players, as announced to the clients
 	results  []game.HandResult
 	stays    []game.StayEvent
-	compared int // events of replays
+	compared int // number of replayed events that were compared
 }
 
 // newLounge returns a table that has dealt its first hand, if it has enough players.

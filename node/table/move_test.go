@@ -27,7 +27,7 @@ func TestMoveRefusalsInOrder(t *testing.T) {
 		p, _ := r.open(seat)
 		r.want(r.apply(moveCommand(11+uint64(seat), 5, 1, p, 0)), wirepb.Code_OK)
 	}
-	turn, _ := r.open(1) // the dealer's
+	turn, _ := r.open(1) // the dealer's turn prompt
 	r.want(r.apply(moveCommand(12, 5, 2, turn, 1)), wirepb.Code_OK)
 	open, next := r.open(2) // odd number: the next seat may claim
 	if open == 0 || next != 2 {
@@ -270,18 +270,18 @@ func TestIdleAutoPlaySwitchesAreBounded(t *testing.T) {
 	t.Fatalf("no bound: %d entries", len(r.table.Message().GetEntries()))
 }
 
-// Only the seat itself may know that it could claim. So the others must not be told at once of auto-play
-// that the time-out of a claim has started, or the answer to one has ended.
+// Only the seat itself may know that it could claim. So if a claim's timeout starts auto-play, or its answer
+// ends auto-play, the other seats must not be notified at that moment.
 func TestClaimSwitchesAutoPlayInSecret(t *testing.T) {
 	r := newRig(t, `{"turns":20,"hold_ms":700}`, 1)
 	r.attachAll()
 	for seat := 1; seat < 4; seat++ {
 		r.answer(seat, 2)
 	}
-	r.pass()       // seat 0 does not open
+	r.pass()       // seat 0's opening prompt times out
 	r.answer(1, 3) // seat 0 may claim
 	r.pass()       // the hold
-	r.pass()       // the claim: the second time-out
+	r.pass()       // the claim times out: seat 0's second timeout
 	switches := has[*wirepb.TableEvent_AutoPlay]
 	if !r.table.Message().GetSeats()[0].GetAuto() || switches(r, 0) != 1 {
 		t.Fatal("seat 0 is not in auto-play, or does not know")
@@ -293,7 +293,7 @@ func TestClaimSwitchesAutoPlayInSecret(t *testing.T) {
 	if p, _ := r.open(0); p == 0 || switches(r, 1) != 0 {
 		t.Fatalf("the seat's turn: prompt %d, the others heard of %d switches", p, switches(r, 1))
 	}
-	r.pass() // its turn: the second time-out that the others can see
+	r.pass() // seat 0 misses its turn: the second timeout that the others can see
 	if switches(r, 0) != 1 || switches(r, 1) != 1 {
 		t.Errorf("seat 0 knows of %d switches, the others of %d", switches(r, 0), switches(r, 1))
 	}
@@ -338,7 +338,7 @@ func TestBotsDoNotGoIntoAutoPlay(t *testing.T) {
 	}
 }
 
-// A number stands for one content: for everything in the move except the epoch.
+// A resent move number must have the same content. Only the epoch and the latency may differ.
 func TestNumberStandsForOneContent(t *testing.T) {
 	change := map[string]func(m *tablepb.Move){
 		"prompt": func(m *tablepb.Move) { m.Prompt++ },
@@ -353,7 +353,7 @@ func TestNumberStandsForOneContent(t *testing.T) {
 		"nonce": func(*rig) *tablepb.Command { return nonceCommand(12, 1, 1, 7) },
 		"auto":  func(*rig) *tablepb.Command { return autoCommand(12, 1, wirepb.AutoPlay_AUTO_ON) },
 		"move": func(r *rig) *tablepb.Command {
-			r.pass() // the time for nonces
+			r.pass() // the wait for nonces times out
 			prompt, _ := r.open(1)
 			return moveCommand(12, 1, 1, prompt, 3)
 		},
@@ -371,7 +371,7 @@ func TestNumberStandsForOneContent(t *testing.T) {
 		for _, epoch := range []uint64{0, 1, 9} {
 			again := proto.CloneOf(c)
 			again.GetMove().Epoch = epoch
-			r.want(r.apply(withLag(again, 40)), wirepb.Code_OK) // lines differ, contents do not
+			r.want(r.apply(withLag(again, 40)), wirepb.Code_OK) // latency is not part of the content
 		}
 		if t.Failed() {
 			t.Fatalf("of a %s", kind)

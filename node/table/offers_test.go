@@ -128,7 +128,7 @@ func TestNoDraw(t *testing.T) {
 	p := modern(t, knockout(), 4, 0, 1, &tablepb.Rounds{DrawOffers: true}, &tablepb.Clock{})
 	p.act(3, offerDraw, accepted)
 	p.say(0, "lose")
-	p.act(2, offerDraw, notOffered) // it would give seat 0 the first place
+	p.act(2, offerDraw, notOffered) // a draw would give first place to seat 0, which has lost
 }
 
 func TestDrawKeepsTheCarriedValue(t *testing.T) {
@@ -159,11 +159,11 @@ func TestAbortOnlyBeforeMoving(t *testing.T) {
 
 	p = modern(t, takebackGame(), 2, 0, 1, &tablepb.Rounds{Aborts: true}, &tablepb.Clock{})
 	p.step()
-	p.act(0, abort, notOffered) // the timeout has moved for it
+	p.act(0, abort, notOffered) // a timeout has moved for seat 0
 
 	p = modern(t, raceTo(5), 2, 0, 2, &tablepb.Rounds{Aborts: true}, &tablepb.Clock{})
 	p.say(0, "win")
-	p.act(1, abort, notOffered) // it has lost a hand without moving
+	p.act(1, abort, notOffered) // seat 1 has lost a hand, though it never moved
 }
 
 func TestNoAbortAfterAPhaseHasMovedForTheSeat(t *testing.T) {
@@ -177,7 +177,7 @@ func TestNoAbortAfterAPhaseHasMovedForTheSeat(t *testing.T) {
 		t.Fatalf("after the phase, the view is %s", view)
 	}
 	p.act(0, abort, notOffered)
-	p.act(1, abort, accepted) // it has not had a turn
+	p.act(1, abort, accepted) // seat 1 has not had a turn
 }
 
 func TestMoveWithoutIncrement(t *testing.T) {

@@ -195,7 +195,7 @@ func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 // A replica without the game follows the leader's checkpoints, and can settle the hands for their own players.
 func TestReplicaThatCannotPlayEndsAnOpenTable(t *testing.T) {
 	l := newLounge(t, chairs(3, 0))
-	timing := l.table.Message().Timing // the table's own
+	timing := l.table.Message().Timing // shared with the table, so the next line changes the table
 	timing.Checked, timing.Pinned = true, &tablepb.Pinned{Json: true}
 	var err error
 	l.table = l.restored()
@@ -326,7 +326,7 @@ func (l *lounge) repeat(c *tablepb.Command, bound []uint64) {
 	holders := func() []uint64 {
 		return slices.DeleteFunc(slices.Clone(bound), func(p uint64) bool { return !l.table.Holds(game.PlayerID(p)) })
 	}
-	l.apply(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}) // whatever is due anyway
+	l.apply(&tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: &tablepb.Deadline{}}}) // first run the timers that are due regardless of c
 	before := holders()
 	if l.apply(c); !slices.Equal(holders(), before) {
 		l.Fatalf("%v has changed the players from %v to %v", c, before, holders())

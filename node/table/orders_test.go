@@ -33,7 +33,7 @@ func (p *party) listing(seat int) *wirepb.Match {
 	return p.table.Listing(game.PlayerID(seat+1), table.Moment{Wall: time.UnixMilli(0)})
 }
 
-// kinds names the events that a seat has received after the first few.
+// kinds names the events that a seat has received, starting at index after.
 func (p *party) kinds(seat, after int) (all []string) {
 	for _, e := range p.events[seat][after:] {
 		switch {
@@ -59,8 +59,8 @@ func TestOperatorsOrdersAtAMatch(t *testing.T) {
 	for _, c := range []struct {
 		name      string
 		command   *tablepb.Clocks
-		events    []string // of the seat that has the turn
-		days      uint64   // added so far
+		events    []string // expected events for the seat that has the turn
+		days      uint64   // days added to the deadline so far
 		paused    bool
 		announced bool // the turn's webhook is sent again
 	}{

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// greedy returns what a player may send to a table as often as it likes.
+// greedy draws a command that a player could flood the table with.
 func greedy(t *rapid.T, r *rig, player uint64) *tablepb.Command {
 	seat := int(player - 11)
 	prompt, next := r.open(seat)
@@ -36,8 +36,8 @@ func greedy(t *rapid.T, r *rig, player uint64) *tablepb.Command {
 	return &tablepb.Command{Body: &tablepb.Command_Move{Move: move}}
 }
 
-// Whatever one player sends how often, it uses up only its own part of what the table keeps: the others are told few
-// events by it, and are answered as if it had been quiet. The package's documentation has the bounds.
+// A player who floods the table uses up only that seat's share of its memory. The others receive few extra
+// events, and get the same replies as without the flood. The package documentation lists the limits.
 func TestOnePlayerFillsOnlyHisOwn(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")

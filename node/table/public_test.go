@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whoever watches a round knows at each moment what its public view was some time ago, or how the last hand has ended, whenever he has come.
+// A spectator always sees the delayed public view, or the end of the last hand, regardless of when the spectator joined.
 func TestWatch(t *testing.T) {
 	const delay = 5000
 	r := newMahjong(t, 3)
@@ -28,7 +28,7 @@ func TestWatch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var seen []*wirepb.WatchedItem // by somebody who asks now and then
+	var seen []*wirepb.WatchedItem // items received by a spectator who polls occasionally
 	var hand uint32
 	hands := 0
 	look := func(until uint64) {
@@ -73,8 +73,8 @@ func TestWatch(t *testing.T) {
 	}
 }
 
-// Who begins to watch in the middle of a hand sees it from the deal on, and the same as everybody else: a new leader need not know what the last
-// one has shown.
+// A Show that starts in the middle of a hand has the same items, from the deal on, as an earlier one. So a new leader need not know
+// what the previous leader has shown.
 func TestShowsAgree(t *testing.T) {
 	r := newMahjong(t, 5)
 	first, err := table.NewShow(r.table)
@@ -106,7 +106,7 @@ func TestShowsAgree(t *testing.T) {
 	}
 }
 
-// compare demands that who has seen these items knows exactly this of the hand.
+// compare checks that a spectator who applies the items in seen gets exactly the view want.
 func compare(t *testing.T, tb *table.Table, seen []*wirepb.WatchedItem, want []byte) {
 	t.Helper()
 	f, err := tb.Game().Follow(game.Public, tb.Rules(), nil)
@@ -129,7 +129,7 @@ func compare(t *testing.T, tb *table.Table, seen []*wirepb.WatchedItem, want []b
 	}
 }
 
-// What is kept for those who watch changes nothing in the table, and ends with them.
+// The recordings for spectators do not change the table's replicated state, and Unwatch drops them.
 func TestUnwatch(t *testing.T) {
 	r, twin := newMahjong(t, 4), newMahjong(t, 4)
 	for r.table.Phase() < tablepb.Phase_SETTLING {
@@ -152,7 +152,7 @@ func TestUnwatch(t *testing.T) {
 	}
 }
 
-// Who practises with bots is not watched.
+// A practice table allows no spectators.
 func TestPracticeIsNotShown(t *testing.T) {
 	r := newRig(t, `{"turns":3}`, 1)
 	for _, seat := range r.spec.Spec.Seats[1:] {
@@ -164,7 +164,7 @@ func TestPracticeIsNotShown(t *testing.T) {
 	}
 }
 
-// Nor is who does not want it, also once the table was restored.
+// A table created as Unwatched allows no spectators, even after a restore.
 func TestUnwatched(t *testing.T) {
 	r := newRig(t, `{"turns":3}`, 1)
 	r.spec.Timing.Unwatched, r.spec.Timing.WatchS = true, 10

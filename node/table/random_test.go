@@ -116,7 +116,7 @@ func TestRandomLogs(t *testing.T) {
 			rt.Fatal(err)
 		}
 		r.table, first = first, r.table
-		follower, err := table.Restore(state(t, r.table), games) // nobody hears what it says
+		follower, err := table.Restore(state(t, r.table), games) // applies entries without output (Entry.Unheard)
 		if err != nil {
 			rt.Fatal(err)
 		}

@@ -85,7 +85,7 @@ func playRatedRound(t *testing.T, seed uint64) ratedRound {
 	return r
 }
 
-// order returns the property that applies to the seats that have stayed, and their merits; nil = the round is unrated.
+// order names the rating rule for the seats that have not resigned, and returns their merits (higher is better); nil = unrated.
 func (r ratedRound) order() (property string, merits []int64) {
 	for _, place := range r.ended.Places {
 		merits = append(merits, -int64(place))
@@ -126,7 +126,7 @@ func (r ratedRound) order() (property string, merits []int64) {
 
 func (r ratedRound) conceded() bool { return r.ended.Ending == wirepb.Ending_ENDING_RESIGNATION }
 
-// ledger is a real database.
+// ledger settles hands in a real database.
 type ledger struct {
 	*testing.T
 	store *gormstore.Store

@@ -64,7 +64,7 @@ func newHistoryOfLevel13(t *testing.T, seed uint64) *history {
 	return h
 }
 
-// record plays a history, and writes all that leaves the table.
+// record plays a history, and writes all of the table's output to w.
 func (h *history) record(w io.Writer) {
 	h.start()
 	follower := h.replicaWithoutGame()
@@ -81,7 +81,7 @@ func (h *history) record(w io.Writer) {
 			write(w, p.Seat, p.Session, p.Epoch, int(p.Kind), p.Number, p.Payload, p.AgeMS)
 		}
 		m := h.table.Message()
-		m.Inherited = false // each replica has its own
+		m.Inherited = false // this field may differ between replicas
 		write(w, out.Answer.MS, out.Answer.Secret, out.Void != "", out.Ended, m)
 		h.recordDuties(w)
 		h.recordPlayer(w, game.PlayerID(1+len(h.log)%historyPlayers))

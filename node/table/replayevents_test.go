@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkRetold demands that what a hand is retold as is what its seats were told, in that order, and how it ended.
+// checkRetold checks that Retell returns the events that the seats received, in order, and the hand's result.
 func checkRetold(t *testing.T, archive []byte, g game.Game, streams [][]table.StreamEvent) {
 	t.Helper()
 	told, err := table.Retell(archive, func(name string) (game.Game, bool) { return g, name == g.Name() })
@@ -57,7 +57,7 @@ func checkRetold(t *testing.T, archive []byte, g game.Game, streams [][]table.St
 	checkPlain(t, archive, g, told)
 }
 
-// checkPlain demands that the same happens without the table, as of an uploaded hand, and that nobody is named there.
+// checkPlain checks that the hand replays the same from a plain archive, the form of uploaded hands, and that this names no player.
 func checkPlain(t *testing.T, archive []byte, g game.Game, want *table.Told) {
 	t.Helper()
 	games := func(name string) (game.Game, bool) { return g, name == g.Name() }

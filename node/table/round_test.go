@@ -192,7 +192,7 @@ func TestNextHandWaitsForSettlementRoom(t *testing.T) {
 	r := newRig(t, ``, 2)
 	r.spec.Timing.IntermissionMs = 0
 	r.attachAll()
-	r.room = 1 // this hand uses it up
+	r.room = 1 // the shard has room for only one unsettled hand
 	r.finishHand()
 	r.room = 0
 	for range 3 {

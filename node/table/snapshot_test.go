@@ -53,7 +53,7 @@ var notStored = map[string]string{
 	"Table.round.record.packed":         "the same",
 }
 
-// anySeat makes a path fit notStored.
+// anySeat removes seat indexes from a field path, to match the keys of notStored.
 var anySeat = strings.NewReplacer("[0]", "[]", "[1]", "[]", "[2]", "[]", "[3]", "[]")
 
 // The test finds a field that the snapshot leaves out or confuses with another, also one that is added
@@ -75,7 +75,7 @@ func TestSnapshotHoldsEveryField(t *testing.T) {
 		restored := make(map[string]reflect.Value)
 		leaves("Table", reflect.ValueOf(got).Elem(), func(path string, v reflect.Value) { restored[path] = v })
 		leaves("Table", reflect.ValueOf(tb).Elem(), func(path string, v reflect.Value) {
-			if paths++; strings.HasSuffix(path, ".stream.bytes") || strings.HasSuffix(path, ".Bot") { // made of the events, and of the player
+			if paths++; strings.HasSuffix(path, ".stream.bytes") || strings.HasSuffix(path, ".Bot") { // derived from the events and from the player id
 				return
 			}
 			if w := restored[path]; !sameLeaf(v, w) {
@@ -100,7 +100,7 @@ func TestSnapshotHoldsEveryField(t *testing.T) {
 		switch {
 		case path == "Table.terms.timing": // nil is restored as an empty Timing
 			continue
-		case strings.HasSuffix(path, ".stream.events"), strings.HasSuffix(path, ".stream.times"): // one belongs to the other
+		case strings.HasSuffix(path, ".stream.events"), strings.HasSuffix(path, ".stream.times"): // events and times must have the same length
 			continue
 		case strings.HasSuffix(path, ".Prompt.Number"):
 			continue // number 0 means no prompt, so the prompt's other fields are not stored
@@ -139,7 +139,7 @@ func filled(t *testing.T) *Table {
 	return tb
 }
 
-// startClockAgain is startClock for a clock that has a state.
+// startClockAgain is like startClock, but keeps the clock's state.
 func (t *Table) startClockAgain() {
 	c := t.clock
 	t.startClock()
@@ -160,7 +160,7 @@ func leaves(path string, v reflect.Value, f func(path string, v reflect.Value)) 
 	case v.Kind() == reflect.Struct:
 		for i := range v.NumField() {
 			field := v.Field(i)
-			field = reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem() // they are unexported
+			field = reflect.NewAt(field.Type(), unsafe.Pointer(field.UnsafeAddr())).Elem() // makes an unexported field settable
 			leaves(path+"."+v.Type().Field(i).Name, field, f)
 		}
 	default:

@@ -25,7 +25,7 @@ type rig struct {
 	now    uint64
 	term   uint64
 	room   int
-	pushed [4][]table.Push // to the seat, all of them
+	pushed [4][]table.Push // all pushes so far, by seat
 	out    table.Output
 	log    []table.Entry
 	spec   *tablepb.Create
@@ -50,7 +50,7 @@ func newRig(t testing.TB, rules string, hands uint32, players ...uint64) *rig {
 	return r.begin()
 }
 
-// begin makes the rig's table anew.
+// begin creates a new table from the rig's spec.
 func (r *rig) begin() *rig {
 	r.t.Helper()
 	var err error
@@ -60,23 +60,23 @@ func (r *rig) begin() *rig {
 	return r
 }
 
-// withClock makes the rig's table anew with a clock; nil = none.
+// withClock recreates the rig's table with a clock; nil = none.
 func (r *rig) withClock(c *tablepb.Clock) *rig {
 	r.t.Helper()
 	r.spec.Timing.Clock = c
 	return r.begin()
 }
 
-// clocks are what random tables have; the first is that of level 1.
+// clocks are the clock settings for randomized tests. nil is a table of cluster level 1.
 var clocks = []*tablepb.Clock{nil, {ReserveMs: 300, Strength: 2}, {}, {ReserveMs: 20_000}, {ReserveMs: 300, Untimed: true}}
 
-// declaredClocks are those of tables from level 11 on.
+// declaredClocks are clock settings of tables from cluster level 11 on.
 var declaredClocks = []*tablepb.Clock{
 	{Declared: true, ReserveMs: 300}, {Declared: true, ReserveMs: 300, HiddenClocks: true}, {Declared: true, Untimed: true},
 	{Declared: true, ReserveMs: 4000, IncrementMs: 100, NoTurnLimit: true, NoAuto: true},
 }
 
-// withLag says that a command came over a line with this round trip.
+// withLag sets the sender's round-trip time in a command.
 func withLag(c *tablepb.Command, ms uint32) *tablepb.Command {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_Move:
@@ -95,7 +95,7 @@ func readyCommand(player, number uint64, hand uint32) *tablepb.Command {
 
 func (r *rig) apply(c *tablepb.Command) *table.Reply {
 	r.t.Helper()
-	c = proto.CloneOf(c) // some are shared by tests that run in parallel
+	c = proto.CloneOf(c) // parallel tests share some commands
 	c.Table = uint64(tableID)
 	raw, err := proto.Marshal(c)
 	if err != nil {
@@ -112,7 +112,7 @@ func (r *rig) apply(c *tablepb.Command) *table.Reply {
 	return r.out.Reply
 }
 
-// methodOf is the method that a command is the call of, if any.
+// methodOf returns the client method that causes a command, if any.
 func methodOf(c *tablepb.Command) string {
 	switch c.GetBody().(type) {
 	case *tablepb.Command_Move:

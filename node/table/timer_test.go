@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Only time-outs in a row count; the cases say what interrupts a row.
+// Only consecutive timeouts start auto-play. The cases show what resets the count.
 func TestTimeoutsInARow(t *testing.T) {
 	for name, c := range map[string]struct {
 		between func(r *rig)
@@ -35,7 +35,7 @@ func TestTimeoutsInARow(t *testing.T) {
 		for _, seat := range []int{0, 2, 3} {
 			r.answer(seat, 0)
 		}
-		r.pass() // seat 1 does not open, and it is the dealer
+		r.pass() // seat 1's opening times out; as the dealer, it has the next prompt too
 		switches := has[*wirepb.TableEvent_AutoPlay](r, 1)
 		c.between(r)
 		asked := has[*wirepb.TableEvent_AutoPlay](r, 1)

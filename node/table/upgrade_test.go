@@ -11,13 +11,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// newer is the game of a later build, which tells the seats other things.
+// newer is version 2 of the tiny game. It stands for a later build, whose events may differ.
 type newer struct{ tabletest.Game }
 
 func (newer) Version() uint32 { return 2 }
 
-// TestUpgrade: what an earlier version of the game told is not told again. A client that returns is given
-// the view, its numbers go on, and the hand is played to its end.
+// After an upgrade, the events of the earlier game version are not resent. A returning client gets a
+// snapshot, the numbering continues, and the hand is played to its end.
 func TestUpgrade(t *testing.T) {
 	r := newRig(t, ``, 2)
 	r.attachAll()
@@ -42,7 +42,7 @@ func TestUpgrade(t *testing.T) {
 		if v := checkSnapshot(t, r, last); v.GetHand() != 2 {
 			t.Errorf("view %v", v)
 		}
-		r.want(r.attach(12, 1, last), wirepb.Code_OK) // has missed nothing
+		r.want(r.attach(12, 1, last), wirepb.Code_OK) // this client has missed no event
 		if len(r.out.Pushes) != 0 {
 			t.Errorf("pushes %v", r.out.Pushes)
 		}

@@ -19,10 +19,10 @@ type listener struct {
 	view   wirepb.TableView // without the parts that events do not contain: the game's own view, numbers
 	prompt map[uint64]*wirepb.Prompt
 	last   uint64
-	turn   *wirepb.Turn // the newest one
+	turn   *wirepb.Turn // the last Turn received
 }
 
-// left is what is left of a limit and a reserve of which so much is gone.
+// left returns the remaining limit and time bank after gone ms.
 func left(gone uint64, limit, reserve uint32) (uint32, uint32) {
 	all := uint64(limit) + uint64(reserve)
 	switch {
@@ -102,7 +102,7 @@ func (l *listener) hear(t *rapid.T, e table.StreamEvent) {
 	}
 }
 
-// A seat's snapshot says the same as its stream, no more and no less, whatever has happened.
+// After any sequence of commands, a seat's snapshot has exactly the information of its event stream.
 func TestViewSaysWhatTheStreamSaid(t *testing.T) {
 	phases := make(map[tablepb.Phase]bool)
 	rapid.Check(t, func(rt *rapid.T) {
@@ -148,7 +148,7 @@ func TestViewSaysWhatTheStreamSaid(t *testing.T) {
 				if h := r.table.Hand(); h != nil {
 					want.Game = h.View(i)
 				}
-				// The turn is over when nobody is openly asked any more.
+				// The turn is over once no seat has a public prompt.
 				if m := r.table.Message(); m.GetTurn() != nil {
 					want.Turn = proto.CloneOf(l.turn)
 					want.Turn.LimitMs, want.Turn.ReserveMs = left(r.now-m.GetTurn().GetOpenedMs(), l.turn.GetLimitMs(), l.turn.GetReserveMs())
@@ -189,7 +189,7 @@ func TestViewSaysWhatTheStreamSaid(t *testing.T) {
 	}
 }
 
-// Everything that a seat is told from the beginning to the end.
+// The test checks a seat's complete event stream for one round.
 func TestStreamOfARound(t *testing.T) {
 	r := newRig(t, `{"turns":3,"hold_ms":700}`, 1, 11, 12, 13, 0)
 	if e := r.table.Events(2, 0); len(e) != 2 || event(t, e[0].Payload).GetOpened() == nil || event(t, e[1].Payload).GetCommitted().GetHand() != 1 {
@@ -234,7 +234,7 @@ func TestStreamOfARound(t *testing.T) {
 			t.Errorf("seat %d was told %q, want %q", seat, got, want)
 		}
 		end := event(t, lastOf[*wirepb.TableEvent_HandEnded](r, seat).Payload).GetHandEnded()
-		// Base units: 2 from each for seat 1, 3 from each for seat 2, one of them claimed; times the stake.
+		// Seat 1 takes 2 from each other seat, seat 2 takes 3, and seat 1 claims 1 from seat 2. The stake is 5.
 		if scores := []int64{-25, 20, 30, -25}; !slices.Equal(end.GetScores(), scores) || !slices.Equal(end.GetTotals(), scores) {
 			t.Errorf("scores %v, totals %v", end.GetScores(), end.GetTotals())
 		}

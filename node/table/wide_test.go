@@ -26,8 +26,8 @@ type party struct {
 	table   *table.Table
 	now     uint64
 	numbers []uint64
-	events  [][]*wirepb.TableEvent // pushed, by seat
-	stamps  [game.MaxSeats][]stamp // of events
+	events  [][]*wirepb.TableEvent // pushed events, by seat
+	stamps  [game.MaxSeats][]stamp // number and time of each pushed event, by seat
 	results []game.HandResult
 }
 

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxAnswer bounds the notices in one answer, in bytes, so that play does not wait behind them on the link.
+// maxAnswer limits the bytes of notices in one reply, so that game traffic does not queue behind them on the link.
 const maxAnswer = 64 << 10
 
 // gateway is a subscribed gateway process.

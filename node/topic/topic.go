@@ -24,7 +24,7 @@ const (
 	Lobby = "lobby" // for the players that have entered the lobby
 )
 
-// Config has no defaults for Node, Ask and Linked.
+// Config configures Topics. Node, Ask and Linked are required.
 type Config struct {
 	Node string
 	// Ask sends a request to another node. Linked reports whether there is a link to it.
@@ -41,7 +41,7 @@ type Config struct {
 	Logger     *slog.Logger // default none
 }
 
-// Stats counts since the start of the process.
+// Stats has the current numbers of players and gateways, and counters since the start of the process.
 type Stats struct {
 	Players   int    `json:"players"`   // online players whose home is this node
 	Gateways  int    `json:"gateways"`  // subscribed gateways
@@ -50,7 +50,7 @@ type Stats struct {
 	Dropped   uint64 `json:"dropped"`   // times that a gateway did not keep up
 }
 
-// Topics is safe for concurrent use.
+// Topics delivers one node's notices and tracks its players' presence. It is safe for concurrent use.
 type Topics struct {
 	cfg   Config
 	homes atomic.Pointer[ring.Ring] // nil = no member list yet
@@ -63,7 +63,7 @@ type Topics struct {
 	news     map[game.PlayerID]time.Time // when to report each player's pending presence change
 }
 
-// New checks cfg.
+// New validates cfg, fills in its defaults and returns a Topics.
 func New(cfg Config) (*Topics, error) {
 	if cfg.Node == "" || cfg.Ask == nil || cfg.Linked == nil {
 		return nil, errors.New("topic: Node, Ask and Linked are required")

@@ -18,13 +18,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// cluster is some nodes that reach each other unless cut.
+// cluster is a set of nodes that can call each other, except for those in cut.
 type cluster struct {
 	nodes map[string]*Topics
-	cut   map[string]bool // nodes that nobody reaches
+	cut   map[string]bool // unreachable nodes
 
 	mu      sync.Mutex
-	changes []string // what Changed was told
+	changes []string // the calls of Config.Changed
 }
 
 func newCluster(t *testing.T, names ...string) *cluster {
@@ -59,7 +59,7 @@ func newCluster(t *testing.T, names ...string) *cluster {
 	return c
 }
 
-// said returns what Changed was told since the last time.
+// said returns and clears the recorded calls of Config.Changed.
 func (c *cluster) said() []string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -68,7 +68,7 @@ func (c *cluster) said() []string {
 	return said
 }
 
-// follower is a gateway that follows at one node.
+// follower is a fake gateway that polls one node.
 type follower struct {
 	name        string
 	node        *Topics
@@ -88,7 +88,7 @@ func (g *follower) call(topics []string, followers ...*linkpb.Follower) {
 	})
 }
 
-// heard returns the players and topics of all answers since the last time.
+// heard returns the players and topics in the replies received since its last call.
 func (g *follower) heard() (all []string) {
 	for _, m := range g.answers {
 		if m.Anew {
@@ -123,7 +123,7 @@ func want(t *testing.T, what string, got []string, want ...string) {
 	}
 }
 
-// A call is answered once there is something to hear, and what comes meanwhile waits for the next one.
+// A poll is answered as soon as there is a notice. Notices that arrive between polls wait for the next poll.
 func TestFollow(t *testing.T) {
 	c := newCluster(t, "a")
 	g := &follower{name: "gateway", node: c.nodes["a"], run: 1}
@@ -143,7 +143,7 @@ func TestFollow(t *testing.T) {
 	}
 }
 
-// Players hear a notice at whichever node it is said, whichever is their home, once each.
+// Each player receives a notice exactly once, whichever node sends it and whichever is the player's home node.
 func TestTell(t *testing.T) {
 	c := newCluster(t, "a", "b", "c")
 	var gateways []*follower
@@ -188,7 +188,7 @@ func TestTell(t *testing.T) {
 	}
 }
 
-// A gateway that does not reach a player's home has taken the next one. He is found there, as long as his home says that he is not with it.
+// A gateway that cannot reach a player's home node uses the next on the ring. The player is found there if the home node has no entry.
 func TestSecondHome(t *testing.T) {
 	c := newCluster(t, "a", "b", "c")
 	first := c.nodes["a"].home(7, "")
@@ -207,7 +207,7 @@ func TestSecondHome(t *testing.T) {
 	}
 }
 
-// Who comes and goes is told; a short absence, another gateway and an older session are not.
+// Changed reports players going online and offline, but not a short absence, a change of gateway or an older session.
 func TestChanged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, "a")
@@ -242,7 +242,7 @@ func TestChanged(t *testing.T) {
 	})
 }
 
-// A gateway that does not call, or calls out of turn, begins anew, and costs no more than its bound.
+// A gateway that stops polling, or polls out of sequence, must subscribe again. Its queue never exceeds MaxPending.
 func TestAnew(t *testing.T) {
 	c := newCluster(t, "a")
 	g := &follower{name: "gateway", node: c.nodes["a"], run: 1}
@@ -266,7 +266,7 @@ func TestAnew(t *testing.T) {
 	want(t, "after a long silence", g.heard(), "anew")
 }
 
-// A key counts as accepted once each gateway that names its keys has named it.
+// A key counts as accepted once every gateway that reports its keys has listed it.
 func TestAcceptedKeys(t *testing.T) {
 	node := newCluster(t, "node-1").nodes["node-1"]
 	number := make(map[string]uint64)

@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// fake is a cluster that notes what it is asked for.
+// fake is a Cluster that records its calls.
 type fake struct {
 	mu    sync.Mutex
 	asked []string
@@ -150,7 +150,7 @@ func (f *fake) LogLevels(_ context.Context, w operator.Verbosity) ([]operator.Lo
 
 const token = "0123456789abcdef"
 
-// serve runs a server until the test ends. text is its file of tokens, "" = none.
+// serve runs a server until the test ends. text is the content of its token file; "" = no file.
 func serve(t *testing.T, text string) (*fake, *Server, string) {
 	t.Helper()
 	f := new(fake)
@@ -177,7 +177,7 @@ func serve(t *testing.T, text string) (*fake, *Server, string) {
 	return f, s, cfg.TokenFile
 }
 
-// TestClientAndServer: whatever the client is asked for reaches the cluster as it was meant, and so does the answer.
+// Each Client call reaches the cluster with its arguments intact, and returns the cluster's reply.
 func TestClientAndServer(t *testing.T) {
 	f, s, _ := serve(t, token)
 	c := Client{Addr: s.Addr(), Token: token}
@@ -256,13 +256,13 @@ func TestClientAndServer(t *testing.T) {
 	}
 }
 
-// TestStrangers: nobody gets through who is a page elsewhere, has no token, or says what is not understood.
+// The server rejects cross-origin, unauthenticated and malformed requests.
 func TestStrangers(t *testing.T) {
 	const drains = `{"node":"node-1"}`
 	for name, c := range map[string]struct {
 		method, path, body string
-		header             map[string]string // Host too
-		open               bool              // the server wants no token
+		header             map[string]string // request headers, which may include Host
+		open               bool              // the server requires no token
 		status             int
 	}{
 		"a token":          {status: 200},
@@ -345,7 +345,7 @@ func TestStrangers(t *testing.T) {
 	}
 }
 
-// TestTokensChange: who is taken out of the file is out, and a file that others can read lets nobody in.
+// A token stops working once it is removed from the file. If other users can read the file, all requests are rejected.
 func TestTokensChange(t *testing.T) {
 	_, s, file := serve(t, token)
 	c := Client{Addr: s.Addr(), Token: token}
@@ -370,7 +370,7 @@ func TestTokensChange(t *testing.T) {
 	}
 }
 
-// TestOpen: what others can reach takes a token, and a file without a good one is refused at once.
+// New requires a token file for a non-loopback address, and rejects a file without a valid token.
 func TestOpen(t *testing.T) {
 	for text, good := range map[string]bool{"": false, "short": false, "a b " + token: false, "# " + token: false, token: true, "bob " + token: true} {
 		file := filepath.Join(t.TempDir(), "tokens")

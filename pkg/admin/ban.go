@@ -44,7 +44,7 @@ func (c Client) BanFor(ctx context.Context, player game.PlayerID, lasts time.Dur
 	return out.Resigned, out.Kept, err
 }
 
-// ban takes the same body as a mute.
+// ban serves POST ban, whose request body has the same fields as that of POST mute.
 func (s *Server) ban(ctx context.Context, b mute) (any, error) {
 	if b.LastsMS < 0 || b.LastsMS > math.MaxInt64/int64(time.Millisecond) {
 		return nil, badRequest("unsupported duration of a ban")

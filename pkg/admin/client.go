@@ -322,7 +322,7 @@ func (c Client) refusal(status string, text []byte) error {
 	}
 	switch code, known := wirepb.Code_value[p.Code]; {
 	case p.Code == wirepb.Code_NOT_LEADER.String():
-		// The rest says why each node did not answer, such as a revoked certificate.
+		// The rest of the detail says why each node did not answer, such as a revoked certificate.
 		if reasons, ok := strings.CutPrefix(p.Detail, operator.ErrNoLeader.Error()+"\n"); ok {
 			return errors.Join(operator.ErrNoLeader, errors.New(reasons))
 		}

@@ -74,7 +74,7 @@ type (
 	logLevel struct {
 		Level     string   `json:"level"`
 		LastsMS   int64    `json:"lasts_ms,omitempty"`  // 0 = until the processes exit
-		Processes []string `json:"processes,omitempty"` // none = all
+		Processes []string `json:"processes,omitempty"` // empty = all processes
 	}
 	admit struct {
 		Node   string `json:"node"`

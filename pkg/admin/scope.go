@@ -18,7 +18,8 @@ const (
 // scopeHeader tells the dashboard the scope of its token.
 const scopeHeader = "Teahouse-Scope"
 
-// moderationPosts omits "reset": a recovery code gives access to an account, and so to its seat at a running table.
+// moderationPosts are the POST routes that a moderation token may call. It omits "reset": a recovery code gives access to an account,
+// and so to its seat at a running table.
 var moderationPosts = []string{
 	"ban", "unban", "kick", "mute", "unmute", "announce",
 	"rpc/search", "rpc/player", "rpc/reports", "rpc/resolve", "rpc/evidence", "rpc/clips", "rpc/remove-clip", "rpc/messages",

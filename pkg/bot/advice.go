@@ -10,7 +10,7 @@ import (
 // Advice evaluates a hand as it stands after a discard.
 type Advice struct {
 	Discard mahjong.Kind // the discard that leads to this hand, or NoKind
-	Shanten int          // tiles away from waiting: 0 = waiting
+	Shanten int          // tiles needed until the hand is waiting (one tile from a win); 0 = waiting
 	Useful  mahjong.KindSet
 	Tiles   int // tiles of the useful kinds, excluding those that the hand holds
 }

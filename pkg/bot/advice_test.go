@@ -43,7 +43,7 @@ func TestAdvise(t *testing.T) {
 	}
 }
 
-// A hand that waits by the engine's own look-up has shanten 0, and its waits are the useful kinds.
+// If the rules engine finds a hand waiting, Advise gives it shanten 0 and lists its winning tiles as the useful kinds.
 func TestAdviceAgreesWithWaits(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := mahjong.Shape{Void: mahjong.Tiao}

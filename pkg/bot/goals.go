@@ -66,7 +66,7 @@ func (o *outlook) goal(f form, suits, shanten, rounds int) float64 {
 	if suits&(suits-1) == 0 {
 		fan += oneSuitFan
 	}
-	shanten = max(shanten, 1) // a hand that waits already is valued by its waits
+	shanten = max(shanten, 1) // ladder.from needs 1 or more; outlook.waiting values a hand at 0
 	return o.ladder(f, suits, fan, rounds).from(&o.prospects, shanten, o.nearer(f, suits, shanten), rounds)
 }
 

@@ -153,7 +153,7 @@ func (o *outlook) whyHand(least int, h *Hint) {
 		h.Why, h.Aim = Higher, aim
 		return
 	}
-	if away > least || away == 0 { // 0: it waits only for tiles that it holds itself
+	if away > least || away == 0 { // away == 0: the hand already holds every copy of its winning tiles
 		h.Why = Promising
 		return
 	}

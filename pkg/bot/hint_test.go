@@ -9,8 +9,8 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// TestHintsAreTrue asks for a hint at every prompt of whole hands. The answer is that of Choose, and what is said of the own
-// hand is compared with the rules and with Advise, which know nothing of the strong player's reasons.
+// TestHintsAreTrue asks for a hint at every prompt of whole hands. The hint must match Choose, and its claims about the player's
+// hand are checked against the rules and Advise, which are independent of the strong player's reasons.
 func TestHintsAreTrue(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
@@ -85,7 +85,7 @@ func checkHint(t *testing.T, rules mahjong.Rules, view *mahjong.View, h bot.Hint
 			fail("there is nothing to compare with")
 		}
 	case bot.Ready:
-		if h.Command.Action == mahjong.ActPeng { // its discard is not said
+		if h.Command.Action == mahjong.ActPeng { // the hint does not name the discard after the peng, so try each
 			for _, d := range bot.AdviseDiscards(after) {
 				if d.Shanten == 0 {
 					return

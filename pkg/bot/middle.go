@@ -9,7 +9,7 @@ type middle struct{ memo *memo }
 func (*middle) swap(view *mahjong.View) [3]mahjong.Tile { return chooseSwap(view.Hand) }
 func (*middle) void(view *mahjong.View) mahjong.Suit    { return chooseVoid(view.Hand) }
 
-// turn wins, gangs or discards.
+// turn wins if it can, else declares a gang (four of a kind) that does not set the hand back, else discards.
 func (m *middle) turn(view *mahjong.View, c *mahjong.Command) {
 	p := &view.Prompt
 	h := newHolding(view, m.memo)
@@ -38,7 +38,7 @@ func (m *middle) turn(view *mahjong.View, c *mahjong.Command) {
 	c.Action, c.Tile = mahjong.ActDiscard, discard
 }
 
-// claim wins when it can, and makes a meld if that brings the hand nearer.
+// claim wins if it can. Otherwise it takes a gang that does not set the hand back, or a peng that improves it.
 func (m *middle) claim(view *mahjong.View) mahjong.Action {
 	p := &view.Prompt
 	if p.Hu {

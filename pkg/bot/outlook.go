@@ -44,7 +44,7 @@ func (o *outlook) value(rounds int) float64 {
 	return (1-doubt)*best + doubt*nearest
 }
 
-// shanten is that of the nearest win: the plain form or seven pairs.
+// shanten returns how many tiles the hand is from waiting, in the plain form or as seven pairs, whichever is nearer.
 func (o *outlook) shanten() int {
 	s := o.plainShanten(7)
 	if len(o.melds) == 0 {

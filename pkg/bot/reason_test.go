@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// What a hint says of risks and of better answers is what the evaluation found.
+// A hint's claims about risks and better answers match the strong player's evaluation.
 func TestReasonsFollowTheEvaluation(t *testing.T) {
 	rules := mahjong.DefaultRules()
 	p := New(game.Strong, rules)

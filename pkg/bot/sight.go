@@ -10,7 +10,7 @@ import (
 // expect of the others.
 type sight struct {
 	me      int
-	missing mahjong.Suit // the own void suit
+	missing mahjong.Suit // this seat's void suit
 	wall    int
 	unseen  mahjong.Counts
 	rivals  []rival // opponents still in play
@@ -29,7 +29,7 @@ type rival struct {
 	concealed int
 	discarded mahjong.KindSet
 	ready     float64 // chance that it is waiting
-	loss      float64 // points lost if it wins by a discard, in units of the base
+	loss      float64 // expected cost of discarding its winning tile, in multiples of the base score
 }
 
 func newSight(view *mahjong.View) *sight {
@@ -215,7 +215,7 @@ func (r *rival) release(k mahjong.Kind) float64 {
 	}
 }
 
-// danger is what a discard of kind k costs, in units of the base.
+// danger returns the expected loss from an opponent winning on a discard of kind k, in multiples of the base score.
 func (s *sight) danger(k mahjong.Kind) float64 {
 	cost := 0.0
 	for i := range s.rivals {

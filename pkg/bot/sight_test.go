@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// countByID marks each tile that a view shows. Views of the engine tell tiles of a kind apart.
+// countByID counts the unseen tiles by their ids, which the engine's views have for each copy of a kind.
 func countByID(view *mahjong.View) (unseen mahjong.Counts) {
 	var seen [mahjong.NumTiles]bool
 	see := func(tiles ...mahjong.Tile) {
@@ -43,7 +43,7 @@ func countByID(view *mahjong.View) (unseen mahjong.Counts) {
 	return unseen
 }
 
-// From kinds alone a player counts the unseen tiles as if it could tell them apart.
+// Counting the unseen tiles by kind, as the bot does, gives the same result as counting them by id.
 func TestUnseen(t *testing.T) {
 	met := make(map[mahjong.How]int)
 	robbed := 0

@@ -29,10 +29,10 @@ type ladder [farthest + 1][longest + 1]float64
 
 // prospects holds the gains and costs of future rounds that do not depend on the bot's own hand.
 type prospects struct {
-	again   bool    // a win does not end the play
+	again   bool    // a winner keeps playing and can win again
 	keep    float64 // discount factor for the next round's value
 	cost    float64 // expected loss to opponents' wins in each round before winning
-	penalty float64 // for a hand that is not waiting when the wall is empty
+	penalty float64 // loss for a hand that is not waiting when the wall is empty
 }
 
 // climb returns a hand's expected value one round earlier. That round improves the hand to the value better with

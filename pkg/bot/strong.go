@@ -11,7 +11,7 @@ type strong struct {
 	rules mahjong.Rules
 	memo  *memo
 	di    float64 // bonus per payer for a self-draw
-	zimo  int     // fan of a self-draw
+	zimo  int     // extra fan (scoring doubles) for a self-draw
 }
 
 func newStrong(rules mahjong.Rules, m *memo) *strong {
@@ -104,7 +104,7 @@ func (o *outlook) discard(may []mahjong.Tile) (mahjong.Tile, float64) {
 	choice, best := may[0], 0.0
 	last := mahjong.Kind(mahjong.NumKinds)
 	first := true
-	kept, known := 0.0, false // the value without any of the void tiles
+	kept, known := 0.0, false // caches the hand's value, which is the same for every void-suit discard
 	for _, t := range may {
 		k := t.Kind()
 		if k == last {
@@ -130,7 +130,7 @@ func (o *outlook) discard(may []mahjong.Tile) (mahjong.Tile, float64) {
 	return choice, best
 }
 
-// gang values a gang of kind k: the money, and the hand with one more draw.
+// gang returns the value of declaring a gang (four of a kind) of k: its payment, plus the resulting hand with one more draw.
 func (o *outlook) gang(k mahjong.Kind, how mahjong.MeldKind) float64 {
 	after := *o
 	after.melds = append(make([]mahjong.MeldShape, 0, 4), o.melds...)
@@ -149,7 +149,7 @@ func (o *outlook) gang(k mahjong.Kind, how mahjong.MeldKind) float64 {
 	return settled*o.money(how) + after.value(o.rounds()+1)
 }
 
-// money is what a gang pays.
+// money returns the payment for a gang, in multiples of the base score.
 func (o *outlook) money(how mahjong.MeldKind) float64 {
 	switch how {
 	case mahjong.BuGang:
@@ -220,8 +220,8 @@ func (o *outlook) discards(hand []mahjong.Tile, k mahjong.Kind) []mahjong.Tile {
 	return others
 }
 
-// patience is below 1 because a win is certain while the alternative is the best of several
-// guesses.
+// patience discounts the value of playing on when a win is offered: the win is certain, while the
+// alternative is the best of several estimates.
 const patience = 0.9
 
 // settled is the share of a gang's money that its owner keeps: a discard may lose it, and a hand

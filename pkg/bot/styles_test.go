@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// hold makes a hand of any size; the tiles of a kind are its lowest.
+// hold parses a hand of any size, using the lowest tile ids of each kind.
 func hold(t *testing.T, text string) (hand []mahjong.Tile) {
 	t.Helper()
 	var ranks []int
@@ -35,7 +35,7 @@ func hold(t *testing.T, text string) (hand []mahjong.Tile) {
 
 func kindOf(t *testing.T, text string) mahjong.Kind { return hold(t, text)[0].Kind() }
 
-// What a beginner does with what it is offered.
+// The weak bot takes every win or meld that it is offered.
 func TestWeakTakesWhatIsOffered(t *testing.T) {
 	p := bot.New(game.Weak, mahjong.DefaultRules())
 	for _, c := range []struct {
@@ -76,8 +76,8 @@ func TestWeakDiscardsWhatStandsAlone(t *testing.T) {
 	for text, want := range map[string]string{
 		"123m456m789m11p23p9s": "9s", // the only one without a neighbour
 		"11m22m33m9m":          "9m",
-		"11m55m9m8m":           "1m", // a pair is as good as two neighbours, of equals the first
-		"9m1p":                 "9m", // neighbours are of one suit
+		"11m55m9m8m":           "1m", // a pair ties with two neighbours, and a tie discards the first tile
+		"9m1p":                 "9m", // tiles of different suits are not neighbours
 		"19m9p1s":              "1m",
 		"112m99p":              "9p", // a pair with a neighbour is more than a pair
 		"12p12s5s":             "5s",
@@ -89,7 +89,7 @@ func TestWeakDiscardsWhatStandsAlone(t *testing.T) {
 			t.Errorf("%s: %v of %v, want %s", text, got.Action, got.Tile.Kind(), want)
 		}
 	}
-	// Only what may be discarded.
+	// The bot chooses only among the discards that the prompt allows.
 	hand := hold(t, "123m9s")
 	got := p.Choose(&mahjong.View{Hand: hand, Prompt: mahjong.Prompt{Kind: mahjong.PromptTurn, Discard: hand[:1]}})
 	if got.Tile != hand[0] {
@@ -101,11 +101,11 @@ func TestWeakGivesUpItsShortestSuit(t *testing.T) {
 	p := bot.New(game.Weak, mahjong.DefaultRules())
 	for text, want := range map[string]struct {
 		void mahjong.Suit
-		swap string // its suit and first tiles
+		swap string // the three tiles to swap
 	}{
 		"12345m1234p1234s":   {mahjong.Tong, "123p"},
 		"1234m12345p1234s":   {mahjong.Wan, "123m"},
-		"1234567m12p5678s":   {mahjong.Tong, "567s"}, // two are too few to swap
+		"1234567m12p5678s":   {mahjong.Tong, "567s"}, // the shortest suit has only two tiles, too few to swap
 		"123456789m1123p":    {mahjong.Tiao, "112p"},
 		"1m123456p789s123s":  {mahjong.Wan, "123p"},
 		"123456m4567p246s":   {mahjong.Tiao, "246s"},
@@ -129,8 +129,7 @@ func TestWeakGivesUpItsShortestSuit(t *testing.T) {
 	}
 }
 
-// Middle makes a meld only if its hand is no farther from winning then; the hands are far enough
-// apart that no count of tiles decides.
+// The middle bot makes a meld only if that leaves its hand no farther from winning.
 func TestMiddleMelds(t *testing.T) {
 	p := bot.New(game.Middle, mahjong.DefaultRules())
 	for name, c := range map[string]struct {

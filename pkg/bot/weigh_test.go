@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/mahjong"
 )
 
-// TestWeigh plays whole hands by the first option: it is what Choose answers, every legal answer is there once, and none is worth more.
+// TestWeigh plays whole hands. The first option must be Choose's answer and have the highest value, and each legal answer must appear once.
 func TestWeigh(t *testing.T) {
 	kinds := map[mahjong.Action]int{}
 	for _, text := range ruleSets {
@@ -28,7 +28,7 @@ func TestWeigh(t *testing.T) {
 					want += min(int(n), 1)
 				}
 			} else {
-				want++ // to pass
+				want++ // passing is an option too
 			}
 			for _, offered := range []bool{q.Hu, q.Gang, q.Peng} {
 				if offered {

@@ -34,8 +34,8 @@ type Process struct {
 	Name     string
 	Version  string
 	Settings any    // a struct; its exported fields of plain types (strings, numbers and so on) are included
-	Status   any    // its status page
-	LogFile  string // "" = it has none
+	Status   any    // the content of its status endpoint
+	LogFile  string // "" = the process logs to standard error
 	KeyFiles []string
 }
 

@@ -23,10 +23,10 @@ import (
 	"time"
 )
 
-// TestPlantedSecrets: whatever a careless line says of a secret, in whatever form, is not in the bundle.
+// A secret that is logged by mistake, in any of these forms, does not reach the bundle.
 func TestPlantedSecrets(t *testing.T) {
 	source := chacha.NewChaCha8([32]byte{}) // the same secrets in every run
-	for range 50 {                          // other secrets look different
+	for range 50 {                          // scrubbing depends on a secret's characters, so try many
 		dir := t.TempDir()
 		token, table := rand.Text(), make([]byte, 32)
 		source.Read(table)
@@ -154,7 +154,7 @@ func TestWriter(t *testing.T) {
 	}
 }
 
-// TestKeysLookRandom: of a hundred thousand keys hardly one looks like a name.
+// The scrubber mistakes almost none of 100,000 random keys for a name.
 func TestKeysLookRandom(t *testing.T) {
 	missed, key, source := 0, make([]byte, 32), chacha.NewChaCha8([32]byte{1})
 	const keys = 100_000

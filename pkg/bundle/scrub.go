@@ -37,7 +37,7 @@ func NewScrubber(keyFiles []string, more ...string) *Scrubber {
 	return s
 }
 
-// gone replaces a secret.
+// gone is the placeholder that replaces a secret.
 const gone = "(scrubbed)"
 
 const names = `(?:token|secret|password|passwd|pwd|cookie|authorization|seed|nonce)`
@@ -66,7 +66,7 @@ var (
 )
 
 var (
-	// login is an address within a text, up to its last @ and a DSN's network.
+	// login matches the start of a URL or DSN that may hold credentials: up to its last @, plus a network such as "tcp(".
 	login = regexp.MustCompile(`[\w+.-]*:[^\s"]+@(?:\w*\()?`)
 	// scheme is what may precede the user name. Any other word before a colon is a user name itself, as in root:password@tcp(db)/name.
 	scheme     = regexp.MustCompile(`^(?i:(?:mysql:)?[a-z][\w+.-]*://|mysql:|mailto:|sqlite:/|file:/)`)

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// small is a cluster of which node-2 is not safe to stop, and in which shard 3 gets another leader. All else panics.
+// small is a fake cluster in which node-2 is not safe to stop and shard 3 gets another leader. Methods that it does not define panic.
 type small struct {
 	admin.Cluster
 	asked []*linkpb.Nodes
@@ -28,7 +28,7 @@ func (s *small) Nodes(_ context.Context, change *linkpb.Nodes) (operator.Nodes, 
 	}
 	if change != nil {
 		s.asked = append(s.asked, change)
-	} else if len(s.asked) > 0 { // what was asked for has been done
+	} else if len(s.asked) > 0 { // report the requested change as complete
 		n.Shards[1].Leader, n.Nodes = "node-2", n.Nodes[1:]
 	}
 	return n, nil
@@ -44,7 +44,7 @@ func (s *small) Check(_ context.Context, node string) (operator.Check, error) {
 func TestCommands(t *testing.T) {
 	for _, c := range []struct {
 		line  string
-		asks  string // for a change
+		asks  string // the change that the cluster must receive
 		says  string
 		fails string
 	}{
@@ -64,7 +64,7 @@ func TestCommands(t *testing.T) {
 		{line: "lost 0", fails: "not a shard number"},
 		{line: "weigh node-1 2", asks: `weigh:"node-1" weight:2`},
 		{line: "weigh node-1 0", fails: "from 1 to 100"},
-		{line: "hold on --wait", asks: "hold:true"}, // nothing comes to rest by it
+		{line: "hold on --wait", asks: "hold:true"}, // must not wait: a paused cluster would never converge
 		{line: "hold perhaps", fails: "invalid argument"},
 		{line: "ban alice", fails: "not a player ID"},
 		{line: "mute 7 --for -1h", fails: "a positive duration"},

@@ -3,7 +3,7 @@
 //	root.AddCommand(cli.New(nil)) // teahouse-node admin members --server HOST:PORT
 //
 // It calls a gateway's admin listener. A program that runs its own cluster can supply a connection to it, which is used
-// unless --server is set. Main packages import it.
+// unless --server is set. Main packages and node/program import it.
 package cli
 
 import (

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// levelCommand shows the cluster's level, or raises it by one.
+// levelCommand shows the cluster version (level), or raises it by one.
 func levelCommand(t *target) *cobra.Command {
 	var without []string
 	var dryRun, asJSON bool

@@ -43,7 +43,7 @@ or for the named processes. After --for, each process returns to its configured 
 			}
 			failed := slices.DeleteFunc(all, func(l operator.LogLevel) bool { return l.Failed == "" })
 			if len(failed) > 0 && len(w.Processes) == 0 {
-				nodes, _ := asked.Nodes(cmd.Context(), nil) // without the coordinator, every failure counts
+				nodes, _ := asked.Nodes(cmd.Context(), nil) // if this fails, no node is excused as dead below
 				failed = slices.DeleteFunc(failed, func(l operator.LogLevel) bool { return deadAndEmpty(nodes, l.Process) })
 			}
 			if len(failed) > 0 && err == nil {

@@ -74,7 +74,7 @@ func printMaintenance(w io.Writer, m operator.Maintenance) (err error) {
 	return err
 }
 
-// placeCommand gives players a ticket.
+// placeCommand queues players together on one ticket.
 func placeCommand(t *target) *cobra.Command {
 	var p operator.Placement
 	cmd := &cobra.Command{

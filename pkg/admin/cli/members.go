@@ -43,7 +43,7 @@ func openGames(ctx context.Context, t *target) *linkpb.ListGamesReply {
 	games := new(linkpb.ListGamesReply)
 	cluster, err := t.open(ctx)
 	if asker, can := cluster.(admin.Asker); can && err == nil {
-		_ = asker.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games) // the members matter most when the shards fail
+		_ = asker.Ask(ctx, link.MethodGames, &linkpb.ListGames{}, games) // ignore errors: the member list must print even when shards are down
 	}
 	return games
 }

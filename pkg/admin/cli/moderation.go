@@ -66,7 +66,7 @@ func runCall[R proto.Message](t *target, method string, request func(args []stri
 	}
 }
 
-// inert keeps a player's text from moving the cursor, starting a line or reversing the output.
+// inert replaces control characters, so that untrusted text cannot move the terminal's cursor, start a line or reverse the output.
 func inert(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {

@@ -34,7 +34,7 @@ func (t *target) player(ctx context.Context, text string) (game.PlayerID, error)
 	if !ok {
 		return 0, fmt.Errorf("%q is not a player ID, and looking up a name needs --server", text)
 	}
-	var found linkpb.SearchReply // lists whole names before longer ones
+	var found linkpb.SearchReply // lists exact matches before prefix matches
 	if err := asker.Ask(ctx, link.MethodSearch, &linkpb.Search{Query: name}, &found); err != nil {
 		return 0, fmt.Errorf("looking up player %q: %w", text, err)
 	}

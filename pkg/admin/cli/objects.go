@@ -44,7 +44,7 @@ http://GATEWAY if the client accepts no path. Each bucket has an owner, and an a
 	return cmd
 }
 
-// buckets opens the cluster for a command.
+// buckets returns a cobra RunE function that opens the cluster and calls run with its bucket API.
 func (t *target) buckets(run func(*cobra.Command, operator.Buckets, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		asked, err := t.open(cmd.Context())

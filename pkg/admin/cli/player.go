@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// playerCommands returns the commands that act on one player.
+// playerCommands returns the commands ban, kick, unban, unmute and reset.
 func playerCommands(t *target) (all []*cobra.Command) {
 	all = append(all, banCommand(t))
 	for _, c := range []struct {

@@ -73,7 +73,7 @@ func printCounting(w io.Writer, kept operator.Retention) {
 	}
 }
 
-// dueText formats a count. Only a leader of release 0.4.0 or earlier leaves one incomplete.
+// dueText formats how much a dry run would delete. Only a leader of release 0.4.0 or earlier leaves the count incomplete.
 func dueText(k operator.Kept) string {
 	switch {
 	case !k.More:

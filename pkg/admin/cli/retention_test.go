@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// counting gives one answer after the other.
+// counting is a fake cluster whose Retention method returns answers in order.
 type counting struct {
 	admin.Cluster
 	answers []operator.Retention

@@ -40,7 +40,7 @@ that any node runs. A rollback voids the open tables of the versions that it rem
 	return cmd
 }
 
-// awaitMatches waits for the cluster's matches, and fails if one is paused that was not paused in file (saved admin games --json).
+// awaitMatches waits until all matches are checked, and fails if one is paused that was not paused in file (saved admin games --json).
 func awaitMatches(cmd *cobra.Command, t *target, file string) error {
 	before, err := readGames(cmd, file)
 	if err != nil {

@@ -31,7 +31,7 @@ func file(dir string, id blobstore.ID) string {
 	return filepath.Join(dir, id.String()[:2], id.String())
 }
 
-// Whatever happens to a file, nobody gets a wrong byte, and to put the object again mends it.
+// However a file is damaged, no read returns wrong content, and another Put repairs it.
 func TestDamage(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, folder.Config{Dir: dir})
@@ -75,7 +75,7 @@ func TestDamage(t *testing.T) {
 	}
 }
 
-// Bounds hold for what comes; what is there can be read and deleted, which makes room.
+// The space limits apply only to Put. A full store still allows reads, and deletes, which free space.
 func TestBounds(t *testing.T) {
 	free := uint64(10_000)
 	s := open(t, folder.Config{Dir: t.TempDir(), MinFree: 9000, Quota: 1500, Free: func() (uint64, error) { return free, nil }})
@@ -108,7 +108,7 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// What is there is found again; what a killed process was writing is none of it, and goes once nobody can be writing it.
+// A reopened store finds its objects. It ignores the temporary files of a killed process, and deletes them once they are stale.
 func TestOpenAgain(t *testing.T) {
 	dir := t.TempDir()
 	id := blobstoretest.Put(t, open(t, folder.Config{Dir: dir}), []byte("hand"))
@@ -133,7 +133,7 @@ func TestOpenAgain(t *testing.T) {
 	}
 }
 
-// What an object costs: most of a put is the disk's sync.
+// BenchmarkPut measures storing one object. Most of the time goes to fsync.
 func BenchmarkPut(b *testing.B) {
 	s, err := folder.Open(folder.Config{Dir: b.TempDir()})
 	if err != nil {
@@ -167,7 +167,7 @@ func BenchmarkGet(b *testing.B) {
 	}
 }
 
-// What is still on its way has its room, and gives it back if it breaks off.
+// A Put in progress reserves its space, and releases it on failure.
 func TestBoundsOfPutsAtOnce(t *testing.T) {
 	s := open(t, folder.Config{Dir: t.TempDir(), Quota: 1500})
 	first, second := blobstoretest.Content(1, 1000), blobstoretest.Content(2, 1000)

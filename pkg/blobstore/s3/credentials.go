@@ -40,7 +40,7 @@ func (c *chain) RetrieveWithCredContext(cc *credentials.CredContext) (credential
 	var none credentials.Value
 
 	env := &credentials.EnvAWS{}
-	if v, _ := env.RetrieveWithCredContext(cc); v.AccessKeyID != "" && v.SecretAccessKey != "" { // it never fails
+	if v, _ := env.RetrieveWithCredContext(cc); v.AccessKeyID != "" && v.SecretAccessKey != "" { // EnvAWS never returns an error
 		c.source = env
 		return v, nil
 	} else if v.AccessKeyID != "" || v.SecretAccessKey != "" {

@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/blobstore/s3"
 )
 
-// server starts a bucket of its own; while away is set it refuses everything.
+// server starts a fake S3 server with one bucket. While away is set, it fails every request.
 func server(t *testing.T, away *atomic.Bool) (endpoint string) {
 	isolate(t)
 	t.Setenv("AWS_ACCESS_KEY_ID", "key")
@@ -51,7 +51,7 @@ func TestContract(t *testing.T) {
 	})
 }
 
-// Rooms of one bucket do not see each other, so that nobody sweeps away what is another's.
+// Stores with different key prefixes (rooms) in one bucket are isolated, so that one's cleanup cannot delete another's objects.
 func TestRooms(t *testing.T) {
 	var away atomic.Bool
 	address := "s3://hands?endpoint=" + server(t, &away)
@@ -63,7 +63,7 @@ func TestRooms(t *testing.T) {
 	if _, err := other.Head(t.Context(), id); !errors.Is(err, blobstore.ErrNotFound) {
 		t.Errorf("another room's object: %v", err)
 	}
-	// A server that is away says nothing about what is there.
+	// An outage must not be reported as a missing object.
 	away.Store(true)
 	_, head := one.Head(t.Context(), id)
 	_, get := one.Get(t.Context(), id, 0, -1)

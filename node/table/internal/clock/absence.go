@@ -126,8 +126,8 @@ func (s *Seat) Thinks() bool { return s.Bot && s.Prompt.Number != 0 && !(s.Promp
 // botTime is the limit by which a bot paces itself if its prompt has none.
 const botTime = 15_000
 
-// BotLimit returns the limit, in ms, by which a bot paces its answer. On a chess clock it is a small part of the bank. It fits into
-// the phase, and is at most botTime in a correspondence match.
+// BotLimit returns the limit, in ms, by which a bot paces its answer. If the prompt has only a time bank, it is a small part of the
+// bank. It fits into the phase, and is at most botTime in a correspondence match.
 func (c *Clock) BotLimit(seat int) uint32 {
 	p := &c.Seats[seat].Prompt
 	limit := p.Limit
