@@ -22,7 +22,7 @@ import (
 
 const ballast = 32 << 20 // bytes
 
-// TestMain is also the process that is killed. It stops when its input ends.
+// With TEARDOWN_VICTIM set, TestMain runs the process that the tests kill. That process exits when its stdin closes.
 func TestMain(m *testing.M) {
 	if os.Getenv("TEARDOWN_VICTIM") == "" {
 		os.Exit(m.Run())
@@ -39,10 +39,10 @@ type victim struct {
 	*exec.Cmd
 	in   io.Closer
 	out  io.Reader
-	heir int // the process that frees its memory
+	heir int // PID of the helper process that frees the victim's memory
 }
 
-// startVictim returns when the victim's heir waits. This process inherits that, so that it can wait for it.
+// startVictim returns once the victim's helper is waiting. The test becomes a subreaper, so that it can reap the orphaned helper.
 func startVictim(t *testing.T) victim {
 	must(t, unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0))
 	v := victim{Cmd: exec.Command(os.Args[0])}
@@ -73,7 +73,7 @@ func startVictim(t *testing.T) victim {
 	return v
 }
 
-// field is a line of a process's status; "" if there is none.
+// field returns a value from /proc/PID/status, or "" if it is missing.
 func field(pid int, name string) string {
 	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	for line := range strings.Lines(string(status)) {
@@ -89,10 +89,10 @@ func (v victim) kill(t *testing.T) {
 	must(t, unix.Kill(-v.Process.Pid, unix.SIGKILL))
 	_, err := io.ReadAll(v.out)
 	must(t, err)
-	v.Wait() // says that it was killed
+	v.Wait() // the error only reports the kill
 }
 
-// awaitHeir wants the heir to end by itself.
+// awaitHeir checks that the helper process exits by itself.
 func (v victim) awaitHeir(t *testing.T) {
 	var status unix.WaitStatus
 	until(func() bool {
@@ -122,7 +122,7 @@ func must(t *testing.T, err error) {
 
 func TestFilesCloseBeforeMemoryIsFreed(t *testing.T) {
 	v := startVictim(t)
-	must(t, unix.Kill(v.heir, unix.SIGSTOP)) // so that there is time to look
+	must(t, unix.Kill(v.heir, unix.SIGSTOP)) // pause the helper, so that the test can inspect it
 	until(func() bool { return strings.HasPrefix(field(v.heir, "State"), "T") })
 	files, err := os.ReadDir(fmt.Sprintf("/proc/%d/fd", v.heir))
 	must(t, err)
@@ -141,7 +141,7 @@ func TestFilesCloseBeforeMemoryIsFreed(t *testing.T) {
 	v.awaitHeir(t)
 }
 
-// Whoever signals all processes of a name or of a service must not make it run a handler, nor end it.
+// A signal sent to all processes of a service must neither run a handler in the helper nor terminate it.
 func TestSignalsDoNotReachIt(t *testing.T) {
 	v := startVictim(t)
 	for _, s := range []unix.Signal{unix.SIGINT, unix.SIGTERM, unix.SIGHUP, unix.SIGQUIT, unix.SIGURG, unix.SIGPROF} {

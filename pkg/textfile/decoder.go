@@ -39,7 +39,7 @@ type decoder struct {
 	in       *bufio.Reader
 	encoding encoding
 	detected bool
-	line     int  // of the next character
+	line     int  // line number of the next character
 	inLine   bool // whether the line has a character yet
 	afterCR  bool
 }

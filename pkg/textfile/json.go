@@ -94,7 +94,7 @@ var (
 	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
 )
 
-// checker walks a document beside the type that it is for, and finds what encoding/json lets pass.
+// checker walks a document together with its target type, and finds the mistakes that encoding/json accepts.
 type checker struct {
 	name      string
 	firstLine int

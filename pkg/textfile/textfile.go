@@ -22,7 +22,7 @@ import (
 
 // Error is a problem with the content of a file.
 type Error struct {
-	Name string // of the file; empty if the caller adds it
+	Name string // file name; empty if the caller adds it
 	Line int    // from 1; 0 if the problem concerns the whole file
 	Err  error
 }

@@ -22,15 +22,15 @@ func (r Revocation) ends(family uint64) bool {
 
 // Revocations is the list of revocations in force. It reads no clock. The zero value is empty.
 type Revocations struct {
-	list   []Revocation // by number
+	list   []Revocation // sorted by Number
 	player map[uint64][]Revocation
 	last   uint64
 	floor  uint64 // see Forgotten
 }
 
-// Limits of Revocations. Beyond MaxRevocations, Add drops some of the youngest families, but none that an operator has revoked
-// (All), of which there must be at most MaxBans. The coordinator's log depends on this rule up to cluster level 11. A holder
-// that calls Forget in time never reaches it.
+// Limits of Revocations. Beyond MaxRevocations, Add drops the revocations of the youngest families, except those with All set,
+// which the caller must then limit to MaxBans. The coordinator's log depends on this rule up to cluster level 11. Neither limit
+// affects a caller that calls Forget in time.
 const (
 	MaxRevocations = 100_000
 	MaxBans        = 20_000
@@ -115,7 +115,7 @@ func (l *Revocations) After(number uint64, limit int) []Revocation {
 	return l.list[i:min(len(l.list), i+limit)]
 }
 
-// Bans counts the revocations made by operators (All).
+// Bans counts the revocations that have All set, such as those of an operator or of a guest's promotion to an account.
 func (l *Revocations) Bans() (n int) {
 	for _, r := range l.list {
 		if r.All {

@@ -13,7 +13,7 @@ import (
 
 const day = 24 * time.Hour
 
-// A token resumes for a day; a login by it is possible until its family ends.
+// A token can resume a session for up to a day, and can be used to log in until its family expires.
 func TestFamilies(t *testing.T) {
 	s := testSigner(t, 1)
 	v := s.Verifier()
@@ -45,7 +45,7 @@ func TestFamilies(t *testing.T) {
 	}
 }
 
-// An access token is for HTTP and for a quarter of an hour, and neither kind passes for the other.
+// An HTTP access token expires after AccessLifetime. Access tokens and session tokens are not interchangeable.
 func TestAccess(t *testing.T) {
 	s := testSigner(t, 1)
 	v := s.Verifier()
@@ -59,7 +59,7 @@ func TestAccess(t *testing.T) {
 	if _, err := v.VerifyAccess(text, now.Add(AccessLifetime)); err != ErrExpired {
 		t.Errorf("at its end: %v", err)
 	}
-	old := paseto.NewToken() // of a build that knew no audiences
+	old := paseto.NewToken() // a token from an older build, without an audience claim
 	old.SetSubject("7")
 	for name, how := range map[string]func() (Claims, error){
 		"resume":            func() (Claims, error) { return v.Verify(text, now) },
@@ -93,7 +93,7 @@ func TestTokensOfOthersAreNamed(t *testing.T) {
 	}
 }
 
-// Players whose tokens are of a build that knew no families keep their sessions.
+// Tokens from an older build, which have no family, stay valid until they expire.
 func TestTokensBeforeFamilies(t *testing.T) {
 	s := testSigner(t, 1)
 	old := paseto.NewToken()
@@ -114,7 +114,7 @@ func TestTokensBeforeFamilies(t *testing.T) {
 	}
 }
 
-// Revocations answer as a plain list of all of them does.
+// Revocations gives the same answers as a simple model: a plain list of all revocations.
 func TestRevocations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var l Revocations
@@ -157,7 +157,7 @@ func TestRevocations(t *testing.T) {
 	})
 }
 
-// Whoever fills the list with new guests pushes out their families, not those that were there before.
+// Flooding the list with revocations of new guests evicts those revocations, not the ones of older families.
 func TestFullRevocationsForgetTheYoungest(t *testing.T) {
 	var l Revocations
 	number := uint64(0)

@@ -54,7 +54,7 @@ func (k *keys[K]) follow(ctx context.Context, log *slog.Logger) {
 		}
 		info, err := os.Stat(k.path)
 		if err != nil || same(info, k.seen) {
-			continue // it may be about to be replaced
+			continue // the file is unchanged, or may be missing while it is replaced
 		}
 		k.seen = info
 		all, err := k.read()

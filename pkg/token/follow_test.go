@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// A key is replaced while everybody runs: nobody's token is refused at any moment.
+// The key can be rotated while the signer and verifier run, without a valid token being refused.
 func TestKeysAreReplacedInOperation(t *testing.T) {
 	dir, next := t.TempDir(), t.TempDir()
 	for _, d := range []string{dir, next} {
@@ -52,7 +52,7 @@ func TestKeysAreReplacedInOperation(t *testing.T) {
 		running.Go(func() { signer.Follow(ctx, slog.New(slog.DiscardHandler)) })
 		running.Go(func() { verifier.Follow(ctx, slog.New(slog.DiscardHandler)) })
 
-		here := verifier.For("c1") // before the change, as a gateway makes it
+		here := verifier.For("c1") // derived before the rotation, as in a gateway
 		made := []string{sign(t, signer.For("c1"), Claims{Player: 7})}
 		check := func(step string, old bool) {
 			t.Helper()
@@ -79,7 +79,7 @@ func TestKeysAreReplacedInOperation(t *testing.T) {
 	})
 }
 
-// A node that gets a new key too early signs with the one before until everybody accepts the new one.
+// A node that gets a new key early keeps signing with the previous key until all verifiers accept the new one.
 func TestNobodySignsTooEarly(t *testing.T) {
 	dir, next := t.TempDir(), t.TempDir()
 	for _, d := range []string{dir, next} {

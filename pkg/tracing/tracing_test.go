@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// TestOff: whoever does not trace pays nothing for it.
+// A disabled tracer allocates nothing.
 func TestOff(t *testing.T) {
 	var off *Tracer
 	if n := testing.AllocsPerRun(1000, func() {
@@ -39,7 +39,7 @@ func TestOff(t *testing.T) {
 	off.Close()
 }
 
-// BenchmarkUnsampled is what a call costs at a gateway that traces others.
+// BenchmarkUnsampled measures a call that is not sampled, while tracing is enabled.
 func BenchmarkUnsampled(b *testing.B) {
 	tracer, err := Open(Config{Collector: "http://127.0.0.1:1", Share: 1e-9})
 	if err != nil {
@@ -52,7 +52,7 @@ func BenchmarkUnsampled(b *testing.B) {
 	}
 }
 
-// collector takes spans.
+// collector is a fake OTLP collector.
 type collector struct {
 	mu      sync.Mutex
 	headers http.Header
@@ -76,7 +76,7 @@ func (c *collector) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// TestJoined: what two processes do for one call is one trace.
+// The spans of two processes for one call form a single trace.
 func TestJoined(t *testing.T) {
 	c := new(collector)
 	server := httptest.NewServer(c)
@@ -124,7 +124,7 @@ func TestJoined(t *testing.T) {
 	}
 }
 
-// TestNoKeyInTheLog: a collector's URL may hold one.
+// An API key in the collector's URL must not be logged.
 func TestNoKeyInTheLog(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	server.Close()
@@ -142,7 +142,7 @@ func TestNoKeyInTheLog(t *testing.T) {
 	}
 }
 
-// TestLost: a collector that is away delays nobody, and what it did not take is counted.
+// Spans that the collector rejects are counted as lost.
 func TestLost(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	defer server.Close()
@@ -185,7 +185,7 @@ func TestEndpoint(t *testing.T) {
 	}
 }
 
-// FuzzParse: what another process says is read, or the call is not traced.
+// FuzzParse checks the parser of the traceparent values that other processes send.
 func FuzzParse(f *testing.F) {
 	for _, text := range []string{"", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "00-" + strings.Repeat("0", 32) + "-" + strings.Repeat("0", 16) + "-01"} {
 		f.Add(text)

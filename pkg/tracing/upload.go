@@ -38,7 +38,7 @@ type Config struct {
 	Logger *slog.Logger `json:"-"`
 }
 
-// defaultShare is low enough for a busy cluster, and high enough to find some moves at once.
+// defaultShare is the default sampling fraction: low enough for a busy cluster, and high enough that traces of moves soon appear.
 const defaultShare = 0.01
 
 // AddFlags adds --traces. AddShare adds --trace-share, which only gateways need.
@@ -55,7 +55,7 @@ func (c *Config) AddShare(f *pflag.FlagSet) {
 type Stats struct {
 	Ended uint64 `json:"ended"`
 	Sent  uint64 `json:"sent"`
-	Lost  uint64 `json:"lost"` // the collector did not take them
+	Lost  uint64 `json:"lost"` // spans whose upload failed
 }
 
 // Open returns a Tracer, or nil if tracing is off. It does not connect yet.
@@ -83,7 +83,7 @@ func Open(c Config) (*Tracer, error) {
 		resource.WithAttributes(attribute.String("service.name", "teahouse-"+c.Role), attribute.String("service.instance.id", c.Name)),
 		resource.WithFromEnv(), // OTEL_RESOURCE_ATTRIBUTES, OTEL_SERVICE_NAME
 	)
-	if err != nil { // who still has the attributes that could be parsed
+	if err != nil { // the resource still has the attributes that could be parsed
 		c.Logger.Warn("OTEL_RESOURCE_ATTRIBUTES is malformed", "error", err)
 	}
 	exporter, err := otlptrace.New(context.Background(), u)
@@ -91,7 +91,7 @@ func Open(c Config) (*Tracer, error) {
 		return nil, err
 	}
 	provider := sdk.NewTracerProvider(
-		sdk.WithSampler(sdk.AlwaysSample()), // Begin has decided
+		sdk.WithSampler(sdk.AlwaysSample()), // Begin has already made the sampling decision
 		sdk.WithResource(who),
 		sdk.WithSpanProcessor(u),
 		sdk.WithBatcher(exporter, sdk.WithBatchTimeout(time.Second)),
@@ -118,7 +118,7 @@ func (t *Tracer) Close() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), closeWithin)
 	defer cancel()
-	_ = t.provider.Shutdown(ctx) // what it could not send is counted
+	_ = t.provider.Shutdown(ctx) // unsent spans show in Stats
 }
 
 // endpoint returns the URL for posting spans. As OpenTelemetry specifies, the traces variable is a full URL, and the general

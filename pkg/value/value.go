@@ -41,7 +41,7 @@ var (
 	timePart = regexp.MustCompile(`^(\d+\.?\d*|\.\d+) *(\pL+) *`)
 )
 
-// number prepares text that begins with a number.
+// number applies Narrow, removes unambiguous thousands separators from a leading number, and refuses any other comma.
 func number(text string) (string, error) {
 	s := Narrow(text)
 	if m := grouped.FindStringSubmatch(s); m != nil {
@@ -79,7 +79,7 @@ func Size(text string) (int64, error) {
 		n.Mul(n, base)
 	}
 	bytes := new(big.Int).Quo(n.Num(), n.Denom())
-	if !bytes.IsInt64() || bytes.Sign() == 0 && n.Sign() != 0 { // 0 often means unlimited
+	if !bytes.IsInt64() || bytes.Sign() == 0 && n.Sign() != 0 { // do not round down to 0, which often means unlimited
 		return 0, fmt.Errorf("the size %q is out of range", text)
 	}
 	return bytes.Int64(), nil

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// FuzzHeads: what is read and written by hand is what protobuf reads and writes.
+// FuzzHeads checks the hand-written codec of calls and replies against protobuf.
 func FuzzHeads(f *testing.F) {
 	for _, e := range []*wirepb.Envelope{
 		{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 1 << 40, Method: "table.move", Table: 7, Payload: []byte("tea")}}},

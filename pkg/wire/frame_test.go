@@ -243,8 +243,8 @@ func FuzzParseEnvelope(f *testing.F) {
 	f.Add(frame(f, &wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: &wirepb.Bye{Detail: "x"}}})[wire.HeaderLen:])
 	f.Add([]byte{0xff})
 	f.Add([]byte("\x1a\x02\x68\x01")) // an unknown field in a Ping
-	f.Add([]byte("\x22\x02\x68\x01")) // in a Pong
-	f.Add([]byte("\x22\x00\x68\x01")) // and beside it
+	f.Add([]byte("\x22\x02\x68\x01")) // an unknown field in a Pong
+	f.Add([]byte("\x22\x00\x68\x01")) // an unknown field in a Pong's envelope
 	f.Fuzz(func(t *testing.T, body []byte) {
 		e, err := wire.ParseEnvelope(body)
 		if err != nil {

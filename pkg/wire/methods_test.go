@@ -47,8 +47,7 @@ func TestMethods(t *testing.T) {
 	}
 }
 
-// What the reference says of methods and codes: every method has its limits in words, and every code
-// comes from somewhere, said once.
+// Every method documents its limits, and every code has a declared source, without redundant declarations.
 func TestTermsOfMethods(t *testing.T) {
 	met := map[wirepb.Code]bool{wirepb.Code_OK: true}
 	for _, m := range NewMethods().All() {
@@ -89,9 +88,9 @@ func TestMayAnswer(t *testing.T) {
 		may    bool
 	}{
 		{"table.move", wirepb.Code_OK, true},
-		{"table.move", wirepb.Code_PROMPT_GONE, true}, // its own
+		{"table.move", wirepb.Code_PROMPT_GONE, true}, // listed for this method
 		{"table.leave", wirepb.Code_PROMPT_GONE, false},
-		{"table.leave", wirepb.Code_OUTCOME_UNKNOWN, true}, // any call's
+		{"table.leave", wirepb.Code_OUTCOME_UNKNOWN, true}, // possible for any call
 		{"table.leave", wirepb.Code_NOT_LOGGED_IN, true},
 		{"auth.guest", wirepb.Code_NOT_LOGGED_IN, false},
 		{"auth.guest", wirepb.Code_ALREADY_LOGGED_IN, true},

@@ -14,7 +14,7 @@ func plain(p *wirepb.Push) wire.Push {
 	return wire.Push{Kind: p.Kind, Table: p.Table, Number: p.Number, Payload: p.Payload, TimeMs: p.TimeMs, Coding: p.GetCoding()}
 }
 
-// FuzzAppendPush: written by hand, a push is what protobuf would write, field by field.
+// FuzzAppendPush checks the hand-written push encoder against protobuf.
 func FuzzAppendPush(f *testing.F) {
 	f.Add([]byte("before"), int32(0), uint64(0), uint64(0), []byte(nil), uint64(0))
 	f.Add([]byte(nil), int32(1), uint64(1)<<41, uint64(77), []byte("payload"), uint64(1_700_000_000_000))
@@ -36,7 +36,7 @@ func FuzzAppendPush(f *testing.F) {
 	})
 }
 
-// A field that Push gets has to be added to what is written by hand.
+// A new field of wirepb.Push must also be added to the hand-written encoder.
 func TestAppendPushKnowsAllFields(t *testing.T) {
 	p := &wirepb.Push{Kind: wirepb.Push_EVENT, Table: 1, Number: 2, Payload: []byte{3}, TimeMs: 4, Coding: wirepb.Push_DELTA.Enum()}
 	if fields, set := p.ProtoReflect().Descriptor().Fields(), 0; true {

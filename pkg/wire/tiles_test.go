@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// tileField is one field of the test's message, with the option unless it is 0.
+// tileField returns a field descriptor for the test message. It has the (tile) option unless tile is 0.
 func tileField(name string, number int32, typ descriptorpb.FieldDescriptorProto_Type, repeated bool, tile wirepb.TileField) *descriptorpb.FieldDescriptorProto {
 	f := &descriptorpb.FieldDescriptorProto{Name: &name, Number: &number, Type: &typ}
 	f.Label = descriptorpb.FieldDescriptorProto_LABEL_OPTIONAL.Enum()

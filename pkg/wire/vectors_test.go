@@ -29,7 +29,7 @@ func readFrames(t *testing.T) *vectors.Frames {
 	return f
 }
 
-// Each frame says what its vector says, and is what this package writes unless nobody would.
+// Each frame decodes to the JSON of its test vector and, unless the vector is DecodeOnly, encodes back to the same bytes.
 func TestFrameVectors(t *testing.T) {
 	all := readFrames(t)
 	for _, f := range all.Frames {
@@ -57,7 +57,7 @@ func TestFrameVectors(t *testing.T) {
 	}
 }
 
-// checkHeld looks at the message that a field of bytes in m holds.
+// checkHeld checks a message that is encoded in a bytes field of m.
 func checkHeld(t *testing.T, name string, m proto.Message, h vectors.Held, decodeOnly bool) {
 	t.Helper()
 	name += ", " + h.Field
@@ -124,7 +124,7 @@ func forget(m protoreflect.Message) {
 	})
 }
 
-// However a stream arrives, the same messages come out of it.
+// A stream yields the same messages however it is split into reads.
 func TestReadVectors(t *testing.T) {
 	all := readFrames(t)
 	for _, r := range all.Reads {
@@ -192,7 +192,7 @@ func TestMessageVectors(t *testing.T) {
 	}
 }
 
-// Whatever can be said has a vector: each body, each method with an answer, each event and notice.
+// There is a test vector for each envelope body, each method with its reply, and each event and notice.
 func TestVectorsAreComplete(t *testing.T) {
 	all := readFrames(t)
 	var names []string

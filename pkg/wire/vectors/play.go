@@ -15,7 +15,7 @@ import (
 // Client is the client under test. Its user reads events as they arrive, unless Op.Read has turned that off.
 type Client interface {
 	// Connect opens the connection that the client has asked for, in addition to any that it has. It fails if the client has not asked
-	// for one, or asked less than after since it lost the previous one.
+	// for one, or asked too soon: after is the minimum delay since the loss of the previous connection.
 	Connect(after time.Duration) error
 	// Receive delivers a message from the gateway on the newest connection or, if old is set, on the previous one.
 	Receive(e *wirepb.Envelope, old bool)
@@ -72,7 +72,7 @@ type player struct {
 	ids    map[string]uint64 // ids of calls by their names in the script
 	ping   uint64            // nonce of the client's newest Ping
 
-	device, attempt uint64 // of the last resume
+	device, attempt uint64 // from the client's last ResumeRequest
 }
 
 func (p *player) errorf(format string, args ...any) {

@@ -86,11 +86,11 @@ type Call struct {
 	As      string          `json:"as"` // the label by which replies refer to it
 	Method  string          `json:"method"`
 	Table   uint64          `json:"table,omitempty"`
-	Payload json.RawMessage `json:"payload,omitempty"` // of the method's request; absent = empty
+	Payload json.RawMessage `json:"payload,omitempty"` // the method's request in ProtoJSON; absent = empty
 }
 
 type Reply struct {
-	To      string          `json:"to"`             // Call.As
+	To      string          `json:"to"`             // the Call.As label of the call that is answered
 	Code    string          `json:"code,omitempty"` // absent = OK
 	Payload json.RawMessage `json:"payload,omitempty"`
 }

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What a client could not play is refused when it is read, wherever it stands.
+// A script that no client could run is refused when it is parsed.
 func TestBadScripts(t *testing.T) {
 	const ok = `{"online": {"player": "7", "token": "t"}},
 		{"user": {"as": "a", "call": {"method": "queue.list"}}, "sends": [{"call": {"as": "one", "method": "queue.list"}}]}`
@@ -84,9 +84,9 @@ func TestBadScripts(t *testing.T) {
 	}
 }
 
-// parrot is a client that does what it is told to do, right or wrong.
+// parrot is a fake client that returns canned reactions, which may be wrong.
 type parrot struct {
-	did     []Did // by step
+	did     []Did // the remaining results of Did, one per step
 	now     Now
 	refuses bool
 }
@@ -110,7 +110,7 @@ func (p *parrot) Did() (did Did) {
 	return did
 }
 
-// failures is a testing.TB that only takes notes.
+// failures is a testing.TB that records failures instead of failing the test.
 type failures struct {
 	testing.TB
 	all []string
@@ -122,7 +122,7 @@ func (f *failures) Errorf(format string, args ...any) {
 	f.all = append(f.all, fmt.Sprintf(format, args...))
 }
 
-// What a client does or tells otherwise than the script says is found, and what it is free to choose is not.
+// Play reports a client's deviations from the script, and ignores the values that a client may choose freely.
 func TestPlayFindsWhatIsWrong(t *testing.T) {
 	const text = `{"scripts": [{"name": "n", "rules": ["r"], "start": {"token": "t"}, "steps": [
 		{"connect": {}, "sends": [{"hello": {"version": 2}}]},

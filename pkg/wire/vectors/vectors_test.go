@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// What the format does not know is refused, wherever it stands.
+// An unknown JSON member is refused at any depth.
 func TestUnknownMembers(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "frames.json")
 	for text, want := range map[string]string{
@@ -31,7 +31,7 @@ func TestUnknownMembers(t *testing.T) {
 	}
 }
 
-// Written and read again, vectors are the same.
+// Vectors survive a round trip through Write.
 func TestWrite(t *testing.T) {
 	all, err := ReadFrames("frames.json")
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// Write writes a Frames or Messages in the layout of the committed files: one line per member of each
+// Write writes a Frames, Messages or Fair in the layout of the committed files: one line per member of each
 // vector, so that a diff shows what has changed.
 func Write(path string, v any) error {
 	raw, err := compact(v)

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// failures is a testing.TB that only takes notes.
+// failures is a testing.TB that counts failures instead of failing the test.
 type failures struct {
 	testing.TB
 	n int
