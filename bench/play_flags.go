@@ -17,7 +17,7 @@ func playFlags(cmd *cobra.Command, queue, mode, binary *string, binaryUse string
 	flags.StringVar(binary, "binary", "", "node binary `FILE` with your own game, whose rules choose moves and replay hands"+binaryUse)
 }
 
-// Endings of the help of --binary.
+// Suffixes for the help text of --binary.
 const (
 	runningBinary = " (default: from the state file)"
 	startedBinary = "; a cluster that this command starts runs it"

@@ -30,7 +30,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
 		Example: "  bench swarm --players 200 --duration 30s\n  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			process.SetGatewayMemory() // a swarm's heap is mostly connections too
+			process.SetGatewayMemory() // like a gateway's, a swarm's heap is mostly connections
 			unmeasured := "overlap recovery"
 			if cfg.Rate == 0 {
 				unmeasured += " due_p99"
@@ -154,7 +154,8 @@ func interrupts(ctx context.Context, stop func()) (_ context.Context, release fu
 	return context.WithoutCancel(ctx), func() { undo() }
 }
 
-// watched returns the progress callback and the logger: those of the live view, or without one, lines and the program's own log.
+// watched returns the progress callback and the logger. Without a live view, they are lines and the program's logger. With one,
+// progress goes to the view, and so does the log unless it is written to a file.
 func watched(view *live.View, p *process.Process, lines func(swarm.Progress)) (func(swarm.Progress), *slog.Logger) {
 	if view == nil {
 		return lines, p.Logger()

@@ -78,7 +78,7 @@ type Result struct {
 
 // Settings are the same for all runs.
 type Settings struct {
-	CPUs      int     `json:"cpus"` // of the machine
+	CPUs      int     `json:"cpus"` // the machine's CPU count
 	Pairs     int     `json:"pairs"`
 	DurationS float64 `json:"duration_s"`
 	WarmupS   float64 `json:"warmup_s"`

@@ -14,7 +14,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// fake copies the stand-in of a checkout, and overwrites files of it.
+// fake copies the fake checkout to a temporary directory, and overwrites the given files there.
 func fake(t *testing.T, files map[string]string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -33,7 +33,7 @@ func config(a, b string) Config {
 	return Config{A: a, B: b, Players: []int{8}, Pairs: 2, Duration: time.Second, Nodes: 1, Sync: "sync"}
 }
 
-// compareIn runs with a folder for temporary files of its own, which must be empty afterwards.
+// compareIn runs a comparison with its own temporary directory, which must be empty afterwards.
 func compareIn(t *testing.T, ctx context.Context, cfg Config) (Result, error) {
 	t.Helper()
 	tmp := t.TempDir()
@@ -64,7 +64,7 @@ func TestRuns(t *testing.T) {
 	var order []Side
 	for _, r := range result.Runs {
 		order = append(order, r.Side)
-		// The stand-in counts looks at it: two make 100 entries of 100 moves.
+		// The fake cluster adds 50 Raft entries per status request, so two requests give 100 entries for 100 moves.
 		if r.Figures["cpu_nodes"] != 500 || r.Figures["raft_entries"] != 1 || r.Figures["allocs_nodes"] != 20 || len(r.Summary) == 0 {
 			t.Errorf("%+v", r)
 		}
@@ -87,7 +87,7 @@ func TestRuns(t *testing.T) {
 	}
 }
 
-// Whatever is wrong with a side, the error says which side and what.
+// An error names the side that failed, and the cause.
 func TestWrong(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")
@@ -114,12 +114,12 @@ func TestWrong(t *testing.T) {
 	}
 }
 
-// Who is told to end in the middle of a play leaves nothing behind.
+// A comparison that is cancelled during a run cleans up after itself.
 func TestInterrupted(t *testing.T) {
 	hangs := fake(t, map[string]string{"bench/mode.go": "package main\n\nconst (\n\taudit = \"clean\"\n\thangs = true\n)\n"})
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	go func() { // its cluster runs from the first look on
+	go func() { // cancel as soon as the fake cluster is running
 		for ctx.Err() == nil {
 			if _, err := os.Stat(filepath.Join(hangs, "runs")); err == nil {
 				cancel()

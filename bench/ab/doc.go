@@ -1,7 +1,7 @@
 // Package ab compares two revisions of Teahouse on one machine. It builds both, starts a fresh cluster of each
 // alternately (A B B A …), loads it with a swarm of the same revision, and reports the cost of a move on each side.
 //
-//	r, err := ab.New(ab.Config{A: ".", B: "../old", Players: []int{200}, Pairs: 5})
+//	r, err := ab.New(ab.Config{A: ".", B: "../old", Players: []int{200}, Pairs: 5, Nodes: 3, Duration: time.Minute, Sync: "sync"})
 //	result, err := r.Run(ctx)
 //	result.Print(os.Stdout)
 //

@@ -34,7 +34,7 @@ func compare(runs []Run) (tables []Table) {
 		}
 	}
 	for _, n := range players {
-		sides := map[Side]map[int]Figures{A: {}, B: {}} // by pair
+		sides := map[Side]map[int]Figures{A: {}, B: {}} // the inner key is the pair number
 		for _, r := range runs {
 			if r.Players == n {
 				sides[r.Side][r.Pair] = r.Figures

@@ -12,15 +12,14 @@ func run(side Side, players, pair int, f Figures) Run {
 	return Run{Side: side, Players: players, Pair: pair, Figures: f}
 }
 
-// A ratio is of the two runs of one pair, in whatever order these were made; a figure that
-// one side does not tell has none.
+// A ratio compares the two runs of a pair, whichever ran first. A figure that one side does not report has no ratio.
 func TestCompare(t *testing.T) {
 	tables := compare([]Run{
 		run(A, 200, 1, Figures{"cpu_nodes": 100, "syncs": 0}),
 		run(B, 200, 1, Figures{"cpu_nodes": 150, "syncs": 0, "append_rpcs": 2}),
 		run(B, 200, 2, Figures{"cpu_nodes": 100, "syncs": 1}),
 		run(A, 200, 2, Figures{"cpu_nodes": 200, "syncs": 1}),
-		run(A, 200, 3, Figures{"cpu_nodes": 1000}), // its partner was never made
+		run(A, 200, 3, Figures{"cpu_nodes": 1000}), // this pair has no run of B
 		run(A, 8, 1, Figures{"cpu_nodes": 7}),
 		run(B, 8, 1, Figures{"cpu_nodes": 7}),
 	})
@@ -61,7 +60,7 @@ func TestPrint(t *testing.T) {
 	}
 }
 
-// What all processes of a role tell is summed up; what one of them lacks is not told at all.
+// A counter is summed over the processes of a role, and omitted if one of them lacks it.
 func TestCount(t *testing.T) {
 	n := func(v float64) *float64 { return &v }
 	var one, two, gateway page
@@ -89,7 +88,7 @@ func TestCompute(t *testing.T) {
 	n := func(v float64) *float64 { return &v }
 	s := summary{MovesAcked: n(10), CPU: map[string]*float64{"nodes": n(5), "swarm": nil}}
 	f := compute(s, counters{"syncs": 1, "raft_bytes": 50, "append_rpcs": 9}, counters{"syncs": 6, "raft_bytes": 20, "log_bytes": 3, "append_rpcs": 9})
-	// A process that has begun anew, or that told nothing before, tells nothing; zero is a figure.
+	// A counter that was reset, or missing before the run, gives no figure. A difference of zero does give one.
 	if want := (Figures{"cpu_nodes": 5, "syncs": 0.5, "append_rpcs": 0}); !reflect.DeepEqual(f, want) {
 		t.Errorf("%v, want %v", f, want)
 	}

@@ -49,7 +49,7 @@ type Seen struct {
 	Failed   int            `json:"failed"`            // failed connection attempts
 	Held     int            `json:"held"`              // connections that were open at the end
 	Most     int            `json:"most"`              // peak of concurrent connections
-	Sent     int            `json:"sent"`              // messages
+	Sent     int            `json:"sent"`              // messages sent
 	Answered int            `json:"answered"`          // successful responses
 	Caught   int            `json:"caught,omitempty"`  // connections that others made to the attacker
 	Stolen   int            `json:"stolen,omitempty"`  // responses that exposed or affected another player's data

@@ -16,8 +16,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// naive is a gateway without any limit, that refuses nobody but who sends a made-up token. It calls enough
-// once it has seen so many connections and bytes.
+// naive starts a fake gateway without limits, which accepts every call except auth.resume. It calls enough
+// once it has seen the given numbers of connections and bytes.
 func naive(t *testing.T, conns, bytes int64, enough func()) (addr string) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -48,7 +48,7 @@ func naive(t *testing.T, conns, bytes int64, enough func()) (addr string) {
 
 type seen struct {
 	mu           sync.Mutex
-	conns, bytes int64 // still to come
+	conns, bytes int64 // remaining until enough is called
 	enough       func()
 }
 
@@ -110,7 +110,7 @@ func greet(conn net.Conn) {
 	}
 }
 
-// Every attack does what it says to a gateway that lets it, and ends with its context.
+// Every attack sends its traffic to an unprotected gateway, and stops when its context is done.
 func TestAttacksOnTheNaive(t *testing.T) {
 	bytes := map[string]int64{
 		"beginnings": 3, "half-handshakes": 3 * 11, "proxy-headers": 3 * 28, "half-frames": 3 * 5, "unnamed": 50, "guests": 500, "tokens": 500, "passwords": 500, "chatter": 500, "altered-tokens": 500, "replayed-tokens": 500, "expired-tokens": 500, "pings": 1000, "calls": 1000, "deaf": 1000, "long-frames": 3 * 65_000,

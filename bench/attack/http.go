@@ -82,7 +82,7 @@ func HTTPGuests(ctx context.Context, target Target) (Seen, error) {
 	})
 }
 
-// texts sends one of the raw requests, chosen at random, on each connection, and counts all responses.
+// texts sends one of the raw requests, chosen at random, on each connection, and counts the responses up to the first error.
 func texts(requests ...string) func(context.Context, Target) (Seen, error) {
 	return func(ctx context.Context, target Target) (Seen, error) {
 		return target.lines(ctx, func(l *line) {

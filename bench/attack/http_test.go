@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Every attack over HTTP reaches a server that lets it, and is refused by one that refuses everything.
+// HTTP attacks count a server's 200 responses as Answered, and its 403 responses as Refused.
 func TestAttacksOverHTTP(t *testing.T) {
 	t.Parallel()
 	for _, status := range []int{http.StatusOK, http.StatusForbidden} {
@@ -19,7 +19,7 @@ func TestAttacksOverHTTP(t *testing.T) {
 		server.Config.MaxHeaderBytes = 1 << 20
 		server.Start()
 		for _, a := range append(HTTP(), Admin()...) {
-			if strings.HasPrefix(a.Name, "slow-") || a.Name == "silent" || a.Name == "long-bodies" { // they are about what does not come
+			if strings.HasPrefix(a.Name, "slow-") || a.Name == "silent" || a.Name == "long-bodies" { // these may never complete a request
 				continue
 			}
 			seen, err := a.Run(t.Context(), Target{Addr: server.Listener.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {

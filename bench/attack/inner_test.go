@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/peer/peerpb"
 )
 
-// enough ends an attack that has seen what it is about, or after a minute without it.
+// enough returns a Target.Enough that stops the attack once seen returns true, or after a minute.
 func enough(t *testing.T, seen func(Seen) bool) func(Seen) bool {
 	late := time.Now().Add(time.Minute)
 	return func(s Seen) bool {
@@ -29,7 +29,7 @@ func enough(t *testing.T, seen func(Seen) bool) func(Seen) bool {
 	}
 }
 
-// startNode runs the port of node-1, which grants whatever a link asks for.
+// startNode runs the internal port of a fake node-1, which accepts every call on a link.
 func startNode(t *testing.T) (addr string, a *peer.Authority) {
 	t.Helper()
 	a, err := peer.NewAuthority("ours")
@@ -68,7 +68,7 @@ func startNode(t *testing.T) (addr string, a *peer.Authority) {
 	return ln.Addr().String(), a
 }
 
-// Who has a key of the cluster gets in, and tells what he was granted; all others are refused by the port itself.
+// Attacks with a cluster certificate connect and report their successful calls. The port itself refuses the others.
 func TestAttacksOnANode(t *testing.T) {
 	t.Parallel()
 	addr, authority := startNode(t)
@@ -88,7 +88,7 @@ func TestAttacksOnANode(t *testing.T) {
 	}
 }
 
-// TestForgersGetIn shows that they would be noticed: this port believes every certificate.
+// TestForgersGetIn shows that an accepted forgery would be reported, by using a port that accepts every certificate.
 func TestForgersGetIn(t *testing.T) {
 	cert, err := forged("ours", "node-1")
 	if err != nil {

@@ -25,7 +25,7 @@ import (
 	"teahouse/registry/signed"
 )
 
-// agent is a Consul agent that believes everybody.
+// agent is a fake Consul agent without authentication.
 type agent struct {
 	mu       sync.Mutex
 	services map[string]*api.AgentServiceRegistration // guarded by mu; by ID
@@ -105,7 +105,7 @@ func startEmbedded(t *testing.T, ids *registrytest.Identities) (addr string, cli
 	}
 }
 
-// forward stands before the registry for the attackers alone, and tells what they have sent.
+// forward starts a TCP proxy to the registry for the attackers, and counts the bytes that they send.
 func forward(t *testing.T, target string) (addr string, sent *atomic.Int64) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -148,8 +148,7 @@ func forward(t *testing.T, target string) (addr string, sent *atomic.Int64) {
 	return ln.Addr().String(), sent
 }
 
-// TestRegistryUnderAttack has one gateway after another ask for the nodes while each attack goes on: it hears of the one that is there,
-// at its own address, and of nobody else.
+// During each attack, a series of gateways look up the nodes. Each must find only the genuine node, at its real address.
 func TestRegistryUnderAttack(t *testing.T) {
 	t.Parallel()
 	genuine := registry.Instance{ID: "node-1", Name: "node-1", Role: registry.RoleNode, LinkAddr: "127.0.0.1:7801", Server: "node-1-disk", Boot: 1}
@@ -185,7 +184,7 @@ func TestRegistryUnderAttack(t *testing.T) {
 				door, sent := forward(t, addr)
 				ctx, stop := context.WithCancel(t.Context())
 				result := make(chan Seen, 1)
-				// What an attack sends first may only be a look around, so the test goes by what the attack says of itself.
+				// An attack's first bytes may be only a probe, so the test also waits for the attack to report a connection.
 				var underway atomic.Bool
 				watch := func(s Seen) bool {
 					underway.Store(s.Opened > 0)
@@ -199,7 +198,7 @@ func TestRegistryUnderAttack(t *testing.T) {
 					result <- seen
 				}()
 				defer stop()
-				// A stolen name is only seen by who asks after the theft.
+				// Only a gateway that looks up the nodes after a forged registration sees it, so repeat until one has.
 				believed := func(s signed.Stats) bool { return kind == "agent" && a.Name == "names" && s.Foreign == 0 }
 				patience := time.After(time.Minute)
 				for n, more := 0, true; n < 20 || more; n++ {

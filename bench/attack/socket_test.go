@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Every attack over WebSocket reaches a server, and hears that one which refuses it does so.
+// The WebSocket attacks reach the server and record its refusal.
 func TestAttacksOverSockets(t *testing.T) {
 	frame, err := wire.AppendEnvelope(nil, &wirepb.Envelope{Body: &wirepb.Envelope_Bye{Bye: &wirepb.Bye{Code: wirepb.Code_BAD_FRAME}}})
 	if err != nil {
@@ -50,7 +50,7 @@ func TestAttacksOverSockets(t *testing.T) {
 		})
 		for _, a := range Socket() {
 			end := "BAD_FRAME"
-			if a.Name == "unclosed" { // it does not listen
+			if a.Name == "unclosed" { // this attack does not parse the server's frames
 				end = "closed"
 			}
 			seen, err := a.Run(t.Context(), Target{Addr: ln.Addr().String(), Size: 3, Enough: enough(t, func(s Seen) bool {

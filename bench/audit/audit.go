@@ -40,10 +40,10 @@ type Hand struct {
 type Result struct {
 	report.Audit
 	HandsFinished  int
-	HandsShared    int             // of those, the hands at tables whose first player is not among Table.Seats
-	Unreachable    []report.Period // of each prompt that timed out while its client could not answer
+	HandsShared    int             // finished hands at tables whose first player is not among Table.Seats
+	Unreachable    []report.Period // one period for each prompt that timed out while its client could not answer
 	AutoPlayed     int             // prompts that auto-play answered although the player had neither left nor asked for it
-	Notes          []string        // what was found, at most maxNotes
+	Notes          []string        // descriptions of the findings, at most maxNotes
 	Scripted       bool            // hands of a scripted game were replayed from their recorded positions
 	RoundsVoided   int             // each also counts as an unfinished hand
 	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
@@ -157,7 +157,7 @@ type moveKey struct {
 // seatCheck is a seat and what has been checked about it.
 type seatCheck struct {
 	*Seat
-	moves   map[uint64]*sent // by prompt
+	moves   map[uint64]*sent // the client's moves, by prompt number
 	covered []reach          // the parts of its stream that belong to replayed hands
 	settled map[uint32]bool  // hands for which the seat received HandSettled
 }

@@ -66,7 +66,7 @@ func TestUnknownGame(t *testing.T) {
 	}
 }
 
-// A client at a table with strangers sees only a part of it.
+// A table can be audited when only some of its seats are our clients.
 func TestStrangers(t *testing.T) {
 	s := simulate(t, 1)
 	s.Seats = s.Seats[1:3]
@@ -75,8 +75,7 @@ func TestStrangers(t *testing.T) {
 	}
 }
 
-// Every kind of broken promise is introduced once and must be counted as that kind, and as nothing
-// else.
+// Each kind of violation is injected once, and must give exactly the expected counts.
 func TestForgeries(t *testing.T) {
 	for name, c := range map[string]struct {
 		forge func(*testing.T, *simulated)
@@ -118,7 +117,7 @@ func TestForgeries(t *testing.T) {
 			func(t *testing.T, s *simulated) {
 				s.editArchive(t, 1, func(a *wirepb.HandArchive) {
 					at := slices.IndexFunc(a.Entries, func(e *wirepb.ArchiveEntry) bool { return e.Kind == wirepb.ArchiveEntry_MOVE })
-					// The state machine would refuse it or answer from memory; an archive must
+					// The state machine would refuse or deduplicate the repeated move, but an archive must
 					// still not contain it.
 					a.Entries = slices.Insert(a.Entries, at+1, a.Entries[at])
 				})
@@ -135,12 +134,12 @@ func TestForgeries(t *testing.T) {
 		},
 		"an event never came": {
 			func(t *testing.T, s *simulated) {
-				// The state that the client would be in: nothing after it counts either.
+				// Drop the later events too, because a stream accepts none after a gap.
 				stream := &s.Seats[0].Stream
 				stream.events = stream.events[:len(stream.events)-4]
 				stream.last -= 4
 			},
-			report.Audit{EventsWrong: 1}, // HandEnded; the rest of the round is not promised
+			report.Audit{EventsWrong: 1}, // the missing HandEnded; events after the hand are not required
 		},
 		"an event came twice": {
 			func(t *testing.T, s *simulated) {
@@ -214,7 +213,7 @@ func TestForgeries(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := simulate(t, 1)
-			for hand, h := range s.Hands { // tests change them
+			for hand, h := range s.Hands { // copy the scores, because some cases modify them
 				h.Scores = [][]int64{slices.Clone(h.Scores[0])}
 				s.Hands[hand] = h
 			}
@@ -275,7 +274,7 @@ func TestTimedOut(t *testing.T) {
 			t.Errorf("%s: %+v, %d unreachable of %d, %q", name, r.Audit, len(r.Unreachable), all, r.Notes)
 		}
 	}
-	// Who was away for less than half of the time could.
+	// A client that was offline for less than half of the time could have answered, so its timeouts count.
 	s = simulateSlow(t, 1, 2)
 	s.Seats[2].Out = func(from, to time.Time) time.Duration { return to.Sub(from) / 3 }
 	if again := check(t, s); again.PromptsTimedOut != r.PromptsTimedOut {
@@ -283,13 +282,13 @@ func TestTimedOut(t *testing.T) {
 	}
 }
 
-// Whoever is cut off in the midst of a hand that others hear the end of, or that is settled and
-// archived meanwhile, or not yet, misses nothing that was promised: at most the round is unfinished.
+// Events that a client misses after being cut off in mid-hand are not violations, whether or not the hand is then finished,
+// settled and archived. At most, the round counts as unfinished.
 func TestCutOff(t *testing.T) {
 	whole := simulate(t, 2)
 	long := len(whole.Seats[0].Stream.events)
 	for cut := 1; cut < long; cut += 7 {
-		for _, late := range []bool{false, true} { // the database does not have it yet
+		for _, late := range []bool{false, true} { // late: the hand is not in the database yet
 			s := simulate(t, 2)
 			for i, seat := range s.Seats {
 				n := min(cut+3*i, len(seat.Stream.events))
@@ -322,7 +321,7 @@ func TestCutOff(t *testing.T) {
 	}
 }
 
-// What a client asks for again comes again, and must be the same.
+// Events may be repeated only at the client's request, and must be unchanged.
 func TestAskedAgain(t *testing.T) {
 	for name, c := range map[string]struct {
 		ask  bool
@@ -345,14 +344,14 @@ func TestAskedAgain(t *testing.T) {
 	}
 }
 
-// The seats of a table hear the same beats, in whatever order their messages come: nobody is owed
-// anything in the end, and who is deaf from a moment on is owed all that the others hear.
+// However the seats' messages interleave, outage.Table reports no seat as lagging at the end, except one that has stopped
+// receiving events.
 func TestSeatsHearTheSameBeats(t *testing.T) {
 	for seed := range uint64(30) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		lazy := -1
 		if seed%3 == 0 {
-			lazy = r.IntN(4) // whose auto-play the others are told of
+			lazy = r.IntN(4) // this seat never answers, which adds auto-play events
 		}
 		s := simulateSlow(t, 2, lazy)
 		deaf, from := r.IntN(4), r.IntN(len(s.Seats[0].Stream.events))
@@ -397,7 +396,7 @@ func TestSnapshot(t *testing.T) {
 	stream := &s.Seats[1].Stream
 	// The seat was away for some events and got a snapshot instead.
 	until := uint64(len(stream.events)) / 2
-	for s.views[1][until] == nil { // within one step
+	for s.views[1][until] == nil { // there is no view between the events of one step
 		until--
 	}
 	view := s.views[1][until]
@@ -427,7 +426,7 @@ func TestSnapshot(t *testing.T) {
 // opaque bytes, except archives, which are released after the round.
 func TestOnlyStreamsShowTiles(t *testing.T) {
 	allowed := map[protoreflect.FullName]bool{
-		"teahouse.v1.HintsReply.hint": true, // made from what the seat was told
+		"teahouse.v1.HintsReply.hint": true, // derived from what the seat has received
 		"teahouse.v1.Opened.rules":    true, // JSON of the rules
 		"teahouse.v1.ModeInfo.rules":  true, // the same
 		"teahouse.v1.RoomPlay.rules":  true, // the same
@@ -437,7 +436,7 @@ func TestOnlyStreamsShowTiles(t *testing.T) {
 		// The ladder has no stream: these are the rules, and what the game shows and asks the bot's own seat.
 		"teahouse.v1.LadderPlayReply.rules": true, "teahouse.v1.LadderPlayReply.view": true, "teahouse.v1.LadderPlayReply.prompt": true,
 	}
-	// Whole messages that are for all to see: hands of rounds that are over, and what the game tells the public.
+	// Messages that are entirely public: hands of finished rounds, and the game's events for spectators.
 	open := map[protoreflect.FullName]bool{"teahouse.v1.EventsReply": true, "teahouse.v1.AnalyseReply": true, "teahouse.v1.AgainReply": true, "teahouse.v1.Watched": true}
 	checked := 0
 	var walk func(m protoreflect.MessageDescriptor)
@@ -453,13 +452,13 @@ func TestOnlyStreamsShowTiles(t *testing.T) {
 				t.Errorf("%s shows tiles", f.FullName())
 			case f.Kind() == protoreflect.BytesKind && !allowed[f.FullName()]:
 				t.Errorf("%s is opaque", f.FullName())
-			case f.Message() != nil && f.FullName() != "teahouse.v1.Notice.watched": // what is public
+			case f.Message() != nil && f.FullName() != "teahouse.v1.Notice.watched": // spectator updates are public
 				walk(f.Message())
 			}
 		}
 	}
 	for _, m := range wire.NewMethods().All() {
-		// Records are released after the round (node/archive), who watches is told what is public (node/table), and the daily hand is
+		// Records are released after the round (node/archive), spectators get only public data (node/table), and the daily hand is
 		// a seat's stream (node/daily). A match's result is the public view of a finished round (node/table).
 		if !strings.HasPrefix(m.Name, "archive.") && m.Name != "table.watch" && m.Name != "match.result" && !strings.HasPrefix(m.Name, "daily.") {
 			walk(m.Response)

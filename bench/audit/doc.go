@@ -8,5 +8,5 @@
 // received, byte for byte. Every tile in a received message must be one that the seat was entitled to know
 // at that time. This is judged from the engine's full events, independently of the code that filters them.
 //
-// It is pure: it does no I/O and starts nothing. Only bench imports it.
+// It is pure: it does no I/O and starts nothing. Only bench and tests import it.
 package audit

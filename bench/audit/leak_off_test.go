@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestLeakBuild builds the leak and checks that the audit finds it. It compiles much of the module,
+// TestLeakBuild builds with the tag leak and checks that the audit finds the leaked tiles. It compiles much of the module,
 // so it runs only with the slow checks.
 func TestLeakBuild(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {

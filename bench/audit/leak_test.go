@@ -4,8 +4,8 @@ package audit
 
 import "testing"
 
-// With the tag leak every seat is told every drawn tile. Live play and replay then agree, so only
-// the check of the tiles can find it.
+// With the build tag leak, every seat receives every drawn tile. Live play and replay then agree, so only
+// the check for hidden tiles can find the leak.
 func TestLeakIsCaught(t *testing.T) {
 	r := check(t, simulate(t, 1))
 	if r.HiddenTilesSeen == 0 || r.EventsWrong != 0 {

@@ -70,7 +70,7 @@ func TestLargeViewsAreKeptAsDigests(t *testing.T) {
 	if s.Size() > 1000 {
 		t.Errorf("two views take %d bytes", s.Size())
 	}
-	for want := range 2 { // resent unchanged, and then with one other byte
+	for want := range 2 { // resent unchanged, and then with one byte altered
 		s.Again(1)
 		if s.Event(2, event(), time.Time{}); s.disorder != want {
 			t.Errorf("%d differences, want %d", s.disorder, want)

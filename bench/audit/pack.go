@@ -12,7 +12,7 @@ const packEvery = 16
 var packBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // Pack stores the newest events with about 6 bytes of overhead each instead of 24, and without spare capacity. Their arrival times
-// are rounded to microseconds. A caller that keeps many streams for long calls it after each event; Check unpacks them.
+// are truncated to microseconds. A caller with many long-lived streams should call it after each event; Check unpacks them.
 func (s *Stream) Pack() {
 	if len(s.events) < packEvery {
 		return

@@ -23,7 +23,7 @@ type simulated struct {
 	views   [4]map[uint64]*wirepb.TableView // what each seat could see at each event
 }
 
-// everySeat is the lazy seat of a table at which no seat answers.
+// everySeat, passed as lazy, means that no seat answers its prompts.
 const everySeat = 4
 
 // simulate has bots play hands until the table is released.
@@ -32,7 +32,7 @@ func simulate(t testing.TB, hands uint32) *simulated {
 	return simulateSlow(t, hands, -1)
 }
 
-// simulateSlow has a seat that never answers, unless lazy is below 0.
+// simulateSlow is like simulate, but the seat numbered lazy never answers. If lazy is negative, all seats answer.
 func simulateSlow(t testing.TB, hands uint32, lazy int) *simulated {
 	t.Helper()
 	g, err := tablegame.New(tablegame.Config{})

@@ -46,12 +46,12 @@ func (c *checker) checkStays(fetch func(hands []uint32) (map[uint32]Hand, error)
 	return nil
 }
 
-// stay is what a player has experienced between arriving and leaving.
+// stay is what a player sent and received between arriving at an open table and leaving it.
 type stay struct {
 	*seatCheck
-	seats   map[uint32]int        // by hand, as the player was told
-	watched map[uint32][]received // by hand, where the player had no seat
-	own     []uint64              // the numbers of the game's events and prompts in the other hands
+	seats   map[uint32]int        // the seat announced to the player, by hand number
+	watched map[uint32][]received // payloads received without a seat, by hand number
+	own     []uint64              // numbers of the game events, prompts and hand ends received at a seat
 }
 
 // received is a payload of the game that has reached a player without a seat.
@@ -65,7 +65,7 @@ type follower struct {
 	*stay
 	hand  uint32
 	seat  int    // game.Public = none
-	total *int64 // after the stay's last hand; nil = not known
+	total *int64 // the player's total score after the last hand played; nil = not known
 }
 
 // follow sorts a stay's messages by hand, and adds those hands to seen.
@@ -228,6 +228,6 @@ func withoutIdentities(event []byte) []byte {
 	for _, b := range m.GetSeating().GetBystanders() {
 		b.Info = &wirepb.SeatInfo{Chair: b.GetInfo().GetChair()}
 	}
-	anonymous, _ := proto.Marshal(m) // it has just been decoded
+	anonymous, _ := proto.Marshal(m) // cannot fail: m has just been decoded
 	return anonymous
 }

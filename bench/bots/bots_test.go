@@ -46,7 +46,7 @@ func TestOrder(t *testing.T) {
 			r := run(t, bots.Config{A: p.better, B: p.worse, Hands: p.hands / raceFactor, Rules: parsed, Seed: 7})
 			t.Logf("%s against %s, %s: %+.2f (%+.2f to %+.2f)", r.A, r.B, parsed.Mode, r.Difference, r.Low, r.High)
 			switch {
-			case raceFactor > 1: // too few hands
+			case raceFactor > 1: // race builds play too few hands to compare the bots
 			case r.Difference <= 0, slow && !r.Clear():
 				t.Errorf("%s does not beat %s by %s", r.A, r.B, rules)
 			}
@@ -54,7 +54,7 @@ func TestOrder(t *testing.T) {
 	}
 }
 
-// A player against its own copy gets from each deal exactly what the copy gets.
+// A bot that plays against itself has a score difference of exactly zero.
 func TestLuckCancels(t *testing.T) {
 	r := run(t, bots.Config{A: "middle", B: "middle", Hands: 60})
 	if r.Difference != 0 || r.Low != 0 || r.High != 0 {
@@ -83,7 +83,7 @@ func TestSameAgain(t *testing.T) {
 	}
 }
 
-// A window with a least time needs no clock here.
+// A minimum duration for claim windows neither blocks a run nor changes its result.
 func TestHeldWindows(t *testing.T) {
 	rules := mahjong.DefaultRules()
 	free := run(t, bots.Config{A: "weak", B: "middle", Hands: 12, Rules: rules})

@@ -39,7 +39,7 @@ func newSide(name string, cfg Config, count *sideTally) *side {
 		s.choose = func(v *mahjong.View) mahjong.Command { return bot.Random(v, rng) }
 		return s
 	}
-	strength, _ := game.ParseStrength(name) // validated
+	strength, _ := game.ParseStrength(name) // withDefaults has validated the name
 	return &side{choose: bot.New(strength, cfg.Rules).Choose, count: count}
 }
 
@@ -68,7 +68,7 @@ func playHand(cfg Config, d mahjong.Deal, seating [mahjong.Seats]int, sides [2]*
 				return 0, fmt.Errorf("bots: %s of seat %d at %s: %w", c.Action, seat, view.Prompt.Kind, err)
 			}
 		}
-		if h.Holding() { // there is no clock here
+		if h.Holding() { // there are no timers here, so end the claim window's minimum delay at once
 			if _, err := h.Apply(mahjong.Command{Action: mahjong.ActRelease}); err != nil {
 				return 0, err
 			}

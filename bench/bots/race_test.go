@@ -2,5 +2,5 @@
 
 package bots_test
 
-// raceFactor divides the hands: the race detector makes everything ten times as slow.
+// raceFactor divides the number of hands that tests play, because the race detector is slow.
 const raceFactor = 15

@@ -25,7 +25,7 @@ type Report struct {
 	Low        float64 `json:"low"`
 	High       float64 `json:"high"`
 
-	Sides    [2]Side `json:"sides"` // of A and of B
+	Sides    [2]Side `json:"sides"` // the statistics of A, then of B
 	Seconds  float64 `json:"seconds"`
 	HandsPer float64 `json:"hands_per_s"` // hands per second, by all workers together
 }

@@ -87,7 +87,7 @@ type Section struct {
 	Seconds  float64 `json:"seconds"`
 	Moves    int     `json:"moves"`
 	OutageMS float64 `json:"longest_outage_ms"` // see package outage
-	GapMS    float64 `json:"longest_gap_ms"`    // longest gap between acknowledged moves
+	GapMS    float64 `json:"longest_gap_ms"`    // longest wait for a move's reply
 	Terms    int     `json:"terms"`             // new Raft terms, summed over all groups
 	Behind   int     `json:"behind"`            // entries that the slowest replica lacked at the end
 }

@@ -38,7 +38,7 @@ var virtual = netip.AddrFrom4([4]byte{10, 77, 1, 1})
 
 // front is the setup for one value of Config.Front.
 type front struct {
-	addr  string   // for players; "" = each gateway's own
+	addr  string   // the address that players dial; "" = each gateway's own
 	flags []string // extra gateway flags
 	start func(ctx context.Context, dir string) (stop func(), err error)
 }

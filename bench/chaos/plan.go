@@ -40,7 +40,7 @@ type Plan struct {
 //	31s   address gateway-2                       # moves the virtual address there, see FrontAddress
 type Step struct {
 	At     time.Duration
-	Text   string   // without the time
+	Text   string   // the plan's line, without its time and comment
 	Action string   // line, between, mend, a signal, wipe, disk, start, add, moving, overload, relief, address
 	From   []string // process names, Clients, or "" for all hosts
 	To     []string // the other end, for line and between

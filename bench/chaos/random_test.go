@@ -8,7 +8,7 @@ import (
 	"teahouse/bench/report"
 )
 
-// A seed gives one plan, which leaves nothing broken.
+// A random plan is determined by its seed, and heals every fault that it injects.
 func TestRandom(t *testing.T) {
 	var last Plan
 	for seed := range uint64(200) {

@@ -27,7 +27,7 @@ func TestProcess(t *testing.T) {
 	}
 	for until := Self() + 50*time.Millisecond; Self() < until; {
 	}
-	if got, err := Process(os.Getpid()); err != nil || got < 30*time.Millisecond { // ticks are of 10 ms
+	if got, err := Process(os.Getpid()); err != nil || got < 30*time.Millisecond { // /proc has a resolution of 10 ms
 		t.Errorf("%v, %v", got, err)
 	}
 	if got, err := Group(syscall.Getpgrp()); err != nil || got < 30*time.Millisecond {

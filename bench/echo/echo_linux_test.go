@@ -35,7 +35,7 @@ func serve(t *testing.T, run func(ctx context.Context, ln net.Listener) error) (
 	return ln.Addr().String()
 }
 
-// Everything that is sent comes back, in both loops, directly and through a proxy.
+// Every message is echoed, in open and closed loops, directly and through a proxy.
 func TestPlain(t *testing.T) {
 	direct := serve(t, echo.Serve)
 	relayed := serve(t, func(ctx context.Context, ln net.Listener) error { return echo.Relay(ctx, ln, direct) })
@@ -48,7 +48,7 @@ func TestPlain(t *testing.T) {
 			for _, rate := range []float64{0, 2000} {
 				var r echo.Result
 				var looks int
-				for d := 50 * time.Millisecond; err == nil && r.RoundTrips == 0; d *= 2 { // a busy machine may bring nothing back so soon
+				for d := 50 * time.Millisecond; err == nil && r.RoundTrips == 0; d *= 2 { // a busy machine may need longer for a round trip
 					looks = 0
 					r, err = crowd.Run(t.Context(), echo.Load{Rate: rate, Duration: d, Warmup: d / 50, Measured: func() { looks++ }})
 				}
@@ -64,7 +64,7 @@ func TestPlain(t *testing.T) {
 	}
 }
 
-// gateway is one that answers each call by a function.
+// gateway starts a fake gateway that replies to each call with the result of answer.
 func gateway(t *testing.T, answer func(*wirepb.Call) *wirepb.Envelope) (addr string) {
 	return serve(t, func(ctx context.Context, ln net.Listener) error {
 		defer context.AfterFunc(ctx, func() { ln.Close() })()
@@ -102,7 +102,7 @@ func reply(r *wirepb.Reply) *wirepb.Envelope {
 	return &wirepb.Envelope{Body: &wirepb.Envelope_Reply{Reply: r}}
 }
 
-// Whoever is refused is told why, and what to do.
+// The error for a refused echo names the flag that fixes it, or else the code.
 func TestRefusals(t *testing.T) {
 	for want, code := range map[string]wirepb.Code{"--echo": wirepb.Code_UNKNOWN_METHOD, "--trust": wirepb.Code_TOO_OFTEN, "UNAVAILABLE": wirepb.Code_UNAVAILABLE} {
 		addr := gateway(t, func(c *wirepb.Call) *wirepb.Envelope {
@@ -129,7 +129,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// An answer with other bytes than were sent is none.
+// A reply whose payload differs from the request's is an error.
 func TestWrongEcho(t *testing.T) {
 	addr := gateway(t, func(c *wirepb.Call) *wirepb.Envelope {
 		if c.Method == "bench.echo" {

@@ -37,7 +37,7 @@ type Result struct {
 	DurationS   float64       `json:"duration_s"`
 	RoundTrips  int           `json:"round_trips"`
 	PerS        float64       `json:"per_s"`
-	LatencyMS   report.Millis `json:"latency_ms"` // includes the waits that had not ended with the measured time
+	LatencyMS   report.Millis `json:"latency_ms"` // includes messages that were unanswered when the measured time ended
 	// Rate is that of an open loop, whose latency counts from when a message should have been sent; 0 = a closed loop.
 	Rate       float64 `json:"rate"`
 	Missing    int     `json:"missing"`    // messages that were due but not sent, because all connections were busy
@@ -50,11 +50,11 @@ type run struct {
 	schedule *openloop.Schedule // nil = a closed loop
 	halves   bool               // see Load
 	free     []*line            // idle connections of an open loop, the longest idle first
-	counts   bool               // what comes back now
+	counts   bool               // the measured time is running, so replies are counted
 	over     bool               // nothing more is sent
-	ended    time.Time          // of the measured time; zero = not yet, or there was none
-	paused   time.Duration      // by Load.Measured, after that
-	open     int                // messages under way
+	ended    time.Time          // end of the measured time; zero = it has not ended, or never began
+	paused   time.Duration      // time spent in the final call of Load.Measured, which latencies exclude
+	open     int                // messages in flight
 	trips    int
 	latency  report.Latency
 }
@@ -181,7 +181,7 @@ func (r *run) straggled(l *line, now time.Time) {
 	}
 }
 
-// Idle sends nothing of its own for a while, and answers what keeps the connections alive.
+// Idle receives for the duration d, and sends only replies to the gateway's pings.
 func (c *Crowd) Idle(ctx context.Context, d time.Duration) error {
 	for end := time.Now().Add(d); time.Now().Before(end); {
 		if err := c.wait(ctx, time.Now().Add(min(glance, time.Until(end)))); err != nil {

@@ -45,7 +45,7 @@ type explainer struct {
 	words *words
 	rules mahjong.Rules
 	hand  *notation.Hand
-	shape mahjong.Shape // with the winning tile, once known to be one
+	shape mahjong.Shape // the tiles under evaluation; methods add and remove candidate tiles
 	out   strings.Builder
 }
 
@@ -89,7 +89,7 @@ func (e *explainer) context() mahjong.Context {
 	return ctx
 }
 
-// why explains the suit rules that keep a hand from winning.
+// why prints the suit rules that keep the hand from winning.
 func (e *explainer) why() {
 	suits := 0
 	for s := mahjong.Wan; s <= mahjong.Tiao; s++ {

@@ -47,8 +47,8 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// TestSaysWaitsOnlyWhereItWaits explains random hands that are near to a win, many of them full of four of a kind: whatever is said
-// to wait has a tile that can come, in both languages.
+// TestSaysWaitsOnlyWhereItWaits explains random nearly complete hands, many with four of a kind, in both languages. A hand that is
+// described as ready must have a winning tile that can still be drawn.
 func TestSaysWaitsOnlyWhereItWaits(t *testing.T) {
 	rng := rand.New(rand.NewPCG(3, 3))
 	said := map[string]int{}

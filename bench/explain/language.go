@@ -12,7 +12,7 @@ type words struct {
 	reading, title, total, capped         string
 	fedPrice, drawnPrice, drawnPriceBonus string
 	ready, shanten, useful, tiles         string
-	third, dead                           string // why a hand that lacks one tile does not wait
+	third, dead                           string // reasons why a hand that lacks only one tile cannot win
 	waits, waitFan, discards              string
 	fan                                   func(mahjong.FanID) string
 	name                                  func(*mahjong.Score) string

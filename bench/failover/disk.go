@@ -79,7 +79,7 @@ func Spoil(ctx context.Context, pages status.Client, p cluster.Process, fault Fa
 // injectTimeout is the timeout of one fault injection request.
 const injectTimeout = 5 * time.Second
 
-// clearDiskFault clears a disk fault. A node survives only a stall; after other faults, it waits for the
+// clearDiskFault clears a disk fault. A node survives only a stall; after other faults, clearDiskFault waits for the
 // victim to exit and restarts it with a healthy disk.
 func (f *Failover) clearDiskFault(ctx context.Context, v victim) error {
 	if f.cfg.Fault.Disk == diskStall {

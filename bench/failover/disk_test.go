@@ -32,7 +32,7 @@ func TestParseDiskFault(t *testing.T) {
 	}
 }
 
-// A product without faults says how to get one that has them.
+// If a node was built without fault injection, the error says how to enable it.
 func TestSpoil(t *testing.T) {
 	var asked string
 	mux := http.NewServeMux()

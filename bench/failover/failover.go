@@ -120,7 +120,7 @@ type Try struct {
 	Victim      string       `json:"victim"`
 	Fault       string       `json:"fault"`
 	DetectionMS *float64     `json:"detection_ms"`             // until another node first detected it; null if none did, as for a gateway
-	LeaderMS    *float64     `json:"leader_ms"`                // until the first of its groups had a new serving leader; null if it led none
+	LeaderMS    *float64     `json:"leader_ms"`                // until its first group (for Coordinator: group 0) had a new leader; null = it led none
 	AllMS       *float64     `json:"all_leaders_ms"`           // until all of its groups had one
 	GapMS       float64      `json:"gap_ms"`                   // longest wait for a move's reply in the whole try
 	FaultGapMS  float64      `json:"fault_gap_ms"`             // longest such wait from the fault until the victim was restored
@@ -163,7 +163,7 @@ type Result struct {
 
 	Latency  report.Millis    `json:"move_latency_ms"` // over the moves of all tries
 	Run      *report.Run      `json:"run,omitempty"`
-	Timeline *report.Timeline `json:"timeline,omitempty"` // of all tries
+	Timeline *report.Timeline `json:"timeline,omitempty"` // covers all tries
 }
 
 // Held reports whether every guarantee held in every try, including the repeated ones.

@@ -84,7 +84,7 @@ func TestStruck(t *testing.T) {
 		{Leader, Try{InFlight: 1, LeaderMS: &at, AllMS: &at}, true},
 		{Leader, Try{LeaderMS: &at, AllMS: &at}, false},
 		{Leader, Try{InFlight: 1}, false},
-		{Coordinator, Try{InFlight: 1, AllMS: &at}, false}, // only shards moved
+		{Coordinator, Try{InFlight: 1, AllMS: &at}, false}, // only shards got a new leader
 		{Coordinator, Try{InFlight: 1, LeaderMS: &at, AllMS: &at}, true},
 		{Leader, Try{InFlight: 1, Fault: "none"}, true},
 		{Follower, Try{InFlight: 1}, true},
@@ -111,7 +111,7 @@ func TestFitting(t *testing.T) {
 		"node-1": replicas(host.GroupStatus{Group: 0, Serving: true}, host.GroupStatus{Group: 1, Serving: true}),
 		"node-2": replicas(host.GroupStatus{Group: 0}, host.GroupStatus{Group: 2, Serving: true, Tables: 3}),
 		"node-3": replicas(host.GroupStatus{Group: 3, Tables: 3}),
-		"node-4": replicas(host.GroupStatus{Group: 3, Tables: 3}), // it does not run any more
+		"node-4": replicas(host.GroupStatus{Group: 3, Tables: 3}), // this node is no longer running
 	}
 	for role, want := range map[Role][]string{
 		Any: {"node-1", "node-2", "node-3"}, Leader: {"node-2"}, Coordinator: {"node-1"}, Follower: {"node-3"}, Gateway: {"gateway-1"}, Registry: {"registry"}, Database: nil,
@@ -142,7 +142,7 @@ func TestServes(t *testing.T) {
 	}
 }
 
-// Losses from before the fault, and those of other nodes, are none of its business.
+// firstLoss ignores links that were lost before the fault, and links to other nodes.
 func TestFirstLoss(t *testing.T) {
 	began := time.UnixMicro(1_000_000)
 	statuses := map[string]host.Status{

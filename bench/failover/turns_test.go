@@ -42,7 +42,7 @@ func TestTurns(t *testing.T) {
 	if line := r.Turns[0].String(); !strings.Contains(line, " (0.25 of the last fault's), ") || !strings.Contains(line, " (0.50)  until") {
 		t.Error(line)
 	}
-	r = Result{Tries: r.Tries[:1]} // it was stopped
+	r = Result{Tries: r.Tries[:1]} // a run that was stopped after one try
 	r.summarizeTurns(faults)
 	if first, last := r.Turns[0].String(), r.Turns[1].String(); strings.Contains(first, "(0.00") || !strings.HasSuffix(last, "not run") {
 		t.Errorf("%s\n%s", first, last)
@@ -54,7 +54,7 @@ func TestAdded(t *testing.T) {
 	for _, c := range []struct {
 		name, faults string
 		tries        []Try
-		want         string // of each fault, with | between
+		want         string // the expected text for each fault, separated by |
 	}{
 		{"a control", "none,term,kill", tries, "|, 2.0 ms more than none (0.25)|, 8.0 ms more than none (1.00)"},
 		{"the control last", "term,none", tries, ", 2.0 ms more than none|"},

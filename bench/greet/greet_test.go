@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Whoever answers nothing, or is no gateway, is told of soon, with what to do.
+// If nothing listens at the address, the error names the address and suggests --addr.
 func TestNobody(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -30,7 +30,7 @@ func TestNobody(t *testing.T) {
 	}
 }
 
-// An address that takes connections and says nothing does not hide the one behind it.
+// If an address accepts connections but never answers, Await tries the next one.
 func TestWhoHangs(t *testing.T) {
 	t.Parallel()
 	listen := func() net.Listener {
@@ -60,7 +60,7 @@ func TestWhoHangs(t *testing.T) {
 	}
 }
 
-// The last attempt runs into the deadline, which is the reason only if no other attempt was made.
+// The last attempt hits the deadline. That timeout is reported only if there was no earlier attempt.
 func TestDeadlineDoesNotHideTheReason(t *testing.T) {
 	for refusals, want := range map[int]error{3: syscall.ECONNREFUSED, 0: os.ErrDeadlineExceeded} {
 		synctest.Test(t, func(t *testing.T) {

@@ -51,8 +51,7 @@ func TestVerifyNeutralOptions(t *testing.T) {
 	}
 }
 
-// TestVerifyUnasked records hands with wins that nobody was asked for, once with them written down
-// like decisions, and once without.
+// TestVerifyUnasked verifies hands with automatic wins, which have no prompt. A record may list them as moves or omit them.
 func TestVerifyUnasked(t *testing.T) {
 	rules := `{"must_hu_last4":true,"swap":false,"pass_lock":"off","mode":"xueliu"}`
 	unasked := 0
@@ -76,7 +75,7 @@ func TestVerifyUnasked(t *testing.T) {
 	}
 }
 
-// record plays a hand and writes it down, with and without the wins that nobody was asked for.
+// record plays a hand and returns its record with and without the automatic wins.
 func record(t *testing.T, n uint64, rules string) (with, without string, unasked int) {
 	r, err := mahjong.ParseRules([]byte(rules))
 	if err != nil {
@@ -107,7 +106,7 @@ func record(t *testing.T, n uint64, rules string) (with, without string, unasked
 		}
 		for _, e := range events {
 			if e.Kind != mahjong.EventHu || before > 5 || c.Action == mahjong.ActHu {
-				continue // asked for
+				continue // not an automatic win
 			}
 			in := map[string]any{"i": "claim", "s": e.Seat, "a": "hu", "t": e.Tile}
 			if e.Win.How == mahjong.Zimo {

@@ -56,7 +56,7 @@ func (c *checker) fates(p game.PlayerID) {
 	}
 	untold := slices.DeleteFunc(sat, func(id game.TableID) bool { return slices.Contains(tables, id) })
 
-	var loose []uint64 // no fate found yet
+	var loose []uint64 // tickets whose outcome is not known yet
 	for _, t := range slices.Sorted(maps.Keys(tickets)) {
 		_, matched := told[t]
 		switch queued := end.Got == t; {

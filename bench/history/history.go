@@ -49,13 +49,13 @@ type Op struct {
 	Player game.PlayerID
 	Kind   Kind
 	Queue  string // for Join: only players of the same queue are matched
-	Ticket uint64 // for Cancel: the ticket to cancel
+	Ticket uint64 // for Cancel, the ticket to cancel; for Ended, the expired ticket
 
 	Call, Return int64 // any monotonic clock; Return is Open if there was no answer
 
 	Code  wirepb.Code
 	Got   uint64       // ticket in the answer, or 0
-	Table game.TableID // in the answer, or 0
+	Table game.TableID // table in the answer, or 0
 	// Doubt means that the call was sent again after a resume: its success may also be the effect
 	// of the earlier attempt.
 	Doubt bool

@@ -43,7 +43,7 @@ func (s *story) told(p game.PlayerID, ticket uint64, table game.TableID) *story 
 	return s.add(Op{Player: p, Kind: Told, Got: ticket, Table: table})
 }
 
-// away lets a player be without a connection, and ends lets him hear that a ticket has ended.
+// away records that a player is offline for d.
 func (s *story) away(p game.PlayerID, d time.Duration) *story {
 	s.add(Op{Player: p, Kind: Away, Return: s.now + int64(d)})
 	s.now += int64(d)
@@ -114,7 +114,7 @@ func TestWhatCanHappen(t *testing.T) {
 	}
 }
 
-// TestWhatCannotHappen shows that the check can fail: each history breaks one promise.
+// TestWhatCannotHappen shows that the check can fail: each history violates a guarantee.
 func TestWhatCannotHappen(t *testing.T) {
 	for _, c := range []struct {
 		name string

@@ -10,13 +10,12 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// world is a tiny coordinator that makes correct histories. Everything takes effect at one moment;
-// the calls last longer on both sides.
+// world is a model coordinator that generates correct histories. Each op takes effect atomically, between its call and its return.
 type world struct {
 	t    *rapid.T
 	now  int64
 	ops  []Op
-	free []int64 // when a player's last answer came
+	free []int64 // the earliest start of each player's next call
 
 	place      []place
 	lastTicket uint64
@@ -24,7 +23,7 @@ type world struct {
 	over       map[game.PlayerID][]game.TableID
 }
 
-// span is how long calls last on either side of their moment.
+// span is the longest time that a call lasts before, and after, it takes effect.
 const span = 100
 
 // call makes a call for a player that has none open.
@@ -157,7 +156,7 @@ func TestRightHistoriesAreClean(t *testing.T) {
 			w.now = max(w.now, w.free[i]+span)
 			w.read(i)
 		}
-		// An abandoned search proves nothing; with so few ops none is.
+		// A search that times out would fail the test, but these histories are too short for that.
 		r := Check(w.ops, Config{Over: w.over})
 		if !r.Audit.Clean() {
 			t.Fatalf("%+v\n%s", r.Audit, strings.Join(r.Notes, "\n"))

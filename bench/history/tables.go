@@ -12,8 +12,8 @@ import (
 // table is what players were told about one table.
 type table struct {
 	id      game.TableID
-	players []game.PlayerID // those who were told of it, sorted
-	heard   int64           // a player was told of it before this time
+	players []game.PlayerID // the players that learned of the table or have it in Config.Over, sorted
+	heard   int64           // when a player first learned of the table; Open = none did
 	seated  int64           // a player learned of its seat before this time; Open = none did, although sure may be set
 	sure    bool            // at least one player sat there
 }
@@ -22,8 +22,7 @@ type table struct {
 // does not: the table may be unconfirmed.
 func (o Op) seats() bool { return o.Table != 0 && o.Kind != Cancel }
 
-// tables lists all tables that anybody was told of, by id. over are the tables of each player that
-// are known to be over.
+// tables lists the tables that occur in answered ops or in over, sorted by id. over holds each player's finished tables.
 func tables(ops []Op, over map[game.PlayerID][]game.TableID) []*table {
 	byID := make(map[game.TableID]*table)
 	at := func(id game.TableID, p game.PlayerID) *table {

@@ -80,7 +80,7 @@ func (m *model) called() Words { return cmp.Or(m.words, ofPlay) }
 // Progress updates the display.
 func (v *View) Progress(p swarm.Progress) { v.program.Send(p) }
 
-// Lines returns a writer that shows each line on the screen, and copies it to the writer to after the view has closed.
+// Lines returns a writer that shows each line on the screen, and copies it to the given writer once the view has closed.
 func (v *View) Lines(to io.Writer) io.Writer {
 	if v == nil {
 		return to

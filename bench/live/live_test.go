@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "write the expected screens")
 
-// second is a play's progress after n of 40 seconds; a node dies at 10 and is back at 16.
+// second returns a run's progress after n of 40 seconds; a node dies at 10 and is back at 16.
 func second(n int) swarm.Progress {
 	p := swarm.Progress{
 		Players: 200, Seats: 196, MovesPerS: 240 + float64(n%7)*9, Hands: 3 * n, OutageMS: 218, Left: time.Duration(40-n) * time.Second, Playing: true,
@@ -67,7 +67,7 @@ func TestScreens(t *testing.T) {
 	}
 }
 
-// No size of the window makes it wider or higher than that, and no text of others reaches the terminal as a command.
+// The view fits a window of any size, and control characters in external text do not reach the terminal.
 func TestFits(t *testing.T) {
 	for _, size := range [][2]int{{1, 1}, {0, 0}, {20, 5}, {26, 24}, {79, 23}, {500, 100}} {
 		for _, seconds := range []int{0, 1, 30, 2 * maxPoints} {
@@ -110,9 +110,9 @@ func TestKeys(t *testing.T) {
 	}
 }
 
-// Nobody sees a view where nobody looks.
+// Without a terminal, the nil View still runs the load test.
 func TestNoTerminal(t *testing.T) {
-	var view *View // as New gives it there
+	var view *View // New returns nil without a terminal
 	failed := errors.New("x")
 	if err := view.Run(nil, func() error { return failed }); err != failed || view.Lines(os.Stderr) != io.Writer(os.Stderr) {
 		t.Errorf("%v", err)

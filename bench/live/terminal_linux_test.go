@@ -15,10 +15,10 @@ import (
 	"teahouse/pkg/process"
 )
 
-// TestChild is the program in the terminal of TestTerminal: it plays until somebody stops it.
+// TestChild is the child process that TestTerminal runs in a pseudo-terminal. It runs until it is stopped.
 func TestChild(t *testing.T) {
 	if os.Getenv(childEnv) == "" {
-		return // this is for TestTerminal
+		return // not started by TestTerminal
 	}
 	view := New("a play")
 	if view == nil {
@@ -38,7 +38,7 @@ func TestChild(t *testing.T) {
 	fmt.Println("SUMMARY", err)
 }
 
-// In a real terminal the view comes, Ctrl-C ends it, and the terminal is as before; then comes what is to stay.
+// In a pseudo-terminal, Ctrl-C closes the view and restores the screen. After a graceful stop, the deferred output follows.
 func TestTerminal(t *testing.T) {
 	for _, c := range []struct {
 		mode    string
@@ -60,10 +60,10 @@ func TestTerminal(t *testing.T) {
 			for presses := 0; ; {
 				n, err := master.Read(buffer)
 				out.Write(buffer[:n])
-				if err != nil { // the last one has closed it
+				if err != nil { // the child has closed the terminal
 					break
 				}
-				// What answers a press is on the screen before the next one.
+				// Wait for the expected text before each Ctrl-C.
 				if seen := []string{"A LINE", "again"}; presses < c.presses && strings.Contains(ansi.Strip(out.String()), seen[presses]) {
 					presses++
 					master.Write([]byte{3})

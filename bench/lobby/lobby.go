@@ -40,9 +40,9 @@ type Config struct {
 type Result struct {
 	Clients   int           `json:"clients"`
 	Lines     int           `json:"lines"`
-	Heard     int           `json:"heard"`      // by all clients together
+	Heard     int           `json:"heard"`      // messages received by all clients together
 	LatencyMS report.Millis `json:"latency_ms"` // from sending a message until a client has it, or until the end
-	GatewayUS float64       `json:"gateway_us"` // processor time of a line, without what the same clients cost in silence
+	GatewayUS float64       `json:"gateway_us"` // CPU time per chat message in µs, minus the cost of the idle clients
 	NodeUS    float64       `json:"node_us"`
 }
 
@@ -199,7 +199,7 @@ func processors(ctx context.Context, c *fresh.Cluster) (map[string]float64, erro
 	return sum, nil
 }
 
-// Print writes the result as people read it.
+// Print writes the result as text.
 func (r Result) Print(out io.Writer) error {
 	_, err := fmt.Fprintf(out, "%d clients in the lobby: %d messages, %d of %d deliveries; latency %v\nCPU time per message: gateway %.1f ms, node %.1f ms\n",
 		r.Clients, r.Lines, r.Heard, r.Lines*r.Clients, r.LatencyMS, r.GatewayUS/1000, r.NodeUS/1000)

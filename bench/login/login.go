@@ -40,7 +40,7 @@ type Config struct {
 	Duration        time.Duration // duration per login method; required
 	Workers         int           // concurrent logins; required
 	Clients         int           // storm clients on both gateways together, in addition to the swarm; 0 = no storm
-	Transport       string        // of the storm's clients: tcp, tls, ws or wss; default tcp
+	Transport       string        // used by the storm's clients: tcp, tls, ws or wss; default tcp
 	StormOnly       bool          // skips the other measurements
 	Profile         string        // see cluster.Config
 	Logger          *slog.Logger  // default none
@@ -54,7 +54,7 @@ type Row struct {
 	LatencyMS report.Millis `json:"latency_ms"` // includes connecting; in the storm, from the kill to the first answer
 	// MovesMS is the swarm's move latency during the measurement, for players that have not lost their connection.
 	MovesMS  report.Millis `json:"moves_ms"`
-	OutageMS float64       `json:"longest_outage_ms"` // of any player; see package outage
+	OutageMS float64       `json:"longest_outage_ms"` // longest outage of any player; see package outage
 	Audit    report.Audit  `json:"audit"`
 }
 
@@ -62,7 +62,7 @@ type Row struct {
 type Result struct {
 	Players int    `json:"players"`
 	Rows    []Row  `json:"rows"`
-	Storm   *Storm `json:"storm,omitempty"` // nil = there was none
+	Storm   *Storm `json:"storm,omitempty"` // nil = no reconnect storm was measured
 }
 
 // times collects durations from many goroutines.
@@ -81,18 +81,18 @@ func (t *times) record(d time.Duration) {
 
 // window is the time in which a load runs.
 type window struct {
-	open atomic.Bool               // it has begun
-	end  atomic.Pointer[time.Time] // nil = not yet
+	open atomic.Bool               // the load has started
+	end  atomic.Pointer[time.Time] // nil = the load has not ended
 }
 
-// overlaps reports whether a wait that ends now has a part in the window.
+// overlaps reports whether the interval from began until now overlaps the window.
 func (w *window) overlaps(began time.Time) bool {
 	end := w.end.Load()
 	inTime := end == nil || began.Before(*end)
 	return w.open.Load() && inTime
 }
 
-// load does what is measured, and records how long each one took.
+// load runs the measured operations, and records the duration of each.
 type load func(context.Context, *times) error
 
 // Run starts a cluster of three nodes and two gateways, and measures. An audit that is not clean is an error.

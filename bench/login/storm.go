@@ -35,7 +35,7 @@ type storm struct {
 // Storm is what happened between the kill of a gateway and the return of its last client.
 type Storm struct {
 	Transport    string  `json:"transport"`
-	Clients      int     `json:"clients"` // of the killed gateway
+	Clients      int     `json:"clients"` // clients that were connected to the killed gateway
 	Seconds      float64 `json:"seconds"`
 	RefusedDials int     `json:"refused_dials"` // connection attempts beyond one per client
 	BrokenLinks  int     `json:"broken_links"`  // between the surviving gateway and the nodes

@@ -16,7 +16,7 @@ import (
 // server is one node's stored logs, with one replica for each of its groups.
 type server struct {
 	name      string
-	snapshots map[raftgroup.GroupID]uint64 // last index, by group
+	snapshots map[raftgroup.GroupID]uint64 // the last index that each group's snapshot covers
 	entries   iter.Seq2[store.StoredEntry, error]
 }
 
@@ -106,7 +106,7 @@ type group struct {
 type replica struct {
 	*cursor
 	snapshot uint64
-	term     uint64 // of the previous entry
+	term     uint64 // Raft term of the previous entry
 }
 
 func newGroup(id raftgroup.GroupID, cursors []*cursor, b *book, r *Report) *group {

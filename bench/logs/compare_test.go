@@ -67,7 +67,7 @@ func sequence(entries []store.StoredEntry, end error) iter.Seq2[store.StoredEntr
 	}
 }
 
-// Each kind of damage is introduced once; what Raft allows is not damage.
+// Each kind of log corruption is detected, and differences that Raft allows are not violations.
 func TestCompare(t *testing.T) {
 	e := func(index, term uint64, moves ...Move) store.StoredEntry { return stored(t, index, term, moves...) }
 	other := func(index, term uint64) store.StoredEntry { return e(index, term, move(99)) }

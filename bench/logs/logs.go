@@ -50,7 +50,7 @@ type Group struct {
 	Entries  int    `json:"entries"`  // held by at least one replica
 	Compared int    `json:"compared"` // held by at least two replicas
 
-	Conflicts int `json:"conflicts"`  // committed indexes that hold different entries
+	Conflicts int `json:"conflicts"`  // indexes at which replicas differ in a way that Raft forbids
 	TermsDown int `json:"terms_down"` // entries with a lower term than the previous one
 	Malformed int `json:"malformed"`  // entries of a shard that are not a batch of commands
 	Apart     int `json:"apart"`      // indexes at the end of the log where replicas differ, because the entries are not committed

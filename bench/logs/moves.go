@@ -25,7 +25,7 @@ type Move struct {
 	Player game.PlayerID `json:"player"`
 	Number uint64        `json:"number"`
 	Prompt uint64        `json:"prompt"`
-	Hash   uint64        `json:"hash"` // of its payload, by audit.HashMove
+	Hash   uint64        `json:"hash"` // audit.HashMove of the payload
 }
 
 func (m Move) String() string {

@@ -12,7 +12,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// The more people come, the less they wait, and the better they fit.
+// A higher arrival rate gives shorter waits and closer ratings.
 func TestSpread(t *testing.T) {
 	cfg := SpreadConfig{Arrivals: []float64{0.2, 5}, Lasts: 10 * time.Minute, Parties: 0.2, Seed: 3}
 	rows := Spread(cfg)
@@ -28,7 +28,7 @@ func TestSpread(t *testing.T) {
 	}
 }
 
-// All who join get one table each, while the leader stops.
+// Every player gets exactly one table, although the leader is stopped halfway.
 func TestRush(t *testing.T) {
 	sum, err := Rush(t.Context(), RushConfig{Tickets: 2000, Kill: true, Open: 500})
 	if err != nil || !sum.Held() || sum.Tables != 500 {
@@ -36,7 +36,7 @@ func TestRush(t *testing.T) {
 	}
 }
 
-// The checks find a player at two tables, and one at none.
+// The checks find a player at two tables, and a seat for an unknown player.
 func TestOffences(t *testing.T) {
 	a, b := &person{id: 1}, &person{id: 2}
 	r := &rush{cfg: RushConfig{Tickets: 8}, byID: map[uint64]*person{1: a, 2: b}, made: map[uint64]bool{}, done: make(chan struct{})}

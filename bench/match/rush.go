@@ -19,7 +19,7 @@ import (
 
 // RushConfig configures Rush.
 type RushConfig struct {
-	Tickets int  // rounded to whole tables
+	Tickets int  // rounded down to whole tables, but at least one
 	Kill    bool // stop the coordinator's leader once half of the players have joined
 	Open    int  // limit on unanswered calls; default 4096
 }
@@ -29,7 +29,7 @@ type RushSummary struct {
 	Tickets, Tables int
 	Took            time.Duration // from the first join to the last ticket's table
 	Pause           time.Duration // the longest time without a new table
-	Resent          int           // calls sent again, because the leader was gone
+	Resent          int           // retries after an indefinite answer, such as NOT_LEADER
 	Wrong           []string      // descriptions of violated guarantees; at most 10
 }
 
@@ -189,7 +189,7 @@ func (r *rush) create(table *linkpb.CreateTable) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.made[table.Table] {
-		return // the answer was lost with the leader
+		return // a retry, as after a change of leader
 	}
 	r.made[table.Table] = true
 	now := time.Now()

@@ -28,9 +28,9 @@ type SpreadRow struct {
 	Tables                 int
 	WaitMedian, Wait95     uint64
 	PartyMedian            uint64  // median wait of parties
-	SpreadMedian, Spread95 int64   // of tables with two tickets or more
-	Bots                   float64 // share of all seats
-	Waiting                int     // tickets at the end, whose waits so far count too
+	SpreadMedian, Spread95 int64   // rating spreads of tables with two or more tickets
+	Bots                   float64 // fraction of seats filled by bots
+	Waiting                int     // tickets still queued at the end; the wait figures include them
 }
 
 // Spread simulates matchmaking at several arrival rates, and measures the waits and the rating spreads.
@@ -72,7 +72,7 @@ func (cfg SpreadConfig) run(rate float64) SpreadRow {
 	var spreads []int64
 	var id uint64
 	seats := 0
-	next := 0.0 // when the next ones come
+	next := 0.0 // arrival time of the next ticket, in ms
 	for now := uint64(0); now < end; now += tick {
 		for ; next <= float64(now); next += random.ExpFloat64() * 1000 / rate {
 			id++

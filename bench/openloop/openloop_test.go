@@ -8,8 +8,8 @@ import (
 	"teahouse/bench/report"
 )
 
-// A server that stands still for two seconds: a closed loop asks once meanwhile and has one bad
-// answer; at 100 a second 200 were due, and waited one second on average.
+// When a server stalls for two seconds, a closed loop records one slow request. An open loop at 100 requests per second
+// records 200, which waited one second on average.
 func TestAStallIsCountedWhole(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var closed, open report.Latency

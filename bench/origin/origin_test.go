@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Each dialler has an address of its own and keeps it; after the last one comes the first.
+// Each dialer takes the next source address and keeps it. The addresses wrap around.
 func TestInTurns(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

@@ -4,7 +4,7 @@
 //	keeper.Sent(envelope, now)     // each outgoing message
 //	keeper.Received(envelope, now) // each incoming message
 //	keeper.Lost(now)               // on connection loss
-//	if since, late := table.Heard(player, push, now); late {
+//	if since, late := table.Heard(player, push, ours, now); late {
 //		keeper.Late(since, now)
 //	}
 //	longest := keeper.Longest(now)

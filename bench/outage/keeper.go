@@ -50,7 +50,7 @@ const (
 //
 // It reads no clock: callers pass the time, which must be monotonic.
 type Keeper struct {
-	floor   time.Time     // nothing before it counts
+	floor   time.Time     // time of the last Forget; outages count only from then
 	calls   []call        // unanswered calls on the current connection; id 0 is the login
 	pings   []time.Time   // send times of unanswered heartbeats, oldest first
 	down    time.Time     // start of the current disconnection; zero = connected

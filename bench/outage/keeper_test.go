@@ -57,8 +57,7 @@ func (s *script) login(ms int) {
 	s.answer(ms, 0, wirepb.Code_OK)
 }
 
-// Every beginning and every end of an outage, and what is none.
-// Recent forgets what it has told, and Longest does not.
+// Recent reports a finished outage only once, while Longest keeps it.
 func TestRecent(t *testing.T) {
 	var k Keeper
 	k.Late(time.UnixMilli(10), time.UnixMilli(30))
@@ -85,10 +84,10 @@ func TestOutages(t *testing.T) {
 	const unknown, busy, gone = wirepb.Code_OUTCOME_UNKNOWN, wirepb.Code_BUSY, wirepb.Code_PROMPT_GONE
 	for name, c := range map[string]struct {
 		play  func(s *script)
-		until int // when it is looked at
+		until int // time of the check, in ms
 		want  int // ms
 		cause Cause
-		open  bool // it still lasts
+		open  bool // the outage is ongoing
 	}{
 		"nothing": {func(s *script) {}, 9000, 0, None, false},
 		"an answer": {func(s *script) {
@@ -138,7 +137,7 @@ func TestOutages(t *testing.T) {
 			s.answer(900, s.send(0, "table.move"), unknown)
 			s.answer(1700, s.send(1000, "table.move"), busy)
 			s.answer(2000, s.send(1800, "table.move"), wirepb.Code_OK)
-			s.answer(2050, s.send(2000, "table.move"), wirepb.Code_OK) // the next one
+			s.answer(2050, s.send(2000, "table.move"), wirepb.Code_OK) // a new move, not a retry
 		}, 9000, 2000, Unanswered, false},
 		"given up, and much later another of its kind": {func(s *script) {
 			s.answer(30, s.send(0, "queue.join"), unknown)
@@ -204,7 +203,7 @@ func TestOutages(t *testing.T) {
 		}, 9000, 3000, Unanswered, true},
 		"the first login": {func(s *script) {
 			s.Sent(sent(0, "auth.guest", 0), at(0))
-			s.Sent(sent(0, "auth.guest", 0), at(3000)) // the first attempt came to nothing
+			s.Sent(sent(0, "auth.guest", 0), at(3000)) // a retry of the login
 			s.answer(4000, 0, wirepb.Code_OK)
 		}, 9000, 4000, Unanswered, false},
 	} {
@@ -251,17 +250,17 @@ func TestKeeperIsBounded(t *testing.T) {
 	}
 }
 
-// A player and a server of chance, and the truth: from each first sending to its decision, from each
-// loss to the answer that ends it. Never less is reported, and nothing that did not happen.
+// Random histories are compared with a model, in which an outage lasts from a move's first send to its definite reply, or from a
+// connection loss to the reply that ends it. The Keeper must neither understate nor invent outages.
 func TestAgainstTheTruth(t *testing.T) {
 	for seed := range uint64(2000) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		s := &script{}
 		now, longest := 0, 0
 		pass := func() { now += r.IntN(700) }
-		down := -1     // since when
-		var first = -1 // the first sending of the move that is not decided
-		var id uint64  // of its newest sending; 0 = it is not on its way
+		down := -1     // when the connection was lost; -1 = connected
+		var first = -1 // first send time of the move that awaits a definite reply
+		var id uint64  // call id of the move's latest attempt; 0 = not in flight
 		var attachID uint64
 		attachSince := -1
 		end := func(since int) {
@@ -272,7 +271,7 @@ func TestAgainstTheTruth(t *testing.T) {
 		for range 40 {
 			pass()
 			switch {
-			case down >= 0: // it comes back
+			case down >= 0: // the player reconnects
 				s.login(now)
 				end(down)
 				attachSince, down = down, -1
@@ -291,7 +290,7 @@ func TestAgainstTheTruth(t *testing.T) {
 				end(attachSince)
 				attachID, attachSince = 0, -1
 				if first >= 0 {
-					id = s.send(now, "table.move") // again
+					id = s.send(now, "table.move") // retry the move
 				}
 			case first < 0:
 				first, id = now, s.send(now, "table.move")
@@ -320,7 +319,7 @@ func TestAgainstTheTruth(t *testing.T) {
 	}
 }
 
-// Laps hide nothing from the whole, and cut no outage in two.
+// Lap does not reset Ever, and does not split an ongoing outage.
 func TestLaps(t *testing.T) {
 	var k Keeper
 	second := func(n int64) time.Time { return time.Unix(1000+n, 0) }

@@ -68,7 +68,7 @@ func (t *Table) Heard(player game.PlayerID, p *wirepb.Push, ours func(game.Playe
 		return since, late
 	}
 	step, hand := t.classify(p.Payload, ours)
-	s = t.seat(player) // Opened adds the others
+	s = t.seat(player) // classify may have added seats, which invalidates s
 	switch {
 	case step == private || s.lost && hand == 0:
 		return since, false

@@ -20,7 +20,7 @@ func event(t *testing.T, kind wirepb.Push_Kind, e *wirepb.TableEvent) *wirepb.Pu
 	return &wirepb.Push{Kind: kind, Payload: payload}
 }
 
-// One seat hears everything, the other not.
+// Table detects when one seat receives events later than another, or not at all.
 func TestTable(t *testing.T) {
 	opened := event(t, wirepb.Push_EVENT, &wirepb.TableEvent{Body: &wirepb.TableEvent_Opened{Opened: &wirepb.Opened{
 		Game: tablegame.Name, Seats: []*wirepb.SeatInfo{{Player: 1}, {Player: 2}, {Player: 3}},
@@ -40,8 +40,8 @@ func TestTable(t *testing.T) {
 		late   int // ms; 0 = not late
 	}
 	for name, c := range map[string]struct {
-		steps []step // one each ms, from 1
-		owed  int    // the moment since when somebody is owed something; 0 = nobody
+		steps []step // one per ms, starting at 1 ms
+		owed  int    // start of the lag that Owed reports at the end, in ms; 0 = no seat lags
 	}{
 		"both hear it":                      {[]step{{1, opened, 0}, {2, opened, 1}}, 0},
 		"one has never come":                {[]step{{1, opened, 0}, {1, hand(1), 0}}, 1},
@@ -75,7 +75,7 @@ func TestTable(t *testing.T) {
 	}
 }
 
-// However long one seat hears nothing, what is remembered is bounded, and since when is not forgotten.
+// However long a seat receives nothing, memory stays bounded and the start of its lag is kept.
 func TestTableIsBounded(t *testing.T) {
 	table, now := NewTable(), time.UnixMilli(0)
 	settled := event(t, wirepb.Push_EVENT, &wirepb.TableEvent{Body: &wirepb.TableEvent_HandSettled{HandSettled: &wirepb.HandSettled{Hand: 1}}})

@@ -17,7 +17,7 @@ import (
 
 const hostile = `</script><script>alert("x")</script><img src=http://example.com/x onerror=alert(1)>`
 
-// played is a summary with everything that comes from outside of this program.
+// played returns a summary with hostile text in fields that come from outside this program.
 func played() report.Summary {
 	var r report.Recorder
 	at := time.Unix(0, 0)
@@ -43,7 +43,7 @@ func written(t *testing.T, p Page) string {
 	return out.String()
 }
 
-// Whatever a name holds stays text, and nothing is fetched from anywhere.
+// Markup in names is escaped, and the page loads no external resources.
 func TestEscaped(t *testing.T) {
 	text := written(t, Swarm(played()))
 	if strings.Contains(text, "<img") || strings.Contains(text, "</script><script>alert") {
@@ -76,7 +76,7 @@ func TestWithoutTimeline(t *testing.T) {
 	}
 }
 
-// uPlot's copy is that of its package, with its licence.
+// The vendored uPlot has the version that uplot.sh names, and the page includes its licence.
 func TestCopy(t *testing.T) {
 	tool, err := os.ReadFile("uplot.sh")
 	if err != nil {
@@ -111,7 +111,7 @@ func TestBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, errors.String())
 	}
-	// Moves, latency, outages, processors and memory.
+	// One chart each for moves, latency, outages, CPU and memory.
 	if got := bytes.Count(page, []byte("<canvas")); got != 5 {
 		t.Errorf("%d charts\n%s", got, errors.String())
 	}

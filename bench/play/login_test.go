@@ -45,7 +45,7 @@ func TestLogin(t *testing.T) {
 	}
 }
 
-// TestNonce: a restart knows the nonces again, and no two deals have the same.
+// Nonces can be recomputed from the seed, and differ between deals.
 func TestNonce(t *testing.T) {
 	l := login{Seed: "seed"}
 	if !bytes.Equal(l.nonce(7, 1), l.nonce(7, 1)) {

@@ -34,7 +34,7 @@ func New() (*Poller, error) {
 // Conn is a TCP connection that blocks like any other until a Poller takes it. From then on Read fails with ErrNothing
 // where it would wait, and only the goroutine that calls Wait may use it.
 type Conn struct {
-	net.Conn // until it is taken
+	net.Conn // used for I/O until Poller.Take, which closes it
 
 	poller  *Poller // nil = not taken
 	fd      int

@@ -40,7 +40,7 @@ func poller(t *testing.T) *poll.Poller {
 	return p
 }
 
-// await calls Wait until something is so.
+// await calls p.Wait until the condition holds.
 func await(t *testing.T, p *poll.Poller, so func() bool) {
 	t.Helper()
 	for limit := time.Now().Add(time.Minute); !so(); {
@@ -73,7 +73,7 @@ func TestReadNeverWaits(t *testing.T) {
 			}
 		}
 	}
-	far.Write([]byte("before")) // it was taken
+	far.Write([]byte("before")) // data sent before Take must not be lost
 	if err := p.Take(c, read); err != nil {
 		t.Fatal(err)
 	}
@@ -101,9 +101,9 @@ func TestReadNeverWaits(t *testing.T) {
 	}
 }
 
-// What TLS has of a record when there is no more to read is not lost.
+// A partly received TLS record survives a read that returns ErrNothing.
 func TestTLSReadsOn(t *testing.T) {
-	web := httptest.NewTLSServer(nil) // has a certificate
+	web := httptest.NewTLSServer(nil) // provides a test certificate
 	defer web.Close()
 	p := poller(t)
 	near, far := pair(t)
@@ -143,10 +143,10 @@ func TestTLSReadsOn(t *testing.T) {
 	}
 }
 
-// inPieces writes byte by byte, once each is set.
+// inPieces writes one byte at a time if its callback is set.
 type inPieces struct {
 	net.Conn
-	each func() // after each
+	each func() // called after each byte
 }
 
 func (c *inPieces) Write(b []byte) (int, error) {

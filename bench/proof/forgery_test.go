@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 )
 
-// event finds the n-th event of a record that what accepts, and lies about it.
+// event applies lie to the record's nth event that matches the predicate, and returns its index.
 func event(t *testing.T, r *Record, n int, what func(*mahjongpb.Event) bool, lie func(*mahjongpb.Event)) (at int) {
 	t.Helper()
 	for i, payload := range r.Told {
@@ -43,7 +43,7 @@ func isWin(e *mahjongpb.Event) bool     { return e.GetWin() != nil }
 func isDiscard(e *mahjongpb.Event) bool { return e.GetDiscard() != nil }
 func asItWas(*mahjongpb.Event)          {}
 
-// Whatever a dishonest table could do differently is found, and named.
+// Check detects and describes each kind of cheating by a table.
 func TestForgeries(t *testing.T) {
 	other := func(tile uint32) *uint32 { return proto.Uint32((tile + 1) % 27) }
 	drop := func(r *Record, i int) { r.Told = slices.Delete(r.Told, i, i+1) }
@@ -143,7 +143,7 @@ func TestForgeries(t *testing.T) {
 	}
 }
 
-// Each event counts: without it, twice, or with another byte the hand is not fair. Only a missing end is what the record says that it is.
+// Dropping, duplicating or altering any event fails the check. The exception is dropping the last, which leaves the hand unproven.
 func TestEveryEvent(t *testing.T) {
 	honest := played(t)
 	last := len(honest.Told) - 1
@@ -164,7 +164,7 @@ func TestEveryEvent(t *testing.T) {
 	}
 }
 
-// A table that deals its accomplice six tiles from the end of the wall, and plays on as if nothing were wrong, is found.
+// Check detects a table that deals an accomplice six tiles from the end of the wall, and then plays normally.
 func TestAccomplice(t *testing.T) {
 	for seed := range byte(20) {
 		r := round{seat: seat, seed: seed, stack: func(d *mahjong.Deal) {

@@ -44,12 +44,12 @@ type ledger struct {
 	rules     mahjong.Rules
 	wall      []mahjong.Tile
 	drawn     int // tiles that have left the wall
-	direction int // of the swap
+	direction int // the swap passes tiles this many seats onward
 	dealt     [mahjong.Seats]kinds
 
 	excess [mahjong.Seats]kinds // tiles gained minus tiles accounted for, ignoring the swap
 	given  []uint32             // the tiles that the record's own seat gave in the swap
-	rob    bool                 // a bu-gang is declared, and nobody has robbed it yet
+	rob    bool                 // a bu-gang (added kong) was declared, and no seat has robbed one since
 	over   bool
 }
 
@@ -93,7 +93,7 @@ func (l *ledger) told(e *mahjongpb.Event) error {
 			return fmt.Errorf("a win from seat %d", w.From)
 		case w.How == mahjongpb.Win_ZIMO && l.rules.Mode == mahjong.ModeXueliu:
 			l.excess[w.Seat].add(-1, w.GetTile())
-		case w.How == mahjongpb.Win_QIANGGANG && l.rob: // the first of several winners takes it
+		case w.How == mahjongpb.Win_QIANGGANG && l.rob: // with several winners, count the robbed tile only once
 			l.rob = false
 			l.excess[w.From].add(-1, w.GetTile())
 		}
@@ -172,7 +172,7 @@ func (l *ledger) pass(first int, gave kinds, given *[mahjong.Seats]kinds) error 
 	}
 }
 
-// swappable reports whether a seat with these tiles may give three of them away.
+// swappable reports whether gave is a legal swap of three tiles out of had.
 func (l *ledger) swappable(gave, had kinds) bool {
 	n, suits := 0, 0 // suits has one bit for each suit
 	for k, c := range gave {

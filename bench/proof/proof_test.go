@@ -27,15 +27,15 @@ const (
 
 // round is a round of one hand, which bots play. Its table is honest unless stack changes the deal.
 type round struct {
-	seat   int // of the witness
+	seat   int // the witness's seat
 	seed   byte
 	nonces [][]byte
 	rules  string
-	totals []int64 // of the hands before, in stakes
+	totals []int64 // scores from earlier hands, divided by the stake
 	stack  func(*mahjong.Deal)
 }
 
-// played is the record that a round gives in the usual seat.
+// played returns the record of an honest round, as seen from the tests' default seat.
 func played(t testing.TB) *Record {
 	t.Helper()
 	return round{seat: seat, seed: 1, nonces: [][]byte{[]byte("zero"), nil, []byte("mine"), []byte("three")}}.record(t)
@@ -126,7 +126,7 @@ func (p round) record(t testing.TB) *Record {
 	return records[0]
 }
 
-// changed is an event after a lie.
+// changed returns an encoded event after lie has modified it.
 func changed(t testing.TB, payload []byte, lie func(*mahjongpb.Event)) []byte {
 	t.Helper()
 	e := new(mahjongpb.Event)
@@ -162,7 +162,7 @@ func TestFairHand(t *testing.T) {
 	}
 }
 
-// Every tile of honest hands is found, whatever the rules and the swap, and whoever looks.
+// Honest hands pass the check under various rules, for every swap direction and from every seat.
 func TestFairHands(t *testing.T) {
 	directions := make(map[uint32]bool)
 	for _, rules := range []string{
@@ -185,7 +185,7 @@ func TestFairHands(t *testing.T) {
 	}
 }
 
-// A game that deals nothing can show its seed only, and that is said.
+// For a game without a deal, the verdict says that only the seed is proven.
 func TestGomoku(t *testing.T) {
 	r := reread(t, played(t))
 	r.Game, r.Rules, r.Seat, r.Told = gomoku.Name, nil, 0, nil
@@ -199,7 +199,7 @@ func TestGomoku(t *testing.T) {
 	}
 }
 
-// What is not shown is not claimed to be fair.
+// Properties that a record cannot prove are reported as unproven.
 func TestUnproven(t *testing.T) {
 	r := reread(t, played(t))
 	r.Told = r.Told[:len(r.Told)-1]
@@ -281,12 +281,12 @@ func hands(w *Witness) (hands []uint32) {
 	return hands
 }
 
-// A hand of which events are missing proves nothing.
+// A hand with missing events yields no record.
 func TestMissedEvents(t *testing.T) {
 	w := NewWitness(table, seat)
 	told(w, openedEvent())
 	for hand := uint32(1); hand <= 3; hand++ {
-		if hand != 3 { // a commitment that comes after the deal is none
+		if hand != 3 { // a commitment that arrives after the deal does not count
 			told(w, committedEvent(hand))
 		}
 		told(w, startedEvent(hand, 0))
@@ -314,7 +314,7 @@ func TestSecondCommitment(t *testing.T) {
 	}
 }
 
-// Neither does one of which not even the deal was seen.
+// A hand whose deal the seat missed yields no record.
 func TestMissedDeal(t *testing.T) {
 	w := NewWitness(table, seat)
 	told(w, openedEvent(), committedEvent(1), startedEvent(1, 0), committedEvent(2))
@@ -325,7 +325,7 @@ func TestMissedDeal(t *testing.T) {
 	}
 }
 
-// A snapshot tells the commitment before the deal, and the seeds after the round, too.
+// A snapshot can also supply the commitment before the deal, and the seeds after the round.
 func TestSnapshots(t *testing.T) {
 	w := NewWitness(table, seat)
 	w.Missed(&wirepb.TableView{

@@ -8,7 +8,7 @@
 //
 // Check trusts nothing but the record and needs no cluster. A record cannot show when a commitment
 // arrived; the witness accepts only those that preceded the deal in the stream. Hands are replayed with
-// this build's rules, so a later build may reject a record. Only bench imports it.
+// this build's rules, so a later build may reject a record. Only bench and tests import it.
 package proof
 
 import (
@@ -36,7 +36,7 @@ func (h *Hex) UnmarshalText(text []byte) (err error) {
 
 // Record holds the events and commitments that one seat received for one hand. It is stored as a JSON object.
 type Record struct {
-	Version int             `json:"version"` // 3
+	Version int             `json:"version"` // record format; must be 3
 	Table   uint64          `json:"table"`
 	Hand    uint32          `json:"hand"`
 	Seat    int             `json:"seat"`
@@ -46,7 +46,7 @@ type Record struct {
 	// Commitments are the distinct commitments received before the deal. More than one is a violation.
 	Commitments []Hex `json:"commitments"`
 	Nonce       Hex   `json:"nonce"`  // acknowledged before the deal; empty = none
-	Dealer      int   `json:"dealer"` // as told at the deal
+	Dealer      int   `json:"dealer"` // the dealer's seat, from HandStarted
 	// Totals is each seat's score in the round before this hand, divided by the stake; empty = all zero.
 	Totals []int64 `json:"totals,omitempty"`
 	Told   []Hex   `json:"told"` // the game's events, in order
@@ -63,7 +63,7 @@ const version = 3
 type Verdict struct {
 	Problems []string       // mismatches; none = the hand was fair as far as the record can prove
 	Unproven []string       // properties that the record cannot prove
-	Wall     []mahjong.Tile // of a hand of mahjong, if there are no problems
+	Wall     []mahjong.Tile // the recomputed wall; set only for a mahjong hand without problems
 }
 
 // Check compares everything in the record with what the revealed seed gives.

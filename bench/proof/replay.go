@@ -64,7 +64,7 @@ type replay struct {
 	hand    game.Hand
 	seat    int
 	told    []Hex
-	events  []*mahjongpb.Event // told, decoded
+	events  []*mahjongpb.Event // the decoded form of told
 	at      int                // number of events that the replay has reproduced
 	given   [mahjong.Seats]kinds
 	multiHu bool

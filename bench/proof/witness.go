@@ -16,9 +16,9 @@ type Witness struct {
 	table   game.TableID
 	seat    int
 	opened  *wirepb.Opened
-	hand    uint32  // the last one dealt
+	hand    uint32  // number of the last hand dealt
 	ended   bool    // that hand has ended
-	totals  []int64 // of the round so far, by seat
+	totals  []int64 // each seat's score in the round so far
 	records map[uint32]*Record
 	over    bool // the seeds are revealed
 }

@@ -35,7 +35,7 @@ type Config struct {
 	Delay, Reorder, Repeat, Cut float64
 
 	MaxHold time.Duration // limit of each delay; default 30 ms
-	Linger  time.Duration // how long the gateway's side outlives the client's; default 200 ms
+	Linger  time.Duration // longest time that the gateway's side outlives the client's; default 200 ms
 }
 
 func (c Config) withDefaults() (Config, error) {

@@ -19,7 +19,7 @@ type rig struct {
 	t               *testing.T
 	proxy           *Proxy
 	client, gateway net.Conn
-	frames          *wire.Reader // as they reach the gateway
+	frames          *wire.Reader // reads the frames that reach the gateway
 }
 
 func start(t *testing.T, cfg Config) *rig {

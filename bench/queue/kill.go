@@ -19,7 +19,7 @@ type Kill struct {
 	Victim   string  `json:"victim"`
 	LeaderMS float64 `json:"leader_ms"` // until another node led the coordinator
 	GapMS    float64 `json:"gap_ms"`    // longest latency of a queue command in flight at the kill or sent in the following second
-	at       int64   // in the history's time
+	at       int64   // time of the kill, from Bench.now
 }
 
 // leader is the process that leads the coordinator.

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A run takes what the queue for measurements offers four players, and what nobody else waits for.
+// freeKinds returns the bench queue's four-seat table kinds that have no waiting players.
 func TestFreeKinds(t *testing.T) {
 	modes := []*wirepb.ModeInfo{
 		{Name: "a", Seats: 4, Forming: []*wirepb.Forming{

@@ -50,7 +50,7 @@ type Config struct {
 	SpawnRate float64       // logins a second; 0 = all at once
 	Kill      bool          // kill the coordinator's leader halfway, and restart it
 	Faults    bool          // send the commands through a fault-injecting proxy
-	Seed      uint64        // of players and faults
+	Seed      uint64        // seeds the players' behaviour and the injected faults
 
 	Grace  time.Duration // timeout for the work after Duration; default 60 s
 	Logger *slog.Logger  // default: none
@@ -84,7 +84,7 @@ func (c Config) withDefaults() (Config, error) {
 }
 
 const (
-	seats     = 4       // of a table
+	seats     = 4       // players per table
 	queueName = "bench" // has no bots, so a player without opponents keeps waiting
 )
 

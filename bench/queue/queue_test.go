@@ -41,13 +41,13 @@ func TestMeasure(t *testing.T) {
 	s := Summary{DurationS: 2, played: ms(500), Kill: &Kill{at: ms(100)}}
 	s.measure([]history.Op{
 		{Kind: history.Join, Got: 7, Call: ms(0), Return: ms(2)},
-		{Kind: history.Cancel, Ticket: 7, Code: wirepb.Code_AT_TABLE, Call: ms(90), Return: ms(130)}, // under way as the leader died
+		{Kind: history.Cancel, Ticket: 7, Code: wirepb.Code_AT_TABLE, Call: ms(90), Return: ms(130)}, // in flight when the leader died
 		{Kind: history.Join, Got: 8, Call: ms(10), Return: ms(99)},
 		{Kind: history.Cancel, Ticket: 8, Call: ms(200), Return: history.Open},
 		{Kind: history.Told, Got: 7, Table: 9, Return: ms(60)},
-		{Kind: history.Told, Got: 7, Table: 9, Return: ms(80)},    // again
-		{Kind: history.Read, Call: ms(600), Return: ms(900)},      // the check's own
-		{Kind: history.Told, Got: 99, Table: 10, Return: ms(480)}, // of a join whose answer was lost
+		{Kind: history.Told, Got: 7, Table: 9, Return: ms(80)},    // a repeated notice
+		{Kind: history.Read, Call: ms(600), Return: ms(900)},      // the final read for the audit
+		{Kind: history.Told, Got: 99, Table: 10, Return: ms(480)}, // the match of a join whose reply was lost
 	})
 	if s.Commands != 3 || s.CommandsPerS != 1.5 || s.Joins != 2 || s.GivenUp != 1 || s.Refusals["cancel AT_TABLE"] != 1 {
 		t.Errorf("%+v", s)
@@ -80,7 +80,7 @@ func TestHeldAndPrint(t *testing.T) {
 	}
 }
 
-// TestStuck: four tickets of one queue should have become a table, of two queues not.
+// Four waiting tickets count as stuck only if they are in the same queue.
 func TestStuck(t *testing.T) {
 	b := &Bench{}
 	var now []binding

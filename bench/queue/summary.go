@@ -30,7 +30,7 @@ type Summary struct {
 	Joins        int           `json:"joins"` // joins that got a ticket
 	JoinsPerS    float64       `json:"joins_per_s"`
 	CommandMS    report.Millis `json:"command_ms"`
-	MatchWaitMS  report.Millis `json:"match_wait_ms"`  // from the join to the word of the match
+	MatchWaitMS  report.Millis `json:"match_wait_ms"`  // from the join to the match notice
 	LongestGapMS float64       `json:"longest_gap_ms"` // the longest answered command
 	// Unseated are the players who had no table yet when the play ended. MatchWaitMS includes their waits up to then.
 	Unseated report.Unseated `json:"still_waiting,omitzero"`
@@ -140,8 +140,8 @@ func (s *Summary) measure(ops []history.Op) {
 	}
 }
 
-// openWaits returns since when each player has waited who ends with an unmatched ticket, or with a refused join. ops are in the order
-// of their calls, and joined has the times of the tickets for which no match was reported.
+// openWaits returns the start of the wait of each player that ends with an unmatched ticket or a refused join. ops must be sorted
+// by call time. joined has the join times of the tickets for which no match was reported.
 func (s *Summary) openWaits(ops []history.Op, joined map[uint64]int64) map[game.PlayerID]int64 {
 	since := make(map[game.PlayerID]int64)
 	for _, o := range ops {

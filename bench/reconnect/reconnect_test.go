@@ -47,8 +47,7 @@ func TestConfig(t *testing.T) {
 	}
 }
 
-// Resumes that no cut has asked for, as after the death of a gateway, stop nothing, and the
-// next cut waits for its own.
+// A resume without a deliberate cut, as after a gateway crash, neither blocks the client nor counts for the next cut.
 func TestResumesUnasked(t *testing.T) {
 	v := &victim{resumed: make(chan struct{}, 1)}
 	done := make(chan struct{})

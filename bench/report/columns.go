@@ -31,7 +31,7 @@ func (t *Timeline) Columns() (names []string, columns [][]float64) {
 func (t *Timeline) CSV(out io.Writer) error {
 	w := csv.NewWriter(out)
 	names, columns := t.Columns()
-	w.Write(names) // Flush keeps the error
+	w.Write(names) // w.Error reports any failure below
 	for i := range t.Points {
 		line := make([]string, len(columns))
 		for j, column := range columns {

@@ -117,7 +117,7 @@ func (s *Summary) mergeHistograms(parts []Summary) {
 		var all Latency
 		for _, p := range parts {
 			if p.quantiles()[path] == nil {
-				continue // not validated
+				continue // mergeable has not validated this part's histogram for the path
 			}
 			for micros, n := range p.Histograms[path] {
 				all.record(micros, n)

@@ -35,8 +35,8 @@ type Phase struct {
 	DurationS     float64 `json:"duration_s"`
 	MovesAcked    int     `json:"moves_acked"`
 	MovesPerS     float64 `json:"moves_per_s"`
-	MoveLatencyMS Millis  `json:"move_latency_ms"` // of the moves sent in it
-	Outages       Outages `json:"outages"`         // one that spans two phases counts in both
+	MoveLatencyMS Millis  `json:"move_latency_ms"` // covers the moves sent in this phase
+	Outages       Outages `json:"outages"`         // an outage that spans two phases counts in both
 	// LagMS is how late the load generator read a message that was ready; zero = not measured.
 	LagMS Millis `json:"generator_lag_ms,omitzero"`
 }

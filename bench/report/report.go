@@ -5,7 +5,7 @@
 //	l.Record(took)
 //	s.MoveLatencyMS = l.Millis()
 //
-// It measures nothing itself. Only bench imports it.
+// It measures nothing itself. Only bench and tests import it.
 package report
 
 import (
@@ -37,14 +37,14 @@ type Summary struct {
 	Diverted        int            `json:"diverted,omitempty"` // clients redirected by an isolated gateway; not among Disconnects
 	Notices         Notices        `json:"notices"`
 	Snapshots       int            `json:"-"`         // snapshots received instead of single events
-	Elections       *int           `json:"elections"` // terms that began in any group of the local cluster; null = unknown
-	Errors          map[string]int `json:"errors"`    // by code
+	Elections       *int           `json:"elections"` // Raft terms that began in any group; null = unknown
+	Errors          map[string]int `json:"errors"`    // rejected calls, by code
 	CPUPerMove      CPU            `json:"cpu_us_per_move"`
 	Audit           Audit          `json:"audit"`
 	// PromptsUnreachable counts the prompts that timed out while their client could not
 	// answer. That alone violates no guarantee.
 	PromptsUnreachable int `json:"prompts_unreachable"`
-	// Unreachable says when that was, for each of them.
+	// Unreachable has the period of each prompt in PromptsUnreachable.
 	Unreachable []Period `json:"-"`
 	// PromptsAutoPlayed counts the prompts of finished hands that auto-play answered although their player had not asked for it.
 	PromptsAutoPlayed int `json:"prompts_auto_played,omitempty"`
@@ -54,7 +54,7 @@ type Summary struct {
 	MovesUnanswered int `json:"moves_unanswered,omitempty"`
 	// Returns is nil unless a seated player lost a connection.
 	Returns *Returns `json:"returns,omitempty"`
-	// RecoveryMS is how long after an overload the players made 90 % of their former moves again; 0 = there was none.
+	// RecoveryMS is the time after an overload until the move rate regained 90 % of its earlier value; 0 = no overload.
 	RecoveryMS float64 `json:"recovery_ms,omitempty"`
 	// NotAudited lists the checks that could not be made.
 	NotAudited []string `json:"not_audited"`
@@ -106,15 +106,15 @@ func (u Unseated) String() string {
 	return fmt.Sprintf("%d players still waiting for a table at the end, for up to %.1f ms", u.Players, u.LongestMS)
 }
 
-// Returns divides the time from a seated player's lost connection to the table's next reply. Unfinished returns count too.
+// Returns breaks down the time from a seated player's connection loss to the table's next reply. Unfinished reconnects count too.
 type Returns struct {
 	Count     int    `json:"count"`
 	ConnectMS Millis `json:"connect_ms"` // the client's backoff, dialing and the handshake
 	ResumeMS  Millis `json:"resume_ms"`  // the gateway's admission and the coordinator, rejected attempts included
-	AttachMS  Millis `json:"attach_ms"`  // the table's shard
+	AttachMS  Millis `json:"attach_ms"`  // reattaching at the table's shard
 }
 
-// Notices are what players were told of their tables.
+// Notices counts the notices that players received about their tables.
 type Notices struct {
 	Waiting int `json:"waiting"` // the table has had no leader for a while
 	Moving  int `json:"moving"`  // the table is moving to another node, as planned
@@ -123,12 +123,12 @@ type Notices struct {
 // OpenLoop holds the figures of requests that are sent at a fixed rate, regardless of their latency.
 type OpenLoop struct {
 	Rate      float64 `json:"rate"`       // requests per second
-	LatencyMS Millis  `json:"latency_ms"` // from when it should have been done, to the answer
-	Early     int     `json:"early"`      // done before their time, because a prompt would have timed out
-	Missing   int     `json:"missing"`    // were due and not done; LatencyMS includes their waits until the end
+	LatencyMS Millis  `json:"latency_ms"` // from the scheduled send time to the reply
+	Early     int     `json:"early"`      // requests sent ahead of schedule, because a prompt would have timed out
+	Missing   int     `json:"missing"`    // requests that were due but not sent; LatencyMS includes their waits until the end
 }
 
-// String formats the latency, and the early and missed requests that it does not cover.
+// String formats the latency, and the counts of early and missed requests.
 func (o OpenLoop) String() string {
 	text := fmt.Sprintf("%v (open loop, from the scheduled time, %g/s)", o.LatencyMS, o.Rate)
 	if o.Early > 0 {
@@ -150,7 +150,7 @@ type Outages struct {
 	Open       int     `json:"players_open"` // players in an outage of 1 s or more at the end
 }
 
-// Awaited says what the longest wait was for. Cause has the words of the JSON, which sound like a fault even if there was none.
+// Awaited describes what the longest wait was for. It rewords Cause, whose JSON values suggest a fault even if there was none.
 func (o Outages) Awaited() string {
 	return cmp.Or(map[string]string{
 		"unanswered send": "for a reply", "lost connection": "after a lost connection", "event that others had": "for an event",
@@ -173,7 +173,7 @@ func (o Outages) String() string {
 	return text
 }
 
-// CPU is user and system time per acknowledged move, in microseconds.
+// CPU is user and system time per acknowledged move, in microseconds. Step reuses the type for cores and memory by role.
 type CPU struct {
 	Gateway float64 `json:"gateway"`
 	Nodes   float64 `json:"nodes"`
@@ -185,13 +185,13 @@ type Audit struct {
 	LostMoves       int `json:"lost_moves"`         // acknowledged and absent from the hand's archive
 	DuplicateMoves  int `json:"duplicate_moves"`    // twice in the archive, or archived but never sent
 	MovesOutOfOrder int `json:"moves_out_of_order"` // acknowledged before a move that precedes it in the archive was sent
-	HandsUnfinished int `json:"hands_unfinished"`   // still open when the wind-down ended
-	HandsUnsettled  int `json:"hands_unsettled"`    // finished and absent from the database
+	HandsUnfinished int `json:"hands_unfinished"`   // still open when the wind-down ended, or in a voided round
+	HandsUnsettled  int `json:"hands_unsettled"`    // finished, but without scores or an archive in the database
 	HandsTwice      int `json:"hands_settled_twice"`
 	ScoreSumNonzero int `json:"score_sum_nonzero"`
 	EventsWrong     int `json:"events_wrong"`      // a seat's stream differs from the replay
-	PromptsTimedOut int `json:"prompts_timed_out"` // of seats with a connected client
-	HiddenTilesSeen int `json:"hidden_tiles_seen"` // tile fields that the seat could not know
+	PromptsTimedOut int `json:"prompts_timed_out"` // timed out although the client could have answered
+	HiddenTilesSeen int `json:"hidden_tiles_seen"` // tiles, prompts or messages shown to a player that must not know them
 }
 
 // Clean reports whether every guarantee held.
@@ -226,7 +226,7 @@ type Latency struct {
 	most int64 // the exact maximum in microseconds; the histogram rounds up
 }
 
-// Record adds one duration, at a resolution of 0.1 %.
+// Record adds one duration, at a resolution of 0.1 %, or 1 % if l came from Coarse.
 func (l *Latency) Record(d time.Duration) { l.record(min(d, maxLatency).Microseconds(), 1) }
 
 // RecordBacklog adds the waits so far of n tasks that have fallen due at a steady rate per second, and have not begun.

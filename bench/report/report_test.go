@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// The names are a contract with whoever reads the files.
+// The JSON keys must stay stable, because other tools read the files.
 func TestJSON(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "summary.json")
 	if err := WriteJSON(file, Summary{Errors: map[string]int{"PROMPT_GONE": 2}}); err != nil {
@@ -86,7 +86,7 @@ func TestLatency(t *testing.T) {
 	}
 	a.Merge(&b)
 	a.Merge(&Latency{})
-	a.Record(time.Hour) // beyond what it can tell apart
+	a.Record(time.Hour) // above maxLatency
 	m := a.Millis()
 	if m.P50 < 49 || m.P50 > 53 || m.P90 < 89 || m.P90 > 93 || m.Max < 599_000 || m.Max > 601_000 {
 		t.Errorf("%+v", m)

@@ -15,7 +15,7 @@ import (
 // Run says what was run, when and on what.
 type Run struct {
 	Command string    `json:"command"` // the command line
-	Version string    `json:"version"` // of the bench tool
+	Version string    `json:"version"` // the bench tool's version
 	Began   time.Time `json:"began"`
 	Machine string    `json:"machine"` // the machine that bench ran on
 }

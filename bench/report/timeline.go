@@ -17,7 +17,7 @@ type Timeline struct {
 	Unmarked int `json:"marks_left_out,omitempty"`
 }
 
-// Point is one step. Rates are those of the step, Players, Tables and Out those at its end.
+// Point is one step of a timeline. Rates cover the step; Players, Tables and Out are sampled at its end. Merged steps keep the highest Out.
 type Point struct {
 	At          float64 `json:"t"`      // seconds since the first step began, or since Recorder.SetZero
 	Length      float64 `json:"step_s"` // seconds
@@ -39,7 +39,7 @@ type Point struct {
 	GatewayMB   float64 `json:"gateway_mb"` // memory that the gateways hold from the OS
 	NodesMB     float64 `json:"nodes_mb"`
 	SwarmMB     float64 `json:"swarm_mb"`
-	SwarmLagMS  float64 `json:"swarm_lag_ms"` // the longest; see Phase.LagMS
+	SwarmLagMS  float64 `json:"swarm_lag_ms"` // the load generator's longest lag; see Phase.LagMS
 	// ClusterMS is OutageMS without the load generator's own lag at the end of each wait; 0 = not measured.
 	ClusterMS float64 `json:"cluster_wait_ms"`
 }

@@ -19,7 +19,7 @@ func recorded(n int, length time.Duration) *Recorder {
 	return &r
 }
 
-// However long a run is, what is kept is bounded, and nothing that is counted gets lost.
+// However long a run is, the number of points is bounded and the totals are preserved.
 func TestTimelineIsBounded(t *testing.T) {
 	for _, n := range []int{0, 1, maxPoints, maxPoints + 1, 3*maxPoints + 7, 9 * maxPoints} {
 		got := recorded(n, firstStep).Timeline()
@@ -43,7 +43,7 @@ func TestTimelineIsBounded(t *testing.T) {
 	}
 }
 
-// Two swarms after each other have a pause between them, which belongs to neither.
+// The pause between two consecutive swarms is not part of any point.
 func TestTimelineWithPauses(t *testing.T) {
 	var r Recorder
 	r.step, r.began = time.Minute, time.Unix(0, 0)
@@ -59,7 +59,7 @@ func TestTimelineWithPauses(t *testing.T) {
 func TestMarks(t *testing.T) {
 	var r Recorder
 	r.Mark(time.Unix(5, 0), Fault, "b")
-	r.Mark(time.Unix(4, 0), Term, "a") // found out later
+	r.Mark(time.Unix(4, 0), Term, "a") // recorded out of order
 	for range maxMarks {
 		r.Mark(time.Unix(6, 0), Back, "c")
 	}

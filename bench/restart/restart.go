@@ -39,7 +39,7 @@ type Config struct {
 type Result struct {
 	Connections int           `json:"connections"`
 	RoundTrips  int           `json:"round_trips"`  // round trips during the restarts
-	Unanswered  int           `json:"unanswered"`   // messages of that phase that got no answer
+	Unanswered  int           `json:"unanswered"`   // messages that got no answer, before or during the restarts
 	QuietMaxMS  float64       `json:"quiet_max_ms"` // longest round trip before the restarts
 	MaxMS       float64       `json:"max_ms"`       // longest round trip during the restarts
 	TookMS      []float64     `json:"took_ms"`      // duration of each restart, until the supervisor knew the new process

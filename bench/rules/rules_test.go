@@ -15,7 +15,7 @@ func printed(cfg rules.Config) (string, error) {
 	return out.String(), err
 }
 
-// TestEveryOptionIsShown: the options and the default rule set of each game, in both languages.
+// TestEveryOptionIsShown prints the options and the default rule set of each game, in both languages.
 func TestEveryOptionIsShown(t *testing.T) {
 	games, err := rules.Games()
 	if err != nil {

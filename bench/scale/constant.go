@@ -67,5 +67,5 @@ func (s *Scale) measureSize(ctx context.Context, nodes int) (step Step, sum repo
 	return step, sum, err
 }
 
-// maxWarmUp is the time that players get to sit down before a size is measured.
+// maxWarmUp limits the time that players get to reach their tables before a size is measured.
 const maxWarmUp = 5 * time.Second

@@ -8,7 +8,7 @@ import (
 	"strconv"
 )
 
-// Header stands above the lines of steps.
+// Header holds the column headings for the lines of Step.String.
 const Header = `                           longest gap and wait, ms                 CPU a move, µs      max/mean of the nodes
 nodes   moved s  at rest s  during the step  quiet as long  moves/s  nodes  gateway    tables  replicas  leaders`
 

@@ -43,7 +43,7 @@ type Config struct {
 	Seed    uint64        // seeds the sizes, victims and think times
 
 	// PlayersPerNode, if not 0, replaces Players and holds the load per node constant. Each size is then measured with its own
-	// swarm, and the cluster is resized while nobody plays.
+	// swarm, and the cluster is resized without load.
 	PlayersPerNode int
 
 	Calm time.Duration // minimum quiet period after each step; default 10 s; negative = none, and no baseline

@@ -33,7 +33,7 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-// Every size from the plan's least to its most comes.
+// between can return every size from the plan's minimum to its maximum.
 func TestBetween(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 0))
 	for seen := make(map[int]bool); len(seen) < 4; {

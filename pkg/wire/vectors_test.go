@@ -29,7 +29,7 @@ func readFrames(t *testing.T) *vectors.Frames {
 	return f
 }
 
-// Each frame decodes to the JSON of its test vector and, unless the vector is DecodeOnly, encodes back to the same bytes.
+// Each frame decodes to the JSON of its test vector. Unless it is DecodeOnly, it encodes to the same bytes, apart from field order.
 func TestFrameVectors(t *testing.T) {
 	all := readFrames(t)
 	for _, f := range all.Frames {

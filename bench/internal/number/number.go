@@ -18,7 +18,7 @@ func Unambiguous(text string) error {
 	if !grouped.MatchString(text) {
 		return nil
 	}
-	decimal, _ := strconv.ParseFloat(text, 64) // it has matched
+	decimal, _ := strconv.ParseFloat(text, 64) // cannot fail: text matches the pattern
 	written := fmt.Sprint(decimal)
 	if written == text {
 		written += "0"

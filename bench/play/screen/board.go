@@ -13,7 +13,7 @@ import (
 func (m *Model) pressBoard(k Key) []any {
 	v := m.t.Gomoku
 	size := int(v.Size)
-	if m.play.sure.why != "" { // resign?
+	if m.play.sure.why != "" { // a resignation awaits confirmation
 		m.play.sure = answer{}
 		if k.Name == "y" {
 			return m.stone(&gomokupb.Move{Answer: &gomokupb.Move_Resign{Resign: &gomokupb.Resign{}}})

@@ -14,7 +14,7 @@ import (
 
 // hand is the player's mahjong hand in display order, with the current selection.
 type hand struct {
-	tiles []uint32 // kinds, the void suit last
+	tiles []uint32 // tile kinds; the void suit comes last, followed only by the drawn tile
 	drawn int      // index of the drawn tile, shown apart; -1 = none
 
 	asked  uint64 // number of the newest prompt
@@ -251,7 +251,7 @@ func (m *Model) pressQuestion(k Key, p *mahjongpb.Prompt) []any {
 	return nil
 }
 
-// pick selects up to n tiles that may allows, by position keys or arrows.
+// pick selects up to n tiles by position keys or, if n is 1, by arrows. may reports whether a kind can be selected.
 func (m *Model) pick(k Key, may func(kind uint32) bool, n int) {
 	h := &m.play
 	at := -1

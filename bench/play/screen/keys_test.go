@@ -27,7 +27,7 @@ func press(m *screen.Model, names ...string) (wishes []any) {
 	return wishes
 }
 
-// moved is the answer among wishes, if there is one.
+// moved returns the move among the actions in wishes, or nil.
 func moved(t *testing.T, wishes []any) *mahjongpb.Move {
 	t.Helper()
 	for _, w := range wishes {
@@ -42,7 +42,7 @@ func moved(t *testing.T, wishes []any) *mahjongpb.Move {
 	return nil
 }
 
-// offered says whether a question takes an answer.
+// offered reports whether the prompt allows the move.
 func offered(p *mahjongpb.Prompt, m *mahjongpb.Move) bool {
 	switch a := m.Answer.(type) {
 	case *mahjongpb.Move_Swap:
@@ -66,10 +66,10 @@ func offered(p *mahjongpb.Prompt, m *mahjongpb.Move) bool {
 
 var tableKeys = strings.Fields("1 2 3 4 5 6 7 8 9 0 - = [ ] enter left right up down d h g f v b p x s y n esc a r ? L q space")
 
-// questions replays all rounds of mahjong and calls ask at each question, the first time as it appears and then a second later.
+// questions replays the recorded mahjong rounds and calls ask twice per prompt: when it appears (early), and a second later.
 func questions(t *testing.T, ask func(m *screen.Model, p *mahjongpb.Prompt, early bool)) {
 	all := recorded(t)
-	for _, name := range slices.Sorted(maps.Keys(all)) { // so that each run presses the same
+	for _, name := range slices.Sorted(maps.Keys(all)) { // sorted, so that runs are reproducible
 		if name == "gomoku" {
 			continue
 		}
@@ -94,7 +94,7 @@ func questions(t *testing.T, ask func(m *screen.Model, p *mahjongpb.Prompt, earl
 	}
 }
 
-// TestAnyKeys presses keys at random: nothing is answered that was not asked, and nothing in the first moment.
+// Random keys send only moves that the prompt allows, and none just after the prompt appears.
 func TestAnyKeys(t *testing.T) {
 	rng, answers := rand.New(rand.NewPCG(1, 2)), make(map[string]int)
 	questions(t, func(m *screen.Model, p *mahjongpb.Prompt, early bool) {
@@ -122,7 +122,7 @@ func TestAnyKeys(t *testing.T) {
 	}
 }
 
-// TestWinIsNotThrownAway: where one can win, no key but that for it answers without a yes.
+// When the player can win, any other move needs confirmation.
 func TestWinIsNotThrownAway(t *testing.T) {
 	won, passed := 0, 0
 	questions(t, func(m *screen.Model, p *mahjongpb.Prompt, early bool) {
@@ -133,13 +133,13 @@ func TestWinIsNotThrownAway(t *testing.T) {
 			if k == "h" || k == "y" {
 				continue
 			}
-			for range 2 { // a tile's key twice discards it
+			for range 2 { // pressing a tile's key twice would discard it
 				if move := moved(t, press(m, k)); move != nil {
 					t.Fatalf("%q throws a win away: %v", k, move)
 				}
-				m.Told(screen.Answered{}) // of auto-play
+				m.Told(screen.Answered{}) // acknowledge a possible auto-play toggle
 			}
-			press(m, "n", "esc") // no, and out of whatever has opened
+			press(m, "n", "esc") // decline any confirmation, and close any overlay
 		}
 		if p.Kind == mahjongpb.Prompt_TURN || passed > won {
 			if move := moved(t, press(m, "h")); move.GetCall() != mahjongpb.Call_HU {
@@ -158,7 +158,7 @@ func TestWinIsNotThrownAway(t *testing.T) {
 	}
 }
 
-// TestSuggestions: what is suggested for the swap and the void suit can be sent at once.
+// The suggestions for the swap and the void suit can be sent unchanged.
 func TestSuggestions(t *testing.T) {
 	sent := 0
 	questions(t, func(m *screen.Model, p *mahjongpb.Prompt, early bool) {
@@ -175,7 +175,7 @@ func TestSuggestions(t *testing.T) {
 	}
 }
 
-// TestLobby sits down, chooses a mode, waits, cancels and is refused.
+// TestLobby covers logging in, choosing a mode, queueing, cancelling and a refusal.
 func TestLobby(t *testing.T) {
 	s := shapes()[0]
 	m := model(t, s)

@@ -48,7 +48,7 @@ func games(t *testing.T) func(string) game.Game {
 	}
 }
 
-// recorded is what seat 0 was told of some rounds, by name. Tests of the browser client play the same.
+// recorded returns the pushes that seat 0 received in some rounds, by round name. The web client's tests use the same file.
 func recorded(t *testing.T) map[string][]*wirepb.Push {
 	t.Helper()
 	text, err := os.ReadFile("../../../gateway/web/test/data/rounds.json")
@@ -81,8 +81,8 @@ func recorded(t *testing.T) map[string][]*wirepb.Push {
 	return all
 }
 
-// replay tells models the events of a round one by one, as the program does, and calls at when each is told and after a
-// second later.
+// replay feeds a round's events to the models, as the program does. For each event, the callback at runs immediately, and the
+// callback after runs one simulated second later.
 func replay(t *testing.T, pushes []*wirepb.Push, models []*screen.Model, at, after func(*wirepb.TableEvent)) {
 	t.Helper()
 	view := engine.NewView(0, games(t))
@@ -109,7 +109,7 @@ func replay(t *testing.T, pushes []*wirepb.Push, models []*screen.Model, at, aft
 	}
 }
 
-// shape is a way to look at the game.
+// shape is a combination of language and terminal size.
 type shape struct {
 	language game.Language
 	size     screen.Size
@@ -153,7 +153,7 @@ func sound(t *testing.T, s shape, text string) {
 	}
 }
 
-// kindOf names the moments of which the golden files have a screen, each once: questions and ends.
+// kindOf classifies prompts and endings. The golden files hold one screen for each kind.
 func kindOf(t *testing.T, e *wirepb.TableEvent) string {
 	switch b := e.GetBody().(type) {
 	case *wirepb.TableEvent_Prompt:
@@ -163,7 +163,7 @@ func kindOf(t *testing.T, e *wirepb.TableEvent) string {
 		}
 		name := strings.ToLower(p.Kind.String())
 		if p.Kind == mahjongpb.Prompt_KIND_UNSPECIFIED {
-			return "question" // of another game
+			return "question" // a prompt of a game other than mahjong
 		}
 		if p.Hu {
 			name += " hu"
@@ -180,7 +180,7 @@ func kindOf(t *testing.T, e *wirepb.TableEvent) string {
 	return ""
 }
 
-// TestRecordedRounds looks at every moment of all recorded rounds, and compares some with what they looked like.
+// TestRecordedRounds renders the screen after every recorded event, and compares some screens with golden files.
 func TestRecordedRounds(t *testing.T) {
 	all := recorded(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
@@ -196,7 +196,7 @@ func TestRecordedRounds(t *testing.T) {
 				moment++
 				for i, m := range models {
 					if kind == "" && moment%len(models) != i {
-						continue // in turns, as there are thousands
+						continue // there are thousands of ordinary events, so only one model renders each
 					}
 					text := m.View()
 					sound(t, looks[i], text)
@@ -227,7 +227,7 @@ func trimmed(text string) []string {
 	return lines
 }
 
-// compare looks whether a file has the text; go test -update writes it.
+// compare checks got against a golden file; go test -update rewrites the file.
 func compare(t *testing.T, name, got string) {
 	t.Helper()
 	path := filepath.Join("testdata", name)

@@ -91,7 +91,7 @@ type (
 	Ready struct{ Hand uint32 }
 	// Lobby returns to the lobby from a finished table.
 	Lobby struct{}
-	// TakeOver takes the seat back from another window.
+	// TakeOver logs in again after the session has ended, for example because another window took it over.
 	TakeOver struct{}
 	// Speak saves the language.
 	Speak struct{ game.Language }

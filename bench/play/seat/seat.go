@@ -32,7 +32,7 @@ type Table struct {
 	Waits bool   // auto-play does not take over an absent seat
 	Rules json.RawMessage
 	Stake int64
-	Hands uint32 // of the round
+	Hands uint32 // number of hands in the round
 	Slow  bool   // no prompt has a time limit, as in practice
 	Seats []Sitter
 
@@ -43,11 +43,11 @@ type Table struct {
 	Mahjong *mahjongpb.View
 	Gomoku  *gomokupb.View
 	View    []byte // the encoded view, as Game.Think takes it
-	Log     []Line // of this hand, oldest first
+	Log     []Line // this hand's events, oldest first
 
 	Question *Question
 	Turn     *Turn
-	Result   *Result // of the newest hand, if the player was there when it ended
+	Result   *Result // the last finished hand's result; nil if the player did not receive it
 
 	DealBy   time.Time // latest time of the next deal, if no player is missing; zero = not known
 	Delayed  bool      // the next hand waits for earlier results to be settled
@@ -94,7 +94,7 @@ type Turn struct {
 	Clock
 	PhaseEnd time.Time // zero = no timed phase
 
-	clocks map[int]seatClock // by seat; without hidden and unlimited ones
+	clocks map[int]seatClock // by seat; omits hidden and unlimited clocks
 }
 
 // seatClock is a seat's limit and time bank together.

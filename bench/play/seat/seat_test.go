@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// comparable takes out what only who was there can know, and what is told in another form.
+// comparable returns a copy of t without the fields that a snapshot lacks or represents differently.
 func comparable(t *seat.Table) seat.Table {
 	c := *t
 	c.Log, c.Result, c.DealBy, c.View = nil, nil, time.Time{}, nil
@@ -32,7 +32,7 @@ func comparable(t *seat.Table) seat.Table {
 	return c
 }
 
-// TestSnapshots: after each step of recorded rounds the table by its events is that of a snapshot.
+// After each step of the recorded rounds, the table built from events equals the one built from a snapshot.
 func TestSnapshots(t *testing.T) {
 	known, err := rules.Games()
 	if err != nil {
