@@ -22,7 +22,7 @@ import (
 
 const root = "../.."
 
-// The vectors in the tree are those that this program would write: they follow from what it links.
+// The checked-in vectors must equal those generated from the descriptors that are linked into this program.
 func TestVectorsAreFresh(t *testing.T) {
 	p := newProtocol(protoregistry.GlobalFiles)
 	frames, err := p.frames()
@@ -49,8 +49,8 @@ func TestVectorsAreFresh(t *testing.T) {
 	}
 }
 
-// The reference in the tree names all that the definition has. Its texts come from the comments, which
-// no program links, so only CI knows whether they are fresh.
+// The checked-in reference must name everything in the protocol definition. Its prose comes from .proto comments, which linked
+// descriptors lack, so only CI can check that it is up to date.
 func TestReferenceIsComplete(t *testing.T) {
 	pages, err := filepath.Glob(filepath.Join(root, "pkg/wire", referenceDir, "*.md"))
 	if err != nil {
@@ -153,7 +153,7 @@ func TestFinish(t *testing.T) {
 	}
 }
 
-// A field that is zero and differs from absent is filled in as zero; each choice of a oneof has its turn.
+// Fields with explicit presence get a sample with the value zero, and each member of a oneof gets its own sample.
 func TestSamples(t *testing.T) {
 	out := &vectors.Messages{}
 	if err := sampleAll(out, (&wirepb.TableEvent{}).ProtoReflect().Descriptor()); err != nil {
@@ -170,7 +170,7 @@ func TestSamples(t *testing.T) {
 	}
 }
 
-// Each rule is shown by a script or says that none can; each script is about rules that there are.
+// Each client rule must have a script or the "No script" marker, and each script must refer only to existing rules.
 func TestRulesAndScripts(t *testing.T) {
 	scripts, err := vectors.ReadScripts(filepath.Join(root, "pkg/wire/vectors/client"))
 	if err != nil {

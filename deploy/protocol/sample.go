@@ -96,7 +96,7 @@ func sample(d protoreflect.MessageDescriptor, f filling, choose protoreflect.Fie
 		return nil, err
 	}
 	m := t.New()
-	fields := m.Descriptor().Fields() // of the generated type, which the set describes too
+	fields := m.Descriptor().Fields() // use the generated type's descriptor; d is the descriptor set's copy
 	for i := range fields.Len() {
 		field := fields.Get(i)
 		if o := field.ContainingOneof(); o != nil && !o.IsSynthetic() {

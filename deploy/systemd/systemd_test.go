@@ -19,7 +19,7 @@ import (
 
 var program = regexp.MustCompile(`/usr/bin/teahouse-[a-z]+`)
 
-// TestUnits has systemd read the units, if it is here, and say how much an intruder could do.
+// TestUnits has systemd, if it is installed, verify the units and rate their security exposure.
 func TestUnits(t *testing.T) {
 	units := []string{
 		"teahouse-gateway.service", "teahouse-gateway.socket", "teahouse-node.service", "teahouse-registry.service", "teahouse-backup.service", "teahouse-backup.timer",
@@ -33,7 +33,7 @@ func TestUnits(t *testing.T) {
 	for _, name := range units {
 		text, err := os.ReadFile(name)
 		if err == nil {
-			err = os.WriteFile(filepath.Join(dir, name), program.ReplaceAll(text, []byte("/bin/true")), 0o600) // a program has to be there
+			err = os.WriteFile(filepath.Join(dir, name), program.ReplaceAll(text, []byte("/bin/true")), 0o600) // systemd requires the executable to exist
 		}
 		if err != nil {
 			t.Fatal(err)

@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestWhoHangsUpIsNotSeated: nobody is seated with a player who has hung up, and his ticket ends after ten seconds; he hears
-// why when he comes back. Whose gateway is killed keeps his ticket if he comes back in time.
+// A queued player who disconnects is not matched. The ticket expires after ten seconds, and the player learns why on reconnecting. A
+// player whose gateway is killed keeps the ticket by reconnecting in time.
 func TestWhoHangsUpIsNotSeated(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -50,7 +50,7 @@ func TestWhoHangsUpIsNotSeated(t *testing.T) {
 	lost := queue(gone)
 	hungUp := time.Now()
 	gone.Close()
-	time.Sleep(time.Second) // as in life: the others come a moment later
+	time.Sleep(time.Second) // the other players join a moment later, as real ones would
 	var others []*client.Client
 	for range 3 {
 		p := dial("")

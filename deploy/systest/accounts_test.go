@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An account's player is the same wherever he logs in, one session at a time, until an operator closes it; and a code brings him back.
+// An account keeps its player on every device, with one session at a time, until an operator closes it. A recovery code restores access.
 func TestAccounts(t *testing.T) {
 	t.Parallel()
 	running := start(t, cluster.Config{Nodes: 3, Gateways: 2})
@@ -48,7 +48,7 @@ func TestAccounts(t *testing.T) {
 		}
 	}
 	first := must(client.Config{Password: "correct horse", Register: true})
-	for range 4 { // over both gateways, by chance
+	for range 4 { // several logins, so that both gateways are likely to be used
 		next := must(client.Config{Password: "correct horse"})
 		if next.Player() != first.Player() {
 			t.Fatalf("player %d comes back as %d", first.Player(), next.Player())

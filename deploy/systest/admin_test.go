@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestOperators looks after a cluster through its gateway, and reads in the audit log who has done what.
+// TestOperators administers a cluster through its gateway, and checks that the audit log attributes each action to its operator.
 func TestOperators(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -115,15 +115,15 @@ func TestOperators(t *testing.T) {
 	}
 }
 
-// TestTakingNodesDown is the day of somebody whose machines need repair: he asks before he takes one down, hands over a lead, and puts a new node
-// into the place of a dead one.
+// TestTakingNodesDown follows a maintenance procedure: check that a node is safe to stop, transfer a leadership, and replace a dead node
+// with a new one.
 func TestTakingNodesDown(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	l := lossy{T: t, data: t.TempDir()}
 	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data})
 	ctx := t.Context()
-	links := func() *operator.Links { return operate(t, l.state()) } // who runs where changes
+	links := func() *operator.Links { return operate(t, l.state()) } // the nodes and their addresses change during the test
 	check := func(node string) []string {
 		t.Helper()
 		c, err := links().Check(ctx, node)
@@ -159,13 +159,13 @@ func TestTakingNodesDown(t *testing.T) {
 	}
 	replace := &linkpb.Nodes{Drain: "node-2", Successor: "node-4"}
 	change(replace)
-	change(replace) // said again, it changes nothing
+	change(replace) // the request is idempotent
 	eventually(t, "any node may go down", func() bool {
 		return len(check("node-1"))+len(check("node-3"))+len(check("node-4")) == 0
 	})
 }
 
-// change has a cluster do what an operator wants, and waits for it.
+// change sends an operator's membership or placement request, and waits until it has been carried out.
 func (l lossy) change(c *linkpb.Nodes) {
 	l.Helper()
 	if _, err := operate(l.T, l.state()).Nodes(l.Context(), c); err != nil {
@@ -182,7 +182,7 @@ func (l lossy) change(c *linkpb.Nodes) {
 	}
 }
 
-// TestWishes: whoever runs a cluster decides who joins it, where shards are, which of them end, and what is logged.
+// TestWishes checks the operator's overrides: node admission, shard placement, shard retirement and logging.
 func TestWishes(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -240,7 +240,7 @@ func TestWishes(t *testing.T) {
 	}
 }
 
-// bundled looks into a bundle for what should be there, and for secrets.
+// bundled checks that a support bundle has the expected files and none of the secrets.
 func bundled(t *testing.T, who string, from admin.Cluster, secrets ...string) {
 	t.Helper()
 	var out bytes.Buffer

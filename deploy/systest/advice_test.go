@@ -12,7 +12,7 @@ import (
 	"teahouse/node/host"
 )
 
-// pythonOutdated describes itself as the library of release 0.5.0 does.
+// pythonOutdated is a script whose worker sends the game description of library release 0.5.0.
 const pythonOutdated = `
 import json, teahouse_worker
 describe = teahouse_worker._description

@@ -53,7 +53,7 @@ func playHand(t *testing.T, ctx context.Context, addr string) (check func(*testi
 	}
 }
 
-// archives returns what the node that leads the coordinator says.
+// archives returns the archiver's statistics from the coordinator's leader.
 func archives(t *testing.T, c *cluster.Client) (found packs.Stats) {
 	t.Helper()
 	state, err := c.State(t.Context())
@@ -124,8 +124,8 @@ func TestOldArchivesMove(t *testing.T) {
 	}
 }
 
-// TestArchivesLeaveTheDatabase has a store that is away when a hand is settled: it costs a backlog and nothing else, and players read their hand
-// wherever it is.
+// The archive store is down when a hand is settled. That causes only a backlog, and players can read the hand both before and after it
+// moves out of the database.
 func TestArchivesLeaveTheDatabase(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -158,6 +158,6 @@ func TestArchivesLeaveTheDatabase(t *testing.T) {
 	eventually(t, "its end", func() bool { s := archives(t, c); return s.Waiting == 0 && s.Moved == 1 })
 	check(t)
 	away.Store(true)
-	check(t) // whoever has read a hand of the pack has it in memory
+	check(t) // the store is down again, but the earlier read has cached the pack
 	t.Logf("%+v", archives(t, c))
 }

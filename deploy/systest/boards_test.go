@@ -16,8 +16,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestRedisOutage kills Redis, which empties it, and pauses it while people play: they notice nothing, and the boards show soon
-// after what the database knows. It does so with the embedded server and with a real one.
+// TestRedisOutage kills Redis, which empties it, and pauses it during play. Players are unaffected, and the leaderboards soon match the
+// database again. It runs with both the embedded server and a real one.
 func TestRedisOutage(t *testing.T) {
 	t.Run("embedded", func(t *testing.T) { testRedisOutage(t, "") })
 	t.Run("server", func(t *testing.T) {
@@ -30,7 +30,7 @@ func TestRedisOutage(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		server.Stop() // the cluster runs its own
+		server.Stop() // only an availability check; the cluster runs its own server
 		testRedisOutage(t, cluster.Redis)
 	})
 }
@@ -78,7 +78,8 @@ func testRedisOutage(t *testing.T, redis string) {
 	eventually(t, "boards that an operator has had made anew", even)
 }
 
-// watchBoard logs in somebody who looks at the board of points. even reports whether that and the database say the same of everybody.
+// watchBoard logs in a client. shown fetches the points leaderboard, and even reports whether it agrees with the database for every
+// player.
 func watchBoard(t *testing.T, now cluster.State) (shown func() (*wirepb.BoardReply, error), even func() bool) {
 	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: now.Database})
 	if err != nil {

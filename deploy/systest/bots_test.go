@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A program plays as its owner's bot, with a key of its own: where bots are let in, and not where people want to be among themselves.
+// A program logs in as its owner's bot with its own key. It may play where bots are allowed, but not in queues for humans only.
 func TestBotAccounts(t *testing.T) {
 	t.Parallel()
 	running := start(t, cluster.Config{Nodes: 1})

@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/operator"
 )
 
-// project is somebody who keeps his files in the cluster, with a client of S3, and remembers what was acknowledged.
+// project stores files in the cluster with an S3 client, and records the acknowledged uploads.
 type project struct {
 	lossy
 	*minio.Client
@@ -27,7 +27,7 @@ type project struct {
 
 	mu     sync.Mutex
 	next   int
-	kept   map[string]int // seeds, by name
+	kept   map[string]int // seed of each stored file's content, by name
 	failed int
 }
 
@@ -55,12 +55,12 @@ func newProject(l lossy) *project {
 func clip(seed int) []byte {
 	size := 1000 + seed*7919%300_000
 	if seed%7 == 0 {
-		size = 11<<20 + seed // comes in parts
+		size = 11<<20 + seed // large enough for a multipart upload
 	}
 	return blobstoretest.Content(uint64(seed), size)
 }
 
-// put keeps one more file, in place of an earlier one now and then.
+// put uploads one more file, sometimes overwriting an earlier one.
 func (p *project) put(ctx context.Context) error {
 	p.mu.Lock()
 	p.next++
@@ -102,7 +102,7 @@ func (p *project) audit(what, bucket string) {
 	p.Logf("%s: %d files, %.1f MB in %v; %d puts were refused", what, len(kept), float64(read)/1e6, time.Since(began).Round(time.Millisecond), p.failed)
 }
 
-// TestBucketsSurvive kills one node after the other while files come and go. What a client was told to be kept is there, and who reads does not notice.
+// TestBucketsSurvive kills the nodes in turn during uploads and downloads. No acknowledged file is lost, and readers see no error.
 func TestBucketsSurvive(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -141,7 +141,7 @@ func TestBucketsSurvive(t *testing.T) {
 	}
 	p.audit("all are back", "clips")
 
-	// A bucket comes back from its backup.
+	// Restore a bucket from its backup.
 	p.admin.Ask = operate(t, p.state()).Objects // the nodes have other addresses now
 	var file bytes.Buffer
 	saved, err := p.admin.Backup(ctx, "clips", &file)

@@ -14,12 +14,12 @@ import (
 	"time"
 )
 
-// TestByHand does what deploy/BYHAND.md says, command by command, in a folder and on ports of
-// its own: the page's variables keep what the environment says.
+// TestByHand runs the commands of deploy/BYHAND.md in its own directory and on its own ports, which it passes to the guide's shell
+// variables through the environment.
 func TestByHand(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	// Both pages build into the same folder, where nothing is left to be written after this.
+	// Both subtests build into the same directory. Build first, so that they do not write to it concurrently.
 	if out, err := exec.Command("bash", "../tools/build.sh").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -48,8 +48,8 @@ func doPage(t *testing.T) {
 	}
 }
 
-// doKeys does what deploy/docs/en/operating/key-rotation.md says to a cluster by hand that is being played on. Then processes start anew with what they have got,
-// and a certificate of the old authority, perhaps a stolen one, is worthless.
+// doKeys follows deploy/docs/en/operating/key-rotation.md on a manually deployed cluster during play. Processes must then restart with
+// the new keys, and a certificate from the old CA must be rejected.
 func doKeys(t *testing.T) {
 	var blocks [2][]string
 	for i, name := range []string{"BYHAND.md", "docs/en/operating/key-rotation.md"} {
@@ -63,7 +63,7 @@ func doKeys(t *testing.T) {
 		t.Fatalf("%d blocks of commands, want those for three kinds of keys", len(blocks[1]))
 	}
 	_, out := byHand(t, strings.Join(slices.Concat(blocks[0][:2], []string{
-		`mkdir -m 700 "$DIR/stolen"; cp -p "$DIR"/certs/gateway-1/{ca.crt,tls.crt,tls.key} "$DIR/stolen"`, // not all: the gateway writes there
+		`mkdir -m 700 "$DIR/stolen"; cp -p "$DIR"/certs/gateway-1/{ca.crt,tls.crt,tls.key} "$DIR/stolen"`, // only these files, because the gateway writes others there
 		`teahouse-bench swarm --addr "$CLIENTS" --db "$DB" --players 40 --duration 80s --pace 300ms & swarm=$!`,
 		`start() { exec teahouse-gateway --certs "$1" --listen "${3:-$CLIENTS}" --token-public-file "$DIR/session.pub" --registry "teahouse://$REGISTRY" --registry-token-file "$DIR/registry.token" --log-file "$2"; }`,
 	}, blocks[1][:2], []string{
@@ -87,7 +87,7 @@ func doKeys(t *testing.T) {
 	}
 }
 
-// byHand runs commands at the top of the repository, on ports of their own, and returns their folder and what they have said.
+// byHand runs shell commands at the top of the repository, on their own ports, and returns their data directory and output.
 func byHand(t *testing.T, commands string) (string, string) {
 	t.Helper()
 	t.Parallel()
@@ -98,7 +98,7 @@ func byHand(t *testing.T, commands string) (string, string) {
 	cmd.Env = append(os.Environ(), "DIR="+dir, "REGISTRY="+freeAddress(t), "CLIENTS="+freeAddress(t), "ADMIN="+freeAddress(t), "DB=sqlite:"+dir+"/teahouse.db")
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with all that it starts
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // so that its children can be killed too
 	cmd.WaitDelay = 10 * time.Second
 	err := cmd.Start()
 	if err != nil {
@@ -128,7 +128,7 @@ func byHand(t *testing.T, commands string) (string, string) {
 	return dir, out.String()
 }
 
-// fenced are the blocks of a page in Markdown that are marked with the language.
+// fenced returns a Markdown page's fenced code blocks in the given language.
 func fenced(page, language string) []string {
 	var blocks []string
 	for rest := page; ; {

@@ -24,7 +24,7 @@ import (
 // dismissed. Then accounts challenge each other by name, rated and despite a block.
 func TestChallenges(t *testing.T) {
 	t.Parallel()
-	var events sync.Map // bodies, by type and challenge
+	var events sync.Map // webhook bodies, by type and challenge
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var e struct {
 			Type string

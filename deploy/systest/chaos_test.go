@@ -20,10 +20,10 @@ import (
 // chaosArgument makes the test binary a cluster in a network of its own: the next arguments are an empty folder, a plan's text, and chaos.Config.Front.
 const chaosArgument = "chaos"
 
-// What a plan's first comment may ask for.
+// Options that a plan's first comment line can set.
 const (
-	withObjects  = "objects too" // they are put and audited
-	interruption = "interrupted" // as by Ctrl-C, a second after the first step
+	withObjects  = "objects too" // also store objects and audit them
+	interruption = "interrupted" // interrupt the run as Ctrl-C would, a second after the first step
 )
 
 // breakNetwork plays a plan and writes the chaos.Result to standard output.
@@ -53,7 +53,7 @@ func breakNetwork(ctx context.Context, dir, text, front string) error {
 	return errors.Join(err, json.NewEncoder(os.Stdout).Encode(result))
 }
 
-// broken plays a plan and checks what can be counted; how long each outage is, bench chaos tells.
+// broken runs a fault plan and checks the result's counters. Outage durations are left to bench chaos.
 func broken(t *testing.T, plan string) chaos.Result {
 	t.Helper()
 	r := brokenBehind(t, "", plan)
@@ -63,7 +63,7 @@ func broken(t *testing.T, plan string) chaos.Result {
 	return r
 }
 
-// played is what came of a plan, and what was logged meanwhile.
+// played runs a fault plan, and returns its result and log.
 func played(t *testing.T, front, plan string) (r chaos.Result, log string) {
 	t.Helper()
 	slow(t)
@@ -86,7 +86,7 @@ func played(t *testing.T, front, plan string) (r chaos.Result, log string) {
 	return r, said.String()
 }
 
-// brokenBehind is broken for players who know one address, where gateways may die.
+// brokenBehind is like broken, with the gateways behind one address as front selects (see chaos.Config.Front).
 func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 	t.Helper()
 	r, said := played(t, front, plan)
@@ -106,8 +106,8 @@ func brokenBehind(t *testing.T, front, plan string) chaos.Result {
 	return r
 }
 
-// TestBrokenNetwork lets players play, and objects come, while lines between nodes and from a gateway break. A cut that lasted as long as the play stands
-// still would leave fewer moves than this.
+// TestBrokenNetwork breaks network links between nodes, and between a gateway and a node, during play and object uploads. No object may
+// be lost, and play must resume before the gateway's link is restored.
 func TestBrokenNetwork(t *testing.T) {
 	r := broken(t, "# "+withObjects+`
 1s  between node-2 * vanish          # a node alone
@@ -135,7 +135,7 @@ func TestGatewayAlone(t *testing.T) {
 	}
 }
 
-// TestInterruptedPlan: what was played until then is audited, and the run does not count as one that has held.
+// TestInterruptedPlan: an interrupted run audits the play so far, and does not count as passed.
 func TestInterruptedPlan(t *testing.T) {
 	r, said := played(t, "", "# "+interruption+`
 1s  between node-2 * vanish
@@ -148,7 +148,7 @@ func TestInterruptedPlan(t *testing.T) {
 	}
 }
 
-// TestJoinOverBrokenLines has a node join over a slow line, and cuts it off from another one while it gets its shards.
+// TestJoinOverBrokenLines has a node join over a slow link, and partitions it from another node while it receives its shards.
 func TestJoinOverBrokenLines(t *testing.T) {
 	broken(t, `
 1s  between node-4 * rate=1000000

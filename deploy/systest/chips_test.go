@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// buyIn is what the receiver takes at each arrival.
+// buyIn is the number of chips that the webhook receiver debits when a player arrives.
 const buyIn = 100
 
 // TestEveryChipIsAccountedFor loses a shard and then restores a dump under open tables, while the gateway keeps running.

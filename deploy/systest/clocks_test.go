@@ -10,10 +10,12 @@ import (
 	"teahouse/deploy/internal/checkout"
 )
 
-// A time as a number is one of the wall clock, which jumps: whoever measures a silence by it finds everybody dead, or nobody ever.
+// wallClock matches conversions to Unix time, which drop the monotonic clock. A timeout measured that way fires early or late when the
+// wall clock jumps.
 var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 
-// calendars are the files that need one, because others read it: people, databases, tokens, certificates, other processes.
+// calendars lists the files that may use Unix time, because their timestamps go to users, databases, tokens, certificates or other
+// processes.
 var calendars = []string{
 	"node/coordinator/witness.go", "node/internal/matches/matches.go", "node/internal/membership/survey.go",
 	"node/internal/revocation/keeper.go", "node/internal/revocation/stored.go", "pkg/gormstore/guest.go",

@@ -11,9 +11,8 @@ import (
 	"testing"
 )
 
-// verdict decides about the answer to a COMMIT of process pid, which the server
-// has given and the client has not heard yet. It may take its time; false means
-// that the connection breaks instead.
+// verdict decides whether the proxy delivers the server's reply to a COMMIT from process pid. It may block to delay the reply; false
+// breaks the connection instead.
 type verdict func(pid int) (deliver bool)
 
 // commitProxy stands between MySQL clients and a server. It understands just
@@ -65,7 +64,7 @@ func (p *commitProxy) close() {
 	p.running.Wait()
 }
 
-// keep makes sure that close closes c.
+// keep registers c to be closed with the proxy.
 func (p *commitProxy) keep(c net.Conn) (kept bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -101,7 +100,7 @@ func (p *commitProxy) serve(client net.Conn) {
 				pid.Store(int64(pidOf(packet)))
 			}
 			if bytes.EqualFold(packet[header:], append([]byte{comQuery}, "COMMIT"...)) {
-				committing.Store(true) // nothing is under way: a client waits for each answer
+				committing.Store(true) // the next reply is the COMMIT's, because clients do not pipeline
 			}
 			if _, err := server.Write(packet); err != nil {
 				return
@@ -145,7 +144,7 @@ func readPacket(r io.Reader) ([]byte, error) {
 
 // pidOf is the process id among the attributes of a client's first packet, or 0.
 func pidOf(packet []byte) int {
-	const key = "\x04_pid" // behind its length
+	const key = "\x04_pid" // length-prefixed
 	at := bytes.Index(packet, []byte(key))
 	if at < 0 {
 		return 0

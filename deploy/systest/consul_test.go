@@ -27,9 +27,8 @@ import (
 	"teahouse/registry/connect"
 )
 
-// TestConsul runs a cluster on a real Consul, whose answers decide nothing about
-// who is a member (a node dies, all of Consul is away for a minute and has
-// forgotten everybody then, heartbeats come too late): the play goes on.
+// TestConsul runs a cluster on a real Consul, which has no say in cluster membership. Play must continue when a node dies, when Consul is
+// down and loses its registrations, and when heartbeats are late.
 func TestConsul(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -120,8 +119,7 @@ func TestConsul(t *testing.T) {
 	}
 }
 
-// TestForgetfulRegistry does it with the embedded registry: it is killed and comes
-// back knowing nobody.
+// TestForgetfulRegistry kills the embedded registry, which restarts with no registrations.
 func TestForgetfulRegistry(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -169,7 +167,7 @@ func startRegistryProxy(t *testing.T, target string) *registryProxy {
 	p.silence("")
 	forward := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: target})
 	forward.ErrorHandler = func(http.ResponseWriter, *http.Request, error) {
-		panic(http.ErrAbortHandler) // no answer is what one hears of a registry that is away
+		panic(http.ErrAbortHandler) // drop the connection, as a registry that is down would
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodPut {
@@ -211,8 +209,7 @@ func awaitInstances(t *testing.T, c cluster.State, addr, role string, n int) {
 	awaitRegistry(t, c, addr, role, fmt.Sprintf("%d of role %s", n, role), func(list []registry.Instance) bool { return len(list) == n })
 }
 
-// awaitRegistry waits until the registry has such instances of a role. A state that
-// passes may not be seen.
+// awaitRegistry waits until a role's instances in the registry satisfy holds. It may miss a transient state.
 func awaitRegistry(t *testing.T, c cluster.State, addr, role, what string, holds func([]registry.Instance) bool) (index uint64) {
 	t.Helper()
 	reg := openRegistry(t, c, addr, "operator")
@@ -237,7 +234,7 @@ func awaitRegistry(t *testing.T, c cluster.State, addr, role, what string, holds
 	}
 }
 
-// led are the shards that a node serves.
+// led returns the shards that a node serves as leader.
 func led(replicas []host.GroupStatus) map[uint32]bool {
 	shards := make(map[uint32]bool)
 	for _, g := range replicas {

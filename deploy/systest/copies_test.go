@@ -13,12 +13,12 @@ import (
 	"teahouse/registry"
 )
 
-// copied copies a node's folder, whose files nobody writes now.
+// copied copies a node's data directory, which must not be written to meanwhile.
 func (l lossy) copied(name, to string) {
 	l.Helper()
 	folder := filepath.Join(l.data, to)
 	err := os.CopyFS(folder, os.DirFS(filepath.Join(l.data, name)))
-	if err == nil { // CopyFS lets others into folders, and nodes want nobody there
+	if err == nil { // CopyFS creates directories that other users can access, which nodes reject
 		err = filepath.WalkDir(folder, func(path string, d fs.DirEntry, err error) error {
 			if err == nil && d.IsDir() {
 				err = os.Chmod(path, 0o700)
@@ -31,8 +31,8 @@ func (l lossy) copied(name, to string) {
 	}
 }
 
-// TestOlderCopy puts an older copy of a node's folder in its place: what the node acknowledged since then is missing there, so
-// nobody listens to it, and it comes back as another server. A copy that is started beside the node gets nothing.
+// TestOlderCopy replaces a node's data directory with an older copy. The copy lacks acknowledged writes, so the cluster rejects it, and
+// the node rejoins under a new server id. A copy started beside the live node is not admitted.
 func TestOlderCopy(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -60,7 +60,7 @@ func TestOlderCopy(t *testing.T) {
 	l.whole()
 
 	l.kill(name)
-	l.start(name) // the number of its starts is now above that of the copy
+	l.start(name) // the node's start counter is now higher than the copy's
 	l.whole()
 	if err := l.Kill(t.Context(), name, syscall.SIGKILL); err != nil {
 		t.Fatal(err)

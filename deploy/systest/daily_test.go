@@ -14,11 +14,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestDaily: two players get the same hand from different nodes, and no method that shows hands tells anything of it on its day.
+// TestDaily: two players get the same daily hand from different nodes, and no method reveals it before its day ends.
 func TestDaily(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
-	noon := fmt.Sprintf("Etc/GMT%+d", time.Now().UTC().Hour()-12) // where the day does not end meanwhile
+	noon := fmt.Sprintf("Etc/GMT%+d", time.Now().UTC().Hour()-12) // a time zone where it is about noon, so that the day outlasts the test
 	c := start(t, cluster.Config{Nodes: 2, TimeZone: noon})
 	ctx, state := ready(t, c)
 	var answers atomic.Int64
@@ -35,7 +35,7 @@ func TestDaily(t *testing.T) {
 		if len(dealt.Events) != len(first) {
 			t.Fatalf("one player is told %d events, another one %d", len(first), len(dealt.Events))
 		}
-		for i, e := range dealt.Events[1:] { // the first one says who sits there
+		for i, e := range dealt.Events[1:] { // skip the first event, which names the players
 			if !bytes.Equal(e.Event, first[i+1].Event) {
 				t.Errorf("event %d differs", e.Number)
 			}

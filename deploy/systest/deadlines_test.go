@@ -129,7 +129,7 @@ func TestMissedDeadline(t *testing.T) {
 
 	var running sync.WaitGroup
 	for _, c := range clocks {
-		running.Go(func() { // they only wait, so they need no place among the parallel tests
+		running.Go(func() { // these subtests mostly wait, so they bypass the -parallel limit
 			t.Run(c.name, func(t *testing.T) {
 				for _, language := range languages {
 					for _, way := range []string{"queue", "room", "backend"} {

@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/raftgroup/store"
 )
 
-// output keeps what a supervisor says.
+// output collects a supervisor's output.
 type output struct {
 	mu  sync.Mutex
 	buf bytes.Buffer
@@ -37,10 +37,8 @@ func (o *output) String() string {
 	return o.buf.String()
 }
 
-// TestDiskFails lets the log store of one node fail in every way while players
-// play. A node that cannot write ends with the reason; one that must wait gives
-// its leaderships away and goes on. In the end all replicas have the same logs, with
-// every acknowledged move.
+// TestDiskFails injects log store faults into one node during play. A node that cannot write exits with the reason; one whose disk stalls
+// gives up its leaderships and keeps running. In the end all replicas have the same logs, with every acknowledged move.
 func TestDiskFails(t *testing.T) {
 	t.Parallel()
 	for _, policy := range []struct {
@@ -117,9 +115,8 @@ func ms(f *float64) string {
 	return fmt.Sprintf("%.0f", *f)
 }
 
-// TestDiskNearlyFull: a node whose disk is nearly full takes no new tables and plays
-// out those that it has; the others take them. When all are so full, everybody
-// waits in the queue.
+// TestDiskNearlyFull: a node whose disk is nearly full finishes its tables, and new ones go to other nodes. When all disks are nearly
+// full, players wait in the queue.
 func TestDiskNearlyFull(t *testing.T) {
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
@@ -173,7 +170,7 @@ func served(s host.Status) (tables int, refused uint64) {
 	return tables, refused
 }
 
-// inject spoils the log store of a node.
+// inject injects a fault into a node's log store.
 func (l lossy) inject(name, kind string) {
 	l.Helper()
 	state := l.state()

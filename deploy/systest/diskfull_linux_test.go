@@ -11,17 +11,16 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// TestDiskReallyFull gives one node a small file system of its own and fills it
-// while players play: first the node takes no new tables, then it ends with the
-// reason, and when there is room again it goes on as the same server.
+// TestDiskReallyFull gives one node its own small file system and fills it during play. The node first refuses new tables, and then exits
+// with the reason. Once space is freed, it rejoins under the same server id.
 func TestDiskReallyFull(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	l := lossy{T: t, data: filepath.Join(t.TempDir(), "data")} // one that only this user may read
+	l := lossy{T: t, data: filepath.Join(t.TempDir(), "data")} // a new directory, so that it can be private to this user
 	if err := os.Mkdir(l.data, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	for i := range 3 { // the supervisor counts the folders
+	for i := range 3 { // the supervisor infers the number of nodes from their directories
 		if err := os.Mkdir(filepath.Join(l.data, fmt.Sprintf("node-%d", i+1)), 0o700); err != nil {
 			t.Fatal(err)
 		}
@@ -116,7 +115,7 @@ func ownDisk(t *testing.T, dir, size string) string {
 	return dir
 }
 
-// fill writes a file until so many bytes are free, but for the last few.
+// fill grows a file until at most leave bytes are free on its file system.
 func fill(t *testing.T, name string, leave uint64) {
 	t.Helper()
 	f, err := os.Create(name)
@@ -134,7 +133,7 @@ func fill(t *testing.T, name string, leave uint64) {
 			return
 		}
 		if _, err := f.Write(block); err != nil {
-			return // the node was faster
+			return // the node has used the remaining space
 		}
 	}
 }

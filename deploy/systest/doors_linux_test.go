@@ -29,27 +29,27 @@ var (
 )
 
 const (
-	// failoverLimit is the promise of the load balancer guide.
+	// failoverLimit is the failover time that the load balancer guide guarantees.
 	failoverLimit = 15 * time.Second
 	// doorReaction is longer than any shipped configuration takes to act on a health check.
 	doorReaction = 6 * time.Second
 )
 
-// frontDoor is one way to give the gateways one address. Its lists name faults.
+// frontDoor is one way to put the gateways behind one address, such as a proxy. Its lists of exceptions hold names of faults.
 type frontDoor struct {
 	name    string
 	schemes []string
 	flags   []string
-	open    func(*site) // after the first gateway has started
-	extend  func(*site) // before the second one starts; may be nil
+	open    func(*site) // sets up the front door, after the first gateway has started
+	extend  func(*site) // called before the second gateway starts; may be nil
 	steers  bool        // it stops sending clients to a broken gateway
 
 	inCI       string
 	impossible []string
-	unnoticed  []string // only their heartbeat makes connected players leave, so failoverLimit applies to new players alone
-	coinToss   []string // failoverLimit does not apply
-	evicts     []string // even players that the gateway could serve must reconnect
-	stays      []string // new players are refused
+	unnoticed  []string // faults that connected players detect only by heartbeat, so failoverLimit applies to new players alone
+	coinToss   []string // faults to which failoverLimit does not apply
+	evicts     []string // faults after which even players that the gateway could serve must reconnect
+	stays      []string // faults during which new players are rejected
 }
 
 var frontDoors = []frontDoor{
@@ -87,7 +87,7 @@ var frontDoors = []frontDoor{
 // gatewayFault breaks the gateway that has all connected players. The clock starts when inject returns.
 type gatewayFault struct {
 	name, title string
-	flags       []string // of that gateway
+	flags       []string // extra flags for the gateway that will be broken
 	harmless    bool     // connected players must keep their connections
 	inject      func(*site)
 	finish      func(*site) // waits for the fault to run its course; may be nil
@@ -169,7 +169,7 @@ var gatewayFaults = []gatewayFault{
 	},
 }
 
-// drain repeats the request until the second gateway has reported its room.
+// drain repeats the request until the second gateway has reported its spare capacity.
 func (s *site) drain(req *linkpb.DrainGateway) {
 	links := operate(s.T, s.state())
 	eventually(s.T, req.String(), func() bool {
@@ -177,7 +177,7 @@ func (s *site) drain(req *linkpb.DrainGateway) {
 	})
 }
 
-// limitDescriptors lets the first gateway open so many more files.
+// limitDescriptors sets the first gateway's open-file limit so that it can open only the given number of additional files.
 func (s *site) limitDescriptors(more uint64) {
 	pid := s.victim.cmd.Process.Pid
 	var limit unix.Rlimit

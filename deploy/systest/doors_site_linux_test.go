@@ -34,7 +34,7 @@ import (
 const (
 	siteProxy    = "10.0.0.5" // the test itself, with its players and proxies
 	siteNode     = "10.0.0.21"
-	siteRegistry = "10.0.0.22" // and the database
+	siteRegistry = "10.0.0.22" // also hosts the database
 	siteVirtual  = "10.0.0.100"
 	siteName     = "play.test"
 )
@@ -44,9 +44,9 @@ type site struct {
 	lossy
 	program          string
 	victim, survivor *siteGateway
-	addr, ca         string // of the front door
+	addr, ca         string // the front door's address and CA file
 	authority        *x509.Certificate
-	key              *ecdsa.PrivateKey // of every certificate
+	key              *ecdsa.PrivateKey // private key shared by all certificates
 }
 
 type siteGateway struct {

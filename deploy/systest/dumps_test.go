@@ -88,7 +88,7 @@ func TestDumpsOfDifferentAges(t *testing.T) {
 	r.finish(r.start(ada, gus))
 	r.agree()
 
-	r.restore(newer) // which brings a result back
+	r.restore(newer) // restoring the newer dump brings a lost result back
 	r.finish(straddling)
 	r.agree()
 	if got := r.result(gus, between); got.Ending != wirepb.Ending_ENDING_PLAYED {

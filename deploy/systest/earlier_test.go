@@ -14,8 +14,9 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// TestUpgradeOfAnEarlierBuild rolls a cluster of the last release over to this build while people play. Its supervisor, which stays, is that of the release, and so are the gateways that pass
-// their clients on: nobody is disconnected, and the audit finds nothing. Nor does the release's own audit, once the level is raised.
+// TestUpgradeOfAnEarlierBuild does a rolling upgrade from the last release to this build during play. The release's supervisor keeps
+// running, and its gateways hand their clients over. No client is disconnected and the audit is clean, as is the release's own audit
+// after the cluster version is raised.
 func TestUpgradeOfAnEarlierBuild(t *testing.T) {
 	slow(t)
 	t.Parallel()

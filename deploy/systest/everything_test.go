@@ -31,7 +31,7 @@ func startCrowd(t *testing.T, state string) *crowd {
 	return startSwarm(t, swarm.Config{State: state, Players: 40, Pace: 30 * time.Millisecond})
 }
 
-// leisure is the pace of a crowd beside a test that waits for many seconds, in which a fast one would only take the processors.
+// leisure is the think time for swarms in tests that mostly wait, where faster play would only waste CPU.
 const leisure = 200 * time.Millisecond
 
 func startLeisurely(t *testing.T, state string) *crowd {
@@ -68,7 +68,7 @@ func (c *crowd) plays(t *testing.T) {
 	eventually(t, "the play to go on", func() bool { return c.Moves() >= before+40 })
 }
 
-// audited lets the open hands be played out.
+// audited stops the swarm, lets the open hands finish, and checks the audit.
 func (c *crowd) audited(t *testing.T) report.Summary {
 	t.Helper()
 	c.Stop()
@@ -103,8 +103,7 @@ func TestEverythingKilled(t *testing.T) {
 	})
 }
 
-// TestEverythingKilledWithItsSupervisor is the same for who has to start the
-// command again.
+// TestEverythingKilledWithItsSupervisor also kills the supervisor, and starts a new one on the same data.
 func TestEverythingKilledWithItsSupervisor(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -127,7 +126,7 @@ func TestEverythingKilledWithItsSupervisor(t *testing.T) {
 			t.Fatal(err)
 		}
 		first.Wait()
-		cfg.Listen = now.Address // the clients come back to where they were
+		cfg.Listen = now.Address // the clients reconnect to the same address
 	}, func() {
 		supervisor(t, cfg)
 	})
@@ -200,7 +199,7 @@ func goesOn(t *testing.T, state string, crash, restart func()) {
 // outage is the least time for which every process is down.
 const outage = 1500 * time.Millisecond
 
-// question reads the table's events until it asks something.
+// question reads the table's events up to the next prompt.
 func question(t *testing.T, ctx context.Context, table *client.Table) (number uint64, p *wirepb.Prompt) {
 	t.Helper()
 	for {
@@ -214,10 +213,10 @@ func question(t *testing.T, ctx context.Context, table *client.Table) (number ui
 	}
 }
 
-// openPrompt has the table show itself anew, and returns its open question.
+// openPrompt requests a new snapshot of the table, and returns its open prompt.
 func openPrompt(t *testing.T, ctx context.Context, p player, table *client.Table) *wirepb.OpenPrompt {
 	t.Helper()
-	req := &wirepb.AttachRequest{LastEvent: 1 << 40} // beyond the stream: only the whole view will do
+	req := &wirepb.AttachRequest{LastEvent: 1 << 40} // past the end of the stream, which forces a snapshot
 	if err := p.Repeat(ctx, "table.attach", table.ID(), req, &wirepb.AttachReply{}); game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_RESUME_INVALID {
 		t.Fatalf("attach: %v", err)
 	}

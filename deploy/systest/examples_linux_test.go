@@ -65,7 +65,7 @@ func TestExamples(t *testing.T) {
 
 // examplesCluster builds deploy/example, and returns a cluster of it with both scripts.
 func examplesCluster(t *testing.T) cluster.Config {
-	scriptExamples(t, "python3") // skips without it
+	scriptExamples(t, "python3") // skips the test if python3 is missing
 	dir := scriptExamples(t, "node")
 	top, err := filepath.Abs("../..")
 	must(t, err)
@@ -223,7 +223,7 @@ func testVillager(t *testing.T, p *venue) {
 		got, inTime := villagerEvents(t, p, all, ids, wolf, seconds)
 		switch {
 		case !inTime:
-			wolf, seconds, want = 0, 3*seconds, nil // this machine needs longer nights
+			wolf, seconds, want = 0, 3*seconds, nil // the machine is too slow: start over with a longer night phase
 		case want == nil:
 			want = got
 			if text := strings.Join(got, "\n"); !strings.Contains(text, "Seat 4 was attacked.") || !strings.Contains(text, "villager") {

@@ -14,15 +14,14 @@ import (
 	"teahouse/deploy/internal/checkout"
 )
 
-// writers are the folders whose code has to do with data folders. What they write there themselves
-// goes through pkg/durable: a file that is rewritten in place is neither old nor new after a crash.
+// writers lists the source directories whose code writes to data directories. That code must use pkg/durable, because a crash can corrupt
+// a file that is rewritten in place.
 var writers = []string{"node", "gateway", "registry", "pkg/raftgroup", "pkg/token", "pkg/link", "pkg/gormstore", "deploy/cluster"}
 
-// writing are the functions of package os that make a file, or put one into another's place. So does
-// keyfile.OpenPrivate.
+// writing lists the functions of package os that create or replace a file. keyfile.OpenPrivate counts too.
 var writing = []string{"WriteFile", "Create", "OpenFile", "Rename", "Link", "Symlink", "Truncate"}
 
-// inPlace is what may use them all the same: file and function, and why.
+// inPlace lists the allowed direct uses of those functions: it maps "file function" to the reason.
 var inPlace = map[string]string{
 	"deploy/cluster/child.go OpenFile":               "logs are appended to",
 	"deploy/cluster/keys.go OpenFile":                "a lock without content",
@@ -35,7 +34,7 @@ var inPlace = map[string]string{
 	"pkg/raftgroup/store/snapshots.go OpenFile":      "it only syncs a snapshot that Raft is writing",
 }
 
-// writes reads every .go file of the writers below root, and lists who writes how.
+// writes scans the writers' Go files below root, and returns each use of a writing function as "file function".
 func writes(t *testing.T, root string) (found []string) {
 	t.Helper()
 	for _, path := range checkout.Files(t, root, ".go", writers...) {
@@ -61,7 +60,7 @@ func writes(t *testing.T, root string) (found []string) {
 	return found
 }
 
-// osName is how a file calls package os; "" = it does not.
+// osName returns the name under which a file imports package os, or "".
 func osName(file *ast.File) string {
 	for _, spec := range file.Imports {
 		if path, _ := strconv.Unquote(spec.Path.Value); path == "os" {
@@ -82,7 +81,7 @@ func TestFilesArePutInPlace(t *testing.T) {
 			t.Errorf("%s: files of a data folder are written by pkg/durable; or say in this test why not", use)
 		}
 	}
-	for use := range inPlace { // which also shows that the test finds what there is
+	for use := range inPlace { // finding every allowed use also shows that the scan works
 		if !slices.Contains(found, use) {
 			t.Errorf("%s is not there any more", use)
 		}

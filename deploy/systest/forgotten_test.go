@@ -100,7 +100,7 @@ func TestARestoreForgetsNoPlayer(t *testing.T) {
 	}
 	stays.Close()
 
-	r.must(r.Kill(r.ctx, "gateway-1", syscall.SIGKILL)) // it remembers the revocations
+	r.must(r.Kill(r.ctx, "gateway-1", syscall.SIGKILL)) // clear the gateway's memory of the revocations
 	r.must(r.Start(r.ctx, "all"))
 	r.ctx, r.state = ready(t, r.Client)
 	changePassword(bea)

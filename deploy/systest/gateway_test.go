@@ -37,20 +37,20 @@ func TestKilledGateway(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	for _, try := range r.Tries {
-		// Nobody was away for so long that it needs a snapshot.
+		// No client was disconnected for long enough to need a snapshot.
 		if try.Disconnects == 0 || try.Resumes != try.Disconnects || try.Snapshots != 0 {
 			t.Errorf("%+v", try)
 		}
 	}
 }
 
-// TestGatewayLeaves asks one of two gateways to end under play: every client goes on through the other one
-// between two calls, so no connection is lost and nothing is in doubt.
+// TestGatewayLeaves shuts one of two gateways down gracefully during play. Every client migrates to the other between two calls, so no
+// connection is lost and no call has an unknown outcome.
 func TestGatewayLeaves(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
-	// Nobody waits for as long as that: a gateway ends once all have left.
+	// The long drain period does not slow the test: a gateway exits once all its clients have left.
 	start(t, cluster.Config{Nodes: 3, Gateways: 2, Drain: cluster.MaxDrain, State: state})
 	f, err := failover.New(failover.Config{
 		State: state, Role: failover.Gateway, Fault: failover.Fault{Term: true}, Tries: 2, Players: 40, Pace: 50 * time.Millisecond, Logger: warnings(t),
@@ -72,10 +72,9 @@ func TestGatewayLeaves(t *testing.T) {
 	}
 }
 
-// TestReconnects cuts one player 100 times, who comes back through either of two
-// gateways, and looks what is left behind.
+// TestReconnects disconnects one player 100 times, lets it reconnect through either of two gateways, and checks for leaks.
 func TestReconnects(t *testing.T) {
-	slow(t) // and alone: it counts what is left behind in this process too
+	slow(t) // not parallel, because it also checks this process for leaks
 	state := filepath.Join(t.TempDir(), "state.json")
 	start(t, cluster.Config{Nodes: 3, Gateways: 2, State: state})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
@@ -89,7 +88,7 @@ func TestReconnects(t *testing.T) {
 	}
 }
 
-// gatewayStatus asks one gateway.
+// gatewayStatus fetches one gateway's status.
 func gatewayStatus(t *testing.T, c *cluster.Client, name string) (s edge.Status) {
 	t.Helper()
 	state, err := c.State(t.Context())
@@ -107,8 +106,7 @@ func gatewayStatus(t *testing.T, c *cluster.Client, name string) (s edge.Status)
 	return s
 }
 
-// TestCutFrames: clients that end, or fall silent, in the middle of a frame are
-// counted, cost nobody else anything, and leave nothing behind.
+// TestCutFrames: clients that disconnect or stall in the middle of a frame are counted, do not affect other clients, and leak nothing.
 func TestCutFrames(t *testing.T) {
 	slow(t) // the handshake may take 5 s
 	t.Parallel()
@@ -118,7 +116,7 @@ func TestCutFrames(t *testing.T) {
 		t.Fatal(err)
 	}
 	const many = 50
-	half := []byte{0, 0, 1, 0, 0x0a, 0x2a} // of a frame of 256 bytes
+	half := []byte{0, 0, 1, 0, 0x0a, 0x2a} // the start of a 256-byte frame
 	other := dialRaw(t, state.Address)
 	other.hello()
 	if got := other.call("auth.guest", &wirepb.GuestRequest{}); got != wirepb.Code_OK {
@@ -133,13 +131,13 @@ func TestCutFrames(t *testing.T) {
 		r.write(half)
 		switch i % 3 {
 		case 0:
-			r.conn.(*net.TCPConn).SetLinger(0) // a reset
+			r.conn.(*net.TCPConn).SetLinger(0) // close with a TCP reset
 			r.conn.Close()
 		case 1:
 			r.conn.Close()
 		case 2:
 			if i%2 != 0 {
-				silent = append(silent, r) // before its Hello, so that it is a matter of seconds
+				silent = append(silent, r) // stalls before its Hello, so the short handshake timeout applies
 				continue
 			}
 			r.conn.Close()
@@ -157,7 +155,7 @@ func TestCutFrames(t *testing.T) {
 		s = gatewayStatus(t, c, "gateway-1")
 		return s.Clients.Sessions == 1 && s.Clients.Connections["tcp"] == 1 && s.Clients.InBytes > s.Clients.FramesIn && s.Clients.OutBytes > s.Clients.FramesOut
 	})
-	// What a reset overtakes has perhaps never been read.
+	// A TCP reset may discard the partial frame before the gateway reads it.
 	if s.Clients.Cut > 3*many || s.Clients.Cut < 2*many || s.Clients.Byes[wirepb.Code_HANDSHAKE_TIMEOUT] != uint64(len(silent)) {
 		t.Errorf("%+v, of which %d fell silent", s.Clients, len(silent))
 	}
@@ -175,7 +173,7 @@ func (r raw) login(token string) *wirepb.LoginReply {
 	return login
 }
 
-// ask wants an answer that is OK.
+// ask makes a call, and fails the test unless the reply is OK.
 func (r raw) ask(method string, table uint64, req, resp proto.Message) {
 	r.t.Helper()
 	payload, err := proto.Marshal(req)
@@ -195,10 +193,10 @@ func (r raw) ask(method string, table uint64, req, resp proto.Message) {
 	}
 }
 
-// at connects through a gateway of the address: the one called name, or any other.
+// at redials a shared address until it reaches the named gateway or, if want is false, any other.
 func at(t *testing.T, addr, name string, want bool) (r raw, gateway string) {
 	t.Helper()
-	for range 100 { // the kernel picks
+	for range 100 { // the kernel chooses the gateway for each connection
 		r := dialRaw(t, addr)
 		r.send(&wirepb.Envelope{Body: &wirepb.Envelope_Hello{Hello: &wirepb.Hello{Version: wire.Version, Client: "systest"}}})
 		if gateway = r.next().GetWelcome().GetGateway(); (gateway == name) == want {
@@ -210,9 +208,8 @@ func at(t *testing.T, addr, name string, want bool) (r raw, gateway string) {
 	panic("unreachable")
 }
 
-// TestResumeWhileTheOldOneLives: the old connection is told that it is
-// superseded, on whichever gateway it is, and its late end takes nothing away
-// from the new one: neither the seat nor the ticket.
+// After a resume, the old connection gets SUPERSEDED, whichever gateway it is on. When it closes later, the new session keeps its seat
+// and its ticket.
 func TestResumeWhileTheOldOneLives(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
@@ -228,7 +225,7 @@ func TestResumeWhileTheOldOneLives(t *testing.T) {
 			var ticket wirepb.JoinReply
 			old.ask("queue.join", 0, &wirepb.JoinRequest{Number: 1, Queue: "bench"}, &ticket)
 
-			// With a ticket: three others are missing, so it stays one.
+			// Resume while queued. The ticket cannot match, because three more players are needed.
 			second, _ := at(t, state.Address, gateway, same)
 			login := second.login(first.Token)
 			if login.Epoch <= first.Epoch || login.Player != first.Player || login.Ticket != ticket.Ticket {
@@ -257,7 +254,7 @@ func TestResumeWhileTheOldOneLives(t *testing.T) {
 			third.ask("table.attach", binding.Table, &wirepb.AttachRequest{}, &seat)
 			second.skipPushes(wirepb.Code_SUPERSEDED)
 			second.conn.Close()
-			third.events(5) // the deal, at least: it is attached, and stays so
+			third.events(5) // the new session stays attached, and receives at least the deal
 			third.ask("queue.binding", 0, &wirepb.BindingRequest{}, &binding)
 			if binding.Table == 0 {
 				t.Error("the player is bound to nothing")
@@ -266,7 +263,7 @@ func TestResumeWhileTheOldOneLives(t *testing.T) {
 	}
 }
 
-// skipPushes reads up to the goodbye, which must be this one.
+// skipPushes reads up to the Bye, which must have the given code.
 func (r raw) skipPushes(code wirepb.Code) {
 	r.t.Helper()
 	for {

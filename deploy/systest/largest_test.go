@@ -130,10 +130,10 @@ type largeTable struct {
 	id    game.TableID
 	seats []*largeSeat
 
-	moves     atomic.Int64 // acknowledged
+	moves     atomic.Int64 // acknowledged moves
 	allowed   atomic.Int64 // the seats wait before this turn
-	pause     atomic.Int64 // before each move, as a time.Duration
-	ending    atomic.Bool  // the move of the turn allowed ends the hand
+	pause     atomic.Int64 // pause before each move, as a time.Duration
+	ending    atomic.Bool  // the move at turn number allowed ends the hand
 	abandoned atomic.Bool  // no seat moves again
 	playing   atomic.Int64 // seats that have not been released
 }
@@ -143,7 +143,7 @@ type largeSeat struct {
 	*client.Client
 	cfg    client.Config
 	pushed atomic.Int64           // bytes of the table's pushes since the last reload
-	doing  atomic.Pointer[string] // for the report of a stall
+	doing  atomic.Pointer[string] // current activity, reported if the table stalls
 
 	voided bool
 	reason string

@@ -11,8 +11,8 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// TestNodeLeaves asks one node after the other to end while players play: it gives all that it leads to
-// nodes that stay, and nobody has to find out by silence or by a broken link.
+// TestNodeLeaves shuts the nodes down gracefully in turn during play. Each transfers all its leaderships to the remaining nodes, so no
+// failover has to wait for a heartbeat timeout or a broken link.
 func TestNodeLeaves(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -32,7 +32,7 @@ func TestNodeLeaves(t *testing.T) {
 	}
 	for _, name := range []string{"node-1", "node-2", "node-3"} {
 		led := 0
-		// Those that it leads by preference stay with it; others may be on their way to their own nodes.
+		// The node keeps the groups for which it is the preferred leader; other leaderships may be about to move away.
 		eventually(t, "all that "+name+" leads by preference", func() bool {
 			led = 0
 			for _, g := range l.status(name).Replicas {
@@ -49,8 +49,7 @@ func TestNodeLeaves(t *testing.T) {
 		if strings.Count(said, `msg=leaving`) != 1 || strings.Contains(said, "no node accepted this leadership") {
 			t.Errorf("%s led %d groups, and says: %s", name, led, said)
 		}
-		// Whoever has been given a leadership is named; it may be given less than it led a moment
-		// ago, where a group moved by itself meanwhile.
+		// The log records each leadership transfer. There may be fewer than counted above, if a leadership moved meanwhile.
 		if !strings.Contains(said, "leadership given") {
 			t.Errorf("%s gave nothing away: %s", name, said)
 		}
@@ -58,14 +57,14 @@ func TestNodeLeaves(t *testing.T) {
 		l.start(name)
 		l.whole()
 	}
-	// Whoever sat at one of the tables was told that it moves.
+	// Players at the affected tables received a Moving notice.
 	if sum := crowd.audited(t); sum.Disconnects != 0 || sum.Notices.Moving == 0 {
 		t.Errorf("%d disconnects, told %+v", sum.Disconnects, sum.Notices)
 	}
 }
 
-// TestNodesLeaveTogether: who leaves gives nothing to who leaves as well, and waits for nobody. The
-// last ones find nobody, and end all the same.
+// TestNodesLeaveTogether: a stopping node neither transfers leadership to another stopping node nor waits for one. The last nodes find no
+// successor, and still exit.
 func TestNodesLeaveTogether(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -92,7 +91,7 @@ func TestNodesLeaveTogether(t *testing.T) {
 	crowd.audited(t)
 }
 
-// TestControl: the fault "none", with which the cost of leaving is compared, leaves every process running, and is measured like the others.
+// TestControl: the fault "none", the baseline of failover measurements, leaves every process running and is measured like the others.
 func TestControl(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -100,7 +99,7 @@ func TestControl(t *testing.T) {
 	l := lossy{T: t, Client: start(t, cluster.Config{Nodes: 3, State: state})}
 	pids := func() [3]int { return [3]int{l.pid("node-1"), l.pid("node-2"), l.pid("node-3")} }
 	before := pids()
-	var same []bool // after each try
+	var same []bool // per try: whether the processes are unchanged
 	f, err := failover.New(failover.Config{
 		State: state, Role: failover.Leader, Turns: []failover.Fault{{None: true}, {Term: true}},
 		Tries: 1, Players: 40, Pace: 50 * time.Millisecond, Logger: warnings(t),

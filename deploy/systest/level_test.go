@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/raftgroup/store"
 )
 
-// TestTwoBuilds runs a cluster in which one node knows less than the others: until there is a
-// release to build, builds of one revision with different maxima stand for two.
+// TestTwoBuilds runs a cluster in which one node supports a lower cluster version than the others. A lower maximum level on the same
+// binary stands in for an older build.
 func TestTwoBuilds(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -94,7 +94,7 @@ func TestTwoBuilds(t *testing.T) {
 	if l.pid("node-3") == pid || l.pid("node-1") != other {
 		t.Error("the rollout must restart the halted node, and no other")
 	}
-	// It may hear of the coordinator alone, which must tell it what else there is.
+	// The node may run only its coordinator replica, from which it would learn of its other groups.
 	eventually(t, "the halt of all that it runs", func() bool { return halted(l.status("node-3")) })
 	crowd.plays(t)
 	l.kill("node-3")
@@ -135,7 +135,7 @@ func TestTwoBuilds(t *testing.T) {
 	}
 }
 
-// highest is the highest level of the entries in a folder.
+// highest returns the highest cluster version among the log entries in a data directory.
 func highest(t *testing.T, folder string) (level uint32) {
 	t.Helper()
 	l, err := store.OpenLogs(folder)

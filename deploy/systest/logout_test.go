@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A login ends by its player or by an operator, and then for whoever has one of its tokens; nobody else notices.
+// A logout or an operator's revocation invalidates all tokens of that login, and does not affect other logins.
 func TestLoginsEnd(t *testing.T) {
 	t.Parallel()
 	state := filepath.Join(t.TempDir(), "state.json")
@@ -86,8 +86,7 @@ func TestLoginsEnd(t *testing.T) {
 	}
 }
 
-// overHTTP logs in as a page does, plays with the same login on a socket, and logs out over HTTP, which knows nothing of
-// that session.
+// overHTTP logs in as a browser does, uses the same login on a socket, and then logs out over HTTP, outside the socket's session.
 func overHTTP(t *testing.T, addr string, dial func(token string) (*client.Client, error)) *client.Client {
 	t.Helper()
 	jar, err := cookiejar.New(nil)
@@ -124,13 +123,13 @@ func overHTTP(t *testing.T, addr string, dial func(token string) (*client.Client
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { c.Close() })
-	ask("POST", "auth/resume", 200) // which supersedes nobody
+	ask("POST", "auth/resume", 200) // a resume over HTTP does not supersede the socket's session
 	if err := c.Call(t.Context(), "account.profile", 0, &wirepb.ProfileRequest{}, nil); err != nil || c.Stats().Disconnects != 0 {
 		t.Errorf("the session after a resume over HTTP: %v, %+v", err, c.Stats())
 	}
 	ask("POST", "auth/logout", 200)
 	ask("GET", "me", 401)
-	jar.SetCookies(&url.URL{Scheme: "http", Host: addr, Path: "/"}, cookies) // somebody has kept it
+	jar.SetCookies(&url.URL{Scheme: "http", Host: addr, Path: "/"}, cookies) // replay the cookie from before the logout
 	ask("GET", "me", 401)
 	ask("POST", "auth/resume", 401)
 	return c

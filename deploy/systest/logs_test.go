@@ -20,7 +20,7 @@ import (
 	"teahouse/registry/connect"
 )
 
-// program is a process of a cluster put up by hand.
+// program is a process of a manually deployed cluster.
 type program struct {
 	*exec.Cmd
 	name  string
@@ -53,7 +53,7 @@ func (p *program) signal(t *testing.T, s syscall.Signal) {
 	}
 }
 
-// status waits for its end. Who was ended by a signal has none: -1.
+// status waits for the process to exit and returns its exit code, or -1 if a signal killed it.
 func (p *program) status(t *testing.T) int {
 	t.Helper()
 	select {
@@ -65,7 +65,7 @@ func (p *program) status(t *testing.T) int {
 	}
 }
 
-// contents is what a file holds, nothing if it is not there.
+// contents returns a file's text, or "" if it cannot be read.
 func contents(file string) string {
 	text, _ := os.ReadFile(file)
 	return string(text)
@@ -73,9 +73,8 @@ func contents(file string) string {
 
 var welcome = regexp.MustCompile(`msg="clients are welcome" addr=(\S+)`)
 
-// TestLogsAndSignals: whatever happens to the logs of processes, and however often SIGHUP is sent to
-// them, nobody ends and nobody who plays notices; what is logged meanwhile stands in the file that
-// has the name, or is counted. The second SIGTERM ends whoever is held up in ending.
+// TestLogsAndSignals: log failures and repeated SIGHUPs neither stop a process nor affect players. Each log line reaches the file at the
+// configured path, or is counted as lost. A second SIGTERM stops a process whose graceful shutdown is still waiting.
 func TestLogsAndSignals(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -131,7 +130,7 @@ func TestLogsAndSignals(t *testing.T) {
 		return launch(t, name, nil, filepath.Join(dir, "gateway"), "--certs", keys.Certs(name), "--listen", "127.0.0.1:0", "--registry", connect.Scheme+registry.Addr(), "--registry-token-file", keys.Registry(),
 			"--token-public-file", keys.TokenPublic(), "--log-file", log(name))
 	}
-	addresses := make(map[string]string) // of gateways; a log may be gone later
+	addresses := make(map[string]string) // gateway addresses, cached because the log that names them may be removed
 	address := func(gateway string) string {
 		if addresses[gateway] == "" {
 			eventually(t, "the address of "+gateway, func() bool {
@@ -145,8 +144,7 @@ func TestLogsAndSignals(t *testing.T) {
 		return addresses[gateway]
 	}
 
-	// One node and the gateway have files, one node a disk that is full, and nobody reads any more
-	// what the third one says on its standard error.
+	// One node and the gateway log to files, one node to a full disk, and the third to a standard error that has no reader.
 	if err := os.Symlink("/dev/full", log("node-2")); err != nil {
 		t.Fatal(err)
 	}
@@ -175,7 +173,7 @@ func TestLogsAndSignals(t *testing.T) {
 		}
 	}
 	visits := 0
-	// A gateway that comes and goes gives the nodes something to say.
+	// Starting and stopping a gateway makes the nodes write log lines.
 	visit := func() (name string) {
 		visits++
 		name = fmt.Sprintf("visitor-%d", visits)
@@ -190,7 +188,7 @@ func TestLogsAndSignals(t *testing.T) {
 		if status := g.status(t); status != 0 {
 			t.Errorf("%s ended with status %d", name, status)
 		}
-		says("down") // so that nothing is said of it later on
+		says("down") // wait for the last line about this gateway, so that none arrives later
 		return name
 	}
 	known := visit()
@@ -229,7 +227,7 @@ func TestLogsAndSignals(t *testing.T) {
 		}
 	}
 
-	// The disk has room again: all that was lost is counted, at least that each visitor came.
+	// The disk has space again. The count of lost lines must include at least one for each visiting gateway.
 	if err := os.Remove(log("node-2")); err != nil {
 		t.Fatal(err)
 	}
@@ -256,8 +254,8 @@ func TestLogsAndSignals(t *testing.T) {
 	}
 }
 
-// endsAtOnce sends a second SIGTERM to a gateway that waits for a client to go. It does not wait for
-// ever, so on a slow machine it may be gone before: then another one is asked.
+// endsAtOnce sends a second SIGTERM to a gateway that is waiting for a client to leave. On a slow machine the drain period may end first;
+// it then retries with a new gateway.
 func endsAtOnce(t *testing.T, g *program, address func(string) string, next func(name string) *program) {
 	t.Helper()
 	for i := range 8 {

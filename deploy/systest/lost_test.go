@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestLostShard loses most disks of some shards at once. Whoever sits there is free once an operator has given them up, which he can do only then.
-// Replicas that come back after all change nothing, and new disks are taken in.
+// TestLostShard destroys the quorum of some shards at once. Only then may an operator abandon them, which frees their players. Replicas
+// that return later change nothing, and nodes with empty disks rejoin.
 func TestLostShard(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -42,7 +42,7 @@ func loseShards(t *testing.T, wiped bool) {
 	}
 	dead, lost := doomed(t, now)
 
-	// Somebody sits down at a table of a shard that is about to be lost.
+	// Seat a player at a table of a shard that is about to be lost.
 	sit := func(player *client.Client) *client.Table {
 		t.Helper()
 		if _, err := player.Join(ctx, &wirepb.JoinRequest{Queue: "practice"}); err != nil {
@@ -95,7 +95,7 @@ func loseShards(t *testing.T, wiped bool) {
 			starting.Go(func() error { return c.Start(ctx, name) })
 		}
 	}
-	if wiped { // the first one is taken in once it has its shards, and the other one after that
+	if wiped { // wiped nodes rejoin one at a time, each once it has its shards
 		for _, name := range dead {
 			if err := c.Wipe(ctx, name); err != nil {
 				t.Fatal(err)

@@ -52,7 +52,7 @@ func TestMain(m *testing.M) {
 		err = breakNetwork(ctx, os.Args[2], os.Args[3], os.Args[4])
 	default:
 		stop() // so that the signal ends the tests
-		// For nodes with archives at an S3 server. Here, because a test that sets them has to run alone.
+		// Dummy credentials for nodes that archive to an S3 server. They are set here because t.Setenv rules out parallel tests.
 		os.Setenv("AWS_ACCESS_KEY_ID", "key")
 		os.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 		os.Exit(m.Run())
@@ -68,7 +68,7 @@ func supervise(ctx context.Context, config string) error {
 	cfg := cluster.Config{Executable: os.Args[0], Output: os.Stdout}
 	if err := json.Unmarshal([]byte(config), &struct {
 		*cluster.Config
-		Executable, Output any // stay as they are
+		Executable, Output any // shadow these fields, so that decoding does not overwrite them
 	}{Config: &cfg}); err != nil {
 		return err
 	}
@@ -104,13 +104,13 @@ func supervisor(t *testing.T, cfg cluster.Config) *exec.Cmd {
 		cmd.Process.Signal(syscall.SIGTERM)
 		cmd.Wait()
 	})
-	if _, err := out.Read(make([]byte, 64)); err != nil { // it speaks once everything runs
+	if _, err := out.Read(make([]byte, 64)); err != nil { // the supervisor prints its banner once the cluster is up
 		t.Fatal(err)
 	}
 	return cmd
 }
 
-// ready is where a cluster stands, and how long a test may play on it.
+// ready returns a context that limits the test's duration, and the cluster's current state.
 func ready(t *testing.T, c *cluster.Client) (context.Context, cluster.State) {
 	t.Helper()
 	state, err := c.State(t.Context())
@@ -122,7 +122,7 @@ func ready(t *testing.T, c *cluster.Client) (context.Context, cluster.State) {
 	return ctx, state
 }
 
-// four players are brought together at a table.
+// four logs in four players and seats them at one table.
 func four(t *testing.T, ctx context.Context, addr string, answers *atomic.Int64) ([]player, []*client.Table) {
 	t.Helper()
 	var players []player
@@ -185,7 +185,7 @@ func start(t *testing.T, cfg cluster.Config) *cluster.Client {
 	return client
 }
 
-// complaints shows the last warnings of each process if the test has failed: their logs go with it.
+// complaints prints each process's last warnings if the test has failed, because the logs are deleted when it ends.
 func complaints(t *testing.T, data string) {
 	if !t.Failed() {
 		return
@@ -198,7 +198,7 @@ func complaints(t *testing.T, data string) {
 	}
 }
 
-// freeAddress is kept until the test ends.
+// freeAddress reserves a free address until the test ends.
 func freeAddress(t testing.TB) string {
 	t.Helper()
 	var ports daemon.Ports
@@ -220,7 +220,7 @@ func compile(t *testing.T, source, into string, programs ...string) {
 	}
 }
 
-// operate asks a cluster for what its operator may.
+// operate returns an operator's client for the cluster.
 func operate(t testing.TB, state cluster.State) *operator.Links {
 	t.Helper()
 	links, err := state.Operator()
@@ -231,11 +231,10 @@ func operate(t testing.TB, state cluster.State) *operator.Links {
 	return links
 }
 
-// patience bounds every wait for what must happen: long enough for a machine that has
-// little time for us, since only a test that fails anyway waits for its end.
+// patience is the timeout for anything that must happen. It is long enough for an overloaded machine; only a failing test waits it out.
 const patience = 3 * time.Minute
 
-// slow skips what takes longer than the usual tests may.
+// slow skips the test unless TEAHOUSE_SLOW is set.
 func slow(t *testing.T) {
 	t.Helper()
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
@@ -243,7 +242,7 @@ func slow(t *testing.T) {
 	}
 }
 
-// slowOrRace is slow for a test that is short enough to run under the race detector too.
+// slowOrRace is like slow, but does not skip the test under the race detector.
 func slowOrRace(t *testing.T) {
 	t.Helper()
 	if info, _ := debug.ReadBuildInfo(); !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
@@ -251,7 +250,7 @@ func slowOrRace(t *testing.T) {
 	}
 }
 
-// warnings is the log of what plays in the test's own process: an audit says there what it has found.
+// warnings returns a logger that writes warnings, such as an audit's findings, to the test's output.
 func warnings(t *testing.T) *slog.Logger {
 	return slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
 }
@@ -269,8 +268,7 @@ func await(t *testing.T, state string) *cluster.Client {
 	return client
 }
 
-// eventually looks again and again, because what it waits for happens in other
-// processes, which send the test no event; ever less often, since a look takes their processors.
+// eventually polls until holds is true, because other processes send the test no events. It backs off to leave them CPU time.
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
 	deadline := time.NewTimer(patience)

@@ -37,8 +37,8 @@ var (
 )
 
 const (
-	playedMatches = 6  // have moves, and are visited after each step
-	matchesEach   = 20 // of the other players
+	playedMatches = 6  // matches that have moves and are checked after each step
+	matchesEach   = 20 // matches of each of the other players
 	livePlayers   = 200
 	kills         = 5
 )
@@ -75,7 +75,7 @@ type many struct {
 	db        *daemon.MySQL
 	dir       string
 	stateFile string
-	ada, gus  *correspondent // of the played matches
+	ada, gus  *correspondent // the players of the played matches
 }
 
 // boot starts the cluster whose data directory and database have this name.
@@ -315,7 +315,7 @@ func (m *many) restore() {
 	m.check(3)
 	m.must(m.Kill(m.ctx, cluster.Everything, syscall.SIGKILL))
 	m.must(m.Stop(m.ctx))
-	lost, _ := filepath.Glob(filepath.Join(m.dir, "matches", "node*")) // with their list
+	lost, _ := filepath.Glob(filepath.Join(m.dir, "matches", "node*")) // includes nodes.json
 	for _, path := range lost {
 		m.must(os.RemoveAll(path))
 	}

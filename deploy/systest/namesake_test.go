@@ -16,10 +16,9 @@ import (
 	"teahouse/registry/connect"
 )
 
-// TestNamesake lets another process take a node's name on an empty disk. While
-// the node lives it gets nothing. When the node is paused, it replaces it, and
-// the old one, which wakes up with a vote and leaderships as it believes, can do
-// nothing with them, is told so and ends.
+// TestNamesake starts a second process under a node's name, on an empty disk. It is not admitted while the node is alive, but replaces
+// the node once that is paused. When the old node resumes, its stale vote and leaderships have no effect; it learns that it was replaced,
+// and exits.
 func TestNamesake(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -72,8 +71,8 @@ func TestNamesake(t *testing.T) {
 	}
 }
 
-// TestOldFolderBeside starts a node on the folder that it had before it was replaced,
-// while the new one runs. The old one ends, and leaves nobody with its addresses.
+// TestOldFolderBeside starts a replaced node's old data directory while its replacement runs. The old node exits, and the registry ends
+// up with the replacement's addresses.
 func TestOldFolderBeside(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -93,8 +92,7 @@ func TestOldFolderBeside(t *testing.T) {
 		})].Addresses[purpose]
 	}
 	mine := address("node", "link")
-	// found wants the new node to be found in the end. Each time somebody asks anew, so that
-	// what was there before is not taken for an answer.
+	// found waits until the registry lists the new node's address. Each call uses a new registry client, to avoid cached results.
 	found := func() (index uint64) {
 		t.Helper()
 		return awaitRegistry(t, now, address("registry", "registry"), registry.RoleNode, name+" at its own addresses", func(list []registry.Instance) bool {
@@ -111,8 +109,7 @@ func TestOldFolderBeside(t *testing.T) {
 	second.err = nil
 	found()
 
-	// It may end before it has registered, and is put right faster than anybody looks. So
-	// the same by hand: somebody who stays there under the name.
+	// The old node may exit before it registers, or its entry may be corrected too fast to observe. So register a conflicting entry directly.
 	reg := openRegistry(t, now, address("registry", "registry"), name)
 	defer reg.Close()
 	if _, err := reg.Register(t.Context(), registry.Instance{ID: name, Name: name, Role: registry.RoleNode, LinkAddr: "127.0.0.1:1"}); err != nil {
@@ -139,7 +136,7 @@ func (n *namesake) end() {
 	<-n.done
 }
 
-// namesake starts a node under a name that is taken, on a folder, until the test ends.
+// namesake runs a node under a name that is already in use, on the given data directory, until the test ends.
 func (l lossy) namesake(name, folder string) *namesake {
 	l.Helper()
 	now := l.state()
@@ -188,7 +185,7 @@ func (n *namesake) says(t *testing.T, text string) string {
 	}
 }
 
-// logLines are the lines of a log; what nobody reads is dropped.
+// logLines passes log lines to a channel, and drops them if it is full.
 type logLines chan string
 
 func (l logLines) Write(line []byte) (int, error) {

@@ -102,7 +102,7 @@ func TestBehindNginx(t *testing.T) {
 		t.Helper()
 		var chunked io.Reader
 		if body != "" {
-			chunked = io.MultiReader(strings.NewReader(body)) // of unknown length
+			chunked = io.MultiReader(strings.NewReader(body)) // hides the length, which forces chunked encoding
 		}
 		req, err := http.NewRequestWithContext(ctx, verb, "https://"+addr+"/api/v1/"+path, chunked)
 		if err != nil {
@@ -142,7 +142,7 @@ func TestBehindNginx(t *testing.T) {
 		t.Errorf("another client's wrong passwords lock the owner out: %s %s", resp.Status, text)
 	}
 
-	for _, ip := range []string{crowd, crowd, owner} { // more than one address may have
+	for _, ip := range []string{crowd, crowd, owner} { // in total, more connections than the per-address limit
 		ctx, cancel := context.WithTimeout(ctx, time.Minute)
 		defer cancel()
 		c, err := client.Dial(ctx, client.Config{

@@ -10,12 +10,12 @@ import (
 	"teahouse/pkg/blobstore"
 )
 
-// TestObjectsOnFullDisks gives two of three nodes small disks for objects: once both are full nothing more is acknowledged, what was stays, and the
-// tables do not notice.
+// TestObjectsOnFullDisks gives two of three nodes small disks for objects. Once both are full, no more writes are acknowledged, earlier
+// objects remain, and play is unaffected.
 func TestObjectsOnFullDisks(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	data := filepath.Join(t.TempDir(), "data") // one that only this user may read
+	data := filepath.Join(t.TempDir(), "data") // a new directory, so that it can be private to this user
 	if err := os.MkdirAll(filepath.Join(data, "node-3"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +44,7 @@ func TestObjectsOnFullDisks(t *testing.T) {
 	}
 	k.audit("two disks are full")
 
-	// Where something goes there is room again.
+	// Deleting objects frees space.
 	gone := 0
 	for id := range k.kept {
 		if gone++; gone > len(k.kept)/2 {

@@ -31,11 +31,11 @@ type keeper struct {
 	nodes []string
 	pool  *link.Pool
 
-	copies int // that the last audit has found
+	copies int // copies found by the last audit
 
 	mu     sync.Mutex
 	next   int
-	kept   map[blobstore.ID]int // their seeds
+	kept   map[blobstore.ID]int // seed of each acknowledged object's content
 	failed int
 }
 
@@ -75,7 +75,7 @@ func newKeeper(l lossy) *keeper {
 	return k
 }
 
-// ask asks a node. On a busy machine a link breaks now and then, which says nothing about what the node has: while that runs, it is asked again.
+// ask sends a request to a node. It retries while the node is running, because links sometimes break on a busy machine.
 func (k *keeper) ask(ctx context.Context, node string, m *linkpb.Object) (*linkpb.ObjectReply, error) {
 	payload, err := proto.Marshal(m)
 	if err != nil {
@@ -129,7 +129,7 @@ func (k *keeper) linked() {
 	})
 }
 
-// client asks only these nodes.
+// client returns an object store client that uses only these nodes.
 func (k *keeper) client(nodes ...string) *objects.Store {
 	k.Helper()
 	s, err := objects.New(objects.Config{Ask: k.ask})
@@ -144,7 +144,7 @@ func (k *keeper) client(nodes ...string) *objects.Store {
 	return s
 }
 
-// put tries to keep one more object.
+// put tries to store one more object.
 func (k *keeper) put(ctx context.Context) error {
 	k.mu.Lock()
 	k.next++
@@ -163,19 +163,19 @@ func (k *keeper) put(ctx context.Context) error {
 	return nil
 }
 
-// putting does a step while two others put so many things each, the first of them before it. It is a number, and not as many as come meanwhile: the
-// slower the machine, the more there would be to audit.
+// putting runs step while two goroutines call put, each times apiece, starting before the step. The count is fixed so that a slow machine
+// does not get more objects to audit.
 func putting(t *testing.T, each int, put func(context.Context) error, step func()) {
 	var begun, ended sync.WaitGroup
 	defer ended.Wait()
 	for range 2 {
 		begun.Add(1)
 		ended.Go(func() {
-			put(t.Context()) // it counts what is refused
+			put(t.Context()) // put itself counts failures
 			begun.Done()
 			for range each - 1 {
 				put(t.Context())
-				time.Sleep(50 * time.Millisecond) // so that they last beyond the step's beginning
+				time.Sleep(50 * time.Millisecond) // so that the writes overlap the step
 			}
 		})
 	}
@@ -183,7 +183,7 @@ func putting(t *testing.T, each int, put func(context.Context) error, step func(
 	step()
 }
 
-// audit reads every object that was acknowledged, and then what each node has of them: it may lack one, and must never show another one.
+// audit reads every acknowledged object, and then each node's copies. A node may lack an object, but must never return wrong content.
 func (k *keeper) audit(what string) {
 	k.Helper()
 	k.mu.Lock()
@@ -231,8 +231,8 @@ func (k *keeper) repaired(what string) {
 	k.Logf("%s: after %v", what, time.Since(began).Round(time.Millisecond))
 }
 
-// TestObjectsSurvive kills a node, wipes its disk and flips bits on another one, while objects are being put: none that was acknowledged is lost, or
-// shown wrong.
+// TestObjectsSurvive kills a node, wipes its disk and flips bits on another node while objects are being stored. No acknowledged object
+// may be lost or returned corrupted.
 func TestObjectsSurvive(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -264,8 +264,8 @@ func TestObjectsSurvive(t *testing.T) {
 	eventually(t, "the damage to be repaired", func() bool {
 		wrong := 0
 		for file, id := range flipped {
-			_, err := blobstore.Read(t.Context(), one, id, 1<<20)    // who reads it finds it
-			if _, gone := os.Stat(file); err != nil && gone == nil { // a copy too many may go instead
+			_, err := blobstore.Read(t.Context(), one, id, 1<<20)    // a read detects the corruption
+			if _, gone := os.Stat(file); err != nil && gone == nil { // a surplus copy may be deleted instead of repaired
 				wrong++
 			}
 		}
@@ -294,7 +294,7 @@ func TestObjectsSurvive(t *testing.T) {
 		t.Errorf("%d copies of %d objects", k.copies, len(k.kept))
 	}
 
-	// Whoever is let go has handed everything on before.
+	// A drained node hands over all its objects before it leaves.
 	if _, err := k.Drain(t.Context(), &linkpb.Nodes{Drain: "node-1"}); err != nil {
 		t.Fatal(err)
 	}

@@ -159,7 +159,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 		_, err = seat("first stay", boID)
 		refusedWith(t, err, wirepb.Code_NUMBER_REUSED, "different request")
 
-		// A released client is not told of its seat, and gives it up by queueing.
+		// A client without support for open tables is not notified of its seat, and gives it up by queueing.
 		_, err = seat("old", oldIDs[0])
 		must(t, err)
 		_, err = seat("third", boID)
@@ -226,7 +226,7 @@ func TestSeatDataAtAnOpenTable(t *testing.T) {
 	p.takeSeat(t, ann)
 	p.awaitEvent(t, p.takeSeat(t, bo), func(e client.Event) bool { return strings.Contains(fmt.Sprint(e.Event, e.View), `xxxx`) })
 
-	// The first queues open its tables too, and a rating closes them.
+	// The game's default queue has open seats too, but a rated table has fixed seats.
 	list := new(wirepb.ListReply)
 	must(t, ann.Call(p.ctx, "queue.list", 0, &wirepb.ListRequest{}, list))
 	if m := list.Queues[len(list.Queues)-1].Modes[0]; !m.OpenSeats || m.Hands != game.MaxRoundHands {

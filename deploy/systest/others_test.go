@@ -18,15 +18,15 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// public are the methods by which anybody may learn something of a player whom he names, or who is on a list; received those that tell a player
-// what others want of him.
+// public lists the methods that may reveal something about a named or listed player to any caller. received lists those that show a
+// player the messages and requests of others.
 var (
 	public   = []string{"board.show", "player.profile", "chat.say", "chat.talks", "chat.blocked"}
 	received = []string{"chat.talks", "friend.list"}
 )
 
-// A thief names his victim in every field of every method, by any of his numbers. He learns nothing of him and changes nothing, so what the victim reads
-// of himself stays the same. Methods and fields come from the protocol's definition: a new one is tried as well.
+// An attacker puts each of the victim's IDs into every field of every method. That must reveal nothing, and must not change the victim's
+// data. Methods and fields come from the protocol definition, so new ones are covered automatically.
 func TestOthersNumbers(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
@@ -45,7 +45,7 @@ func TestOthersNumbers(t *testing.T) {
 		return c
 	}
 	victim, thief := enter("Victoria"), enter("Thea")
-	const botName = "DeepThought" // too long to stand in a hash by chance
+	const botName = "DeepThought" // too long to appear in a hash by chance
 	bot := new(wirepb.MakeBotReply)
 	must(t, victim.Call(t.Context(), "bot.make", 0, &wirepb.MakeBotRequest{Name: botName}, bot))
 	if _, err := victim.Join(t.Context(), &wirepb.JoinRequest{Queue: "practice", Mode: "gomoku"}); err != nil {
@@ -60,7 +60,7 @@ func TestOthersNumbers(t *testing.T) {
 	}
 
 	methods := wire.NewMethods().All()
-	// read returns what the victim reads of himself.
+	// read returns the victim's own data, as the victim reads it.
 	read := func() map[string]string {
 		all := make(map[string]string)
 		for _, m := range methods {

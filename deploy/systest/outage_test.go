@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// TestOutageIsSeen takes the only gateway away while nobody waits for an answer. The longest answered
-// move does not show that; the longest outage does, while it lasts and in the summary.
+// TestOutageIsSeen takes the only gateway down while no move is in flight. Move latency does not show that, but the longest outage must,
+// both while it lasts and in the summary.
 func TestOutageIsSeen(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -60,9 +60,9 @@ func TestOutageIsSeen(t *testing.T) {
 			t.Errorf("%+v", sum.Audit)
 		}
 		if sum.LongestGapMS < float64(lasted.Milliseconds()) {
-			return // as it used to be: nothing is to be seen
+			return // the intended case: move latency did not show the outage
 		}
-		// A move was under way after all.
+		// A move was in flight after all, so try again.
 	}
 	t.Error("in eight tries a move was under way each time")
 }

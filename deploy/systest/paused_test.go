@@ -47,8 +47,8 @@ func TestPaused(t *testing.T) {
 	sameLogs(t, c, data, &acknowledged)
 }
 
-// TestPlayersAreToldToWait stops two of three nodes for as long as it takes: whoever sits at a table is told
-// that nobody runs it, and play goes on as if nothing had happened.
+// TestPlayersAreToldToWait pauses two of three nodes until seated players are notified that their table has no leader. Play must then
+// continue normally.
 func TestPlayersAreToldToWait(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -103,15 +103,14 @@ func sameLogs(t *testing.T, c *cluster.Client, data string, acknowledged io.Read
 		t.Errorf("%d groups, want the coordinator's and one of each node", len(r.Groups))
 	}
 	for _, g := range r.Groups {
-		// While the nodes end another one may begin to lead, and write what nobody has any more.
+		// During shutdown a new leader may append entries that the stopped nodes never receive.
 		if g.Replicas != 3 || g.First != 1 || g.Last == 0 || g.Last < held[g.Group] || g.Compared < int(held[g.Group]) {
 			t.Errorf("not everything was compared, and all had %d entries: %+v", held[g.Group], g)
 		}
 	}
 }
 
-// level is the last entry of each group if all its replicas hold, and have applied, the
-// same ones; else nil.
+// level returns each group's last log index if all its replicas hold and have applied the same entries, and otherwise nil.
 func level(statuses map[string]host.Status, nodes int) map[uint32]uint64 {
 	last := make(map[uint32]uint64)
 	for _, s := range statuses {

@@ -34,8 +34,8 @@ func TestBotsFillTheTable(t *testing.T) {
 	}
 }
 
-// TestWhoWaitsIsTold: a person who waits hears how far the ticket has come, at once after coming back too,
-// and everybody sees him in the list, which costs the node the same whoever asks.
+// TestWhoWaitsIsTold: a queued player receives progress notices, also right after reconnecting, and is counted in the queue list. The
+// list's cost to the node does not grow with the number of requests.
 func TestWhoWaitsIsTold(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
@@ -85,7 +85,7 @@ func TestWhoWaitsIsTold(t *testing.T) {
 		seen()
 	}
 	after := state.Statuses(ctx)["node-1"].Queues
-	// One gateway asks once a second, whoever asks it.
+	// A gateway fetches the list at most once a second, however many clients request it.
 	most := uint64(time.Since(began)/time.Second) + 2
 	if lists, n := after.Lists-before.Lists, after.Overviews-before.Overviews; lists > most || n > most {
 		t.Errorf("%d lists for %d players' questions, and the queues were looked through %d times in %v", lists, asked, n, time.Since(began))
@@ -110,8 +110,8 @@ func TestWhoWaitsIsTold(t *testing.T) {
 	eventually(t, "the list with who plays", func() bool { m := seen(); return m.GetWaiting() == 0 && m.GetPlaying() == 2 })
 }
 
-// TestPractice: one person has a table with bots at once, and all the time he wants. His hands can be looked at again and
-// do not count in his standing.
+// TestPractice: a single player gets a table with bots at once, with no time limit. The hands can be replayed, and do not count towards
+// the player's standing.
 func TestPractice(t *testing.T) {
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, BotPace: "none", BotsAfter: 100 * time.Millisecond})
@@ -122,7 +122,7 @@ func TestPractice(t *testing.T) {
 		t.Helper()
 		table, first := p.begin(t, ctx, &wirepb.JoinRequest{Queue: queue, Mode: mode, Hands: 1})
 		id = table.ID()
-		wanted := wirepb.Code_PROMPT_GONE // hints are for practice: this event asked nothing
+		wanted := wirepb.Code_PROMPT_GONE // practice tables allow hints, but this event is not a prompt
 		if queue != "practice" {
 			wanted = wirepb.Code_NOT_PRACTICE
 		}

@@ -30,7 +30,7 @@ type player struct {
 	answers *atomic.Int64 // acknowledged moves of all players
 }
 
-// games are those that players know.
+// games returns a lookup function for the games that the test's clients support.
 func games() (func(name string) game.Game, error) {
 	g, err := tablegame.New(tablegame.Config{})
 	return func(name string) game.Game {
@@ -67,7 +67,7 @@ func (p player) sit(ctx context.Context, mode string) (*client.Table, error) {
 	return p.Attach(ctx, id)
 }
 
-// begin waits for a table and for what it says first.
+// begin joins a queue, and returns the matched table and its first event.
 func (p player) begin(t *testing.T, ctx context.Context, wish *wirepb.JoinRequest) (*client.Table, client.Event) {
 	t.Helper()
 	if _, err := p.Join(ctx, wish); err != nil {
@@ -88,8 +88,7 @@ func (p player) begin(t *testing.T, ctx context.Context, wish *wirepb.JoinReques
 	return table, first
 }
 
-// play answers every prompt until the table lets go, and returns the scores of
-// the hand as this player was told them.
+// play answers every prompt until the table releases the player, and returns the hand's scores as this player received them.
 func (p player) play(ctx context.Context, table *client.Table) (scores []int64, err error) {
 	for {
 		ev, err := table.Receive(ctx)
@@ -144,7 +143,7 @@ func killedLeader(t *testing.T, engine string) {
 			t.Errorf("%s of a new cluster runs at level %d", name, s.Level)
 		}
 	}
-	// Nobody serves for a moment while the leadership goes to who has it by preference.
+	// The shard is briefly leaderless while leadership moves to its preferred leader.
 	victim := lossy{t, c, ""}.leads(uint32(tables[0].ID().Shard()))
 
 	results := make([][]int64, len(players))
@@ -188,8 +187,8 @@ func killedLeader(t *testing.T, engine string) {
 	}
 }
 
-// contacts reports whether all other nodes, and the gateway, say of a node that they are linked to it
-// or not, and whether the time since they heard it fits to that: no link that stands is silent for long.
+// contacts reports whether all other nodes and the gateway show the given link state for a node, with a matching time since last contact:
+// short if linked, and long otherwise.
 func contacts(t *testing.T, c *cluster.Client, name string, linked bool) bool {
 	t.Helper()
 	state, err := c.State(t.Context())
@@ -204,7 +203,7 @@ func contacts(t *testing.T, c *cluster.Client, name string, linked bool) bool {
 	}
 	for _, list := range lists {
 		if !slices.ContainsFunc(list, func(p link.Contact) bool {
-			const dead = 1500 // milliseconds; a link that is silent for 1.2 s is none any more
+			const dead = 1500 // milliseconds; longer than a link's heartbeat timeout
 			return p.Name == name && p.Role == peer.RoleNode && p.Linked == linked && (p.SinceMS > dead) == !linked
 		}) {
 			return false
@@ -213,7 +212,7 @@ func contacts(t *testing.T, c *cluster.Client, name string, linked bool) bool {
 	return len(lists) == 3
 }
 
-// leads reports whether a node serves a group that it leads by preference.
+// leads reports whether a node serves a group for which it is the preferred leader.
 func leads(replicas []host.GroupStatus) bool {
 	return slices.ContainsFunc(replicas, func(g host.GroupStatus) bool { return g.Preferred && g.Serving })
 }

@@ -23,7 +23,7 @@ var recordTrace = flag.String("record-trace", "", "write the trace of release `N
 
 const (
 	programsDir = "testdata/programs"
-	// firstTraced has neither afterHand nor moves between open tables.
+	// firstTraced is the oldest release with recorded traces. It has neither afterHand nor moves between open tables.
 	firstTraced = "0.5.0"
 )
 

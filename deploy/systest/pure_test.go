@@ -15,14 +15,14 @@ import (
 	"testing"
 )
 
-// The code of a pure package may import none of these, nor what is below them,
+// impure lists the packages that a pure package may not import, including their subpackages.
 var impure = []string{"sync", "os", "net/http", "context", "log"}
 
-// and may call none of these: clocks, and chance that no seed decides.
+// unrepeatable matches the calls that a pure package may not make: clocks and unseeded randomness.
 var unrepeatable = regexp.MustCompile(`^time\.(Now|Since|Until|After|AfterFunc|Sleep|Tick|NewTimer|NewTicker)$|^rand\.(Int|Uint|Float|Norm|Exp|Perm|Shuffle|N$|Read|Text|Seed)`)
 
-// pure lists the packages that DESIGN.md names as pure. .ci/run gives them to no race detector,
-// which would find nothing there and takes ten times as long: what they promise has to be true.
+// pure lists the packages that DESIGN.md names as pure. .ci/run tests them without the slow race detector, which is safe only if they
+// really are.
 func pure(t *testing.T) []string {
 	t.Helper()
 	design, err := os.ReadFile("../../DESIGN.md")
@@ -37,8 +37,7 @@ func pure(t *testing.T) []string {
 	return dirs
 }
 
-// impurities lists what a package does beside its caller, at no certain time, by chance, or to
-// variables that all callers share.
+// impurities lists a package's uses of concurrency, clocks and unseeded randomness, and its writes to package-level variables.
 func impurities(t *testing.T, dir string) []string {
 	t.Helper()
 	pkg, err := build.ImportDir(dir, 0)
@@ -54,7 +53,7 @@ func impurities(t *testing.T, dir string) []string {
 		}
 		files = append(files, file)
 	}
-	// Only the package's own names matter, so it may miss what it imports.
+	// Only the package's own names matter, so type errors from unresolved imports are ignored.
 	info := types.Info{Uses: make(map[*ast.Ident]types.Object)}
 	checked, _ := (&types.Config{Error: func(error) {}}).Check(dir, fset, files, &info)
 

@@ -22,7 +22,7 @@ func TestQueuesUnderFaults(t *testing.T) {
 	cfg.State = filepath.Join(t.TempDir(), "state.json")
 	start(t, cluster.Config{Nodes: 3, Gateways: 2, State: cfg.State})
 	cfg.Logger = warnings(t)
-	// A run must be one that could find something: on a busy machine, players may be matched before they can cancel.
+	// Repeat until a run has both matches and cancellations: on a busy machine, players may be matched before they can cancel.
 	var sum queue.Summary
 	for r := sum.Tickets; r.Matched == 0 || r.Cancelled == 0 || r.Tables == 0; cfg.Duration *= 2 {
 		b, err := queue.New(cfg)

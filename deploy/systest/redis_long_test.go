@@ -50,12 +50,12 @@ func (r redises) ask(addr string, command ...string) string {
 
 func (r redises) await(addr, want string, command ...string) {
 	eventually(r.t, want+" at "+addr, func() bool {
-		out, err := r.try(addr, command...) // a Sentinel ends the connections of whom it promotes
+		out, err := r.try(addr, command...) // Sentinel closes the client connections of the server that it promotes
 		return err == nil && strings.Contains(out, want)
 	})
 }
 
-// sentinels starts a master, a replica and three who watch them.
+// sentinels starts a master, a replica and three Sentinels.
 func (r redises) sentinels() (url string) {
 	master := r.start()
 	at := strings.Replace(master, ":", " ", 1)
@@ -102,8 +102,8 @@ func (r redises) holder(role string) (found string) {
 	return found
 }
 
-// TestRedisFailover kills the master with the boards while people play on MariaDB, when its replica lacks the last writes. Nobody who plays or
-// logs in notices, and the boards come to say what the database knows without an operator.
+// TestRedisFailover kills the leaderboards' Redis master during play on MariaDB, while its replica lacks the last writes. Play and logins
+// are unaffected, and the leaderboards converge to the database without an operator.
 func TestRedisFailover(t *testing.T) {
 	t.Run("Sentinel", func(t *testing.T) { testRedisFailover(t, redises.sentinels) })
 	t.Run("Cluster", func(t *testing.T) { testRedisFailover(t, redises.cluster) })
@@ -128,7 +128,7 @@ func testRedisFailover(t *testing.T, form func(redises) string) {
 	leaving, staying := startCrowd(t, state), startCrowd(t, state)
 	eventually(t, "a board", whole)
 
-	// The last hands of those who leave reach the master alone, and no later hand of theirs mends that.
+	// Break replication, so that the departing players' last results reach only the master, and no later hand corrects their scores.
 	master, replica := r.holder("master"), r.holder("slave")
 	r.ask(replica, "config", "set", "masterauth", "wrong")
 	r.ask(master, "client", "kill", "type", "replica")

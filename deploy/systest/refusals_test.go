@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// raw is a connection on which a test may say what no client would.
+// raw is a connection on which a test can send what no real client would.
 type raw struct {
 	t    *testing.T
 	conn net.Conn
@@ -53,7 +53,7 @@ func (r raw) send(e *wirepb.Envelope) {
 	r.write(frame)
 }
 
-// next is the next message that is no heartbeat.
+// next returns the next message that is not a heartbeat.
 func (r raw) next() *wirepb.Envelope {
 	r.t.Helper()
 	for {
@@ -104,8 +104,7 @@ func (r raw) wantBye(code wirepb.Code) {
 	}
 }
 
-// TestRefusals: bad input gets a code, never a crash, never silence, and the
-// cluster plays on.
+// TestRefusals: bad input always gets an error code and never causes a crash, and play continues.
 func TestRefusals(t *testing.T) {
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1})

@@ -32,7 +32,7 @@ import (
 const (
 	releasesFile = "../RELEASES"
 	fixtures     = "testdata/releases"
-	fixtureBound = 1 << 20 // bytes of one
+	fixtureBound = 1 << 20 // size limit of a fixture, in bytes
 )
 
 // release is a line of deploy/RELEASES.
@@ -126,7 +126,7 @@ func TestParseReleases(t *testing.T) {
 	}
 }
 
-// TestFixtureArguments calls the script that makes fixtures as one should not.
+// TestFixtureArguments checks that the script that makes fixtures rejects bad arguments.
 func TestFixtureArguments(t *testing.T) {
 	needHistory(t, "HEAD")
 	for says, args := range map[string][]string{
@@ -142,14 +142,14 @@ func TestFixtureArguments(t *testing.T) {
 	}
 }
 
-// fixture is an unpacked one.
+// fixture is the unpacked test data that a release's cluster left behind.
 type fixture struct {
 	release
 	data  string // the cluster's folder
 	moves []logs.Move
 }
 
-// unpackFixture unpacks a fixture into a folder that goes with the test.
+// unpackFixture unpacks a fixture into a temporary directory.
 func unpackFixture(t *testing.T, file string) fixture {
 	t.Helper()
 	dir := t.TempDir()
@@ -219,7 +219,7 @@ func unpack(file, dir string) error {
 	}
 }
 
-// speaksAlike demands that what the release said on the wire means the same to this build, in bytes and in JSON.
+// speaksAlike checks that this build decodes the release's recorded wire messages identically, in binary and in JSON.
 func (f fixture) speaksAlike(t *testing.T) {
 	t.Helper()
 	said, err := vectors.ReadMessages(filepath.Join(f.data, "../wire.json"))
@@ -257,7 +257,7 @@ func settlements(t *testing.T, store *gormstore.Store, clusterID string) []gorms
 	return list
 }
 
-// open are the tables of the acknowledged moves whose round has not ended, and who moved there.
+// open returns the tables that have acknowledged moves and an unfinished round, with the players who made the moves.
 func (f fixture) open(settled []gormstore.Settlement) map[game.TableID][]game.PlayerID {
 	tables := make(map[game.TableID][]game.PlayerID)
 	for _, m := range f.moves {
@@ -356,7 +356,7 @@ func (f fixture) equalReplicas(t *testing.T) {
 	}
 }
 
-// replays plays a settled hand again, by the rules of today.
+// replays replays a settled hand with this build's rules.
 func replays(t *testing.T, store *gormstore.Store, s gormstore.Settlement) error {
 	i := slices.IndexFunc(s.Players, func(id game.PlayerID) bool { return id != 0 })
 	if i < 0 {

@@ -19,8 +19,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestRenewed: all disks are gone but the database's. New nodes begin the cluster anew under a gateway that runs on, players are who they were, and
-// nobody gets a number that somebody had.
+// TestRenewed: all node disks are lost, and only the database survives. New nodes bootstrap the cluster again while the gateway keeps
+// running. Players keep their identities, and no ID is reused.
 func TestRenewed(t *testing.T) {
 	t.Parallel()
 	slow(t)
@@ -56,7 +56,7 @@ func TestRenewed(t *testing.T) {
 	account.Close()
 	guest.Close()
 	nodes := []string{"node-1", "node-2", "node-3"}
-	for _, node := range append(nodes, nodes...) { // the gateway hears of terms that a new cluster does not have soon
+	for _, node := range append(nodes, nodes...) { // raise the Raft terms that the gateway knows above those of a new cluster
 		if err := errors.Join(running.Kill(t.Context(), node, syscall.SIGKILL), running.Start(t.Context(), node)); err != nil {
 			t.Fatal(err)
 		}
@@ -106,7 +106,7 @@ func TestRenewed(t *testing.T) {
 		t.Errorf("a new table is %v, and one of before was %v: %v", after, before, err)
 	}
 
-	// A disk of before is refused: it knows another history.
+	// A disk from before the renewal is rejected, because its history differs.
 	if err := running.Kill(t.Context(), "node-1", syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +157,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 			})
 			r.must(r.Stop(r.ctx))
 		}
-		lost, _ := filepath.Glob(filepath.Join(data, "node*")) // with their list
+		lost, _ := filepath.Glob(filepath.Join(data, "node*")) // includes nodes.json
 		for _, path := range lost {
 			r.must(os.RemoveAll(path))
 		}

@@ -22,7 +22,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestReplays: a hand of each game is retold to who played it, and by his link to anybody; a thousand viewers cost the node one read.
+// TestReplays: a hand of each game can be replayed by its player, and by anyone with a share link. A thousand viewers cost the node one
+// read.
 func TestReplays(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
@@ -100,7 +101,7 @@ func TestReplays(t *testing.T) {
 			})
 		}
 		wg.Wait()
-		// One for the player, who asked himself, and one by his link at most.
+		// The player's own request and all viewers together must cost the node exactly one read of the hand.
 		reads := retold() - before
 		t.Logf("%s: %d viewers of %d events (%d bytes as JSON) in %v: %d reads", mode, viewers, own.Total, size.Load(), time.Since(began), reads)
 		if reads != 1 {
@@ -116,7 +117,7 @@ func (p player) again(ctx context.Context, t *testing.T, table uint64) {
 	if err := p.Call(ctx, "archive.analyse", 0, &wirepb.AnalyseRequest{Table: table, Hand: 1}, &judged); err != nil {
 		t.Fatal(err)
 	}
-	// The deal is by chance: a hand may end after a turn or two.
+	// The deal is random, so a hand may end after a turn or two.
 	if len(judged.Judgements) < 2 || judged.Accuracy > 1000 || int(judged.Choices) > len(judged.Judgements) {
 		t.Fatalf("judged %v", &judged)
 	}

@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/client"
 )
 
-// TestRestart restarts a gateway ten times in a row under clients who are in the midst of their messages. None is closed, nothing is lost or comes twice, and each process
-// uses what the one before it did.
+// TestRestart hot-restarts a gateway ten times while clients have messages in flight. No connection closes, no message is lost or
+// duplicated, and descriptors, goroutines and memory stay near those of the first process.
 func TestRestart(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -39,7 +39,7 @@ func TestRestart(t *testing.T) {
 	}
 }
 
-// TestRestartUnderPlay is the same for players: nobody is disconnected, and the audit finds nothing.
+// TestRestartUnderPlay hot-restarts a gateway during play: no player is disconnected, and the audit is clean.
 func TestRestartUnderPlay(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -57,7 +57,7 @@ func TestRestartUnderPlay(t *testing.T) {
 	}
 }
 
-// Connections that cannot be passed on, as those over TLS, have time to connect anew: that is no disconnect either.
+// Clients whose connections cannot be handed over in a hot restart get time to reconnect, which does not count as a disconnect.
 func TestRestartWithoutPassingOn(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -92,8 +92,9 @@ func TestRestartWithoutPassingOn(t *testing.T) {
 	}
 }
 
-// TestRestartOfAKilledGateway kills the old process, the new one, or both, at each step of a restart, and tells the gateway to end at each of the old one's. It is
-// never worse than the death of a gateway: everybody comes back and has lost nothing, and no process is left over.
+// TestRestartOfAKilledGateway kills the old process, the new one, or both at each step of a hot restart, and requests a shutdown at each
+// of the old process's steps. The result is never worse than a gateway crash: all clients reconnect without loss, and no process is left
+// over.
 func TestRestartOfAKilledGateway(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -115,14 +116,14 @@ func TestRestartOfAKilledGateway(t *testing.T) {
 		}
 		asked := time.Time{}
 		eventually(t, "the step", func() bool {
-			if time.Since(asked) > 2*time.Second { // the last one may still be under way
+			if time.Since(asked) > 2*time.Second { // signal again: the previous restart may still have been in progress
 				asked = time.Now()
 				c.Kill(t.Context(), "gateway-1", syscall.SIGUSR2) // fails while the gateway is down
 			}
 			left, err := os.ReadDir(halts)
 			return err == nil && len(left) < len(at)
 		})
-		for _, step := range at { // who has died cannot come to the other one
+		for _, step := range at { // remove the triggers that no process lived to reach
 			os.Remove(filepath.Join(halts, step))
 		}
 		crowd.plays(t)
@@ -157,7 +158,7 @@ func gateways(t *testing.T, data string) (pids []string) {
 	return pids
 }
 
-// TestRestartThatFails: a program that cannot serve takes nobody's place, and the log says why.
+// TestRestartThatFails: if the new binary cannot serve, the old process keeps running and logs the reason.
 func TestRestartThatFails(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -197,7 +198,7 @@ func TestRestartThatFails(t *testing.T) {
 	}
 }
 
-// TestRollingUpgrade starts all nodes and gateways anew from another build while people play: nobody is disconnected, and the audit finds nothing.
+// TestRollingUpgrade restarts all nodes and gateways from another build during play: no player is disconnected, and the audit is clean.
 func TestRollingUpgrade(t *testing.T) {
 	slow(t)
 	t.Parallel()

@@ -59,7 +59,7 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.must(r.Stop(r.ctx))
-	lost, _ := filepath.Glob(filepath.Join(data, "node*")) // with their list
+	lost, _ := filepath.Glob(filepath.Join(data, "node*")) // includes nodes.json
 	files, _ := filepath.Glob(filepath.Join(data, "teahouse.db*"))
 	for _, path := range slices.Concat(lost, files) {
 		r.must(os.RemoveAll(path))
@@ -203,7 +203,7 @@ type pairing struct {
 	game    string
 	hands   uint32
 	players []*correspondent
-	live    bool // it is no correspondence match
+	live    bool // a live table, not a correspondence match
 }
 
 func newRestoring(t *testing.T, cfg cluster.Config) *restoring {
@@ -342,7 +342,7 @@ func position(v *wirepb.TableView) string {
 	return fmt.Sprintf("hand %d, totals %v, prompt %t: %q", v.GetHand(), v.GetTotals(), v.GetPrompt() != nil, v.GetGame())
 }
 
-// play makes so many moves, or ends the match before that. In gomoku each seat fills a row of its own.
+// play makes the given number of moves, or fewer if the match ends. In gomoku each seat fills a row of its own.
 func (r *restoring) play(m *pairing, moves int64) {
 	r.Helper()
 	ctx, done := context.WithCancel(r.ctx)

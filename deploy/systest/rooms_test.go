@@ -21,7 +21,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ask does something about a room, which must be answered so.
+// ask sends a room request, and checks that the reply has the code want.
 func (p player) ask(t *testing.T, ctx context.Context, request proto.Message, want game.Code) *wirepb.Room {
 	t.Helper()
 	room, err := p.AskRoom(ctx, request)
@@ -87,8 +87,8 @@ func meetByList(t *testing.T, ctx context.Context, address string, host, guest p
 	return room
 }
 
-// TestFriends: people meet in a room, agree on their own rules and play; nobody's standing changes, and the room is still there for the
-// next round. Who has met as a stranger finds the others by a rematch.
+// TestFriends: players meet in a room, choose their own rules and play. No standing changes, and the room remains for the next round.
+// Players who were matched at random meet again through a rematch.
 func TestFriends(t *testing.T) {
 	slowOrRace(t)
 	t.Parallel()
@@ -172,7 +172,7 @@ func TestFriends(t *testing.T) {
 		t.Errorf("a rematch brings %v and %v", a, b)
 	}
 
-	// They go on together, with strangers.
+	// The room's members queue together for random opponents.
 	seen = host.ask(t, ctx, &wirepb.RoomChangeRequest{Play: &wirepb.RoomPlay{Queue: "bench", Mode: "xuezhan", Hands: 1}}, wirepb.Code_OK)
 	if host.Room().Members[0].Player != uint64(host.Player()) {
 		t.Fatal("the second who asks is the host")
@@ -189,8 +189,8 @@ func TestFriends(t *testing.T) {
 	playAll(t, ctx, players)
 }
 
-// TestMaintenance: an operator's backend brings two players together; then everybody is told of a maintenance, nobody gets a new
-// table but testers, and who plays goes on.
+// TestMaintenance: a backend seats two players, and then maintenance is announced to all clients. Only testers get new tables, and
+// running games continue.
 func TestMaintenance(t *testing.T) {
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, BotPace: "none"})

@@ -9,8 +9,8 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// TestGrowAndShrink: a node joins while players play, and one goes; each time one is killed in the midst of it and comes back.
-// Nobody loses his connection, a move or a point.
+// TestGrowAndShrink adds a node and drains one during play. During each change a node is killed and restarted. No player loses a
+// connection, a move or a point.
 func TestGrowAndShrink(t *testing.T) {
 	slow(t)
 	t.Parallel()

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// pythonRace takes the members that a release adds or replaces.
+// pythonRace is the template of a game script. Each release fills in the class members that it adds or replaces.
 const pythonRace = `
 import os
 from teahouse_worker import *
@@ -42,7 +42,7 @@ func TestScriptReleases(t *testing.T) {
 	for name, c := range map[string]struct {
 		nodes       int
 		first, next string
-		reason      string // of the pause
+		reason      string // expected reason for pausing the match
 	}{
 		"another form of moves": {1, "", `def moves(self, state, seat): return [{"add": 1}]`, "rejects every stored move"},
 		"a renamed game":        {1, "", `name = "sprint"`, "does not have"},

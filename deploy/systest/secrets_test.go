@@ -33,7 +33,7 @@ func spellings(secret []byte) [][]byte {
 	}
 }
 
-// leaks names the secrets that stand in a file below dir, and how many bytes were looked at.
+// leaks returns the names of the secrets that appear in files below dir, and the number of bytes searched.
 func leaks(t *testing.T, dir string, secrets map[string][]byte) (found []string, looked int) {
 	t.Helper()
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
@@ -55,7 +55,7 @@ func leaks(t *testing.T, dir string, secrets map[string][]byte) (found []string,
 	return found, looked
 }
 
-// TestNoSecretsInLogs plays on a cluster that logs all it can, and looks for what only some may know: tokens, keys, seeds.
+// TestNoSecretsInLogs plays on a cluster with the most verbose logging, and searches the logs for tokens, keys and seeds.
 func TestNoSecretsInLogs(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -109,7 +109,7 @@ func TestNoSecretsInLogs(t *testing.T) {
 			}
 			for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 				if strings.Contains(block.Type, "PRIVATE") {
-					add(name, block.Bytes[len(block.Bytes)-32:]) // of Ed25519 the seed stands at the end
+					add(name, block.Bytes[len(block.Bytes)-32:]) // an encoded Ed25519 key ends with its seed
 				}
 			}
 		}
@@ -129,7 +129,7 @@ func TestNoSecretsInLogs(t *testing.T) {
 	}
 
 	n := 0
-	for name, secret := range secrets { // planted, each in the next spelling
+	for name, secret := range secrets { // plant each secret, cycling through the encodings, to show that the search works
 		n++
 		spelled := spellings(secret)
 		planted := t.TempDir()

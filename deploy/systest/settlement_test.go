@@ -37,13 +37,12 @@ func needMariaDB(t *testing.T) *daemon.MariaDB {
 	return db
 }
 
-// TestDatabaseOutage kills the database, and stops it, in the middle of the play:
-// the play goes on, what finishes waits, no more than the bound allows, and is in
-// the database soon after its return.
+// TestDatabaseOutage kills the database, and pauses it, during play. Play continues, finished hands queue up to the backlog limit, and
+// they are stored soon after the database returns.
 func TestDatabaseOutage(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	needMariaDB(t).Stop() // the cluster runs its own
+	needMariaDB(t).Stop() // only an availability check; the cluster runs its own server
 	const bound, players, shards = 2, 48, 3
 	state := filepath.Join(t.TempDir(), "state.json")
 	c := start(t, cluster.Config{Nodes: 3, State: state, Database: cluster.MariaDB, Unsettled: bound})
@@ -52,7 +51,7 @@ func TestDatabaseOutage(t *testing.T) {
 		func(lasts time.Duration) failover.Fault { return failover.Fault{Stop: lasts} },
 	} {
 		var o failover.Outage
-		for lasts := 3 * time.Second; o.Delayed == 0 && lasts < patience; lasts *= 2 { // until so much was played that shards had to wait
+		for lasts := 3 * time.Second; o.Delayed == 0 && lasts < patience; lasts *= 2 { // lengthen the outage until shards reach their backlog limit
 			f, err := failover.New(failover.Config{
 				State: state, Role: failover.Database, Fault: fault(lasts),
 				Tries: 1, Players: players, Hands: 3, Pace: 5 * time.Millisecond, Logger: warnings(t),
@@ -70,7 +69,7 @@ func TestDatabaseOutage(t *testing.T) {
 			o = *r.Tries[0].Outage
 			t.Logf("%v: %+v", fault(lasts), o)
 		}
-		// Hands that are open when a shard reaches its bound may end.
+		// Hands in progress when a shard reaches its backlog limit may still finish.
 		if o.Moves == 0 || o.Delayed == 0 || o.Unsettled > bound*shards+players/4 {
 			t.Errorf("%+v", o)
 		}
@@ -90,7 +89,7 @@ func TestDatabaseOutage(t *testing.T) {
 	}
 	wantEvenBooks(t, now.Database)
 
-	// A node that starts while the database is away waits for it.
+	// A node that starts while the database is down waits for it.
 	l := lossy{t, c, now.Data}
 	l.kill("database")
 	l.kill("node-1")
@@ -140,7 +139,7 @@ func TestCommits(t *testing.T) {
 		case n%3 == 0:
 			lost.Add(1)
 			return false
-		case n%10 == 1: // later than anybody waits
+		case n%10 == 1: // delay the reply past the node's timeout
 			late.Add(1)
 			select {
 			case <-ended:
@@ -175,8 +174,7 @@ func TestCommits(t *testing.T) {
 	t.Logf("%d hands, %d COMMITs, of which %d were not answered and %d late", sum.HandsFinished, commits.Load(), lost.Load(), late.Load())
 }
 
-// killBetween kills a leader between its commit and its "settled" in the log, and
-// brings it back.
+// killBetween kills a leader after its database commit but before it logs the hand as settled, and restarts it.
 func killBetween(t *testing.T, c *cluster.Client, proxy *commitProxy) {
 	t.Helper()
 	before, err := c.State(t.Context())
@@ -191,7 +189,7 @@ func killBetween(t *testing.T, c *cluster.Client, proxy *commitProxy) {
 			return true
 		}
 		deliver := true
-		once.Do(func() { // nobody else of this process hears of a commit meanwhile: it is dead
+		once.Do(func() { // concurrent COMMIT replies wait here until the process has been killed
 			deliver = false
 			name := before.Processes[i].Name
 			if err := c.Kill(context.WithoutCancel(t.Context()), name, syscall.SIGKILL); err != nil {

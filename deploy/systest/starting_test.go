@@ -18,7 +18,8 @@ import (
 	"teahouse/registry/connect"
 )
 
-// TestProbesWhileStarting: a node that waits at its start is live, says what it waits for, and ends without an error when it is asked to.
+// TestProbesWhileStarting: a node that is blocked at startup passes its liveness probe, reports what it waits for, and shuts down
+// cleanly.
 func TestProbesWhileStarting(t *testing.T) {
 	t.Parallel()
 	keys, err := cluster.MakeKeys(filepath.Join(t.TempDir(), "keys"), "starting")
@@ -60,7 +61,7 @@ func TestProbesWhileStarting(t *testing.T) {
 	}
 }
 
-// probe returns the status code and the text of a page.
+// probe returns the status code and body of a URL.
 func probe(t *testing.T, url string) string {
 	t.Helper()
 	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}

@@ -13,7 +13,7 @@ import (
 )
 
 func gone(pid int) bool {
-	// A zombie has ended: only its parent, who may be somebody else's, has not looked.
+	// A zombie counts as exited: its parent, which may be another process, has just not reaped it.
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	return err != nil || strings.Contains(string(stat), ") Z ")
 }
@@ -57,8 +57,7 @@ func TestKilledSupervisor(t *testing.T) {
 	})
 }
 
-// TestStartupErrors: what keeps a cluster from starting is said, not only
-// logged, and what it made is taken back.
+// TestStartupErrors: the cause of a failed start is returned, not only logged, and the supervisor cleans up.
 func TestStartupErrors(t *testing.T) {
 	executable, err := os.Executable()
 	if err != nil {
@@ -95,7 +94,7 @@ func TestStartupErrors(t *testing.T) {
 	}
 }
 
-// TestRespawn: a node that dies by itself comes back, and the state says where.
+// TestRespawn: a node that dies unexpectedly is restarted, and the state shows its new process.
 func TestRespawn(t *testing.T) {
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, Respawn: true})
@@ -116,8 +115,7 @@ func TestRespawn(t *testing.T) {
 	}
 }
 
-// TestSecondRun: a kept folder goes on with its cluster, whether the run before
-// ended or every process of it was killed.
+// TestSecondRun: a cluster continues from its data directory, whether the previous run shut down gracefully or was killed.
 func TestSecondRun(t *testing.T) {
 	t.Parallel()
 	data := t.TempDir()
@@ -150,7 +148,7 @@ func TestSecondRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if strings.Contains(string(log), "level=ERROR") { // being told to end is no failure
+	if strings.Contains(string(log), "level=ERROR") { // a requested shutdown must log no error
 		t.Errorf("%s", log)
 	}
 }

@@ -16,11 +16,11 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestTalk: players of two nodes talk and become friends, an operator interferes, and the database is paused in between.
+// TestTalk: players on two nodes chat and become friends, an operator moderates, and the database is paused in between.
 func TestTalk(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	needMariaDB(t).Stop() // the cluster runs its own
+	needMariaDB(t).Stop() // only an availability check; the cluster runs its own server
 	c := start(t, cluster.Config{Nodes: 2, Database: cluster.MariaDB})
 	now, err := c.State(t.Context())
 	if err != nil {
@@ -66,7 +66,7 @@ func TestTalk(t *testing.T) {
 		}
 		return reply.Line, wirepb.Code_OK
 	}
-	for _, p := range people { // a guest's home hears of him a moment after he is in
+	for _, p := range people { // a guest's owner node learns of the guest shortly after the login
 		eventually(t, "a player's name", func() bool {
 			profile := new(wirepb.ProfileReply)
 			return p.Repeat(ctx, "account.profile", 0, &wirepb.ProfileRequest{}, profile) == nil && profile.Name != ""
@@ -78,7 +78,7 @@ func TestTalk(t *testing.T) {
 			t.Fatalf("%v, %v", code, line)
 		}
 	}
-	// What is said before the nodes know who listens is lost to him, and the next number tells him so.
+	// Retry, because a subscriber misses messages sent before the nodes know of the subscription. It sees only a gap in the numbers.
 	eventually(t, "a line of the lobby", func() bool {
 		say(b, 0, "is anybody there?")
 		mu.Lock()

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// terminalArgument makes the test binary play in its terminal; a state file and one for the login follow.
+// terminalArgument makes the test binary run the terminal client. The next arguments are a state file and a login file.
 const terminalArgument = "terminal"
 
 func playInTerminal(ctx context.Context, state, login string, account ...string) error {
@@ -31,7 +31,7 @@ func playInTerminal(ctx context.Context, state, login string, account ...string)
 	return play.Run(ctx, cfg)
 }
 
-// terminal is a real one of 80 x 24 cells, in which a shell runs.
+// terminal is a real 80 x 24 terminal that runs a shell.
 type terminal struct {
 	t      *testing.T
 	socket string
@@ -60,7 +60,7 @@ func (term *terminal) screen() string { return term.tmux("capture-pane", "-p") }
 
 func (term *terminal) press(keys ...string) { term.tmux(append([]string{"send-keys"}, keys...)...) }
 
-// shows waits until a text stands on the screen.
+// shows waits until text appears on the screen.
 func (term *terminal) shows(text string) {
 	term.t.Helper()
 	last := ""
@@ -75,7 +75,7 @@ func (term *terminal) shows(text string) {
 	})
 }
 
-// plays does what the screen advises until a text stands there.
+// plays follows the on-screen hints until the given text appears.
 func (term *terminal) plays(until string) {
 	term.t.Helper()
 	last := ""
@@ -93,7 +93,7 @@ func (term *terminal) plays(until string) {
 	})
 }
 
-// advised is the key for what the screen says that a strong bot would do; without advice it asks for some.
+// advised returns the key for the move that the on-screen hint suggests or, without a hint, the key that requests one.
 func advised(screen string) string {
 	tiles, _ := regexp.MatchString(`\[\d[mps]\]`, screen)
 	suit, _ := regexp.MatchString(`\[\d  [mps] `, screen)
@@ -167,7 +167,7 @@ func TestTerminal(t *testing.T) {
 	}
 }
 
-// TestTerminalAccount: a guest becomes an account, which comes back by its password with another file, and by nothing else.
+// TestTerminalAccount: a guest registers an account. With a new login file, only the right password logs in as the same player.
 func TestTerminalAccount(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -213,7 +213,7 @@ func TestTerminalAccount(t *testing.T) {
 			t.Errorf("%s: %v, %s", file, err, text)
 		}
 		_, token, _ := strings.Cut(string(text), "v4.public.")
-		claims, _ := base64.RawURLEncoding.DecodeString(token[:min(len(token), 400)]) // as far as it goes
+		claims, _ := base64.RawURLEncoding.DecodeString(token[:min(len(token), 400)]) // a partial decoding is enough
 		players = append(players, regexp.MustCompile(`"sub":"\d+"`).FindString(string(claims)))
 	}
 	if players[0] == "" || players[0] != players[1] {

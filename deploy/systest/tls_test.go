@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestOverTLS: what speaks in the clear at the clients' address speaks TLS there too, and gateways take each other's tickets.
+// TestOverTLS: the protocols of the client port also work over TLS, and gateways accept each other's TLS session tickets.
 func TestOverTLS(t *testing.T) {
 	t.Parallel()
 	c := start(t, cluster.Config{Nodes: 1, Gateways: 2, TLS: true})
@@ -44,7 +44,7 @@ func TestOverTLS(t *testing.T) {
 	}
 
 	trust.NextProtos = []string{wire.ALPN}
-	for i := range 8 { // the kernel spreads them over the gateways
+	for i := range 8 { // the kernel spreads the connections over the gateways
 		conn, err := tls.Dial("tcp", state.Address, trust)
 		if err != nil {
 			t.Fatal(err)

@@ -20,7 +20,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// spans is a collector: it keeps what the processes of a cluster tell of their calls, by trace.
+// spans is a trace collector: it stores the spans that the cluster's processes export, by trace.
 type spans struct {
 	mu     sync.Mutex
 	traces map[string][]span
@@ -55,7 +55,7 @@ func (s *spans) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// path finds a trace in which each step that is named stands within the one before it, and returns their processes.
+// path finds a trace in which each named span is nested in the previous one, and returns the spans' processes.
 func (s *spans) path(names ...string) (processes []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -153,11 +153,11 @@ func TestTraces(t *testing.T) {
 
 	eventually(t, "the match's table", func() bool {
 		match := []string{"queue.join", "send to node-", "queue.join", "match"}
-		here := collector.path(append(match, "raft entry")...) // its shard is led by who leads the coordinator
+		here := collector.path(append(match, "raft entry")...) // the case in which one node leads both the coordinator and the table's shard
 		return here != nil || collector.path(append(match, "cluster.create", "raft entry")...) != nil
 	})
 
-	// What is told is who, where and how it ended, and nothing that a player has said, done or seen.
+	// Spans may record identities, locations and outcomes, but no chat text, moves or views.
 	told := map[string]bool{}
 	collector.mu.Lock()
 	defer collector.mu.Unlock()

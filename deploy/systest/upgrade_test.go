@@ -26,7 +26,7 @@ func TestUpgrade(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	eachFixture(t, func(t *testing.T, file string) {
-		before := unpackFixture(t, file) // a copy to look at: what starts is what was left behind
+		before := unpackFixture(t, file) // inspect a separate copy, so that the cluster starts on untouched data
 		store := before.store(t)
 		birth, err := store.Born(t.Context())
 		if err != nil {
@@ -141,8 +141,7 @@ func (l lossy) comesBack(ctx context.Context, signer *token.Signer, id game.Play
 	return err
 }
 
-// raised raises the level of a cluster that began at the first one, and looks for what that brings: a queue and limits
-// of what may be asked for.
+// raised raises the cluster version from 1 to the maximum, and checks that this adds the practice queue and restricts the stakes.
 func (l lossy) raised(ctx context.Context, t *testing.T) {
 	t.Helper()
 	var answers atomic.Int64

@@ -13,13 +13,13 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// watcher is somebody who watches a table and demands that he misses nothing.
+// watcher is a spectator that checks that its stream has no gap.
 type watcher struct {
 	mu    sync.Mutex
-	early []*wirepb.Watched // told before the answer
+	early []*wirepb.Watched // notices that arrived before the reply to table.watch
 	began bool
 	hand  uint32
-	items []*wirepb.WatchedItem // of that hand
+	items []*wirepb.WatchedItem // items of the current hand
 	wrong string
 }
 
@@ -61,7 +61,7 @@ func (w *watcher) seen() (hand uint32, items int) {
 	return w.hand, len(w.items)
 }
 
-// TestWatch: a table goes on for who watches it when its node is killed, without a gap.
+// TestWatch: a spectator's stream continues without a gap when the table's node is killed.
 func TestWatch(t *testing.T) {
 	slow(t)
 	t.Parallel()

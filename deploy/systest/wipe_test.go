@@ -69,7 +69,7 @@ func TestLostDisks(t *testing.T) {
 
 	t.Log("the coordinator's leader dies while it replaces a disk")
 	var victim, last string
-	for caught := false; !caught; { // it may be over before anybody has seen it
+	for caught := false; !caught; { // retry if the replacement finishes before the test observes it
 		leader := l.leads(0)
 		nodes := []string{"node-1", "node-2", "node-3"}
 		victim = nodes[slices.IndexFunc(nodes, func(n string) bool { return n != leader })]
@@ -109,7 +109,7 @@ func TestLostDisks(t *testing.T) {
 	}
 }
 
-// lossy is a cluster whose disks get lost.
+// lossy is a test cluster, with helpers that kill nodes, tamper with their disks and wait for recovery.
 type lossy struct {
 	*testing.T
 	*cluster.Client
@@ -127,7 +127,7 @@ func (l lossy) state() cluster.State {
 
 func (l lossy) statuses() map[string]host.Status { return l.state().Statuses(l.Context()) }
 
-// status is that of a node, empty if it does not run. A slow node is asked again.
+// status returns a node's status, which is empty if the node is not running. It retries if the node is slow.
 func (l lossy) status(name string) (status host.Status) {
 	l.Helper()
 	eventually(l.T, "the status of "+name, func() (ok bool) {
@@ -200,7 +200,7 @@ func (l lossy) rebooted(name string) {
 	}
 }
 
-// whole waits until nothing is missing.
+// whole waits until the cluster is healthy.
 func (l lossy) whole() {
 	l.Helper()
 	if err := l.AwaitHealthy(l.Context()); err != nil {
@@ -208,8 +208,7 @@ func (l lossy) whole() {
 	}
 }
 
-// replaced waits until a node takes part everywhere as another server than old,
-// and returns that.
+// replaced waits until a node has rejoined all its groups under a server id other than old, and returns the new id.
 func (l lossy) replaced(name, old string) (server string) {
 	l.Helper()
 	l.whole()

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Under these names the test binary has a release of the race.
+// Started under one of these names, the test binary has that release of the test game; see raceRelease.
 const raceFirst, raceAdded, raceRenamed = "race-first", "race-added", "race-renamed"
 
 // raceRelease returns a game in which two players add to a pile. The second release forgets to raise its version.
@@ -105,7 +105,7 @@ func TestWrongReleases(t *testing.T) {
 			} else {
 				wantPile(2)
 			}
-			r.must(upgrade(added)) // it corrects the name
+			r.must(upgrade(added)) // this release has the field's original name again
 			wantPile(2)
 			r.play(moved, 1)
 			r.play(logged, 1)

@@ -1,4 +1,4 @@
-// Package domain shows gateways that get their certificates by ACME, from Let's Encrypt's own test server. It has tests only.
+// Package domain tests gateways that get their certificates by ACME from Pebble, Let's Encrypt's test server. It has tests only.
 package domain
 
 import (
@@ -34,7 +34,7 @@ import (
 
 const (
 	patience = 2 * time.Minute
-	life     = 15 // of a certificate, in seconds: it is to be renewed as soon as somebody looks
+	life     = 15 // certificate lifetime in seconds; so short that renewal is due at the next check
 )
 
 // bin is the directory of the built programs.
@@ -55,13 +55,13 @@ var build = sync.OnceValues(func() ([]byte, error) {
 	return exec.Command("go", "build", "-C", "../../..", "-trimpath", "-o", bin, "./node", "./gateway", "./deploy/local").CombinedOutput()
 })
 
-// authority makes certificates, for so many seconds, for domains that lead to 127.0.0.1, where it asks at one port for both kinds of check.
+// authority is a test ACME CA. Its domains resolve to 127.0.0.1, where it validates both challenge types on one port.
 type authority struct {
 	*httptest.Server
-	file   string // its own certificate
+	file   string // file with the ACME server's own TLS certificate
 	roots  *x509.CertPool
-	orders atomic.Int32 // all of them
-	www    atomic.Int32 // those for www.play.test
+	orders atomic.Int32 // certificate orders for any domain
+	www    atomic.Int32 // orders for www.play.test
 
 	beforeValidation atomic.Value // a func() that may delay a gateway's request to validate
 }
@@ -107,7 +107,7 @@ func newAuthority(t *testing.T, port int, life uint64) *authority {
 	return a
 }
 
-// freeAddress is one of this machine that nobody listens on, for who cannot be given a listener.
+// freeAddress returns an unused loopback address, for programs that cannot be passed a listener.
 func freeAddress(t *testing.T) string {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -118,7 +118,7 @@ func freeAddress(t *testing.T) string {
 	return ln.Addr().String()
 }
 
-// programs are Teahouse's, as processes.
+// programs runs Teahouse's binaries as child processes.
 type programs struct {
 	t   *testing.T
 	dir string
@@ -158,7 +158,7 @@ func (p *programs) start(program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(filepath.Join(bin, program), args...)
 	said := logFile(p.t, program)
 	cmd.Stdout, cmd.Stderr = said, said
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // with those who take its place
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // the group also holds its hot-restart successors
 	if err := cmd.Start(); err != nil {
 		p.t.Fatal(err)
 	}
@@ -182,14 +182,14 @@ func logFile(t *testing.T, name string) *os.File {
 	return file
 }
 
-// end kills a program, and who has taken its place.
+// end kills a program and its hot-restart successors.
 func end(cmd *exec.Cmd) {
 	syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 	cmd.Wait()
 }
 
-// TestDomain: gateways get certificates, by either check, and renew them while clients stay and processes take each other's place. Strangers cause no
-// orders, two gateways make one of them, and who has a certificate needs no authority.
+// TestDomain: gateways get certificates with either challenge type, and renew them across hot restarts while clients stay connected.
+// Unknown server names cause no orders, two gateways share one order, and a gateway with a stored certificate works without the CA.
 func TestDomain(t *testing.T) {
 	t.Parallel()
 	p := newPrograms(t)
@@ -222,7 +222,7 @@ func TestDomain(t *testing.T) {
 	a.another(t, address, "play.test", nil, func() {})
 	end(gateway)
 
-	// The power went while the certificate was written.
+	// Simulate a power loss while the certificate was being written.
 	kept, err := filepath.Glob(p.in("acme/certificates/*/play.test/play.test.crt"))
 	if err != nil || len(kept) != 1 || os.Truncate(kept[0], 100) != nil {
 		t.Fatal(kept, err)
@@ -231,11 +231,12 @@ func TestDomain(t *testing.T) {
 	a.another(t, address, "play.test", nil, func() {})
 	end(gateway)
 
-	// One of two gateways orders. Of certificates that last, because whoever finds one in the folder that ends soon orders anew.
+	// Only one of two gateways may order. The certificates are long-lived here, because a gateway that finds an expiring one in the shared
+	// directory orders again.
 	a = newAuthority(t, number, 90*24*60*60)
 	more := []string{"--acme-challenge", "http-01", "--tls-only", "--reuseport", "--domain", "www.play.test", "--acme-directory", a.URL + "/dir", "--acme-ca", a.file}
 	one, other := p.start("gateway", flags("gateway-1", more...)...), p.start("gateway", flags("gateway-2", more...)...)
-	for range 10 { // the kernel spreads them over both
+	for range 10 { // the kernel spreads the connections over both gateways
 		a.another(t, address, "www.play.test", nil, func() {})
 	}
 	a.another(t, address, "play.test", nil, func() {}) // an order of its own, which may take longer
@@ -245,15 +246,16 @@ func TestDomain(t *testing.T) {
 	end(one)
 	end(other)
 
-	a.Close() // from now on nobody makes certificates
+	a.Close() // the CA is down from now on
 	gateway = p.start("gateway", flags("gateway-1", more...)...)
 	a.another(t, address, "play.test", nil, func() {})
 	a.another(t, address, "www.play.test", nil, func() {})
-	end(gateway) // its locks come and go in the folder
+	end(gateway) // a running gateway creates and removes lock files in the directory
 	checkModes(t, p.in("acme"))
 }
 
-// another waits until clients who ask for the name get a certificate for it that is not the old one, and calls again meanwhile.
+// another waits until the gateway serves a valid certificate for name that differs from old. It calls the function again after each
+// handshake that gave none.
 func (a *authority) another(t *testing.T, address, name string, old *x509.Certificate, again func()) (*tls.Conn, *x509.Certificate) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(200 * time.Millisecond) {
@@ -267,7 +269,7 @@ func (a *authority) another(t *testing.T, address, name string, old *x509.Certif
 		for _, c := range chain[1:] {
 			between.AddCert(c)
 		}
-		leaf := chain[0] // which lives for a moment only, and the test may take longer
+		leaf := chain[0] // short-lived, so verify it as of its issue time
 		_, err = leaf.Verify(x509.VerifyOptions{DNSName: name, Roots: a.roots, Intermediates: between, CurrentTime: leaf.NotBefore.Add(time.Second)})
 		if err == nil && (old == nil || !leaf.Equal(old)) {
 			return conn, leaf
@@ -278,7 +280,7 @@ func (a *authority) another(t *testing.T, address, name string, old *x509.Certif
 	return nil, nil
 }
 
-// strangers ask for what is not theirs, as browsers and as authorities would.
+// strangers makes TLS handshakes with foreign and malformed server names. Unsolicited acme-tls/1 handshakes must fail.
 func strangers(t *testing.T, address string) {
 	t.Helper()
 	for _, name := range []string{"evil.test", "www.play.test", "", "../../keys", "xn--a", strings.Repeat("a.", 100) + "b", "play.test"} {
@@ -309,7 +311,7 @@ func answers(t *testing.T, conn *tls.Conn) {
 	}
 }
 
-// checkModes: nobody else gets at the keys.
+// checkModes checks that other users cannot read the private keys.
 func checkModes(t *testing.T, dir string) {
 	t.Helper()
 	keys := 0

@@ -125,7 +125,7 @@ func startCluster(t *testing.T, dir string, env []string, script string) string 
 		cluster.Wait()
 	})
 	var banner strings.Builder
-	for lines := bufio.NewScanner(out); !strings.Contains(banner.String(), "Ctrl-C"); { // its last line
+	for lines := bufio.NewScanner(out); !strings.Contains(banner.String(), "Ctrl-C"); { // the banner's last line
 		if !lines.Scan() {
 			t.Fatalf("the cluster did not start:\n%s", &banner)
 		}

@@ -40,7 +40,7 @@ func newLab(t *testing.T) *netlab.Lab {
 	return lab
 }
 
-// echo makes a host that sends back what it hears, and returns its address.
+// echo adds a host that runs an echo server, and returns its address.
 func echo(t *testing.T, lab *netlab.Lab, name string) (addr string) {
 	t.Helper()
 	host, err := lab.Host(name)
@@ -97,7 +97,7 @@ func TestFaultsAreFelt(t *testing.T) {
 	}
 	lab.Set("server", netlab.Here, netlab.Line{Loss: 0.3})
 	for range 20 {
-		say(t, conn) // TCP sends again
+		say(t, conn) // TCP retransmits
 	}
 	if c := lab.Counts("server", netlab.Here); c.Lost == 0 || c.Packets < 20 {
 		t.Errorf("%+v", c)
@@ -108,7 +108,7 @@ func TestFaultsAreFelt(t *testing.T) {
 		t.Errorf("a line that rejects: %v, %v", c, err)
 	}
 	lab.Mend()
-	say(t, conn) // as if nothing had been
+	say(t, conn) // the connection has survived
 	lab.Set(netlab.Here, "server", netlab.Line{Answer: netlab.Reset})
 	if _, err := io.WriteString(conn, "ping"); err != nil {
 		t.Fatal(err)

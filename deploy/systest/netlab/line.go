@@ -7,7 +7,7 @@ import (
 
 // Line describes the faults of a one-way link between two hosts. The zero value delivers every packet immediately.
 type Line struct {
-	Delay     time.Duration // of each packet
+	Delay     time.Duration // one-way delay of each packet
 	Jitter    time.Duration // varies Delay uniformly by up to this much either way, without reordering
 	Loss      float64       // fraction of packets dropped, 0 to 1
 	Duplicate float64       // fraction delivered twice
@@ -32,8 +32,8 @@ const queueTime = 200 * time.Millisecond
 
 // Counts holds the counters of a link.
 type Counts struct {
-	Packets    int // sent
-	Lost       int // for whatever reason
+	Packets    int // packets sent, including lost ones
+	Lost       int // packets dropped for any reason
 	Duplicated int
 	Reordered  int
 	Bytes      int           // size of the packets that were not lost

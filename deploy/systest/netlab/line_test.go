@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// TestLines sends many packets over lines of each kind and counts them: within 5 % of what was asked for.
+// TestLines sends many packets over links with each kind of fault. The counts must be within 5% of the configured rates.
 func TestLines(t *testing.T) {
 	const packets, size, every = 200_000, 1000, 100 * time.Microsecond // 10 MB/s
 	near := func(got, want float64) bool { return math.Abs(got-want) <= 0.05*want }
@@ -42,7 +42,7 @@ func TestLines(t *testing.T) {
 			w, _, _ := send(Line{Reorder: 0.05})
 			return near(float64(w.Reordered), 0.05*packets)
 		},
-		"rate": func() bool { // a tenth of what is sent
+		"rate": func() bool { // the rate limit is a tenth of the offered load
 			w, _, ended := send(Line{Rate: 1_000_000})
 			return near(float64(w.Bytes)/ended.Seconds(), 1_000_000) && near(float64(w.Lost), 0.9*packets)
 		},

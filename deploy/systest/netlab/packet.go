@@ -10,7 +10,7 @@ const (
 
 	flagFIN, flagSYN, flagRST, flagACK = 1, 2, 4, 16
 
-	headerLen = 20 // of IPv4 and of TCP, without options
+	headerLen = 20 // bytes in an IPv4 or TCP header without options
 )
 
 type address [4]byte

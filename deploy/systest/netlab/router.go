@@ -35,7 +35,7 @@ type port struct {
 	name    string
 	address address
 	device  io.ReadWriteCloser
-	wake    chan struct{} // an earlier packet is due; holds one
+	wake    chan struct{} // signals that the queue has a new earliest packet; capacity 1
 
 	mu      sync.Mutex
 	waiting deliveries

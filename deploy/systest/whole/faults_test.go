@@ -45,7 +45,7 @@ func (w *world) follow(plan chaos.Plan) {
 			w.set(s.From, s.To, lineOf(s.Line))
 		case "between":
 			w.between(s.From, s.To, lineOf(s.Line))
-		case "stop": // goroutines cannot be paused; to the others it is the same
+		case "stop": // goroutines cannot be paused, so isolate the process, which looks the same to its peers
 			w.between(s.From, everybody(), simnet.Line{Break: simnet.Vanish})
 		case "cont":
 			w.between(s.From, everybody(), simnet.Line{})
@@ -57,7 +57,8 @@ func (w *world) follow(plan chaos.Plan) {
 
 func everybody() []string { return []string{""} }
 
-// lineOf leaves out what TCP hides. A line that loses long packets carries nothing for long.
+// lineOf converts a packet-level link to a stream-level one. It omits duplication and reordering, which TCP hides, and treats a link that
+// drops long packets as dead.
 func lineOf(l netlab.Line) simnet.Line {
 	breaks := map[netlab.Answer]simnet.Break{netlab.Vanish: simnet.Vanish, netlab.Reset: simnet.Reset, netlab.Reject: simnet.Reject}
 	if l.MaxLen != 0 {
@@ -85,7 +86,7 @@ func (w *world) set(from, to []string, l simnet.Line) {
 	}
 }
 
-// The times that bench/chaos/aims.gate wants of a quiet machine hold where there is no machine.
+// The outage limits that bench/chaos/aims.gate sets for an idle machine must also hold in simulated time.
 func TestPlansMeetTheirAims(t *testing.T) {
 	for name, longest := range map[string]time.Duration{
 		"rejecting": time.Second, "isolated": 1300 * time.Millisecond, "one-way": 2 * time.Second, "far": 2 * time.Second, "two-far": 2 * time.Second,
@@ -113,7 +114,7 @@ func TestPlansMeetTheirAims(t *testing.T) {
 	}
 }
 
-// Bad lines and deaths as bench chaos --seed has them, and between them what no lab does: power cuts and new disks.
+// TestSeeds runs the network faults and kills of bench chaos --seed, and adds power cuts and disk replacements.
 func TestSeeds(t *testing.T) {
 	slow(t)
 	for seed := range *seeds {
@@ -139,7 +140,7 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
-// powerCut ends all nodes at one moment.
+// powerCut crashes all nodes at the same moment.
 func (w *world) powerCut() {
 	time.Sleep(time.Duration(w.rand.Int64N(int64(time.Second))))
 	w.logger("plan").Info("power cut")

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The readers have their homes on all nodes, each of which caches what it has shown them.
+// The readers are spread over all owner nodes, each of which caches what it has served.
 func TestTakedownsReachEveryNode(t *testing.T) {
 	slow(t)
 	simulate(t, 1, 5, 2, nil, func(w *world) {

@@ -52,7 +52,7 @@ func (w *world) keptBy(nodes []string) {
 	})
 }
 
-// voters waits until so many nodes keep the coordinator.
+// voters waits until exactly want nodes host a replica of the coordinator.
 func (w *world) voters(want int) (voters, others []string) {
 	w.t.Helper()
 	if voters, others = byVote(w.rest()); len(voters) != want {
@@ -62,7 +62,7 @@ func (w *world) voters(want int) (voters, others []string) {
 	return voters, others
 }
 
-// drain lets a node go, which then ends by itself.
+// drain decommissions a node, which then exits by itself.
 func (w *world) drain(name string) {
 	w.t.Helper()
 	w.ask(&linkpb.Nodes{Drain: name})
@@ -139,7 +139,7 @@ func TestShardsStartWithoutTheCoordinator(t *testing.T) {
 		w.await(func() error {
 			unled := slices.Clone(able)
 			for _, name := range append(others, voters[2]) {
-				s, _ := w.status(name) // who does not answer leads nothing
+				s, _ := w.status(name) // an unreachable node counts as leading nothing
 				for _, r := range s.Replicas {
 					unled = slices.DeleteFunc(unled, func(id uint32) bool { return id == r.Group && r.Serving })
 				}
@@ -152,7 +152,7 @@ func TestShardsStartWithoutTheCoordinator(t *testing.T) {
 	})
 }
 
-// Of so many players some are at home on each node.
+// The test uses enough players that every node, including the non-voters, owns some.
 func TestHomesWithoutAVoteKnowNamesAndLogouts(t *testing.T) {
 	simulate(t, 1, 5, 1, nil, func(w *world) {
 		clients, gateway := w.net.Start(chaos.Clients), w.addr("gateway-1", clientPort)

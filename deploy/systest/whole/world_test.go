@@ -46,12 +46,12 @@ const (
 	clientPort = 7700
 )
 
-// patience is how long what must happen may take.
+// patience is the timeout, in simulated time, for anything that must happen.
 const patience = 2 * time.Minute
 
-// world is a cluster with all around it. Only the test's goroutine may use it.
+// world is a simulated cluster with its network and disks. Only the test's goroutine may use it.
 type world struct {
-	players int // of the next play
+	players int // number of players for the next call of play
 	pace    time.Duration
 
 	t        *testing.T
@@ -60,17 +60,17 @@ type world struct {
 	dir      string
 	keys     cluster.Keys
 	founders int
-	nodes    []string // all that there have been
+	nodes    []string // every node ever added
 	gateways []string
 	tune     func(*host.Config)
 	running  map[string]*process
 	disks    map[string]*vfs.MemFS
-	outside  *simnet.Process // the operator's
+	outside  *simnet.Process // the host from which the operator connects
 	operator *operator.Links
 	log      log
 }
 
-// process is one life of a program.
+// process is one run of a program, from its start to its exit.
 type process struct {
 	*simnet.Process
 	end   context.CancelFunc
@@ -90,7 +90,7 @@ func (l *log) Write(p []byte) (int, error) {
 	return l.text.Write(p)
 }
 
-// simulate starts a cluster, and has it play. tune may be nil.
+// simulate starts a cluster and calls play with it. tune adjusts the nodes' configuration, and may be nil.
 func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Config), play func(*world)) {
 	bubble(t, func(t *testing.T) {
 		w := &world{
@@ -116,8 +116,8 @@ func simulate(t *testing.T, seed uint64, nodes, gateways int, tune func(*host.Co
 	})
 }
 
-// bubble is synctest.Test. Simulated time stands still for good when somebody waits for a mutex whose holder waits for time, which real time would
-// resolve: such a run is left behind, and made again. A real deadlock comes back.
+// bubble is synctest.Test with retries. Simulated time stalls forever if a goroutine waits for a mutex whose holder waits for a timer,
+// which real time would resolve. Such a run is abandoned and repeated; a real deadlock recurs.
 func bubble(t *testing.T, run func(*testing.T)) {
 	for range 3 {
 		var ticks atomic.Int64
@@ -157,7 +157,7 @@ func (w *world) close() {
 		w.kill(name)
 	}
 	w.outside.Kill()
-	time.Sleep(patience) // whatever has not ended by then leaks, and synctest says so
+	time.Sleep(patience) // synctest reports goroutines that outlast this as leaks
 	if w.t.Failed() {
 		lines := strings.Split(w.log.text.String(), "\n")
 		w.t.Log(strings.Join(lines[max(0, len(lines)-*shown):], "\n"))
@@ -274,7 +274,7 @@ func (w *world) secret(file string) string {
 	return strings.TrimSpace(string(text))
 }
 
-// term asks a process to end, and waits for that.
+// term shuts a process down gracefully, and waits for it to exit.
 func (w *world) term(name string) {
 	p := w.running[name]
 	p.end()
@@ -286,7 +286,7 @@ func (w *world) term(name string) {
 // kill ends processes at one moment. Their disks keep all that was written.
 func (w *world) kill(names ...string) { w.crash(100, names...) }
 
-// crash is kill by a power cut, which keeps only so many percent of what was not synced.
+// crash is like kill, but simulates a power cut: only the given percentage of unsynced data survives.
 func (w *world) crash(percent int, names ...string) {
 	for _, name := range names {
 		w.running[name].dead.Store(true)
@@ -296,7 +296,7 @@ func (w *world) crash(percent int, names ...string) {
 		if disk := w.disks[name]; disk != nil {
 			w.disks[name] = disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: percent, RNG: w.rand})
 		}
-		w.running[name].end() // goroutines cannot be killed; they end without a network, on a disk that nobody will read
+		w.running[name].end() // goroutines cannot be killed, so they shut down without a network, on a discarded disk
 	}
 	for _, name := range names {
 		w.term(name)
@@ -309,14 +309,14 @@ func (w *world) wipe(name string) {
 	w.disks[name] = vfs.NewCrashableMem()
 }
 
-// status is a node's, as its page shows it.
+// status fetches a node's status from its status endpoint.
 func (w *world) status(name string) (s host.Status, err error) {
 	transport := &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return w.outside.Dial(ctx, addr) }}
 	client := status.Client{Token: w.secret(w.keys.Status()), HTTP: &http.Client{Transport: transport, Timeout: time.Second}}
 	return s, client.Read(w.t.Context(), w.addr(name, statusPort), &s)
 }
 
-// await waits until check has nothing to say.
+// await polls until check returns nil.
 func (w *world) await(check func() error) {
 	w.t.Helper()
 	for began := time.Now(); ; time.Sleep(250 * time.Millisecond) {
@@ -328,7 +328,7 @@ func (w *world) await(check func() error) {
 	}
 }
 
-// ask has an operator's word taken; nil = he only looks.
+// ask sends an operator's change, retrying until it is accepted, and returns the members. A nil change only reads them.
 func (w *world) ask(change *linkpb.Nodes) (now operator.Nodes) {
 	w.t.Helper()
 	w.await(func() (err error) {
@@ -338,7 +338,7 @@ func (w *world) ask(change *linkpb.Nodes) (now operator.Nodes) {
 	return now
 }
 
-// rest waits until each node that runs is a member and has what it should, and each group is led by who should lead it.
+// rest waits until the cluster is balanced: every running node is a member with its replicas, and every group has its preferred leader.
 func (w *world) rest() (now operator.Nodes) {
 	w.t.Helper()
 	w.await(func() error {
@@ -360,7 +360,8 @@ func (w *world) rest() (now operator.Nodes) {
 	return now
 }
 
-// play has people play while faults go on, and for a while after them. It fails if a promise is broken, or somebody is left standing.
+// play runs a swarm before, during and after faults. It fails if the audit is not clean, a player is still stalled, or a hand is
+// unfinished.
 func (w *world) play(faults func()) report.Summary {
 	w.t.Helper()
 	var gateways []string
@@ -403,7 +404,7 @@ func (w *world) play(faults func()) report.Summary {
 	return summary
 }
 
-// Enough for a table on most shards, at a pace at which a hand outlasts a fault.
+// Enough players for a table on most shards, at a pace at which a hand outlasts a fault.
 const (
 	players = 16
 	pace    = 500 * time.Millisecond
