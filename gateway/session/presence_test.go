@@ -43,7 +43,7 @@ func newWaiting(t *testing.T) *waiting {
 	return w
 }
 
-// client logs in a player that holds a ticket, and answers the first binding read.
+// client logs a player in and joins a queue, so that the session holds the ticket.
 func (w *waiting) client(player, epoch, ticket uint64) *Steps {
 	w.t.Helper()
 	st := w.hub.Steps(&written{})

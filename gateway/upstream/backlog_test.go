@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// narrow is a link to any node with room for so many requests.
+// narrow is a fake link to every node, which has room for a limited number of requests.
 type narrow struct {
 	wireOf
 	room int
@@ -26,7 +26,7 @@ func (n *narrow) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (ui
 	return n.wireOf.Go(req, done)
 }
 
-// A node that reads slowly delays calls and keeps their order. Only who floods it is refused.
+// Calls to a node with a full link wait in order. Only a client that floods the node is refused.
 func TestFullLink(t *testing.T) {
 	const greedy, parked = 1, 40
 	n, now := &narrow{room: 2}, time.Unix(1000, 0)
@@ -47,7 +47,7 @@ func TestFullLink(t *testing.T) {
 	for range 100 {
 		call(greedy)
 	}
-	n.room++ // which is not for who comes last
+	n.room++ // new calls must not take this room ahead of the backlog
 	for session := range uint64(10) {
 		call(2 + session)
 	}
@@ -67,7 +67,7 @@ func TestFullLink(t *testing.T) {
 	call(20)
 	now = now.Add(time.Minute)
 	call(21)
-	n.room = 1 // without an answer
+	n.room = 1 // the link gains room without delivering an answer
 	d.Expire(now)
 	if d.Answer()(); refused[20] != 1 || n.asked[len(n.asked)-1].Session != 21 || len(d.backlogs) != 0 || d.Stats().Parked != 0 {
 		t.Errorf("refused %v, backlogs %v, %+v", refused, d.backlogs, d.Stats())

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Loops that are never idle at the same time do not keep each other's calls.
+// The first Flush sends all held calls, so event loops whose Holds always overlap cannot delay each other's calls.
 func TestHeldCallsGoWithTheFirstFlush(t *testing.T) {
 	r := newRig(t, nil)
 	r.up.Hold()

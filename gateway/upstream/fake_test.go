@@ -105,8 +105,7 @@ func announce(t *testing.T, c *link.Conn, group game.GroupID, term uint64) {
 // fakeRegistry serves the snapshots that the test gives it.
 type fakeRegistry struct{ snapshots chan registry.Snapshot }
 
-// insist shows a snapshot until it has been asked for twice more; so it has been processed when
-// insist returns.
+// insist sends the same snapshot three times, so that the Upstream has processed the first when insist returns.
 func (r *fakeRegistry) insist(nodes ...*fakeNode) {
 	for range 3 {
 		r.show(nodes...)
@@ -150,7 +149,7 @@ func (r *fakeRegistry) Register(context.Context, registry.Instance) (registry.Re
 
 func (r *fakeRegistry) Close() error { return nil }
 
-// fakeSink records.
+// fakeSink passes the Sink's calls to the test through channels.
 type fakeSink struct {
 	pushes  chan *linkpb.Push
 	led     chan game.GroupID
@@ -165,7 +164,7 @@ func (s *fakeSink) Waiting(group game.GroupID) { s.waiting <- group }
 func (s *fakeSink) Moving(group game.GroupID)  { s.moving <- group }
 func (s *fakeSink) Members()                   { s.members <- struct{}{} }
 
-// rig is a running Upstream with its surroundings.
+// rig is a running Upstream with a fake registry and a fake Sink.
 type rig struct {
 	t    *testing.T
 	up   *Upstream

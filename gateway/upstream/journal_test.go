@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// A leader's death is told with what it has cost: from its link's end until the next one is known here.
+// The journal records a leader's failure, with the time from the loss of its link until the gateway knows the next leader.
 func TestTurns(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
@@ -40,14 +40,14 @@ func TestTurns(t *testing.T) {
 			}
 		}
 	}
-	// Whether the link's end or the announcement comes first is the network's business.
+	// The lost link and the new leader's announcement may arrive in either order.
 	if lost == nil || led == nil || led.Group != 1 || led.Node != "b" || led.Term != 5 {
 		t.Fatalf("lost %+v, led %+v", lost, led)
 	}
 	if lost.Number < led.Number && (!slices.Equal(lost.Without, []game.GroupID{1}) || led.Gap != led.At.Sub(lost.At)) {
 		t.Errorf("lost %+v, led %+v", lost, led)
 	}
-	// Who steps down leaves a gap too.
+	// The leaderless time is also recorded after a leader steps down.
 	if err := toB.SendAnnounce(&linkpb.Announce{Group: 1, Term: 5, Withdrawn: true}); err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +100,7 @@ func TestTurnsNameMemberChangesShutdownsAndRestarts(t *testing.T) {
 	if err := toB.SendStopping(); err != nil {
 		t.Fatal(err)
 	}
-	announce(t, toB, 1, 1) // it arrives after the ping
+	announce(t, toB, 1, 1) // follows on the same link, so its arrival shows that the stop notice has been read
 	receive(t, r.sink.led)
 	toA.Close()
 	b.kill()

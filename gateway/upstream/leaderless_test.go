@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// landscape is a routing snapshot under change.
+// landscape holds a routing snapshot whose leaders the test changes.
 type landscape struct {
 	t    failer
 	s    *route.Snapshot
@@ -71,10 +71,10 @@ func TestAbsences(t *testing.T) {
 	l.want(100 * ms)
 	l.leads(1, false)
 	l.want(100 * ms)
-	l.leads(1, true) // a failover
+	l.leads(1, true) // a quick failover, which is not reported
 	l.want(time.Hour)
 	l.leads(1, false)
-	l.want(50 * ms) // found now
+	l.want(50 * ms) // the first sweep that finds the group leaderless
 	l.want(100 * ms)
 	l.want(100 * ms)
 	l.leads(2, false)
@@ -83,21 +83,21 @@ func TestAbsences(t *testing.T) {
 	l.want(100 * ms)
 	l.want(100 * ms)
 	l.want(100*ms, 2)
-	l.want(time.Hour) // once
-	// It was led in between, for so short a time that no sweep has seen it.
+	l.want(time.Hour) // each outage is reported only once
+	// The group has a leader so briefly that no sweep sees it. What follows still counts as a new outage.
 	l.leads(1, true)
 	l.leads(1, false)
 	l.want(250 * ms)
 	l.want(250 * ms)
 	l.want(250*ms, 1)
-	// Who did not run himself says nothing of others.
+	// A long gap between sweeps means that this process was paused, so it does not count in full as leaderless time.
 	l.leads(2, true)
 	l.leads(2, false)
 	l.want(100 * ms)
 	l.want(time.Hour)
 	l.want(100*ms, 2)
 	l.want(time.Hour)
-	// Nobody has ever led shard 3, and 0 is the coordinator.
+	// No players are notified about shard 3, which never had a leader, or about the coordinator.
 	l.leads(game.Coordinator, true)
 	l.leads(game.Coordinator, false)
 	for range 10 {
@@ -118,14 +118,13 @@ func TestMovingIsNewsOncePerLeader(t *testing.T) {
 	}
 }
 
-// TestAbsencesAreToldInTurns: whatever happens, a group is news only while nobody leads it and nobody
-// has for waitAfter of the time that this process ran; and once until it has been led.
+// A group is reported only after it has been leaderless for waitAfter, not counting pauses of this process, and only once per outage.
 func TestAbsencesAreToldInTurns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const shards = 3
 		l := newLandscape(t, shards)
 		var led, told [shards + 1]bool
-		var lasts [shards + 1]time.Duration // without a leader, as far as this process ran
+		var lasts [shards + 1]time.Duration // leaderless time by group, not counting pauses of this process
 		for range rapid.IntRange(1, 80).Draw(t, "steps") {
 			group := game.GroupID(rapid.Uint32Range(1, shards).Draw(t, "group"))
 			switch rapid.SampledFrom([]string{"led", "lost", "sweep", "sweep", "sweep"}).Draw(t, "what") {
@@ -158,7 +157,7 @@ func TestAbsencesAreToldInTurns(t *testing.T) {
 	})
 }
 
-// TestNodesAreAsked: about every group that needs a leader, once it has lacked one for a moment, and then every second.
+// A group that needs a leader and lacks one is reported to the nodes after waitAfter, and then every second.
 func TestNodesAreAsked(t *testing.T) {
 	l := newLandscape(t, 3)
 	l.s, _, _ = l.s.WithMembers(&linkpb.Members{Number: 2, Shards: 3, Members: []*linkpb.Member{{Name: "a", Weight: 1}}, Opening: []uint32{3}})

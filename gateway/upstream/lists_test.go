@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// silent are links that keep what is sent on them until the test answers.
+// silent is a set of fake links, by node, that hold each request until the test answers it.
 type silent map[string]*wireOf
 
 type wireOf struct {
@@ -34,7 +34,7 @@ func (w *wireOf) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (ui
 
 func (w *wireOf) Forget(uint64) bool { return true }
 
-// inMemory is a Dispatcher of two nodes, of which the second leads the coordinator.
+// inMemory returns a Dispatcher with two nodes, of which node-2 leads the coordinator.
 func inMemory(t *testing.T, links silent) *Dispatcher {
 	t.Helper()
 	d := NewDispatcher(links, 3, 10*time.Second)
@@ -45,7 +45,7 @@ func inMemory(t *testing.T, links silent) *Dispatcher {
 	return d
 }
 
-// However many ask for the list of queues how often, the coordinator is asked once a second.
+// However often clients ask for the queue list, the coordinator is asked at most once a second.
 func TestAllShareTheList(t *testing.T) {
 	links := silent{"node-2": {}}
 	d := inMemory(t, links)
@@ -59,7 +59,7 @@ func TestAllShareTheList(t *testing.T) {
 		ask(nil)
 	}
 	asked := &links["node-2"].asked
-	if len(*asked) != 1 || got[wirepb.Code_NOT_SENT] != 1 { // three may wait
+	if len(*asked) != 1 || got[wirepb.Code_NOT_SENT] != 1 { // only maxParked (3) callers may wait for the shared answer
 		t.Fatalf("%d asked, %v", len(*asked), got)
 	}
 	links["node-2"].done[0](&linkpb.Response{}, nil)
@@ -74,7 +74,7 @@ func TestAllShareTheList(t *testing.T) {
 	if n := now.Sub(time.Unix(1000, 0)); got[wirepb.Code_OK] != 4+999 || n != listEvery {
 		t.Errorf("answered %v; asked again after %v", got, n)
 	}
-	// What failed is told to whoever waits for it, and asked for again at once.
+	// An error goes to all waiting callers and is not cached, so the next call is sent at once.
 	links["node-2"].done[1](&linkpb.Response{Code: wirepb.Code_INTERNAL}, nil)
 	d.Answer()()
 	ask(nil)
@@ -93,7 +93,7 @@ func TestAllShareTheList(t *testing.T) {
 	}
 }
 
-// Who is here is told to the coordinator's leader, else to any node, and it never waits for one.
+// A presence report goes to the coordinator's leader, or else to any node. It is never parked.
 func TestPresenceTakesAnyRoute(t *testing.T) {
 	one, two := &wireOf{}, &wireOf{}
 	links := silent{"node-1": one, "node-2": two}

@@ -101,7 +101,7 @@ func TestParkingIsBoundedInBytes(t *testing.T) {
 	}
 }
 
-// Clients that call as much as they may leave room for everybody's move.
+// Clients that make as many calls as they may still leave room to park every other player's move.
 func TestAFewCannotFillTheRoom(t *testing.T) {
 	b := newOpenCalls(1000)
 	park := func(session uint64, size int) bool {

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// However many watch a hand, a node is asked for each part of it once; nobody gets what another player was told.
+// Identical replay requests share one call to a node, but no player gets an answer that was meant for another.
 func TestAllShareAReplay(t *testing.T) {
 	one := &wireOf{}
 	d := inMemory(t, silent{"node-1": one, "node-2": one})
@@ -29,7 +29,7 @@ func TestAllShareAReplay(t *testing.T) {
 	for range 5 {
 		ask(7, "hand")
 	}
-	if len(one.asked) != 1 || got["NOT_SENT "] != 1 { // three may wait
+	if len(one.asked) != 1 || got["NOT_SENT "] != 1 { // only maxParked (3) callers may wait for the shared answer
 		t.Fatalf("%d asked, %v", len(one.asked), got)
 	}
 	answer(0, &linkpb.Response{Payload: []byte("his")})
@@ -48,7 +48,7 @@ func TestAllShareAReplay(t *testing.T) {
 	if ask(8, "hand"); len(one.asked) != 4 || got["NOT_FOUND "] != 1 {
 		t.Errorf("a refusal was kept: %d asked, %v", len(one.asked), got)
 	}
-	// By a link all see the same, whoever they are.
+	// The answer for a share link is shared between players.
 	shared := 0
 	for player := range uint64(3) {
 		d.Call(now, &linkpb.Request{Method: wirepb.MethodArchiveShared, Player: player, Payload: []byte("link")}, wirepb.Scope_SESSION, func(*linkpb.Response) { shared++ })
@@ -65,7 +65,7 @@ func TestAllShareAReplay(t *testing.T) {
 	}
 }
 
-// What is kept is bounded, and who waits for what was dropped is answered.
+// The cache stays within its limit, and callers that wait for an evicted entry still get their answer.
 func TestReplaysAreBounded(t *testing.T) {
 	one := &wireOf{}
 	d := inMemory(t, silent{"node-1": one, "node-2": one})
@@ -99,7 +99,7 @@ func TestReplaysAreBounded(t *testing.T) {
 	}
 }
 
-// Questions that are refused keep nothing: a stranger may ask long ones for links that nobody has.
+// Refused requests must not grow the cache beyond its limit: an unauthenticated client can send long requests for links that do not exist.
 func TestRefusedReplaysAreBounded(t *testing.T) {
 	one := &wireOf{}
 	d := inMemory(t, silent{"node-1": one, "node-2": one})

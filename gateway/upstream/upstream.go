@@ -23,7 +23,7 @@ import (
 
 // Config configures an Upstream. A zero field means its default.
 type Config struct {
-	// Link is this gateway's end of the links. Required; the Role is set here.
+	// Link configures this gateway's end of the links. Required; New sets its Contacts and Level.
 	Link link.Config
 	// Registry lists the nodes to connect to. Required.
 	Registry registry.Registry
@@ -78,7 +78,8 @@ func (c Config) withDefaults() (Config, error) {
 type Sink interface {
 	// Push is for one session. Pushes that followed an answer on a link are delivered after it.
 	Push(*linkpb.Push)
-	// Led means that the group has a leader other than the one known before.
+	// Led means that the group has a newly announced leader. It is also called for a shard that has been closed or removed, so that its
+	// clients reattach and learn that their tables are gone.
 	Led(group game.GroupID)
 	// Waiting means that the group has been without a known leader for a while. Led will follow.
 	Waiting(group game.GroupID)
@@ -97,11 +98,11 @@ type Upstream struct {
 	pool     *link.Pool
 	contacts *link.Contacts
 	journal  journal
-	begun    chan struct{} // see Begun
+	begun    chan struct{} // closed when the first link is up
 	begin    func()        // closes begun, once
 
 	inbox   inbox
-	answers sync.Map // see answersOf
+	answers sync.Map // maps a *link.Conn to its *[]heldAnswer; see answersOf
 
 	news sync.Mutex // taken before mu; keeps the Sink's notifications about leaders in order
 
@@ -109,15 +110,15 @@ type Upstream struct {
 	dispatcher *Dispatcher               // guarded by mu
 	shown      map[string]string         // guarded by mu; link addresses by node, as the registry shows them
 	unlisted   map[string]string         // guarded by mu; the last addresses of nodes that the registry no longer lists
-	known      map[string]string         // guarded by mu; shown, plus the members that the registry lacks
+	known      map[string]string         // guarded by mu; addresses to keep links to: the registry's nodes, plus the members that it lacks
 	changes    uint64                    // guarded by mu; counts changes of members and links
 	lost       uint64                    // guarded by mu; links that have ended
-	attempts   map[attempt]*tracing.Span // guarded by mu; of traced calls, until they are answered or forgotten
+	attempts   map[attempt]*tracing.Span // guarded by mu; the spans of traced calls, until they are answered or abandoned
 }
 
 // Stats counts what happened to calls.
 type Stats struct {
-	Calls       uint64 // started
+	Calls       uint64 // calls started
 	Shared      uint64 // queue.list, room.list and replay calls handled by the shared cache; not in Calls
 	Sent        uint64 // attempts, including repeated ones
 	Resent      uint64 // attempts beyond a call's first

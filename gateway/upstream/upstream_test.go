@@ -88,7 +88,7 @@ func TestANewLeaderTakesOverFromASilentOne(t *testing.T) {
 	q := b.next()
 	old.answer(t, wirepb.Code_NOT_LEADER, "late") // must change nothing
 	old.answer(t, wirepb.Code_OK, "late")
-	// A call that goes over a's link shows that the late answers have been read.
+	// An announcement that follows on a's link shows that the late answers have been read.
 	announce(t, old.conn, 2, 1)
 	for receive(t, r.sink.led) != 2 {
 	}
@@ -129,7 +129,7 @@ func TestDoubtStays(t *testing.T) {
 	expect(t, answer, wirepb.Code_OUTCOME_UNKNOWN, "")
 
 	answer = r.call(1, "move")
-	b.next().answer(t, wirepb.Code_BUSY, "") // the only attempt
+	b.next().answer(t, wirepb.Code_BUSY, "") // no earlier attempt is in doubt, so BUSY is passed on
 	expect(t, answer, wirepb.Code_BUSY, "")
 }
 
@@ -206,7 +206,7 @@ func TestTimeIsUp(t *testing.T) {
 func TestParkingIsBounded(t *testing.T) {
 	r := newRig(t, func(c *Config) { c.MaxParked = 20 })
 	unknown := []<-chan *linkpb.Response{r.call(9, ""), r.call(9, ""), r.call(9, "")}
-	expect(t, unknown[2], wirepb.Code_NOT_SENT, "") // a tenth for groups that no node has announced
+	expect(t, unknown[2], wirepb.Code_NOT_SENT, "") // groups that no node has announced may use only a tenth of MaxParked
 	for range 18 {
 		r.scoped(wirepb.Scope_CLUSTER, "login")
 	}
@@ -271,7 +271,7 @@ func TestSessionCallsFollowTheRing(t *testing.T) {
 	}
 }
 
-// A call for a player's home whose node dies is executed by the next node on the ring.
+// A custom RPC whose node dies is not resent to the next node on the ring. It fails with OUTCOME_UNKNOWN.
 func TestCustomRPCsAreNotResent(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
@@ -401,7 +401,7 @@ func TestConfigIsChecked(t *testing.T) {
 	}
 }
 
-// A leader that is gone for longer than a moment is news, and its successor comes behind that news.
+// The Sink gets Waiting for a group that stays leaderless, and only then Led for its next leader.
 func TestWaitingIsToldBeforeTheNextLeader(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
@@ -427,7 +427,7 @@ func TestWaitingIsToldBeforeTheNextLeader(t *testing.T) {
 	}
 }
 
-// That a group moves is news once, from who leads it; it changes no route.
+// A leadership transfer is reported to the Sink once, and only if the current leader announces it. It changes no route.
 func TestMoving(t *testing.T) {
 	r := newRig(t, nil)
 	a, b := startNode(t, "a", "127.0.0.1:0"), startNode(t, "b", "127.0.0.1:0")
@@ -441,7 +441,7 @@ func TestMoving(t *testing.T) {
 	}
 	announce(t, toA, 1, 4)
 	receive(t, r.sink.led)
-	moving(toB, 1, 4) // it does not lead
+	moving(toB, 1, 4) // ignored: b is not the leader
 	moving(toB, 1, 5)
 	announce(t, toB, 2, 1)
 	receive(t, r.sink.led)
@@ -449,10 +449,10 @@ func TestMoving(t *testing.T) {
 		moving(toA, 1, 4)
 	}
 	moving(toA, 1, 3)
-	moving(toA, 1, 9) // it has not announced that
+	moving(toA, 1, 9) // ignored: a has not announced term 9
 	announce(t, toA, 0, 1)
 	receive(t, r.sink.led)
-	moving(toA, 0, 1) // nobody sits at the coordinator
+	moving(toA, 0, 1) // ignored: the coordinator has no tables
 	answer := r.call(1, "move")
 	a.next().answer(t, wirepb.Code_OK, "here")
 	expect(t, answer, wirepb.Code_OK, "here")

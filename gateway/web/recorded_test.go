@@ -31,27 +31,27 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The client's model is tested with what tables really tell. This package's tests write that down, and fail when
-// tables have come to tell something else: then run go test ./gateway/web -update and the client's tests.
+// The web client is tested against event streams recorded from real tables. This package's tests fail when a recording is out of date. Then
+// run go test ./gateway/web -update, and the client's tests.
 var update = flag.Bool("update", false, "write the recorded streams of the client's tests anew")
 
 // start is the gateway's clock at the beginning of a recording.
 const start = 1_795_824_000_000
 
-// round is a table with people and bots, and what the person at the first seat is told.
+// round is a table with human players and bots, and the pushes that seat 0 has received.
 type round struct {
 	t      *testing.T
 	table  *table.Table
 	rng    *rand.Rand
 	people []game.PlayerID // by seat; 0 = a bot
 	now    uint64
-	last   uint64              // newest event that is in told
+	last   uint64              // number of the last recorded event
 	told   []*wirepb.Push      // events, and after each step a snapshot of the same moment
-	asked  [8]uint64           // by seat: newest prompt that has been thought about
+	asked  [8]uint64           // by seat: the last prompt for which a move was computed
 	next   [8]uint64           // by seat: number of the next move
-	new    map[string]struct{} // what has happened
+	new    map[string]struct{} // the kinds of prompts and events that have occurred; see note
 	seen   [mahjong.NumTiles]bool
-	hints  []string // by snapshot of a hand that is played: see hint
+	hints  []string // one line per snapshot of a running hand; see hint
 }
 
 // newRound makes a table; without a game it plays mahjong. policy may change its settings, or be nil.
@@ -90,7 +90,7 @@ func newRound(t *testing.T, g game.Game, rules string, hands uint32, seed uint64
 	return r
 }
 
-// do applies a command and writes down what the first seat is told by it, then its view.
+// do applies a command, and records the events that seat 0 receives, followed by a snapshot.
 func (r *round) do(c *tablepb.Command) {
 	r.t.Helper()
 	out := r.table.Apply(table.Entry{NowMS: r.now, Term: 1, Room: 100, Command: c})
@@ -109,7 +109,7 @@ func (r *round) do(c *tablepb.Command) {
 	if r.last == before {
 		return
 	}
-	// A client from beyond the stream is shown everything.
+	// Attach with an event number beyond the last, which makes the table send a snapshot.
 	out = r.table.Apply(table.Entry{NowMS: r.now, Term: 1, Room: 100, Command: attach(r.people[0], r.last+1)})
 	if len(out.Pushes) != 1 || out.Pushes[0].Kind != wirepb.Push_SNAPSHOT || out.Pushes[0].Number != r.last {
 		r.t.Fatalf("%v instead of a snapshot", out.Pushes)
@@ -124,7 +124,7 @@ func attach(player game.PlayerID, last uint64) *tablepb.Command {
 	}}}
 }
 
-// move is a command of the person at a seat.
+// move applies a move of the human player at a seat.
 func (r *round) move(seat int, m *tablepb.Move) {
 	r.t.Helper()
 	m.Player, m.Epoch, m.Number = uint64(r.people[seat]), 1, r.next[seat]
@@ -132,7 +132,7 @@ func (r *round) move(seat int, m *tablepb.Move) {
 	r.do(&tablepb.Command{Body: &tablepb.Command_Move{Move: m}})
 }
 
-// step lets somebody answer, or the time pass.
+// step lets one prompted seat answer, or else advances the time to the next deadline.
 func (r *round) step() {
 	r.t.Helper()
 	view := r.table.Message()
@@ -150,7 +150,7 @@ func (r *round) step() {
 		due, ok := r.table.NextDeadline()
 		wait := 200 + r.rng.Uint64N(2000)
 		if ok && r.now+wait >= due {
-			break // it comes too late
+			break // the answer would come after the next deadline
 		}
 		r.now += wait
 		if r.people[seat] == 0 {
@@ -170,7 +170,7 @@ func (r *round) step() {
 	}
 }
 
-// play plays to the end of the round, with people who come, go, send nonces and are ready.
+// play plays the round to its end. Its human players attach, detach, send nonces and declare themselves ready.
 func (r *round) play() {
 	r.t.Helper()
 	for seat, p := range r.people {
@@ -186,7 +186,7 @@ func (r *round) play() {
 			r.t.Fatal("the round does not end")
 		}
 		switch {
-		case n == 30 && len(r.people) > 2 && r.people[2] != 0: // he is cut off for a moment
+		case n == 30 && len(r.people) > 2 && r.people[2] != 0: // the player at seat 2 disconnects briefly
 			r.do(&tablepb.Command{Body: &tablepb.Command_Detach{Detach: &tablepb.Detach{Seat: 2}}})
 		case n == 50 && len(r.people) > 2 && r.people[2] != 0:
 			r.do(attach(r.people[2], 0))
@@ -211,7 +211,7 @@ func (r *round) play() {
 	r.do(&tablepb.Command{Body: &tablepb.Command_Freed{Freed: &tablepb.Freed{}}})
 }
 
-// note collects what a player sees seldom.
+// note records which kind of prompt or event a payload is, so that record can select rounds that cover rare cases.
 func (r *round) note(payload []byte) {
 	add := func(format string, args ...any) { r.new[fmt.Sprintf(format, args...)] = struct{}{} }
 	var e wirepb.TableEvent
@@ -264,7 +264,7 @@ func (r *round) observe(e mahjong.Event) {
 		}
 	}
 	switch e.Kind {
-	case mahjong.EventDeal, mahjong.EventSwap: // what was given away may come back
+	case mahjong.EventDeal, mahjong.EventSwap: // start again, because a tile given away in the swap may come back
 		r.seen = [mahjong.NumTiles]bool{}
 		see(e.Shown.Hands[0]...)
 	case mahjong.EventDraw:
@@ -285,8 +285,8 @@ func (r *round) observe(e mahjong.Event) {
 	}
 }
 
-// hint writes down, for a hand that is being played, what the engine knows of the first seat's waits: 27 digits, how many tiles of
-// each kind the seat has not seen, and then the kinds that it waits for, or, if it has a tile too many, those for each discard that leaves any.
+// hint records the engine's view of seat 0's winning tiles in a running mahjong hand. The line has 27 digits, the unseen tiles of each
+// kind, and then the kinds that would complete the hand. If the seat must discard, it lists those kinds for each discard that leaves any.
 func (r *round) hint() {
 	if r.table.Game().Name() != tablegame.Name || r.table.Hand() == nil {
 		return
@@ -332,7 +332,7 @@ func (r *round) hint() {
 	r.hints = append(r.hints, text)
 }
 
-// numbers writes kinds as a list that JSON has too.
+// numbers formats tile kinds as a JSON array.
 func numbers(kinds mahjong.KindSet) string {
 	var all []string
 	for _, k := range kinds.Kinds() {
@@ -341,8 +341,8 @@ func numbers(kinds mahjong.KindSet) string {
 	return "[" + strings.Join(all, ",") + "]"
 }
 
-// TestWaits writes down what hands wait for that are nearly complete, or have four of a kind, or three suits: the tiles
-// from a on, melds from A on, one letter a kind, gangs behind a +; the void suit; the waits.
+// TestWaits records the winning tiles of random mahjong hands, most of them nearly complete, for the client's tests. A line has the hand,
+// the void suit and the winning kinds. A kind is a letter: from a for a concealed tile, from A for a meld, with + before a gang.
 func TestWaits(t *testing.T) {
 	rng, lines, ready := rand.New(rand.NewPCG(3, 1)), new(bytes.Buffer), 0
 	for n := range 4000 {
@@ -350,7 +350,7 @@ func TestWaits(t *testing.T) {
 		for k := range left {
 			left[k] = 4
 		}
-		suits := 18 + 9*(n%8/7) // one hand in eight has all three
+		suits := 18 + 9*(n%8/7) // number of tile kinds to draw from; one hand in eight uses all three suits
 		take := func(kinds ...int) bool {
 			for i, k := range kinds {
 				if left[k]--; left[k] < 0 {
@@ -410,13 +410,13 @@ func TestWaits(t *testing.T) {
 	fresh(t, "waits.gz", lines.Bytes())
 }
 
-// recording is a round under a name.
+// recording is a recorded round with its name.
 type recording struct {
 	name string
 	*round
 }
 
-// record plays the rounds that the client's tests need: of each rule set as many as bring something new.
+// record plays the rounds for the client's tests. For each rule set it keeps those that cover a new kind of prompt or event.
 func record(t *testing.T) (all []recording) {
 	for _, set := range []struct {
 		name, rules string
@@ -492,7 +492,7 @@ func TestRecordedRounds(t *testing.T) {
 	fresh(t, "hints.gz", hints.Bytes())
 }
 
-// fresh compares a file of the client's tests with what it should be, or writes it. One that ends in .gz is compressed.
+// fresh compares a data file of the client's tests with want, or rewrites it with -update. A .gz file is compressed.
 func fresh(t *testing.T, name string, want []byte) {
 	t.Helper()
 	path, zipped := filepath.Join("test", "data", name), filepath.Ext(name) == ".gz"

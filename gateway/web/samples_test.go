@@ -35,7 +35,7 @@ type sampleGame struct {
 	} `json:"inputs"`
 }
 
-// TestSampleGames writes down what one seat of each sample game is told, one after another around the table, and each game as it is replayed.
+// TestSampleGames records, for each sample game, the pushes to one seat (a different seat from game to game) and the game's replay.
 func TestSampleGames(t *testing.T) {
 	file, err := os.Open("../../pkg/mahjong/testdata/games.jsonl")
 	if err != nil {
@@ -63,7 +63,7 @@ func TestSampleGames(t *testing.T) {
 	fresh(t, "replays.gz", replays.Bytes())
 }
 
-// tell plays the game and writes what the seat n mod 4 is told as pushes of table n, and what archive.events would say.
+// tell plays the game. It writes the events of seat n mod 4 to out, as pushes of table n, and the reply of archive.events to replays.
 func (s *sampleGame) tell(t *testing.T, g game.Game, out, replays *bytes.Buffer, n int) {
 	t.Helper()
 	seat, number := n%mahjong.Seats, uint64(0)
@@ -133,17 +133,17 @@ func (s *sampleGame) tell(t *testing.T, g game.Game, out, replays *bytes.Buffer,
 		var step game.Step
 		switch prompt := h.Prompt(in.Seat); {
 		case prompt.Serial != 0 && in.Kind == "claim" && !isAbout(t, prompt, in.Tile):
-			continue // the window has closed early, and another one is open
+			continue // this tile's claim window has closed early, and the open prompt is a different one
 		case prompt.Serial != 0:
 			move, merr := proto.Marshal(m)
 			if merr != nil {
 				t.Fatal(merr)
 			}
 			step, err = h.Move(in.Seat, move)
-		case in.Kind == "turn": // it had no choice, so nobody was asked
+		case in.Kind == "turn": // the move was forced, so the seat got no prompt
 			step, err = h.Release()
 		default:
-			continue // the window has closed early, and nothing is asked
+			continue // the claim window has closed early, and the seat has no prompt
 		}
 		if err != nil {
 			t.Fatalf("game %d, input %d: %v", n, i, err)
@@ -169,7 +169,7 @@ func (s *sampleGame) tell(t *testing.T, g game.Game, out, replays *bytes.Buffer,
 	}
 }
 
-// grouped puts seats together that were told the same.
+// grouped groups the seats that received the same payload.
 func grouped(payloads [][]byte) (all []*wirepb.SeatsTold) {
 	for seat, payload := range payloads {
 		if payload == nil {

@@ -41,9 +41,9 @@ func (p prepared) Deal(s game.Setup) (game.Hand, error) {
 	return p.Restore(snapshot)
 }
 
-// The hand of the tutorial. Its player sits at seat 0 and the dealer at seat 3; the swap goes to the next seat. Seat 1 sends three wan
-// away, gets three others and then draws nothing else, so that it is a pig in the end; seat 2 never gets ready, and seat 3 is ready
-// from the start.
+// The tutorial's deal. The player sits at seat 0 and the dealer at seat 3; the swap goes to the next seat. Seat 1 gives away three wan
+// tiles, gets three others and then draws only wan, so it ends as a pig (it still holds its void suit). Seat 2 never gets ready, and seat 3
+// is ready from the start.
 var (
 	tutorialHands = [mahjong.Seats]string{
 		"159m 12345699p 38s",
@@ -53,16 +53,16 @@ var (
 	}
 	tutorialSwaps = [mahjong.Seats]string{"159m", "237m", "159s", "347p"}
 	tutorialVoids = [mahjong.Seats]uint32{0, 0, 2, 0}
-	// Until the player has won. Then seat 1 draws wan, and the others what is left.
+	// The draws until the player has won. After that, seat 1 draws wan tiles and the other seats draw the rest.
 	tutorialDraws = "5m 6s 3s 6m 5m 8s 6s 9p 7p 5m 5p"
 )
 
-// A lesson is a moment at which the tutorial stops: it says something, and waits for an answer or for the reader.
+// A lesson is a point at which the tutorial shows a text, and waits for a move or for the user to continue.
 type lesson struct {
 	Text   string `json:"text"`
-	After  uint64 `json:"after"`            // number of the last event that is told before it
-	Answer []byte `json:"answer,omitempty"` // a Move; none = the reader goes on
-	Hint   []byte `json:"hint,omitempty"`   // why the strong bot would answer the same, if it would
+	After  uint64 `json:"after"`            // number of the last event before the lesson
+	Answer []byte `json:"answer,omitempty"` // the expected Move, encoded; empty = the user just continues
+	Hint   []byte `json:"hint,omitempty"`   // the strong bot's advice, if it recommends the same move
 }
 
 var tutorialAnswers = []struct {
@@ -148,8 +148,8 @@ func tutorialDeal(t *testing.T) mahjong.Deal {
 	return d
 }
 
-// TestTutorial plays the tutorial's hand at a table and writes down what its player is told, so all of it happens by the rules. What is taught
-// must be there: the questions in this order, and a winner, a pig, a seat that is ready and one that is not.
+// TestTutorial records the tutorial from a real table, so that it follows the rules. The hand must show what the tutorial teaches: the
+// prompts in the expected order, a winner, a pig, a seat that is ready and one that is not.
 func TestTutorial(t *testing.T) {
 	g, err := tablegame.New(tablegame.Config{})
 	if err != nil {
@@ -228,7 +228,7 @@ func TestTutorial(t *testing.T) {
 		}
 		switch {
 		case next.text == "hu":
-			hint = nil // it would hope for more, which is no lesson for a first hand
+			hint = nil // the bot would pass and play for a bigger win, which is no lesson for a beginner
 		case !proto.Equal(advice.Move, next.answer):
 			t.Errorf("%s: the strong bot would do %v", next.text, &advice)
 		}
@@ -247,7 +247,7 @@ func TestTutorial(t *testing.T) {
 	writeTutorial(t, r, lessons)
 }
 
-// othersMove is what the other seats do: they take nothing, and discard what they have drawn.
+// othersMove returns the move of another seat, which never claims a tile and discards the one it has drawn.
 func othersMove(t *testing.T, seat int, h game.Hand) *mahjongpb.Move {
 	t.Helper()
 	var p mahjongpb.Prompt
@@ -267,7 +267,7 @@ func othersMove(t *testing.T, seat int, h game.Hand) *mahjongpb.Move {
 	case mahjongpb.Prompt_VOID:
 		return &mahjongpb.Move{Answer: &mahjongpb.Move_Void{Void: tutorialVoids[seat]}}
 	case mahjongpb.Prompt_TURN:
-		tile := kindsOf("9p")[0] // the dealer's first
+		tile := kindsOf("9p")[0] // the dealer's first discard, which follows no draw
 		if v.Drawn != nil {
 			tile = v.GetDrawn()
 		}
@@ -288,7 +288,7 @@ func writeTutorial(t *testing.T, r *round, lessons []lesson) {
 			t.Fatal(err)
 		}
 		if e.GetRoundEnded() != nil {
-			break // its seeds are not those of this deal
+			break // omit RoundEnded, because its seeds do not produce the prepared deal
 		}
 		var m mahjongpb.Event
 		if err := proto.Unmarshal(e.GetGame(), &m); err != nil {

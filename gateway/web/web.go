@@ -94,7 +94,7 @@ func handler(root fs.FS) (http.Handler, error) {
 		if !slices.Contains(compressedTypes, path.Ext(name)) {
 			f.variants["gzip"] = variant{`"` + tag + `-gzip"`, sync.OnceValue(func() []byte { return gzipped(data) })}
 		}
-		if brotli, err := fs.ReadFile(root, name+".br"); err == nil { // only the files of the first load have one
+		if brotli, err := fs.ReadFile(root, name+".br"); err == nil { // only the files for the first page load have a Brotli version
 			f.variants["br"] = variant{`"` + tag + `-br"`, func() []byte { return brotli }}
 		}
 		files["/"+name] = f

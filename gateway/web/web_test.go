@@ -102,7 +102,7 @@ func TestEncodings(t *testing.T) {
 	}
 }
 
-// TestNotModified: who has a version is not sent it again, and each encoding is a version of its own.
+// A request with the current ETag gets 304, and each encoding has its own ETag.
 func TestNotModified(t *testing.T) {
 	h := small(t)
 	tag := get(h, "GET", "/", "Accept-Encoding", "br").Header.Get("ETag")

@@ -19,7 +19,7 @@ import (
 
 const longest = 64 << 10
 
-// Opcodes, and the bits that go with them.
+// WebSocket opcodes and the FIN bit, which share a frame's first byte.
 const (
 	more   = 0x00 // no FIN
 	fin    = 0x80
@@ -31,7 +31,7 @@ const (
 	pong   = 0xa
 )
 
-// sent is a frame as a client masks it.
+// sent encodes a masked client frame whose first byte is first.
 func sent(first byte, payload string) []byte {
 	mask := [4]byte{0x12, 0xff, 0x00, byte(len(payload)) | 1}
 	b := []byte{first}
@@ -55,7 +55,7 @@ func status(code int, reason string) string {
 	return string(binary.BigEndian.AppendUint16(nil, uint16(code))) + reason
 }
 
-// play feeds the input, cut into pieces, as a session does, and tells what came of it.
+// play feeds the pieces to a framer as a session would, and describes each result as a string.
 func play(t testing.TB, protocol string, pieces ...[]byte) (told []string) {
 	t.Helper()
 	f := websocket.New(protocol)
@@ -99,7 +99,7 @@ func shorten(b []byte) string {
 	return string(b)
 }
 
-// answer reads a control frame of the server's.
+// answer describes a pong or close frame from the server as a string.
 func answer(t testing.TB, b []byte) string {
 	t.Helper()
 	if len(b) < 2 || int(b[1]) != len(b)-2 {
@@ -119,7 +119,8 @@ func answer(t testing.TB, b []byte) string {
 
 type frames [][]byte
 
-// The groups of the Autobahn test suite, and the statuses that it requires. Those of compression are missing: none is offered.
+// The cases follow the groups of the Autobahn test suite, with the close statuses that it requires. Compression is not supported, so its
+// groups are omitted.
 func TestAutobahn(t *testing.T) {
 	const bad, odd = "BAD_FRAME 1002", "BAD_FRAME 1007"
 	ping126, x := strings.Repeat("p", 126), strings.Repeat("x", 1<<16)
@@ -219,7 +220,7 @@ func TestAutobahn(t *testing.T) {
 	}
 }
 
-// What a client says arrives, and what it is told can be read, in either subprotocol.
+// Envelopes are decoded and encoded correctly in both subprotocols.
 func TestEnvelopes(t *testing.T) {
 	call := &wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: 1 << 60, Method: "table.move", Table: 5, Payload: []byte{0, 255}}}}
 	body, err := proto.Marshal(call)
@@ -275,7 +276,7 @@ func TestEnvelopes(t *testing.T) {
 	}
 }
 
-// unframe takes a frame of the server's off b.
+// unframe returns the payload of the server frame at the start of b, and the bytes after it.
 func unframe(t *testing.T, first byte, b []byte) (payload, rest []byte) {
 	t.Helper()
 	if b[0] != first {
@@ -291,7 +292,7 @@ func unframe(t *testing.T, first byte, b []byte) (payload, rest []byte) {
 	return b[at : at+n], b[at+n:]
 }
 
-// A page learns from the end of the connection why it ended.
+// Every Bye code maps to a close status, from which a browser can tell why the connection ended.
 func TestEveryByeHasAStatus(t *testing.T) {
 	seen := map[uint16]string{}
 	for number, name := range wirepb.Code_name {
@@ -317,7 +318,7 @@ func TestEveryByeHasAStatus(t *testing.T) {
 	}
 }
 
-// FuzzNext: whatever comes, and however it is cut, comes to the same, and nothing is made up.
+// FuzzNext checks that the result does not depend on where the input is split, and is not much longer than the input.
 func FuzzNext(f *testing.F) {
 	f.Add(bytes.Join(frames{sent(more|text, "ab"), sent(fin|ping, "p"), sent(fin|cont, "cd"), sent(fin|closed, status(1000, ""))}, nil), uint16(9))
 	f.Add(sent(fin|text, strings.Repeat("語", 200)), uint16(300))

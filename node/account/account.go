@@ -52,7 +52,7 @@ type Config struct {
 	Derive func(purpose string) [32]byte
 	// Remembered supplies the names of players who have no settled hand yet. Default: they have no name.
 	Remembered home.Remembered
-	Timeout    time.Duration // limit for one lookup; default 3 s
+	Timeout    time.Duration // time limit for a call of account.profile or account.hands; default 3 s
 	Logger     *slog.Logger  // default none
 }
 
@@ -64,7 +64,7 @@ type Service struct {
 	timeouts atomic.Int32 // number of consecutive lookup queries that have timed out
 }
 
-// New checks cfg.
+// New returns a Service, or an error if cfg is invalid.
 func New(cfg Config) (*Service, error) {
 	if cfg.Results == nil || cfg.Derive == nil {
 		return nil, errors.New("account: results and secrets are required")

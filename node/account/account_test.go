@@ -22,7 +22,7 @@ import (
 
 // results answers for player 7; for others it fails with err.
 type results struct {
-	old    int64 // points in the profile
+	old    int64 // the points that Profile returns, which may be stale
 	err    error
 	hang   bool
 	panics bool
@@ -79,7 +79,7 @@ func profile(s *account.Service) func(string, *linkpb.Request, func(*linkpb.Resp
 
 func hands(s *account.Service) func(string, *linkpb.Request, func(*linkpb.Response)) { return s.Hands }
 
-// call demands exactly one reply.
+// call calls a handler and checks that it replies exactly once.
 func call(t *testing.T, r *results, p pool, h handler, player uint64, payload []byte) *linkpb.Response {
 	t.Helper()
 	var said strings.Builder
@@ -151,7 +151,7 @@ func TestProfile(t *testing.T) {
 
 func derive(purpose string) [32]byte { return sha256.Sum256([]byte(purpose)) }
 
-// A hand's id does not count, leads on from that hand, and is no other player's.
+// A hand's id is an encrypted cursor: it continues the list after that hand, and is invalid for any other player.
 func TestHands(t *testing.T) {
 	var first wirepb.HandsReply
 	if err := proto.Unmarshal(call(t, &results{}, pool{}, hands, 7, nil).Payload, &first); err != nil {

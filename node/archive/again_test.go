@@ -13,7 +13,8 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// TestAgain takes a game up after four stones and plays it to its end. A node that has heard nothing of it says the same after each answer.
+// TestAgain continues an archived gomoku game from its fourth stone to the end. After each move, a Service with an empty cache must give
+// the same reply.
 func TestAgain(t *testing.T) {
 	record := played(t, 9)
 	fresh := func() *archive.Service {
@@ -70,7 +71,7 @@ func TestAgain(t *testing.T) {
 		}
 		want.Moves = append(want.Moves, place(14-n%8*2, 14-n/8*2))
 		reply, code := ask(s, 7, want)
-		if code == wirepb.Code_NOT_OFFERED { // the bot was there first
+		if code == wirepb.Code_NOT_OFFERED { // the point is already occupied
 			want.Moves = want.Moves[:len(want.Moves)-1]
 			continue
 		}

@@ -18,7 +18,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// critic finds that each stone further to the right gives a point more away, and says nothing of who resigns.
+// critic is a fake game.Reviewer for gomoku. A move's loss is its column, and a resignation is not rated.
 type critic struct {
 	game.Game
 	asked *int
@@ -51,7 +51,7 @@ func TestAnalyse(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got *linkpb.Response
-		for range 2 { // the second time it is remembered
+		for range 2 { // the second call is served from the cache
 			s.Analyse("gateway", &linkpb.Request{Player: player, Payload: payload}, func(r *linkpb.Response) { got = r })
 		}
 		wiretest.Answered(t, "archive.analyse", got.Code)
@@ -90,7 +90,7 @@ func TestAnalyse(t *testing.T) {
 	}
 }
 
-// slow is a critic who takes his time.
+// slow is a critic that takes 100 ms per move.
 type slow struct{ critic }
 
 func (s slow) Review(rules, view, prompt, move []byte) (game.Review, error) {
@@ -98,7 +98,7 @@ func (s slow) Review(rules, view, prompt, move []byte) (game.Review, error) {
 	return s.critic.Review(rules, view, prompt, move)
 }
 
-// TestAnalyseAgainAndAgain: who asks the same as often as his connection lets him does not keep others from the database.
+// Of a player's concurrent analysis requests, all but two get BUSY, so that they cannot occupy the database workers.
 func TestAnalyseAgainAndAgain(t *testing.T) {
 	record, asked := played(t, 9), 0
 	synctest.Test(t, func(t *testing.T) {

@@ -1,7 +1,7 @@
 // Package archive returns finished hands to their players: the records (archive.hand), and the events for a replay viewer
 // (archive.events).
 //
-//	s, err := archive.New(archive.Config{Cluster: id, Results: store, Games: games, Pool: pool, Logger: log})
+//	s, err := archive.New(archive.Config{Cluster: id, Results: store, Links: store, Games: games, Pool: pool, Logger: log})
 //	dispatch.Handle("archive.events", s.Events)
 //
 // A record holds all hidden state of its hand. So only players of that hand get it, and only once the last hand of the round is
@@ -84,7 +84,7 @@ type Service struct {
 	reads atomic.Uint64 // records that were read for a replay
 }
 
-// New checks cfg.
+// New returns a Service, or an error if cfg is invalid.
 func New(cfg Config) (*Service, error) {
 	if cfg.Cluster == "" || cfg.Results == nil || cfg.Links == nil || len(cfg.Games) == 0 {
 		return nil, errors.New("archive: cluster id, results, links and games are required")
@@ -108,7 +108,7 @@ func New(cfg Config) (*Service, error) {
 
 // Stats counts since the start of the process.
 type Stats struct {
-	Retold uint64 `json:"retold"` // records that were read and replayed for archive.events
+	Retold uint64 `json:"retold"` // records that were read and replayed because no replay was cached
 }
 
 func (s *Service) Stats() Stats { return Stats{s.reads.Load()} }

@@ -18,13 +18,13 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// results knows hand 2 of table 5 for player 7.
+// results is a fake store that has only hand 2 of table 5, for player 7.
 type results struct {
 	err  error
 	hang bool
 
 	panics bool
-	record []byte // nil = "record"
+	record []byte // the archive to return; nil = the text "record"
 }
 
 func (r results) Archive(ctx context.Context, key game.HandKey, p game.PlayerID) ([]byte, error) {
@@ -57,7 +57,7 @@ func (p pool) Submit(task func()) error {
 	return nil
 }
 
-// call demands exactly one reply.
+// call calls archive.hand and checks that it replies exactly once.
 func call(t *testing.T, r results, p pool, player uint64, payload []byte) *linkpb.Response {
 	t.Helper()
 	var said strings.Builder

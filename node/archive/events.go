@@ -35,11 +35,11 @@ type reading struct {
 	reader game.PlayerID
 }
 
-// variant is a form in which a hand is read.
+// variant is the cache key of a replay: the hand, its reader, and the form of its events.
 type variant struct {
 	reading
 	deltas  bool
-	partial bool // only the reader's seat
+	partial bool // only the events of the reader's seat
 }
 
 // replayed is a cache entry for the replay of a hand.

@@ -19,7 +19,7 @@ import (
 
 var games = map[string]game.Game{gomoku.Name: gomoku.New()}
 
-// played is the record of a hand of gomoku between players 7 and 8 at table 5 with so many stones.
+// played returns the record of a gomoku hand between players 7 and 8 at table 5, which ends by resignation after that many stones.
 func played(t testing.TB, stones int) []byte {
 	t.Helper()
 	tb, err := table.New(games[gomoku.Name], &tablepb.Create{Spec: &linkpb.CreateTable{
@@ -53,7 +53,7 @@ func played(t testing.TB, stones int) []byte {
 		take(apply(&tablepb.Command{Body: &tablepb.Command_Attach{Attach: &tablepb.Attach{Player: player, Epoch: 1, Gateway: "g", Session: player}}}))
 	}
 	for n := 0; tb.Phase() == tablepb.Phase_PLAYING; n++ {
-		// Stones that never make five: every second row, two columns apart.
+		// Fill every second row with alternating colors, which never makes five in a line.
 		move := &gomokupb.Move{Answer: &gomokupb.Move_Place{Place: &gomokupb.Point{X: uint32(n % 15), Y: uint32(n / 15 * 2)}}}
 		if n == stones {
 			move = &gomokupb.Move{Answer: &gomokupb.Move_Resign{Resign: &gomokupb.Resign{}}}
@@ -75,7 +75,7 @@ func played(t testing.TB, stones int) []byte {
 	return result.Archive
 }
 
-// shelf has the hands of table 5, for the players 7 and 8.
+// shelf is a fake store with the hands of table 5, for players 7 and 8.
 type shelf struct {
 	record []byte
 	err    error
@@ -120,7 +120,7 @@ func TestEvents(t *testing.T) {
 		return reply, got.Code
 	}
 	first, code := ask(8, &wirepb.EventsRequest{Table: 5, Hand: 1})
-	const total = 1 + stones + 1 // begun, the stones, over
+	const total = 1 + stones + 1 // the start event, one per stone, and the end event
 	if code != wirepb.Code_OK || first.Total != total || len(first.Events) != total || first.Hand.GetSeat() != 2 || first.Hand.GetOpened().GetGame() != gomoku.Name {
 		t.Fatalf("%v: %d of %d events, %v", code, len(first.Events), first.Total, first.Hand)
 	}

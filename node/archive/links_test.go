@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// links keeps one link. Player 8 hides his name.
+// links is a fake game.Links that stores one share link. Player 8 has a hidden name.
 type links struct {
 	link  game.Link
 	had   int
@@ -96,7 +96,7 @@ func TestLinks(t *testing.T) {
 		t.Errorf("his links are %v", &all)
 	}
 
-	// Whoever has it sees the hand, without a login; nobody is told who it was that played, and who hides has no name.
+	// The link shows the hand without a login. It reveals no player ids, and no hidden names.
 	var seen, own wirepb.EventsReply
 	if code := ask("archive.shared", 0, &wirepb.SharedRequest{Link: made.Link}, &seen); code != wirepb.Code_OK || len(seen.Events) != 5 || seen.Hand.Seat != 0 {
 		t.Fatalf("%v: %v", code, &seen)

@@ -28,7 +28,7 @@ type replayWindow struct {
 	turn   chan struct{} // a lock that can time out; guards the rest
 
 	hand  *table.Told // without events; nil during the first pass
-	total int         // events of the hand
+	total int         // number of events in the whole hand
 
 	teller *table.Teller         // nil = no pass is under way
 	told   int                   // number of events that teller has produced
@@ -121,7 +121,7 @@ func (r *replayWindow) step(ctx context.Context) (err error) {
 
 // compress replaces large payloads with deltas, as SeatsTold.delta describes.
 func (r *replayWindow) compress(e *wirepb.HandEvent) {
-	const worthwhile = 1 << 10 // bytes
+	const worthwhile = 1 << 10 // only payloads above this size, in bytes, become deltas
 	for _, t := range e.Told {
 		base := r.views[0]
 		if len(t.Seats) > 0 {

@@ -22,7 +22,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// desk is a service of all games, and what it has stored last.
+// desk is a Service with all games, whose store keeps the last upload.
 type desk struct {
 	t     testing.TB
 	s     *archive.Service
@@ -98,7 +98,7 @@ func TestUploadSamples(t *testing.T) {
 		if !slices.Equal(told.Info.Scores, want.Scores) || !game.UploadedOf(game.TableID(reply.Table)) || told.Info.Table != reply.Table {
 			t.Errorf("%v: table %d ends with %v, want %v", want.ID, reply.Table, told.Info.Scores, want.Scores)
 		}
-		// What was stored can be kept and uploaded again, as it is and within JSON.
+		// Uploading the stored record again, raw or wrapped in JSON, gives the same reply.
 		for _, again := range [][]byte{d.store.uploaded.Archive, inJSON(t, d.store.uploaded.Archive)} {
 			if same, got := d.upload(7, again); !proto.Equal(same, reply) {
 				t.Errorf("%v: again it is %v, %v, not %v", want.ID, same, got, reply)
@@ -116,7 +116,7 @@ func inJSON(t testing.TB, record []byte) []byte {
 	return file
 }
 
-// TestUploadNamesNobody uploads the hand of others: nobody gets it but the uploader, and it says nothing of them.
+// An uploaded hand of other players is stored for the uploader only, without their names.
 func TestUploadNamesNobody(t *testing.T) {
 	d := newDesk(t)
 	record := played(t, 9)
@@ -211,7 +211,7 @@ func TestUploadRefused(t *testing.T) {
 
 var errOften = game.ErrTooOften
 
-// FuzzUpload: whatever is uploaded, what is kept can be shown, and nothing panics or takes long.
+// FuzzUpload checks that every accepted upload can be replayed, and that no file causes a panic or takes long.
 func FuzzUpload(f *testing.F) {
 	d := newDesk(f)
 	d.upload(7, samples(f)[0])

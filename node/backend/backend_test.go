@@ -127,7 +127,7 @@ func TestHTTPBackend(t *testing.T) {
 		switch m.Data.Request.Body {
 		case "CRASH":
 			panic(http.ErrAbortHandler)
-		case "1234": // valid JSON, but not all of it
+		case "1234": // a truncated body that is still valid JSON
 			w.Header().Set("Content-Length", "5")
 		}
 		if want := m.Data.Request; want.Status != 0 {

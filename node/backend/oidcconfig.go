@@ -70,7 +70,7 @@ type issuer struct {
 	idp.Config
 	stored   string // the issuer under which the database has its users
 	label    string
-	loginURL string // of the operator's own login page
+	loginURL string // URL of the operator's own login page
 }
 
 // addressed matches a value of the form URL=VALUE.

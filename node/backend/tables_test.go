@@ -52,7 +52,7 @@ func (s *Service) read(t *testing.T, m *linkpb.OwnTable) string {
 }
 
 func TestReadingATableThatTheCoordinatorHasForgotten(t *testing.T) {
-	const before, after = 99, 100 // the restore
+	const before, after = 99, 100 // ids of tables created before and after the restore
 	ordered := &game.Webhook{ID: "e1", Type: game.RoundVoided, Result: game.WebhookResult{BackendKey: "key"}}
 	fromQueue := &game.Webhook{Type: game.RoundVoided}
 	voided := &game.Webhook{Type: game.RoundVoided, Result: game.WebhookResult{Reason: lastRestore.Loss()}}

@@ -94,7 +94,7 @@ type Stats struct {
 	Clips   int64 `json:"clips" metric:"counter"`   // clips that players have uploaded
 }
 
-// New checks cfg.
+// New returns a Server, or an error if a required field of cfg is missing.
 func New(cfg Config) (*Server, error) {
 	if cfg.Names == nil || cfg.Objects == nil || cfg.Leads == nil {
 		return nil, errors.New("buckets: names, objects and leads are required")

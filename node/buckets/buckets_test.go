@@ -33,7 +33,7 @@ type world struct {
 	objects *folder.Store
 	addr    string
 	manage  string
-	ahead   atomic.Int64 // how far the server's clock is, in seconds
+	ahead   atomic.Int64 // seconds by which the server's clock is ahead
 }
 
 func newWorld(t *testing.T, quota int64) *world {
@@ -65,7 +65,7 @@ func newWorld(t *testing.T, quota int64) *world {
 	return w
 }
 
-// ask is an operator's request.
+// ask sends an operator's management request, and returns the HTTP status.
 func (w *world) ask(verb, path, body string, out any) int {
 	w.Helper()
 	req, err := http.NewRequestWithContext(w.Context(), verb, w.manage+path, strings.NewReader(body))
@@ -96,7 +96,7 @@ func (w *world) bucket(name, owner, settings string) {
 	}
 }
 
-// client has a new key of an owner.
+// client creates an access key for owner, and returns an S3 client that uses it.
 func (w *world) client(owner, settings string) (*minio.Client, game.BucketKey) {
 	w.Helper()
 	var key game.BucketKey
@@ -138,7 +138,7 @@ func read(t *testing.T, c *minio.Client, bucket, name string, opts minio.GetObje
 	return b, info, err
 }
 
-// TestClient is what other projects do, with a client that they use.
+// TestClient runs common S3 operations through the MinIO client.
 func TestClient(t *testing.T) {
 	w := newWorld(t, 0)
 	w.bucket("clips", "films", "")
@@ -221,7 +221,7 @@ func TestClient(t *testing.T) {
 	if got := list(minio.ListObjectsOptions{Recursive: true}); len(got) != 0 {
 		t.Errorf("left: %q", got)
 	}
-	// Nothing of it stays, and nothing goes before its time.
+	// The bytes of deleted objects are kept for the grace period, and then removed.
 	if err := w.server.Sweep(ctx); err != nil || w.objects.Usage().Objects == 0 {
 		t.Error("bytes went at once", err)
 	}
@@ -238,7 +238,7 @@ func TestClient(t *testing.T) {
 	}
 }
 
-// TestParts breaks an upload off and goes on with it, as whoever has a bad line does.
+// TestParts interrupts a multipart upload and resumes it from a new client.
 func TestParts(t *testing.T) {
 	w := newWorld(t, 0)
 	w.bucket("clips", "films", "")
@@ -258,7 +258,7 @@ func TestParts(t *testing.T) {
 	}
 	put(3, parts[2])
 	put(1, parts[1])
-	put(1, parts[0]) // in its place
+	put(1, parts[0]) // replaces the wrong part 1
 
 	again, err := minio.New(w.addr, &minio.Options{Creds: credentials.NewStaticV4(key.Access, key.Secret, "")})
 	if err != nil {
@@ -285,7 +285,7 @@ func TestParts(t *testing.T) {
 	want(t, "parts in another order", err, "InvalidPartOrder")
 	_, err = c.CompleteMultipartUpload(ctx, "clips", "film", id, []minio.CompletePart{{PartNumber: 1, ETag: all[1].ETag}}, minio.PutObjectOptions{})
 	want(t, "another part", err, "InvalidPart")
-	for range 2 { // the second time as who did not hear the answer
+	for range 2 { // the second call is the retry of a client that has missed the response
 		if _, err := c.CompleteMultipartUpload(ctx, "clips", "film", id, all, minio.PutObjectOptions{}); err != nil {
 			t.Fatal(err)
 		}
@@ -308,7 +308,7 @@ func TestParts(t *testing.T) {
 	}
 	want(t, "a part of what was given up", put2(), "NoSuchUpload")
 
-	// What nobody finishes goes by itself, with all its bytes.
+	// An upload that is never completed expires, and its bytes are removed.
 	if _, err := c.NewMultipartUpload(ctx, "clips", "never", minio.PutObjectOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -349,7 +349,7 @@ func TestBounds(t *testing.T) {
 	if got, _, err := read(t, reader, "small", "a", minio.GetObjectOptions{}); err != nil || len(got) != 60_000 {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}
-	// Of what was refused no byte stays, and what has its time ends.
+	// Sweeping removes the bytes of rejected uploads and of expired objects.
 	w.ahead.Store(2 * 3600)
 	for range 2 {
 		if err := w.server.Sweep(ctx); err != nil {
@@ -375,7 +375,7 @@ func TestBreaksOff(t *testing.T) {
 	_, err := c.StatObject(t.Context(), "clips", "half", minio.StatObjectOptions{})
 	want(t, "half of an object", err, "NoSuchKey")
 	for w.server.Stats().Broken == 0 {
-		time.Sleep(time.Millisecond) // until the server has seen it
+		time.Sleep(time.Millisecond) // wait until the server has noticed the broken upload
 	}
 	w.ahead.Store(3600)
 	if err := w.server.Sweep(t.Context()); err != nil || w.objects.Usage().Objects != 0 {

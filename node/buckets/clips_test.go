@@ -19,7 +19,7 @@ const (
 	webm = "\x1a\x45\xdf\xa3\x87\x42\x82\x84webm"
 )
 
-// told is any answer about clips.
+// told is a decoded response to any clip request.
 type told struct {
 	ID, Title, Type, Code string
 	Clips                 []told
@@ -29,7 +29,8 @@ type told struct {
 	body   string
 }
 
-// begin sends a request as a gateway does for a player, with the beginning of a body of that size; answer waits for what comes of it.
+// begin sends a request as a gateway would for a player. size is the announced length, of which only body is sent. answer reads the next
+// response.
 func (w *world) begin(player, verb, path string, size int, body, headers string) (conn *net.TCPConn, answer func() told) {
 	w.Helper()
 	c, err := net.Dial("tcp", w.addr)
@@ -57,7 +58,7 @@ func (w *world) begin(player, verb, path string, size int, body, headers string)
 	}
 }
 
-// clips wants an answer with that status.
+// clips sends a clip request and checks the status of the response.
 func (w *world) clips(status int, player, verb, path, body string, headers ...string) told {
 	w.Helper()
 	_, answer := w.begin(player, verb, path, len(body), body, strings.Join(append(headers, ""), "\r\n"))
@@ -117,10 +118,10 @@ func TestClipsRefused(t *testing.T) {
 		t.Error("a clip of any size is taken")
 	}
 
-	// What breaks off counts as long as the disks may have some of it.
+	// An interrupted upload counts toward the player's limits as long as parts of it may be on disk.
 	for range 2 {
 		conn, answer := w.begin("7", "POST", "?title=a", 100_000_000, "", "Expect: 100-continue\r\n")
-		answer() // the node reads
+		answer() // 100 Continue: the node has started to read the body
 		w.clips(503, "7", "POST", "?title=a", mp4)
 		io.WriteString(conn, mp4+strings.Repeat("x", 200))
 		conn.CloseWrite()

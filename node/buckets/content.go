@@ -125,7 +125,7 @@ func (s *Server) abandon(a *request, o game.Object) {
 	}
 	ctx := context.WithoutCancel(a.r.Context())
 	if err := s.cfg.Names.Remove(ctx, o, s.cfg.Now().Add(grace)); err != nil {
-		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // it will expire
+		s.cfg.Logger.Debug("cannot delete an interrupted upload yet", "object", o.ID, "error", err) // Sweep deletes it once it has expired
 	}
 }
 

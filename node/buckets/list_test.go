@@ -14,10 +14,10 @@ import (
 
 type others = game.Buckets
 
-// catalogue is a bucket of which only the names matter. It counts what is read.
+// catalogue is a fake bucket that holds only object names. It counts the queries and the rows read.
 type catalogue struct {
 	others
-	names         []string // in order
+	names         []string // sorted
 	queries, rows int
 }
 
@@ -31,7 +31,7 @@ func (c *catalogue) Objects(_ context.Context, _ uint64, prefix, from string, li
 	return all, nil
 }
 
-// TestFolders lists folders of all sizes, page by page. What is in them is neither shown nor, for the most part, read.
+// TestFolders lists common prefixes (folders) of all sizes, page by page. Their objects must not be listed, and most must not be read.
 func TestFolders(t *testing.T) {
 	for _, c := range []struct{ folders, objects, files int }{{900, 1, 90}, {900, 3, 0}, {300, 40, 5}, {200, 2000, 9}, {1, 50_000, 0}, {0, 0, 30}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {

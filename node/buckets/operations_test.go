@@ -297,7 +297,7 @@ func testCORS(c caller) {
 	browser.expect("403", "PUT", "/cors?cors", rules)
 	c.expect("400", "PUT", "/cors?cors", strings.ReplaceAll(rules, "PUT", "PATCH"))
 	c.expect("200", "PUT", "/cors?cors", rules)
-	c.bucket("cors", "films", `,"quota":1000`) // keeps the rules
+	c.bucket("cors", "films", `,"quota":1000`) // changing the bucket's settings must keep its CORS rules
 	c.expect("200 <ExposeHeader>ETag", "GET", "/cors?cors", "")
 	if h := preflight("200", origin, "PUT", "content-type"); h.Get(allowOrigin) != origin || h.Get("Access-Control-Allow-Headers") != "content-type" || h.Get("Access-Control-Max-Age") != "60" {
 		c.Errorf("preflight: %v", h)

@@ -29,9 +29,9 @@ type request struct {
 	r     *http.Request
 	query url.Values
 	claim *sigv4.Claim   // nil = an operator or a player, authenticated in another way
-	key   game.BucketKey // zero for an operator
+	key   game.BucketKey // the S3 access key; zero for an operator or a player
 	in    game.Bucket
-	name  string // of the object; "" = the bucket
+	name  string // the object's key; "" = the request names no object
 }
 
 // Serve returns the handler for requests from gateways or, if operator is set, for operators, who may do everything.

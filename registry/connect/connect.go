@@ -34,7 +34,7 @@ const (
 	// DefaultListen is where an embedded registry listens unless told otherwise.
 	DefaultListen = "127.0.0.1:8500"
 
-	maxToken = 4 << 10 // bytes
+	maxToken = 4 << 10 // size limit of a token file, in bytes
 )
 
 // Config holds the registry's address and this process's credentials.

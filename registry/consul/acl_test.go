@@ -22,7 +22,7 @@ func TestACLProblemsAreNamed(t *testing.T) {
 		return resp
 	}
 	for name, c := range map[string]struct {
-		write         int // status of registrations and heartbeats
+		write         int // HTTP status with which the agent answers registrations and heartbeats
 		list          func() *http.Response
 		want, problem string
 	}{

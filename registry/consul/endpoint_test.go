@@ -78,7 +78,7 @@ func (a aclAgent) open(cluster, rules string, log *slog.Logger) *consul.Registry
 	return r
 }
 
-// lists waits until a template would see a service as wanted.
+// lists waits until Consul lists the service with the addresses and check statuses in want.
 func (a aclAgent) lists(service, want string) {
 	a.Helper()
 	a.await(want, func() (got string) {
@@ -122,15 +122,15 @@ func TestPublish(t *testing.T) {
 	a.lists(service, "127.0.0.1:7700 critical")
 	unready.Store("")
 	a.lists(service, "127.0.0.1:7700 passing")
-	a.must(a.root.Agent().ServiceDeregister(service + ".gateway-1")) // as by a restart of the agent
+	a.must(a.root.Agent().ServiceDeregister(service + ".gateway-1")) // the agent forgets the service, as it would in a restart
 	unready.Store("drained")
 	a.lists(service, "127.0.0.1:7700 critical")
 
-	stop() // a hot restart
+	stop() // stop without withdrawing the entry, as in a hot restart
 	unready.Store("")
 	stop = publish("127.0.0.2:443")
 	a.lists(service, "127.0.0.2:443 passing")
-	withdraw := stop() // as if frozen
+	withdraw := stop() // the updates stop, as if the gateway had hung, so the check expires
 	a.lists(service, "127.0.0.2:443 critical")
 	withdraw(t.Context())
 	a.lists(service, "")
@@ -149,7 +149,7 @@ func TestPublish(t *testing.T) {
 }
 
 func TestPublishRetriesSoonAfterATransientDenial(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second) // less than the pause for a token that never worked
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second) // shorter than deniedPause, which must not apply here
 	defer cancel()
 	var updates atomic.Int32
 	agent := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -26,8 +26,8 @@ func (p inProcess) RoundTrip(req *http.Request) (*http.Response, error) {
 	return w.Result(), req.Context().Err()
 }
 
-// With the default times: a living instance is seen for an hour, a silent one until its time to
-// live is over, and watchers learn of that at that very moment.
+// With the default settings, an instance that sends heartbeats stays listed for the test's whole hour. One that stops is removed when its
+// TTL expires, and watchers see that immediately.
 func TestExpiryToTheSecond(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		server := embedded.NewBare(embedded.Config{})

@@ -16,7 +16,7 @@ import (
 	"teahouse/registry/signed"
 )
 
-// TestContractOnEmbedded runs the suite with signed entries, on a registry of each cluster's own.
+// TestContractOnEmbedded runs the registry contract tests with signed entries, on one embedded registry per cluster.
 func TestContractOnEmbedded(t *testing.T) {
 	ids := new(registrytest.Identities)
 	var mu sync.Mutex
@@ -49,7 +49,7 @@ func TestContractOnEmbedded(t *testing.T) {
 	})
 }
 
-// TestContractOnConsul runs it on a real agent, which all clusters share.
+// TestContractOnConsul runs the registry contract tests on a real Consul agent, which all clusters share.
 func TestContractOnConsul(t *testing.T) {
 	agent, err := daemon.StartConsul(t.Context(), t.TempDir(), "127.0.0.1:0")
 	if errors.Is(err, daemon.ErrNotInstalled) {

@@ -10,7 +10,7 @@ import (
 	"teahouse/registry/registrytest"
 )
 
-// FuzzProof: whatever stands in the registry, only what a process has signed is believed.
+// FuzzProof checks that a registry entry is accepted only if a process has signed its content.
 func FuzzProof(f *testing.F) {
 	ids := new(registrytest.Identities)
 	r := &Registry{creds: ids.Of(f, peer.Identity{Cluster: "ours", Role: peer.RoleNode, Name: "node-1"})}

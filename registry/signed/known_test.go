@@ -13,7 +13,7 @@ import (
 	"teahouse/registry/signed"
 )
 
-// TestStartWithoutTheRegistry: a process finds the nodes that were there last, until the registry says who is there now.
+// A starting process uses the cached nodes until the registry lists the current ones.
 func TestStartWithoutTheRegistry(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "known")
 	synctest.Test(t, func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestStartWithoutTheRegistry(t *testing.T) {
 		}
 
 		begun := time.Now()
-		b = newBoard() // says nothing
+		b = newBoard() // a registry that does not answer
 		r, snapshots = watch(b)
 		if got := names(<-snapshots); got != first || time.Since(begun) > time.Second {
 			t.Errorf("without a registry: %q after %v, want %q", got, time.Since(begun), first)
@@ -60,7 +60,7 @@ func TestStartWithoutTheRegistry(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		b = newBoard() // has just started
+		b = newBoard() // a registry that has just started, and is still empty
 		r, snapshots = watch(b)
 		b.pin("nobody", registry.Instance{})
 		if got := names(<-snapshots); got != "node-2@10.0.0.1:7801 " {
@@ -75,7 +75,7 @@ func TestStartWithoutTheRegistry(t *testing.T) {
 	}
 }
 
-// Each step is one run of a process.
+// The node cache keeps members that the registry omits. Each step is one start of a process, with the same cache file.
 func TestCacheKeepsUnlistedMembers(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "known")
 	synctest.Test(t, func(t *testing.T) {

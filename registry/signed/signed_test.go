@@ -24,11 +24,11 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// board is a registry that anybody can write to. It has one reader.
+// board is an in-memory registry without access control. It supports one watcher.
 type board struct {
 	mu    sync.Mutex
-	list  map[string]registry.Instance // guarded by mu; by where it stands
-	wrote int                          // guarded by mu; registrations
+	list  map[string]registry.Instance // guarded by mu; by the key given to pin
+	wrote int                          // guarded by mu; number of writes
 	out   chan registry.Snapshot
 	once  sync.Once
 }
@@ -37,7 +37,7 @@ func newBoard() *board {
 	return &board{list: make(map[string]registry.Instance), out: make(chan registry.Snapshot, 1)}
 }
 
-// pin writes an instance down, or wipes what stands there.
+// pin stores an instance under the key at, or deletes that key if the instance has no ID, and notifies the watcher.
 func (b *board) pin(at string, i registry.Instance) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -75,7 +75,7 @@ type pinned struct {
 
 func (p pinned) Close(context.Context) error { p.pin(p.id, registry.Instance{}); return nil }
 
-// side is one process's end of a board.
+// side is one process's signed.Registry on top of a board.
 type side struct {
 	*signed.Registry
 	*board
@@ -111,7 +111,7 @@ func node(name string) registry.Instance {
 	}
 }
 
-// entryOf is what a process would write into the registry.
+// entryOf returns the signed entry that a process with these credentials would register.
 func entryOf(t *testing.T, creds *peer.Credentials, i registry.Instance) registry.Instance {
 	t.Helper()
 	s := join(t, newBoard(), creds)
@@ -122,7 +122,7 @@ func entryOf(t *testing.T, creds *peer.Credentials, i registry.Instance) registr
 	return s.at(i.ID)
 }
 
-// TestWhatProposes pins one entry of node-1 after another beside a genuine one of node-2.
+// TestWhatProposes checks which entries for node-1 are accepted, each listed beside a genuine entry of node-2.
 func TestWhatProposes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ids, forgers := new(registrytest.Identities), new(registrytest.Identities)
@@ -183,7 +183,7 @@ func TestWhatProposes(t *testing.T) {
 	})
 }
 
-// TestOldEntryDoesNotReplaceNewer brings back what was genuine once.
+// A replayed entry is ignored once a newer one of the same server has been seen.
 func TestOldEntryDoesNotReplaceNewer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ids := new(registrytest.Identities)
@@ -229,7 +229,7 @@ func TestOldEntryDoesNotReplaceNewer(t *testing.T) {
 		reader.pin("y", third)
 		synctest.Wait()
 		select {
-		case s := <-snapshots: // in between, only the old one stood there
+		case s := <-snapshots: // the watch may have seen the moment at which only the old entry was listed
 			if len(s.Instances) != 1 {
 				shows("both", 3)
 			}
@@ -245,7 +245,7 @@ func TestOldEntryDoesNotReplaceNewer(t *testing.T) {
 	})
 }
 
-// TestEntriesStayValid watches a process for three hours, and then for as long as what it has left is believed.
+// A running process renews its entry every ten minutes. After it stops, the entry expires in about an hour.
 func TestEntriesStayValid(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ids := new(registrytest.Identities)
@@ -293,7 +293,7 @@ func TestEntriesStayValid(t *testing.T) {
 	})
 }
 
-// TestNewCertificate: who has a new certificate signs his entry with it at once, because the old one's authority may be about to go.
+// A process signs its entry again as soon as it has a new certificate, because the old one's CA may be about to be removed.
 func TestNewCertificate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		authority, err := peer.NewAuthority("ours")
@@ -331,12 +331,12 @@ func TestNewCertificate(t *testing.T) {
 	})
 }
 
-// TestClocksDiffer lets entries come from the past and the future.
+// TestClocksDiffer checks entries that were signed with a clock that is behind or ahead of the reader's.
 func TestClocksDiffer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ids := new(registrytest.Identities)
 		creds := ids.Of(t, who("ours", "node", "node-1"))
-		time.Sleep(time.Hour) // certificates count from an hour before they are made
+		time.Sleep(time.Hour) // certificates are valid from an hour before they are issued
 		early := entryOf(t, creds, node("node-1"))
 		for _, test := range []struct {
 			after time.Duration
@@ -359,7 +359,7 @@ func TestClocksDiffer(t *testing.T) {
 	})
 }
 
-// TestReplacedEntryIsNotRenewed ends with what was registered last, and closing that ends it all.
+// Only an instance's latest registration is renewed, and only closing that one removes the entry.
 func TestReplacedEntryIsNotRenewed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := join(t, newBoard(), new(registrytest.Identities).Of(t, who("ours", "node", "node-1")))
@@ -393,7 +393,7 @@ func TestReplacedEntryIsNotRenewed(t *testing.T) {
 	})
 }
 
-// TestLogIsNotFilled lets an attacker write something new all the time.
+// An attacker who keeps writing invalid entries cannot flood the log.
 func TestLogIsNotFilled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		reader := join(t, newBoard(), new(registrytest.Identities).Of(t, who("ours", "gateway", "g")))
