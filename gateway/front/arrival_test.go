@@ -287,7 +287,7 @@ func TestProxiesAreKnown(t *testing.T) {
 	}
 }
 
-// A client that stalls its TLS handshake delays no other client, holds limited memory, and is disconnected.
+// Stalled TLS handshakes hold a limited share of the memory, and do not delay clients from other addresses.
 func TestHalfHandshakes(t *testing.T) {
 	server, client := credentials(t)
 	d, addr := echo(t, Config{TLS: server, Memory: 4 * handshakeMemory, Handshake: time.Minute})

@@ -129,7 +129,7 @@ func TestALoginInFlightIsWaitedFor(t *testing.T) {
 	})
 }
 
-// A frame must be complete within the time limit, before and after login, even if its bytes keep trickling in.
+// A frame must be complete within the time limit, even if its bytes keep trickling in.
 func TestAFrameEndsInTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newTestHub(t, nil)
