@@ -101,7 +101,7 @@ func TestHide(t *testing.T) {
 		"darning a sock":         "darning a sock",
 		"the dar nation":         "the dar nation",
 		"quad arn":               "quad arn",
-		"da rn":                  "da rn", // a stated limit: "the pen is mine"
+		"da rn":                  "da rn", // a known limitation: matching across spaces would also mask "the pen is mine"
 		"oh go to bed":           "oh ** ** ***",
 		"goto bed":               "**** ***",
 		"got o bed":              "got o bed",
@@ -124,7 +124,7 @@ func TestHide(t *testing.T) {
 	}
 }
 
-// A word that ends within a longer one that does not fit is found all the same.
+// A blocklist entry is found even inside a failed match of a longer entry.
 func TestWordsInWords(t *testing.T) {
 	w, err := Parse(strings.NewReader("abcd*\nbc*\nbcde\n笨蛋\n大笨蛋糕"))
 	if err != nil {

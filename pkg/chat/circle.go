@@ -95,7 +95,8 @@ func (c *Circles[K]) Remove(player game.PlayerID) {
 	}
 }
 
-// Keep drops the circles for which the function is returns false. It does nothing until there are more than 2*open circles.
+// Keep drops the circles for which is(key) is false. open is the number of tables or rooms that still exist; to amortize the scan,
+// Keep does nothing until there are more than 2*open circles.
 func (c *Circles[K]) Keep(open int, is func(K) bool) {
 	if len(c.all) > 2*open {
 		maps.DeleteFunc(c.all, func(in K, _ *circle) bool { return !is(in) })

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A circle remembers its last lines, tells each player those that he heard, and lets nobody flood it.
+// A circle retains its latest messages, returns each only to its recipients, and rate-limits the senders.
 func TestCircles(t *testing.T) {
 	var c Circles[int]
 	now := time.Unix(1_800_000_000, 0)

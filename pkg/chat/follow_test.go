@@ -36,12 +36,12 @@ func TestFollower(t *testing.T) {
 	want("5:5 6:6 7:7 9:9 10:10 until 7")
 	f.Read([]*wirepb.ChatLine{said(8, 1, 8), said(9, 1, 9)}, 9)
 	want("5:5 6:6 7:7 8:8 9:9 10:10 until 10")
-	f.Heard(said(0, 2, 1)) // the database is away
+	f.Heard(said(0, 2, 1)) // unnumbered, because the database is down
 	f.Heard(said(0, 2, 1))
 	f.Heard(said(0, 3, 1))
 	want("5:5 6:6 7:7 8:8 9:9 10:10 0:1 0:1 until 10")
 	f.Heard(said(11, 1, 11))
-	f.Read([]*wirepb.ChatLine{said(12, 2, 1)}, 12) // and had kept one all the same
+	f.Read([]*wirepb.ChatLine{said(12, 2, 1)}, 12) // the database had stored this message after all
 	want("5:5 6:6 7:7 8:8 9:9 10:10 0:1 11:11 12:1 until 12")
 
 	late := new(Follower)
@@ -50,7 +50,7 @@ func TestFollower(t *testing.T) {
 	}
 }
 
-// Whatever is lost, doubled or late, who reads when he lacks something ends with all lines once and in order.
+// Despite lost, duplicated or late pushes, a client that fetches after each gap ends up with every message once and in order.
 func TestFollowerConverges(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 1))

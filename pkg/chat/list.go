@@ -39,7 +39,7 @@ var (
 const (
 	// manyEntries is the number of fields from which a line is a list rather than a sentence.
 	manyEntries = 5
-	// rare is the ratio of single-entry lines to other lines from which the other lines count as exceptions.
+	// Lines of one kind, or numeric fields, count as exceptions if they are outnumbered by about this factor.
 	rare = 5
 )
 

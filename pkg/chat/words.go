@@ -50,8 +50,8 @@ type node struct {
 }
 
 // Parse reads a list with one word or phrase on each line, or several words separated by commas. A # starts a comment.
-// An entry in an alphabetic script matches only whole words, unless it starts or ends with *. An entry in Chinese, Japanese
-// or Korean matches anywhere.
+// An entry in an alphabetic script matches only whole words, unless it starts or ends with *. An entry in Chinese, Japanese,
+// Korean or Thai matches anywhere.
 // An entry that cannot be matched is skipped, see Warnings, unless the list has no other.
 func Parse(r io.Reader) (*Words, error) {
 	text, err := textfile.ReadAll("", r, maxList)
@@ -192,7 +192,7 @@ func (w *Words) Hide(text string) string {
 	if w == nil || len(w.next) == 0 && w.symbols == nil {
 		return text
 	}
-	hidden := make([]bool, len(text)) // by byte
+	hidden := make([]bool, len(text)) // indexed by byte offset in text
 	found := w.mark(fold(text, false), hidden)
 	if w.symbols != nil {
 		found = w.symbols.mark(fold(text, true), hidden) || found

@@ -80,7 +80,7 @@ func TestMoveIsSentAgainUntilDecided(t *testing.T) {
 	check().answer(wirepb.Code_OUTCOME_UNKNOWN, nil)
 	check().answer(wirepb.Code_MOVE_IN_FLIGHT, nil)
 	check()
-	conn.conn.Close() // unanswered
+	conn.conn.Close() // leaves the call unanswered
 	resumed := receive(t, g.conns)
 	if resumed.login.Method != "auth.resume" {
 		t.Fatalf("came back by %s", resumed.login.Method)
@@ -177,7 +177,7 @@ func TestAFullQueueIsFetchedAgain(t *testing.T) {
 	defer close(stop)
 	fetching.Go(func() {
 		m := &wirepb.AttachRequest{}
-		for { // as often as the queue was full
+		for { // the client attaches again after each overflow of its event buffer
 			var q call
 			select {
 			case q = <-g.calls:
@@ -314,7 +314,7 @@ func TestDialGivesUp(t *testing.T) {
 	}
 }
 
-// Who meets a gateway that hangs does not wait for it as long as for a login.
+// The client abandons a gateway that hangs before the login timeout has passed.
 func TestSilentGateway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

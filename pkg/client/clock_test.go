@@ -108,7 +108,7 @@ func TestHeartbeatsFollowTraffic(t *testing.T) {
 	}
 }
 
-// TestDeadLine: who has sent something and hears nothing leaves for another connection, and one who hears anything stays.
+// A client that receives nothing after it has sent a call reconnects. If it receives anything, it keeps the connection.
 func TestDeadLine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := &gateway{t: t, conns: make(chan *peer, 4), calls: make(chan call, 4)}
@@ -128,13 +128,13 @@ func TestDeadLine(t *testing.T) {
 		defer c.Close()
 		<-g.conns
 		go c.Call(t.Context(), "queue.list", 0, &wirepb.ListRequest{}, &wirepb.ListReply{})
-		<-g.calls // and says nothing to it, but answers pings
+		<-g.calls // the gateway leaves the call unanswered, but answers pings
 		time.Sleep(time.Minute)
 		if len(lost) != 0 {
 			t.Errorf("a gateway that is slow to answer a call was left: %v", <-lost)
 		}
 		g.mu.Lock()
-		g.deaf = true // from now on the line is dead
+		g.deaf = true // from now on pings go unanswered too
 		g.mu.Unlock()
 		began := time.Now()
 		go c.Call(t.Context(), "queue.list", 0, &wirepb.ListRequest{}, &wirepb.ListReply{})
@@ -144,7 +144,7 @@ func TestDeadLine(t *testing.T) {
 	})
 }
 
-// TestBusyLine: who sends something all the time keeps his connection.
+// A client that sends continuously keeps its connection.
 func TestBusyLine(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := &gateway{t: t, conns: make(chan *peer, 4), calls: make(chan call, 4)}
@@ -178,8 +178,8 @@ func TestBusyLine(t *testing.T) {
 	})
 }
 
-// TestTimesAreTold runs on fake time, with gateways whose clocks are far off and a line that is
-// slow. What happened long before is told as such, also after a resume through another gateway.
+// TestTimesAreTold runs on fake time, with skewed gateway clocks and a high-latency link. An old event is
+// reported with its true age, also after a resume through another gateway.
 func TestTimesAreTold(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const there, back = 30 * time.Millisecond, 50 * time.Millisecond
@@ -187,7 +187,7 @@ func TestTimesAreTold(t *testing.T) {
 		gateways := []*gateway{}
 		for _, off := range offsets {
 			gateways = append(gateways, &gateway{t: t, conns: make(chan *peer, 4), calls: make(chan call, 4), clock: func() time.Time {
-				time.Sleep(there) // the ping has come so late
+				time.Sleep(there) // latency from the client to the gateway
 				now := time.Now().Add(off)
 				time.Sleep(back)
 				return now
@@ -230,7 +230,7 @@ func TestTimesAreTold(t *testing.T) {
 		tell(0, first, 2, 3*time.Second, 3*time.Second)
 		tell(0, first, 3, -time.Minute, 0) // never later than now
 		before := pings.Load()
-		for range 30 { // calls that keep the line busy do not keep the clock
+		for range 30 { // replies carry no time, so a busy connection still needs some pings
 			time.Sleep(3 * time.Second)
 			go c.Call(t.Context(), "queue.list", 0, &wirepb.ListRequest{}, nil)
 			(<-gateways[0].calls).answer(wirepb.Code_OK, nil)
@@ -245,7 +245,7 @@ func TestTimesAreTold(t *testing.T) {
 	})
 }
 
-// A gateway that tells no time, or has not yet, is believed to tell what happens now.
+// While the gateway's clock is unknown, events are stamped with the client's current time.
 func TestWithoutTheGatewaysClockItIsNow(t *testing.T) {
 	g := startGateway(t)
 	now := time.Unix(1_800_000_000, 0)

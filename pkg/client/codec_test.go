@@ -33,7 +33,7 @@ func FuzzCodecAgreesWithProtobuf(f *testing.F) {
 		want, wantErr := wire.ParseEnvelope(body)
 		input := bytes.Clone(body)
 		got, err := parseEnvelope(input)
-		clear(input) // the result must not share it
+		clear(input) // the result must not alias the input
 		if (err == nil) != (wantErr == nil) || !proto.Equal(got, want) {
 			t.Fatalf("parsed %v, %v; want %v, %v", got, err, want, wantErr)
 		}

@@ -26,7 +26,7 @@ type departure struct {
 	cancel context.CancelFunc
 	life   context.Context // ends with the client
 	old    *conn
-	rand   *rand.Rand // owned by run, once begun
+	rand   *rand.Rand // used only by the goroutine that executes run
 
 	begun bool // owned by the reader of the old connection
 

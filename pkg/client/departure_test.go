@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// town has gateways in memory, on fake time. Dials go to the last one that is open.
+// town is a set of in-memory gateways on fake time. Dials go to the last one that is open.
 type town struct {
 	t        *testing.T
 	mu       sync.Mutex
@@ -35,7 +35,7 @@ func (w *town) gateway(name string, change ...func(*gateway)) *gateway {
 	return g
 }
 
-// shut closes all of them for new clients.
+// shut makes all gateways refuse new connections.
 func (w *town) shut() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -85,7 +85,7 @@ func (w *town) check(c *Client, departures, lost int) {
 	}
 }
 
-// inTown runs a test in which everything ends with the client.
+// inTown runs f with a new town in a synctest bubble, so all its goroutines must exit.
 func inTown(t *testing.T, f func(t *testing.T, w *town)) {
 	synctest.Test(t, func(t *testing.T) { f(t, &town{t: t}) })
 }
@@ -98,8 +98,8 @@ func (g *gateway) quiet() {
 	}
 }
 
-// A planned end: the client goes on through another gateway, behind its unanswered call and before the
-// next one, and misses no event.
+// After GoingAway, the client migrates to another gateway between the reply to its pending call and its
+// next call, and misses no event.
 func TestDeparture(t *testing.T) {
 	inTown(t, func(t *testing.T, w *town) {
 		first := w.gateway("gateway-1")
@@ -118,12 +118,12 @@ func TestDeparture(t *testing.T) {
 		if took := time.Since(began); took > 7600*time.Millisecond {
 			t.Errorf("it looked for another gateway after %v", took)
 		}
-		second.quiet() // while the move is unanswered
+		second.quiet() // no migration while the move is unanswered
 		next := async(func() (uint64, error) {
 			time.Sleep(50 * time.Millisecond)
 			return tab.Move(t.Context(), 10, []byte("b"))
 		})
-		old.push(wirepb.Push_EVENT, 1, event("1")) // events come all the same
+		old.push(wirepb.Push_EVENT, 1, event("1")) // events still arrive
 		if e, err := tab.Receive(t.Context()); err != nil || e.Number != 1 {
 			t.Fatal(e, err)
 		}
@@ -251,8 +251,8 @@ func refuses(code wirepb.Code) func(*gateway) {
 
 func leaves(in uint32) func(*gateway) { return func(g *gateway) { g.away = in } }
 
-// The old gateway hears of the resume before the client does, and says that the session has a
-// successor.
+// The old gateway learns of the client's own resume, and sends SUPERSEDED before the new gateway's reply arrives.
+// The client must keep running.
 func TestItsOwnResumeSupersedesNobody(t *testing.T) {
 	for name, answers := range map[string]bool{"and then it is answered": true, "and the answer is lost": false} {
 		t.Run(name, func(t *testing.T) {
@@ -289,7 +289,7 @@ func TestItsOwnResumeSupersedesNobody(t *testing.T) {
 	}
 }
 
-// A real successor is one, also while the client looks for another gateway.
+// A login by another client supersedes the session even while this client is looking for another gateway.
 func TestSupersededWhileGoing(t *testing.T) {
 	inTown(t, func(t *testing.T, w *town) {
 		first := w.gateway("gateway-1")
@@ -307,7 +307,7 @@ func TestSupersededWhileGoing(t *testing.T) {
 	})
 }
 
-// A connection that is lost, or a client that is closed, ends the search at any moment of it.
+// Losing the connection or closing the client aborts a migration at any stage.
 func TestDepartureIsCutShort(t *testing.T) {
 	for _, after := range []time.Duration{0, time.Millisecond, 100 * time.Millisecond, 400 * time.Millisecond, 900 * time.Millisecond, 1500 * time.Millisecond} {
 		for name, end := range map[string]func(c *Client, p *peer){
@@ -338,7 +338,7 @@ func TestDepartureIsCutShort(t *testing.T) {
 	}
 }
 
-// A call that is not answered puts the change off, and others wait for it no longer than a moment.
+// An unanswered call postpones the migration, and new calls are held back only briefly.
 func TestAnUnansweredCallPutsTheChangeOff(t *testing.T) {
 	inTown(t, func(t *testing.T, w *town) {
 		first := w.gateway("gateway-1")
@@ -359,7 +359,7 @@ func TestAnUnansweredCallPutsTheChangeOff(t *testing.T) {
 			t.Errorf("the other call waited for %v", took)
 		}
 		slow.answer(wirepb.Code_BUSY, nil)
-		slow = <-first.calls // once more: what has been begun goes on until it is definite
+		slow = <-first.calls // a call that was already sent is retried until its answer is definite
 		second.quiet()
 		slow.answer(wirepb.Code_OK, nil)
 		<-second.conns
@@ -367,7 +367,7 @@ func TestAnUnansweredCallPutsTheChangeOff(t *testing.T) {
 	})
 }
 
-// A client may log in where the end has been announced, and may have to go on twice.
+// A client may log in at a gateway that has already announced its shutdown, and may have to migrate twice.
 func TestOneDepartureAfterAnother(t *testing.T) {
 	inTown(t, func(t *testing.T, w *town) {
 		first := w.gateway("gateway-1", leaves(2000))
@@ -376,7 +376,7 @@ func TestOneDepartureAfterAnother(t *testing.T) {
 		<-first.conns
 		second := w.gateway("gateway-2", leaves(3000))
 		p := <-second.conns
-		p.goingAway(100_000) // it says so once
+		p.goingAway(100_000) // a second GoingAway does not postpone the migration
 		third := w.gateway("gateway-3")
 		began := time.Now()
 		<-third.conns
@@ -387,7 +387,7 @@ func TestOneDepartureAfterAnother(t *testing.T) {
 	})
 }
 
-// TestNothingIsToldTwice: what the old gateway still sends after another one has taken over comes from that one too.
+// Messages from the old gateway are ignored once another has taken over, because the new gateway sends them too.
 func TestNothingIsToldTwice(t *testing.T) {
 	told := 0
 	c := &conn{received: func(*wirepb.Envelope) { told++ }}

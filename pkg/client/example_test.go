@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A player made of code: he sits down with three bots and answers as a strong one of them would. It is the counterpart of
+// A bot client: it joins a table with three built-in bots and plays the moves of the strong one. It is the counterpart of
 // gateway/web/kit/bot.ts.
 func Example_bot() {
 	ctx := context.Background()
@@ -20,8 +20,8 @@ func Example_bot() {
 		log.Fatal(err)
 	}
 	c, err := client.Dial(ctx, client.Config{
-		Addr: "127.0.0.1:7700", Name: "Li", // a bot of yours has its name here, and its key as the Password
-		Games: func(name string) game.Game { // whose views the client keeps
+		Addr: "127.0.0.1:7700", Name: "Li", // for a bot account, put its name here and its key in Password
+		Games: func(name string) game.Game { // the games for which the client maintains a view
 			if name == mahjong.Name() {
 				return mahjong
 			}
@@ -54,7 +54,7 @@ func Example_bot() {
 				log.Fatal(err)
 			}
 			if _, err := table.Move(ctx, e.Number, move); err != nil {
-				log.Println(err) // such as PROMPT_GONE: the time was over
+				log.Println(err) // such as PROMPT_GONE: the deadline had passed
 			}
 		}
 		if end := e.Event.GetHandEnded(); end != nil {

@@ -22,14 +22,14 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type gateway struct {
 	t     *testing.T
 	name  string
-	away  uint32 // what it says of going away behind each Welcome, in milliseconds; 0 = nothing
+	away  uint32 // deadline in the GoingAway that follows each Welcome, in ms; 0 = send no GoingAway
 	ln    net.Listener
-	conns chan *peer // logged in
+	conns chan *peer // receives each client that has logged in
 	calls chan call
 
 	mu    sync.Mutex
 	login func(*wirepb.Call) *wirepb.Reply // nil = accept; if it returns nil the connection breaks
-	clock func() time.Time                 // told to who pings; nil = none is
+	clock func() time.Time                 // the time to report in a Pong; nil = report none
 	deaf  bool                             // pings stay unanswered
 	epoch uint64
 }
@@ -40,7 +40,7 @@ type peer struct {
 	conn  net.Conn
 	mu    sync.Mutex
 	login *wirepb.Call
-	pings *atomic.Uint64 // counts them if set
+	pings *atomic.Uint64 // counts the client's pings; may be nil
 }
 
 type call struct {
@@ -187,7 +187,7 @@ func (c call) answer(code wirepb.Code, m proto.Message) {
 	c.from.send(&wirepb.Envelope{Body: &wirepb.Envelope_Reply{Reply: r}})
 }
 
-// next is the next call, which must be of the method; its request is read into m.
+// next waits for the next call, checks its method, and decodes its request into m.
 func (g *gateway) next(method string, m proto.Message) call {
 	g.t.Helper()
 	c := receive(g.t, g.calls)

@@ -50,7 +50,7 @@ func TestAnUndecodableEventIsSkippedOrEndsTheTable(t *testing.T) {
 				t.Fatalf("got %v, want BAD_FRAME", err)
 			}
 			listed := async(func() (*wirepb.MatchListReply, error) { return c.Matches(ctx) })
-			g.next("match.list", new(wirepb.MatchListRequest)).answer(wirepb.Code_OK, nil) // and no attach
+			g.next("match.list", new(wirepb.MatchListRequest)).answer(wirepb.Code_OK, nil) // no table.attach precedes this call
 			if err := receive(t, listed).err; err != nil {
 				t.Errorf("the session does not continue: %v", err)
 			}

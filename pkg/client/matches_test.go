@@ -89,7 +89,7 @@ func TestOpenMatchFollowsARestore(t *testing.T) {
 	}
 }
 
-// The start closes the room, so its repetition cannot tell whether the first attempt or something else has closed it.
+// Starting a match closes its room, so a retry cannot tell whether the first attempt or something else has closed the room.
 func TestARoomStartInDoubtIsNotRejected(t *testing.T) {
 	g := startGateway(t)
 	c, conn := g.dial(nil)

@@ -45,7 +45,7 @@ func TestATicketThatIsGone(t *testing.T) {
 	tellMatched(t, c, conn, table)
 }
 
-// Whoever waits hears how far the ticket has come, until there is a table.
+// A waiting caller receives its ticket's progress reports until it is matched to a table.
 func TestWaitProgress(t *testing.T) {
 	g := startGateway(t)
 	c, conn := g.dial(nil)
@@ -65,7 +65,7 @@ func TestWaitProgress(t *testing.T) {
 	var seen *wirepb.Progress
 	for people := uint32(1); people <= 3; people++ {
 		waiting := async(func() (*wirepb.Progress, error) { return c.WaitProgress(testContext(t), seen) })
-		tell(2, 9) // of another ticket
+		tell(2, 9) // progress of another ticket
 		tell(3, people)
 		r := receive(t, waiting)
 		if r.err != nil || r.value.GetPeople() != people {
@@ -82,7 +82,7 @@ func TestWaitProgress(t *testing.T) {
 	g.next("queue.join", &wirepb.JoinRequest{}).answer(wirepb.Code_OK, &wirepb.JoinReply{Ticket: 4})
 	receive(t, joining)
 	waiting = async(func() (*wirepb.Progress, error) { return c.WaitProgress(testContext(t), nil) })
-	tell(4, 1) // what was said of the ticket before is not told
+	tell(4, 1) // the previous ticket's progress must not be reported
 	if r := receive(t, waiting); r.value.GetTicket() != 4 || r.err != nil {
 		t.Errorf("the next ticket: %v", r)
 	}

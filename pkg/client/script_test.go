@@ -45,9 +45,9 @@ type scripted struct {
 	asks   chan ask
 	lostAt time.Time // when something happened that may have ended the connection
 	conn   net.Conn  // the gateway's end
-	old    net.Conn  // of the connection before
+	old    net.Conn  // the gateway's end of the previous connection
 	idle   bool      // the user does not read
-	told   uint64    // what a gateway's clock said last
+	told   uint64    // the last time that a gateway reported, in Unix ms
 
 	mu      sync.Mutex
 	client  *Client
@@ -56,11 +56,11 @@ type scripted struct {
 	stop    func() // ends reading
 	dialErr error
 	did     vectors.Did
-	ended   bool // told
+	ended   bool // the end of the session has been reported
 	given   map[string]context.CancelFunc
 }
 
-// ask is a Client's wish for a connection.
+// ask is a pending dial by the Client.
 type ask struct {
 	at   time.Time
 	ctx  context.Context
@@ -130,7 +130,7 @@ func (s *scripted) Connect(after time.Duration) error {
 	return nil
 }
 
-// listen takes what the Client sends on one connection.
+// listen reads the frames that the Client sends on one connection.
 func (s *scripted) listen(conn net.Conn) {
 	defer conn.Close()
 	frames := wire.NewReader(conn, 1<<20, 4096)
@@ -150,7 +150,7 @@ func (s *scripted) listen(conn net.Conn) {
 	}
 }
 
-// of is the newest connection, or the one before.
+// of returns the newest connection, or the previous one if old is set.
 func (s *scripted) of(old bool) net.Conn {
 	if old {
 		return s.old
@@ -186,12 +186,12 @@ func (s *scripted) Lose(old bool) {
 func (s *scripted) Do(o *vectors.Op, request proto.Message) {
 	ctx, cancel := context.WithCancel(s.ctx)
 	s.given[o.As] = cancel
-	// later runs what waits for an answer.
+	// later runs a blocking call in the background.
 	later := func(f func() (vectors.Told, error)) {
 		go func() {
 			told, err := f()
 			if ctx.Err() != nil {
-				return // given up, or the script is over
+				return // the call was canceled, or the script is over
 			}
 			told.Answer, told.Code = o.As, codeName(err)
 			s.tell(told)
@@ -249,7 +249,7 @@ func codeName(err error) string {
 	return ""
 }
 
-// sit sits down, and reads unless the user does not.
+// sit attaches to a table, and reads its events unless s.idle is set.
 func (s *scripted) sit(ctx context.Context, id game.TableID) {
 	tab, err := s.client.Attach(ctx, id)
 	if err != nil {
@@ -271,7 +271,7 @@ func (s *scripted) table(o *vectors.Op) *Table {
 	return s.tables[slices.IndexFunc(s.tables, func(t *Table) bool { return uint64(t.ID()) == o.Table })]
 }
 
-// read takes events until stop is called, unless the user does not read. The caller holds mu.
+// read receives events until stop is called. It does nothing if s.idle is set. The caller holds mu.
 func (s *scripted) read(tab *Table) {
 	if s.idle {
 		return
@@ -294,7 +294,7 @@ func (s *scripted) read(tab *Table) {
 	}()
 }
 
-// over tells that a table has ended, unless that is the session's end, or asked for.
+// over reports that a table has ended, unless the session or the script has ended, or the user has left or detached.
 func (s *scripted) over(id game.TableID, err error) {
 	if s.client.Err() == nil && !errors.Is(err, ErrLeft) && !errors.Is(err, ErrDetached) && s.ctx.Err() == nil {
 		s.tell(vectors.Told{Over: uint64(id), Code: codeName(err)})

@@ -88,7 +88,7 @@ func TestMariaDBErrors(t *testing.T) {
 	}
 }
 
-// TestConsulForgets: a new start is empty, at the same address.
+// A Consul agent that restarts at the same address has lost its data.
 func TestConsulForgets(t *testing.T) {
 	dir := t.TempDir()
 	addr := "127.0.0.1:0"
@@ -117,7 +117,7 @@ func TestConsulForgets(t *testing.T) {
 	}
 }
 
-// Whoever binds an address later, or again, finds it free: no connection that is made meanwhile has its port, and nobody else is given it.
+// A reserved address stays free to bind, also repeatedly: no outgoing connection takes its port, and no other Ports can reserve it.
 func TestPorts(t *testing.T) {
 	var mine, others Ports
 	defer mine.Close()
@@ -148,7 +148,7 @@ func TestPorts(t *testing.T) {
 			t.Errorf("%s, which is given up: %v", addr, err)
 		}
 	}
-	if addr, err := mine.Free("192.0.2.1"); err == nil { // nobody's address
+	if addr, err := mine.Free("192.0.2.1"); err == nil { // not an address of this machine
 		t.Errorf("%s", addr)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	_ "github.com/go-sql-driver/mysql" // the driver "mysql"
 )
 
-// MariaDB is a running MariaDB (or MySQL) server. It listens only on a Unix socket in
+// MariaDB is a running MariaDB (or MySQL) server. It is reached over a Unix socket in
 // its directory, so the directory's mode controls access. The user is root, without a
 // password.
 type MariaDB struct {
@@ -25,7 +25,7 @@ const socketFile = "socket"
 const maxSocket = 107
 
 // StartMariaDB runs a server in dir, which it creates and initializes if needed, and
-// returns once the server answers.
+// returns once the server answers. The server opens no TCP port.
 func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	program, install := findMariaDB()
 	if program == "" {

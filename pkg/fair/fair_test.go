@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Values that anybody may have stored must stay valid forever.
+// Players may have stored commitments and seeds, so these outputs must never change.
 func TestGolden(t *testing.T) {
 	var seed [SeedLen]byte
 	for i := range seed {

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/vectors"
 )
 
-// What the tests of clients in other languages read is what this package and the game compute.
+// The test vectors for clients in other languages match what this package and the game compute.
 func TestVectors(t *testing.T) {
 	all, err := vectors.ReadFair("../wire/vectors/fair.json")
 	if err != nil {

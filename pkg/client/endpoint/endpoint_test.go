@@ -67,7 +67,7 @@ func serve(t *testing.T, secure, socket bool, talk func(net.Conn)) (addr, ca str
 		t.Fatal(err)
 	}
 	if secure {
-		web := httptest.NewTLSServer(nil) // has a certificate
+		web := httptest.NewTLSServer(nil) // started for its test certificate
 		defer web.Close()
 		ca = t.TempDir() + "/ca.pem"
 		if err := os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: web.Certificate().Raw}), 0o600); err != nil {
@@ -97,7 +97,7 @@ func serve(t *testing.T, secure, socket bool, talk func(net.Conn)) (addr, ca str
 
 func frame(body string) []byte { return append([]byte{0, 0, 0, byte(len(body))}, body...) }
 
-// readFrame takes what a client has sent, which is short here.
+// readFrame reads a client's WebSocket frame of at most 1 MiB.
 func readFrame(conn net.Conn) (f ws.Frame, err error) {
 	if f.Header, err = ws.ReadHeader(conn); err != nil || f.Header.Length > 1<<20 {
 		return f, errors.Join(err, errors.New("no short frame"))
@@ -164,7 +164,7 @@ func TestTransports(t *testing.T) {
 	}
 }
 
-// A foreign certificate is not accepted, whatever else is said.
+// A certificate from an unknown CA is rejected.
 func TestForeignCertificate(t *testing.T) {
 	addr, _ := serve(t, true, false, func(conn net.Conn) { io.Copy(io.Discard, conn) })
 	d, err := endpoint.New("tls://"+addr, endpoint.Config{})
@@ -177,7 +177,7 @@ func TestForeignCertificate(t *testing.T) {
 	}
 }
 
-// Who stops waiting gets his time back, however far the connection is.
+// Dial returns when its context expires, even during the TLS handshake or the WebSocket upgrade.
 func TestDialEnds(t *testing.T) {
 	for _, scheme := range []string{"tls", "ws"} {
 		addr, _ := serve(t, false, false, func(conn net.Conn) { io.Copy(io.Discard, conn) })
@@ -193,8 +193,8 @@ func TestDialEnds(t *testing.T) {
 	}
 }
 
-// What a server may do and ours does not: fragments, pings in between, everything byte by byte. A deadline that passes
-// loses nothing.
+// Other WebSocket servers may fragment messages, interleave pings and write byte by byte. The client handles that, and a read
+// that times out loses no data.
 func TestSocketFromElsewhere(t *testing.T) {
 	var out bytes.Buffer
 	for _, f := range []ws.Frame{

@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// Of a name's addresses the first one that answers is taken, and a silent one holds nobody up.
+// Dial uses the first of a name's IP addresses that answers, so an unresponsive one does not block it.
 func TestSilentAddress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		begun := time.Now()
 		d := &Dialer{tcp: func(ctx context.Context, addr string) (net.Conn, error) {
-			if addr == "192.0.2.1:7700" { // silent
+			if addr == "192.0.2.1:7700" { // this address never answers
 				<-ctx.Done()
 				return nil, ctx.Err()
 			}

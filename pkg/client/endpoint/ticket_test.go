@@ -11,7 +11,7 @@ import (
 
 // A connection that the server closes during the handshake keeps the ticket; an alert drops it.
 func TestTicketSurvivesShedding(t *testing.T) {
-	web := httptest.NewTLSServer(nil) // has a certificate
+	web := httptest.NewTLSServer(nil) // started for its test certificate
 	defer web.Close()
 	server := &tls.Config{Certificates: web.TLS.Certificates}
 	client := &tls.Config{ServerName: "example.com", RootCAs: x509.NewCertPool(), ClientSessionCache: tls.NewLRUClientSessionCache(1)}

@@ -9,9 +9,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// TestClockIsRightWithinHalfOfATrip: whatever the way there and back takes, in whatever order
-// answers come, and if some never do, the estimate is no further off than half of the round trip
-// that it names.
+// With any latencies, and with reordered or lost Pongs, the estimate is off by at most half of the
+// round trip that RoundTrip reports.
 func TestClockIsRightWithinHalfOfATrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		duration := func(name string, most time.Duration) time.Duration {
@@ -20,10 +19,10 @@ func TestClockIsRightWithinHalfOfATrip(t *testing.T) {
 		ours := time.Unix(rapid.Int64Range(1, 1<<32).Draw(t, "ours"), 0)
 		theirs := time.Unix(rapid.Int64Range(1, 1<<32).Draw(t, "theirs"), 0)
 		var c Clock
-		var on time.Duration // since the beginning, by either clock
+		var on time.Duration // time elapsed since the start, equal on both clocks
 		type answer struct {
 			p *wirepb.Pong
-			d time.Duration // when it is here
+			d time.Duration // when the Pong arrives
 		}
 		var under []answer
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
@@ -50,7 +49,7 @@ func TestClockIsRightWithinHalfOfATrip(t *testing.T) {
 			if ok != known {
 				t.Fatalf("known %v, but a time %v", known, ok)
 			}
-			// Two truncations to milliseconds, in the same direction or only one of them.
+			// Allow 1 ms more, because the gateway's times are truncated to milliseconds.
 			if off := at.Sub(ours.Add(when)).Abs(); ok && off > took/2+time.Millisecond {
 				t.Fatalf("%v off, with a round trip of %v", off, took)
 			}
@@ -79,13 +78,13 @@ func TestClockBelievesTheShortestOfTheLast(t *testing.T) {
 		t.Fatalf("%v is told as %v", now, at)
 	}
 	now = now.Add(time.Second)
-	exchange(&c, now, 100*ms, 0, now.Add(100*ms)) // the short one is too long ago
+	exchange(&c, now, 100*ms, 0, now.Add(100*ms)) // evicts the fastest exchange from the window
 	if took, _ := c.RoundTrip(); took != 100*ms {
 		t.Fatalf("a round trip of %v", took)
 	}
 }
 
-// A clock that was set, or a process that slept, makes the past worthless.
+// When a clock is stepped or the process was suspended, the earlier exchanges are discarded.
 func TestClockFollowsAStep(t *testing.T) {
 	for name, step := range map[string]time.Duration{"forward": time.Second, "back": -time.Second, "far": 1000 * time.Hour} {
 		var c Clock
@@ -138,7 +137,7 @@ func TestClockHearsNoNonsense(t *testing.T) {
 			t.Errorf("%d is %v", ms, at)
 		}
 	}
-	exchange(&c, now, 0, 0, time.UnixMilli(maxTime)) // far off, but a clock all the same
+	exchange(&c, now, 0, 0, time.UnixMilli(maxTime)) // the latest time that is still accepted
 	if at, ok := c.Local(maxTime); !ok || !at.Equal(now) {
 		t.Errorf("the last time is %v", at)
 	}

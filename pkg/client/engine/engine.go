@@ -4,7 +4,7 @@
 //
 //	e := engine.New(engine.Config{MaxEvents: 1024})
 //	e.Up(login)                    // logged in over a new connection
-//	e.Table(id).Move(request, done)
+//	e.Use(id, owner).Move(request, done)
 //	out := e.Take()                // after each call: send out.Calls, set out.Timers, run out.Done
 //
 // The owner of an Engine (package client, or a simulation) calls one method at a time. The
@@ -35,7 +35,7 @@ type Config struct {
 	Register  bool   // create the account if it does not exist
 	Guest     string // token of the guest who becomes that account; empty = a new player
 	IDToken   string // ID token from the cluster's OIDC provider; replaces Password
-	Token     string // resumes the session of a player; empty = a new guest
+	Token     string // resumes the session of a player; empty = log in with the fields above
 	Device    uint64 // a random id of this running client; 0 = the cluster cannot order its login attempts
 	MaxEvents int    // maximum events that a table buffers for Receive; further ones are dropped and fetched again
 }

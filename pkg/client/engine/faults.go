@@ -11,7 +11,7 @@ import (
 const (
 	// After snapshotAfter faults the table's next event is skipped by a snapshot, and after giveUpAfter the table ends.
 	snapshotAfter, giveUpAfter = 2, 4
-	// beyondStream is a last event for which an attach yields a snapshot.
+	// beyondStream is an event number past the end of any stream. Attaching with it as the last event yields a snapshot.
 	beyondStream = 1 << 63
 	// The pause before a reconnect doubles with each fault, up to longestFaultPause.
 	firstFaultPause, longestFaultPause = 50 * time.Millisecond, 5 * time.Second

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// sent are the calls since the last time, which must be of these methods.
+// sent returns the Engine's new calls, and checks that they have these methods.
 func (r *rig) sent(methods ...string) []*wirepb.Call {
 	r.t.Helper()
 	var calls []*wirepb.Call
@@ -48,7 +48,7 @@ func (r *rig) quiet(want bool) {
 	}
 }
 
-// What has been sent goes on until it is definite; what has not, waits.
+// During Hold, a request that was sent is retried until its answer is definite, and unsent requests wait.
 func TestHold(t *testing.T) {
 	r := newRig(t)
 	tab := r.sit()
@@ -80,7 +80,7 @@ func TestHold(t *testing.T) {
 	}
 }
 
-// Whatever was to be done meanwhile is done when nothing comes of it.
+// Release performs the work that was deferred during Hold.
 func TestRelease(t *testing.T) {
 	r := newRig(t)
 	tab := r.sit()
@@ -112,8 +112,7 @@ func TestRelease(t *testing.T) {
 	r.sent()
 }
 
-// A connection that is lost, or replaced too early, holds nothing any more, and what was sent over it
-// is in doubt.
+// Hold ends when the connection is lost or replaced early, and the calls in flight then have an unknown outcome.
 func TestHoldEndsWithTheConnection(t *testing.T) {
 	for name, end := range map[string]func(r *rig){
 		"lost":     func(r *rig) { r.Down(nil); r.Up(&wirepb.LoginReply{Player: 7, Epoch: 2}) },
@@ -140,7 +139,7 @@ func TestHoldEndsWithTheConnection(t *testing.T) {
 	r.sent("queue.list")
 }
 
-// Who is told that he asks too often waits before he asks again, also the first time.
+// After TOO_OFTEN the client pauses even before its first retry.
 func TestTooOften(t *testing.T) {
 	r := newRig(t)
 	r.Repeat("queue.list", 0, nil, nil, func(error) {})

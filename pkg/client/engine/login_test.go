@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An account is logged in by its password once, and by its token from then on; who is refused does not try again.
+// An account logs in with its password once, and with its token from then on. A rejected login is not retried.
 func TestLoginByPassword(t *testing.T) {
 	for register, first := range map[bool]string{false: "auth.login", true: "auth.register"} {
 		e := New(Config{Name: "Ann", Password: "correct horse", Register: register})

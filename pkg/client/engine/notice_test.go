@@ -28,7 +28,7 @@ func (e *Engine) hears(n *wirepb.Notice) {
 	e.Push(&wirepb.Push{Kind: wirepb.Push_NOTICE, Payload: payload})
 }
 
-// The news of a table go to its user, if it has one.
+// Notices about a table are passed on only if the table is in use.
 func TestNewsOfTables(t *testing.T) {
 	r := newRig(t)
 	other := game.MakeTableID(2, 2)
@@ -47,7 +47,7 @@ func TestNewsOfTables(t *testing.T) {
 	}
 	attach()
 	told()
-	r.hears(waiting(table, true)) // nobody was told to wait
+	r.hears(waiting(table, true)) // ignored, because no wait has been announced
 	r.hears(waiting(other, false))
 	r.hears(moving(other))
 	told()
@@ -57,7 +57,7 @@ func TestNewsOfTables(t *testing.T) {
 	r.hears(waiting(table, true))
 	told(moving(table), waiting(table, false), waiting(table, true))
 
-	// Another gateway does not know what this one has told.
+	// A new gateway does not know of the wait that the old one announced, so the Engine ends it.
 	r.hears(waiting(table, false))
 	told(waiting(table, false))
 	r.Down(nil)
@@ -70,8 +70,8 @@ func TestNewsOfTables(t *testing.T) {
 	told()
 }
 
-// TestWaitingIsToldInTurns: whatever gateways say, through however many connections, a user is told to
-// wait and that it is over in turns, and that it is over once the table is attached anew.
+// Whatever the gateways send, and across reconnects, the user's Waiting notices alternate between start and end.
+// A successful attach ends the wait.
 func TestWaitingIsToldInTurns(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		e := New(Config{MaxEvents: 8})

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// What is said of another ticket than the one that is held is forgotten, whenever it comes.
+// Progress for any ticket but the current one is ignored, whenever it arrives.
 func TestProgressOfAnotherTicket(t *testing.T) {
 	e := engine.New(engine.Config{})
 	e.Up(&wirepb.LoginReply{Player: 7, Token: "t", Epoch: 1, Ticket: 3})
@@ -37,7 +37,7 @@ func TestProgressOfAnotherTicket(t *testing.T) {
 	}
 }
 
-// Who comes back and has lost his ticket learns why, if that is said of this ticket.
+// A client that finds its ticket gone after a reconnect learns why, if the login reply's Unqueued names that ticket.
 func TestWhyATicketIsGone(t *testing.T) {
 	for name, c := range map[string]struct {
 		said *wirepb.Unqueued

@@ -17,7 +17,7 @@ type Request struct {
 	e       *Engine
 	method  string
 	table   game.TableID
-	payload func() ([]byte, error) // for the next attempt
+	payload func() ([]byte, error) // builds the payload of the next attempt
 	ready   func() (bool, error)   // whether to send now; an error ends the request
 	resp    proto.Message          // receives the reply; nil = discard it
 	once    bool                   // no retries: the first answer counts, even if it is not definite

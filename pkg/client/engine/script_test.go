@@ -25,7 +25,7 @@ func TestScripts(t *testing.T) {
 	}
 	for _, s := range scripts {
 		if slices.Contains(s.Needs, "heartbeat") || slices.Contains(s.Needs, "leaves") {
-			continue // package client does that, and plays it
+			continue // package client implements these features, and runs their scripts
 		}
 		t.Run(s.Name, func(t *testing.T) { s.Play(t, newScripted(t, s.Start)) })
 	}
@@ -38,12 +38,12 @@ type scripted struct {
 	did    vectors.Did
 	stage  stage
 	ended  bool
-	wait   time.Duration // before the next connection, at least
+	wait   time.Duration // minimum wait before the next connection
 	now    time.Duration
 	timers []timer
 
 	asked  map[string]*engine.Request // by Op.As
-	tables []*engine.Table            // that are not over; the current one is last
+	tables []*engine.Table            // tables that have not ended; the current one is last
 	idle   bool                       // the user does not read
 }
 
@@ -199,7 +199,7 @@ func (c *scripted) drop(t *engine.Table) {
 	c.tables = slices.DeleteFunc(slices.Clone(c.tables), func(o *engine.Table) bool { return o == t })
 }
 
-// read takes what can be read now.
+// read receives the buffered events of all tables.
 func (c *scripted) read() {
 	for _, t := range c.tables {
 		c.readAt(t)
@@ -223,7 +223,7 @@ func (c *scripted) readAt(t *engine.Table) {
 	}
 }
 
-// settle carries out what the Engine wants.
+// settle processes the Engine's Output.
 func (c *scripted) settle() {
 	for {
 		out := c.engine.Take()

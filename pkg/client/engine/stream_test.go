@@ -38,12 +38,12 @@ func (r *rig) answer(c *wirepb.Call, code wirepb.Code, m proto.Message) {
 	r.Reply(reply)
 }
 
-// event lets an event arrive.
+// event pushes event number n to the Engine.
 func (r *rig) event(n uint64) {
 	r.Push(&wirepb.Push{Kind: wirepb.Push_EVENT, Table: uint64(table), Number: n})
 }
 
-// read takes all that can be received now.
+// read receives all buffered events, and returns their numbers.
 func (r *rig) read(tab *Table) (numbers []uint64) {
 	r.t.Helper()
 	for {
@@ -58,14 +58,14 @@ func (r *rig) read(tab *Table) (numbers []uint64) {
 	}
 }
 
-// Whatever the way does to a stream (events before the answer, doubled, dropped, connections that
-// break), a reader receives each event once, in order, and in the end all of them.
+// A reader eventually receives every event once and in order, even if events precede the attach reply,
+// are duplicated or dropped, or connections break.
 func TestStreamArrivesWhole(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		r := newRig(t)
 		tab := r.Use(table, nobody{})
-		var told, received uint64 // by the server, by the reader
-		var onWay []func()        // to the client, in order
+		var told, received uint64 // events that the server has produced, and that the reader has received
+		var onWay []func()        // messages in flight to the client, in order
 		attached := false
 		up := true
 		read := func() {
@@ -124,7 +124,7 @@ func TestStreamArrivesWhole(t *testing.T) {
 				deliver(rapid.IntRange(1, 6).Draw(rt, "arrive"))
 			case 6:
 				read()
-			case 7: // once more, or of a stream from before
+			case 7: // a duplicate, or an event from an earlier stream
 				if up && told > 0 {
 					n := rapid.Uint64Range(1, told).Draw(rt, "again")
 					onWay = append(onWay, func() { r.event(n) })
@@ -161,7 +161,7 @@ func TestStreamArrivesWhole(t *testing.T) {
 			if received == told && len(onWay) == 0 {
 				break
 			}
-			if attached && len(onWay) == 0 && received < told { // a lost one shows at the next
+			if attached && len(onWay) == 0 && received < told { // a lost event is noticed only when the next one arrives
 				told++
 				n := told
 				onWay = append(onWay, func() { r.event(n) })

@@ -38,7 +38,7 @@ type Table struct {
 
 	seat       int  // see Seat
 	newestSeat int  // the seat as of event number last
-	reseats    bool // the stream has had a Seating
+	reseats    bool // a Seating has arrived, so events rather than attach replies determine the seat
 }
 
 // Owner is woken when there is something to receive.
@@ -163,7 +163,7 @@ func (t *Table) push(p *wirepb.Push) {
 		e.stats.Duplicates++
 		return
 	case p.Kind == wirepb.Push_EVENT && p.Number > t.last+1 && t.pending == e.gen:
-		return // from the stream before the attach in flight
+		return // the event belongs to the old stream, which the attach in flight replaces
 	case p.Kind == wirepb.Push_EVENT && p.Number > t.last+1:
 		e.stats.Gaps++
 		t.behind = true

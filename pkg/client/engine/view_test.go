@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// told is a game whose view is what was told.
+// told is a fake game whose view records the events that it has received.
 type told struct{ game.Game }
 
 type teller struct{ seen string }

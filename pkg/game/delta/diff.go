@@ -33,7 +33,7 @@ type matcher struct {
 	shift int     // reduces a hash to the size of index
 
 	anchor int  // distance of the last copy of at least probe bytes
-	misses uint // shorter copies since then
+	misses uint // number of shorter copies since anchor was set
 	effort int  // bytes that searches may still scan
 }
 

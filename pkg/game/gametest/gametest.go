@@ -146,7 +146,7 @@ func iterations(few, many int) int {
 	return max(few/raceFactor, min(few, 2))
 }
 
-// each runs check for the numbers below count, on all cores, and returns the error of the lowest number.
+// each runs check for the numbers below count, on all cores, and returns the error of the lowest number that fails.
 func each(count int, check func(n int) error) error {
 	var next, failed atomic.Int64
 	failed.Store(int64(count))
