@@ -14,7 +14,7 @@ var ErrLinked = errors.New("game: the subject or the account is already linked")
 // ExternalLogin is a user of an OIDC provider.
 type ExternalLogin struct{ Issuer, Subject string }
 
-// TokenTimes is the age of an ID token, by its provider's clock. A time that the token does not state is the Unix epoch.
+// TokenTimes holds the timestamps of an ID token, by its provider's clock. A time that the token does not state is the Unix epoch.
 type TokenTimes struct {
 	Issued        time.Time `json:",omitzero"`
 	Authenticated time.Time `json:",omitzero"` // when the user last entered credentials
@@ -58,7 +58,7 @@ type Webhook struct {
 	ID       string // the same for every delivery
 	Type     string
 	Table    TableID
-	Result   WebhookResult // for RoundVoided, only the fields about the ending
+	Result   WebhookResult // for RoundVoided, only BackendKey and the fields about the ending
 	View     []byte        // the final public view; only Rounds.RoundEvent reads it
 	Created  time.Time
 	State    WebhookState
@@ -80,11 +80,11 @@ type WebhookResult struct {
 	Players           []PlayerID // by seat; 0 = a bot
 	Scores            []int64    // by seat; for RoundEnded, the totals
 	Places            []int      `json:",omitempty"` // set in RoundEnded events; as in HandResult
-	Teams             []int      `json:",omitempty"` // set in events of all types; as in HandResult
+	Teams             []int      `json:",omitempty"` // set in HandSettled and RoundEnded events; as in HandResult
 
 	BackendKey string `json:",omitempty"`
 	Ending     string `json:",omitempty"` // how the round ended: played, timeout, resignation or voided
-	Reason     string `json:",omitempty"` // why the round was voided
+	Reason     string `json:",omitempty"` // why the round was voided, or in PlayerLeft why the player left
 	ViewFormat string `json:",omitempty"` // format of Webhook.View: ViewJSON or ViewBinary; "" = there is no view
 	Drawn      bool   `json:",omitempty"` // as in HandResult
 	Aborted    bool   `json:",omitempty"` // as in VoidedRound
@@ -155,7 +155,8 @@ type Webhooks interface {
 	RecordWebhooks(ctx context.Context, now time.Time, attempts []Webhook) error
 	// WebhookBacklog counts the pending and the dropped events.
 	WebhookBacklog(context.Context) (WebhookBacklog, error)
-	// DropWebhooks marks up to n of the oldest pending events as dropped, TurnStarted events before all others; it may do so in batches.
+	// DropWebhooks marks up to n of the oldest pending events as dropped; it may do so in batches. Events about turns, draw offers and
+	// challenges are dropped before all others.
 	DropWebhooks(ctx context.Context, now time.Time, n int) (dropped int, err error)
 	// ExpireWebhooks deletes a batch of events that were delivered, dropped or kept before the given time, or that
 	// are more than keep numbers behind the newest. It never deletes a pending event.

@@ -39,7 +39,7 @@ type BucketKey struct {
 // Object is a named object in a bucket. It may also be an upload in progress, or a removed object.
 type Object struct {
 	ID, Bucket uint64
-	Upload     uint64 // id of the upload in progress; 0 = the object is complete
+	Upload     uint64 // id of the upload in progress, also set once the object is removed; 0 = the object is published
 	Name       string
 	Size       int64
 	Tag        string            // the ETag
@@ -97,9 +97,9 @@ type Buckets interface {
 	// OpenWithin starts the upload of an object of o.Size bytes, which expires at o.Ends. It fails with ErrAllowance, or with ErrQuota
 	// if the bucket has no room for it now.
 	OpenWithin(ctx context.Context, o Object, most Allowance) (Object, error)
-	// OpenedUpload returns an upload in progress, or ErrNotFound.
+	// OpenedUpload returns a multipart upload in progress, or ErrNotFound.
 	OpenedUpload(ctx context.Context, bucket, upload uint64) (Object, error)
-	// OpenedUploads lists up to limit uploads in progress with ids above after, in order of Upload.
+	// OpenedUploads lists up to limit multipart uploads in progress with ids above after, in order of Upload.
 	OpenedUploads(ctx context.Context, bucket uint64, prefix string, after uint64, limit int) ([]Object, error)
 	// Reserve records a piece that is about to be written. It also creates the part and the object if they do not exist yet; these
 	// expire at o.Ends. It fails with ErrQuota if there is no room, and with ErrNotFound if the object has been removed meanwhile.

@@ -27,7 +27,7 @@ type Links interface {
 	Unshare(ctx context.Context, player PlayerID, token string) error
 	// Hide sets whether the player's name is omitted from hands that others share.
 	Hide(ctx context.Context, player PlayerID, hide bool) error
-	// Hidden returns which of the players hide their names.
+	// Hidden returns those of the players whose names are omitted from shared hands.
 	Hidden(ctx context.Context, players []PlayerID) ([]PlayerID, error)
 	// Called returns the current names in a hand's scores. Use these: the hand's record still has the names of deleted accounts.
 	Called(ctx context.Context, key HandKey) (map[PlayerID]string, error)

@@ -6,9 +6,10 @@ import (
 	"time"
 )
 
-// The kinds of data that a store deletes once they expire. Deleting them changes no points or ratings, which are stored separately.
+// The kinds of data that a store deletes once they expire. Except for OldGuests, deleting them changes no points or ratings, which are
+// stored separately.
 const (
-	OldGuests        = "guests"        // standing, refills and friends of guests that have won or lost nothing since the cutoff
+	OldGuests        = "guests"        // standing, refills, friends and other data of guests that have been inactive since the cutoff
 	OldArchives      = "archives"      // records of hands
 	OldHands         = "hands"         // entries in players' histories, with their archives
 	OldDailies       = "dailies"       // attempts at the daily hand

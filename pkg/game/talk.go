@@ -7,16 +7,16 @@ import (
 )
 
 var (
-	// ErrMuted means that an operator has muted the player.
+	// ErrMuted means that an operator has muted or banned the player.
 	ErrMuted = errors.New("game: the player is muted")
 	// ErrFull means that the player has reached the limit on friends or on blocked players.
 	ErrFull = errors.New("game: there is no room for more")
 )
 
-// Line is a chat message, in the lobby or to another player.
+// Line is a chat message, such as one in the lobby or to another player.
 type Line struct {
 	Number uint64   // consecutive within its conversation, from 1; assigned by the store
-	To     PlayerID // 0 = the lobby
+	To     PlayerID // the recipient of a private message; otherwise 0
 	Player PlayerID
 	Name   string
 	Text   string
@@ -37,10 +37,10 @@ type Talk struct {
 // Implementations are safe for concurrent use.
 type Talks interface {
 	// Say stores lobby messages atomically, and returns them with their numbers. A message with the same player, key and conversation as
-	// a stored one is a retry, and returns the stored one. Messages of muted players get no number.
+	// a stored one is a retry, and returns the stored one. Messages of muted or banned players get no number.
 	Say(context.Context, []Line) ([]Line, error)
 	// Whisper is Say for one private message. heard is false if the recipient has blocked the sender, and so never sees the message.
-	// It fails with ErrMuted if the sender is muted.
+	// It fails with ErrMuted if the sender is muted or banned.
 	Whisper(context.Context, Line) (said Line, heard bool, err error)
 	// Lines lists up to limit messages that player can see in a private conversation, or in the lobby (with = 0), in order of number.
 	// They are the first ones above after or, if before is not 0, the last ones below before. last is the conversation's newest number.
@@ -48,7 +48,7 @@ type Talks interface {
 	// Said lists up to limit of a player's lobby messages, in an order that the store chooses. from is 0 for the first page, and then
 	// the previous call's next. next is 0 at the end.
 	Said(ctx context.Context, player PlayerID, from uint64, limit int) (lines []Line, next uint64, err error)
-	// Talks lists up to limit of a player's conversations, newest first, starting after behind unless that is the zero Talk.
+	// Talks lists up to limit of a player's conversations, newest first. behind is the last one of the previous page, or the zero Talk.
 	// Read marks one as read.
 	Talks(ctx context.Context, player PlayerID, behind Talk, limit int) ([]Talk, error)
 	Read(ctx context.Context, player, with PlayerID) error
@@ -95,10 +95,10 @@ type People interface {
 	// Friends lists a player's friends and the requests in both directions, in order of player id.
 	Friends(context.Context, PlayerID) ([]Friendship, error)
 	// Ask sends a friend request to other, or accepts other's request. It returns the resulting state from the player's side, and
-	// whether that is new. If other has blocked the player, the request appears sent, but other never sees it. If the player already
+	// whether other sees a change. If other has blocked the player, the request appears sent, but other never sees it. If the player already
 	// has most friends and requests, the oldest unanswered request is dropped; if there is none, it fails with ErrFull.
 	Ask(ctx context.Context, player, other PlayerID, most int, now time.Time) (state FriendState, fresh bool, err error)
-	// Drop removes any friendship or request between the two.
+	// Drop ends a friendship, or withdraws or declines a request. A declined request still looks open to its sender.
 	Drop(ctx context.Context, player, other PlayerID) error
 	// Block blocks or unblocks other. Blocking ends their friendship, and removes their requests from the player's list. It fails
 	// with ErrFull beyond most blocked players.

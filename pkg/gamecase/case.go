@@ -279,7 +279,7 @@ func (c *Case) encode() ([]byte, error) {
 		if key == "steps" {
 			var lines [][]byte
 			for _, s := range c.Steps {
-				line, _ := utf8json.Marshal(s) // it has been encoded above
+				line, _ := utf8json.Marshal(s) // cannot fail: the whole case was encoded above
 				lines = append(lines, line)
 			}
 			value = fmt.Appendf(nil, "[\n    %s\n  ]", bytes.Join(lines, []byte(",\n    ")))

@@ -92,7 +92,7 @@ func compareStates(actual, expected json.RawMessage) error {
 func decode(text json.RawMessage) (value any) {
 	in := json.NewDecoder(bytes.NewReader(text))
 	in.UseNumber()
-	_ = in.Decode(&value) // it has been validated
+	_ = in.Decode(&value) // text is valid JSON, or empty, which gives nil
 	return value
 }
 
@@ -158,6 +158,6 @@ func show(value any) string {
 	if _, is := value.(absent); is {
 		return "absent"
 	}
-	text, _ := utf8json.Marshal(value) // it has been decoded from JSON
+	text, _ := utf8json.Marshal(value) // cannot fail: it was decoded from JSON
 	return fmt.Sprintf("%.300s", text)
 }

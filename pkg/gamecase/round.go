@@ -16,8 +16,8 @@ const roomHands = 4
 
 // Round keeps what a table remembers from hand to hand. It ends each hand through package ending, and checks the game's results.
 type Round struct {
-	Setup  game.Setup // of the current hand
-	Guests Guests     // of an open table; changes take effect in Reseat
+	Setup  game.Setup // the setup of the current hand
+	Guests Guests     // the players of an open table; changes take effect in Reseat
 
 	scoring      game.Scoring
 	policy       game.Policy

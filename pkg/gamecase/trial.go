@@ -25,7 +25,7 @@ const (
 	careless               // they often time out
 	idle                   // they never move
 	quitting               // one resigns or leaves
-	deserting              // all do, one after the other
+	deserting              // all resign or leave, one after the other
 	drawing                // they agree to a draw
 	aborting               // one aborts the round
 )
@@ -43,7 +43,7 @@ type Trial struct {
 	moves, timeouts, expiries, reseatings int
 	endings                               []game.EndReason // the end reasons seen since the last Summary
 	listedMoves, listedNone, reusedCarry  bool
-	places                                []int // after the previous hand
+	places                                []int // the seats' places after the previous hand
 	forfeitPays                           bool
 }
 
@@ -84,7 +84,7 @@ func (t *Trial) Hand(s game.Setup, n int) error {
 	return err
 }
 
-// Round plays a round until it ends or reaches most hands. It returns their number, and whether the rules have ended it.
+// Round plays up to most hands of a round. It returns the number played, and whether the rules have ended the round.
 func (t *Trial) Round(s game.Setup, most int) (hands int, ended bool, err error) {
 	styles := []style{attentive, careless, attentive}
 	if s.OpenSeats {
@@ -199,7 +199,7 @@ func (t *Trial) play(r *Round, style style, at int) (over bool, err error) {
 			err = fmt.Errorf("panic: %v\n%s", value, debug.Stack())
 		}
 		if err != nil && asked.Reason != "" {
-			text, _ := json.Marshal(asked) // numbers and a constant
+			text, _ := json.Marshal(asked) // cannot fail: it holds only numbers and a constant
 			err = fmt.Errorf("after the ending %s: %w", text, err)
 		}
 	}()
@@ -325,7 +325,7 @@ func (t *Trial) step(r *Round, h Hand, style style) error {
 
 func (t *Trial) noteList(p game.Prompt) {
 	var listed struct{ Moves []json.RawMessage }
-	_ = json.Unmarshal(p.Payload, &listed) // the hand has encoded it
+	_ = json.Unmarshal(p.Payload, &listed) // the hand's own payload is valid JSON
 	t.listedMoves = t.listedMoves || len(listed.Moves) > 0
 	t.listedNone = t.listedNone || len(listed.Moves) == 0
 }

@@ -132,7 +132,7 @@ type hand struct {
 	g       *remote
 	opening []game.Event
 	now     *observation
-	elapsed time.Duration // for the next step
+	elapsed time.Duration // thinking time to send with the next step
 }
 
 func (h *hand) step(method string, seat int, move []byte, late ...int) (game.Step, error) {
@@ -171,7 +171,7 @@ func (h *hand) Conclude(e game.Ending) (game.Conclusion, error) {
 	return r.Conclusion, err
 }
 
-// typed is a typedHand.
+// typed adds the methods of typedHand to a remote hand.
 type typed struct{ *hand }
 
 func (h typed) Elapsed(d time.Duration)                 { h.elapsed = d }

@@ -21,7 +21,7 @@ import (
 )
 
 type request struct {
-	Method string // "Games", or a method of game.Game or game.Hand
+	Method string // "Games", or a method of game.Game, game.Hand or their optional interfaces
 	Game   string
 
 	Setup    *game.Setup `json:",omitempty"`

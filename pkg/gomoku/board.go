@@ -18,7 +18,7 @@ func (s stone) other() stone { return black + white - s }
 type board struct {
 	size   int
 	points []stone
-	placed []int // in order; black begins
+	placed []int // occupied points in the order of play; black begins
 }
 
 func newBoard(size int) *board {

@@ -17,7 +17,7 @@ func TestContract(t *testing.T) {
 	})
 }
 
-// legal is every free point, and to resign.
+// legal returns a move for every free point, and the resignation.
 func legal(_, view, _ []byte, _ *rand.Rand) ([][]byte, error) {
 	var v gomokupb.View
 	if err := proto.Unmarshal(view, &v); err != nil {

@@ -50,7 +50,7 @@ func TestRows(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		rules  string
-		points [][2]int // each time, black completes a row of five with the last move
+		points [][2]int // alternating moves; black plays the first and the last
 		length int      // of the winning row; 0 = the game continues
 	}{
 		{"across", "", [][2]int{{0, 0}, {0, 9}, {1, 0}, {1, 9}, {2, 0}, {2, 9}, {3, 0}, {3, 9}, {4, 0}}, 5},
@@ -141,7 +141,7 @@ func TestThink(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		points [][2]int
-		want   [][2]int // any of them
+		want   [][2]int // the acceptable moves
 	}{
 		{"begins in the middle", nil, [][2]int{{7, 7}}},
 		{"ends a four", [][2]int{{3, 3}, {9, 9}, {4, 3}, {9, 10}, {5, 3}, {9, 11}, {6, 3}, {9, 12}}, [][2]int{{2, 3}, {7, 3}}},

@@ -84,7 +84,7 @@ func (s *Store) register(tx *gorm.DB, a game.Account) error {
 	if inserted.Error != nil {
 		return inserted.Error
 	}
-	var erased int64 // the insert has waited for a deletion in progress
+	var erased int64 // read after the insert, which waits for a concurrent deletion of the account
 	if err := tx.Model(&erasure{}).Where("player = ?", row.Player).Count(&erased).Error; err != nil {
 		return err
 	}

@@ -71,7 +71,7 @@ func (s *Store) NoteAll(ctx context.Context, deeds []game.Deed, keep int) error 
 	return nil
 }
 
-// insertAuditEntries writes its own statement, because gorm's would return the new ids, which costs SQLite as much as the insert.
+// insertAuditEntries uses raw SQL, because gorm's statement would return the new ids, which costs SQLite as much as the insert.
 func insertAuditEntries(tx *gorm.DB, deeds []game.Deed) error {
 	const row = "(?, ?, ?, ?, ?, ?, ?)"
 	var values []any

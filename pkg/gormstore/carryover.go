@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 )
 
-// The marks that hold a Carryover.
+// Names of the rows in the table marks that store a Carryover.
 const (
 	levelMark       = "cluster:level"
 	manualMark      = "cluster:manual_admission" // 1 or 0
@@ -19,7 +19,7 @@ const (
 
 // Carryover is the part of the coordinator's state that a restored cluster begins with.
 type Carryover struct {
-	Level           uint32 // 0 = not saved
+	Level           uint32 // the cluster version; 0 = not saved
 	ManualAdmission bool
 	Revoked         map[string]int64 // the expiry of each revoked certificate in Unix seconds, by serial number
 }
@@ -40,7 +40,7 @@ func (s *Store) SaveCarryover(ctx context.Context, c Carryover) error {
 func (s *Store) Carryover(ctx context.Context) (Carryover, error) {
 	var marks []mark
 	err := s.read(ctx, func(db *gorm.DB) error {
-		return db.Where("name > ? AND name < ?", "cluster:", "cluster;").Find(&marks).Error // the prefix, as a range of the key
+		return db.Where("name > ? AND name < ?", "cluster:", "cluster;").Find(&marks).Error // all names with the prefix "cluster:", because ';' follows ':'
 	})
 	if err != nil {
 		return Carryover{}, fmt.Errorf("gormstore: read the cluster's settings: %w", s.unavailable(err))

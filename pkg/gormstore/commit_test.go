@@ -16,10 +16,10 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// fading is a line to the server that goes silent at a statement: nothing more arrives there, and nobody is told.
+// fading is a connection to the server that silently drops all writes from a given statement on.
 type fading struct {
 	net.Conn
-	at   *atomic.Pointer[string] // taken by the first line that meets it
+	at   *atomic.Pointer[string] // the statement that triggers the fault; cleared by the first connection that sends it
 	gone bool
 }
 
@@ -33,7 +33,7 @@ func (f *fading) Write(p []byte) (int, error) {
 	return f.Conn.Write(p)
 }
 
-// testUnanswered: a call ends although the end of its transaction is never answered, and the next ones work.
+// testUnanswered checks that a call returns even if its COMMIT or ROLLBACK is never answered, and that later calls work.
 func testUnanswered(t *testing.T, dsn string) {
 	var at atomic.Pointer[string]
 	mysqldriver.RegisterDialContext("fading", func(ctx context.Context, socket string) (net.Conn, error) {
@@ -60,7 +60,7 @@ func testUnanswered(t *testing.T, dsn string) {
 		if statement == "ROLLBACK" {
 			hand = void
 		}
-		for at.Store(&statement); at.Load() != nil; { // on a slow machine the time may be up before
+		for at.Store(&statement); at.Load() != nil; { // repeat, because on a slow machine the call may time out before it sends the statement
 			if s.Settle(t.Context(), hand) == nil {
 				t.Fatalf("settled without an answer to %s", statement)
 			}

@@ -59,7 +59,7 @@ func furnishedSQLite(t *testing.T) string {
 	return dsn
 }
 
-// start returns the error that a starting node gets from the database. A renewal must not get around it.
+// start returns the error that a starting node gets from the database. If a node would refuse the database, Renew must fail too.
 func start(t *testing.T, dsn string) error {
 	t.Helper()
 	s := open(t, dsn)

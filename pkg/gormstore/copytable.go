@@ -33,7 +33,7 @@ type tableCopy struct {
 	progress *copyProgress
 	name     string
 	columns  []string
-	types    []string // of the columns in MySQL
+	types    []string // MySQL type of each column
 	key      []string
 	rows     int64
 	packet   int // the target's max_allowed_packet
@@ -288,7 +288,7 @@ func column(ctx context.Context, db *sql.DB, query string, args ...any) (values 
 // copyProgress writes a line for each table, and one every few seconds within a large one.
 type copyProgress struct {
 	out   io.Writer
-	total int64 // rows
+	total int64 // number of rows in all tables to copy
 	steps int64 // two for each row: copying and verifying
 	said  time.Time
 }

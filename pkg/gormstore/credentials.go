@@ -17,7 +17,7 @@ type credentials struct {
 	dsn         string    // without "mysql:"
 	target      [3]string // network, address and database
 	files       []string
-	fingerprint [sha256.Size]byte // of files
+	fingerprint [sha256.Size]byte // hash of the TLS files' content
 }
 
 func loadCredentials(dsn string, dialTimeout time.Duration) (*credentials, error) {
@@ -67,7 +67,7 @@ func (s *Store) reloadCredentials(ctx context.Context, dsnFile string) error {
 	if err != nil {
 		return err
 	}
-	if next.target != current.target { // only a start checks that a database belongs to this cluster
+	if next.target != current.target { // the node checks only at startup that a database belongs to its cluster
 		return errors.New("the DSN names another server or database, which needs a restart")
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.cfg.Pool.Timeout)

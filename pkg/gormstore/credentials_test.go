@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// testRotation replaces the account, with the file ahead of the server, and then the CA file.
+// testRotation rotates the account, changing the DSN file before the server, and then rotates the CA file.
 func testRotation(t *testing.T, server *daemon.MySQL) {
 	dir := t.TempDir()
 	write := func(name, text string) {

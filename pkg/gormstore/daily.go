@@ -77,7 +77,7 @@ func (s *Store) Dealt(ctx context.Context, day int32) (game.Daily, error) {
 func (s *Store) Begin(ctx context.Context, a game.Attempt) (game.Attempt, error) {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if gone, err := s.anyDeleted(tx, a.Player); err != nil || gone {
-			return err // Attempt then finds nothing
+			return err // for a deleted player, the call of Attempt below returns ErrNotFound
 		}
 		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&attempt{Player: int64(a.Player), Day: a.Day, AtMs: a.AtMs, State: a.State}).Error
 	})

@@ -227,7 +227,7 @@ func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, deleted.Error
 }
 
-// expireLogins removes expired logins from accounts that have had no login since.
+// expireLogins removes the logins that began before the cutoff from a batch of accounts.
 func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := page(db, &account{}, e)
 	if err != nil || len(ids) == 0 {

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// childDies makes this test binary delete guests, and die in the midst of it.
+// childDies is the environment variable that makes this test binary delete expired guests, and die during the transaction.
 const childDies = "GORMSTORE_TEST_CHILD_DIES"
 
 func oldGuests(term uint64) game.Expiry {
@@ -36,12 +36,12 @@ func dieWhileDeleting(dsn string) int {
 	if err == nil {
 		s.Expire(ctx, oldGuests(1))
 	}
-	return 2 // it should be dead
+	return 2 // the process should have been killed before this point
 }
 
 func TestKilledWhileDeleting(t *testing.T) { testKilledWhileDeleting(t, sqliteDSN(t)) }
 
-// testKilledWhileDeleting: of a batch whose process was killed nothing has happened, and another one deletes it.
+// testKilledWhileDeleting checks that a batch is rolled back if its process is killed, and that another process can then delete it.
 func testKilledWhileDeleting(t *testing.T, dsn string) {
 	ctx := t.Context()
 	s, db := open(t, dsn), look(t, dsn)

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// recorded makes the server write down what it is asked.
+// recorded turns on the server's general query log.
 func recorded(t *testing.T, db database) {
 	for _, statement := range []string{"SET GLOBAL log_output = 'TABLE'", "SET GLOBAL general_log = 1"} {
 		if _, err := db.Exec(statement); err != nil {
@@ -25,10 +25,10 @@ func recorded(t *testing.T, db database) {
 	}
 }
 
-// literal is what differs between two calls of one method; lists of them count as one.
+// literal matches an SQL literal or placeholder, or a list of them, so that queries can be grouped by their form.
 var literal = regexp.MustCompile(`(-?\b\d+\b|'(?:[^'\\]|\\.|'')*'|\?)(\s*,\s*(-?\b\d+\b|'(?:[^'\\]|\\.|'')*'|\?))*`)
 
-// queries returns what the service's account has asked since recorded, the first few of each form.
+// queries turns off the query log, and returns the service account's logged statements, the first few of each form.
 func queries(t *testing.T, db database) (all []string) {
 	if _, err := db.Exec("SET GLOBAL general_log = 0"); err != nil {
 		t.Fatal(err)
@@ -54,7 +54,7 @@ func crowd(t *testing.T, dsn string) database {
 	}
 	db := look(t, dsn)
 	for name, table := range db.schema(t) {
-		if name == "births" || name == "retention" || name == "dailies" || name == versions { // a row a day is never many
+		if name == "births" || name == "retention" || name == "dailies" || name == versions { // these tables stay small
 			continue
 		}
 		var columns, values []string
@@ -67,7 +67,7 @@ func crowd(t *testing.T, dsn string) database {
 				value = "seq % 2"
 			case !strings.Contains(c.kind, "int") && c.kind != "double":
 				value = "CONCAT('x', seq)"
-			case strings.HasSuffix(c.name, "_ms"): // later than what the suites take for old: they delete a batch at a time
+			case strings.HasSuffix(c.name, "_ms"): // keep the rows newer than the suites' retention cutoffs, because expiry deletes only a batch at a time
 				value = "1800000000000 + seq * 1000"
 			case c.name == "day":
 				value = "20000 + seq % 400"
@@ -85,7 +85,7 @@ func crowd(t *testing.T, dsn string) database {
 
 // testExplain asks the server how it would answer each query of the suites if its tables were large.
 func testExplain(t *testing.T, db database, asked []string) {
-	const most = 2000 // rows that one may look at
+	const most = 2000 // rows that one step of a query's plan may examine
 	explained := 0
 	for _, query := range asked {
 		if verb, _, _ := strings.Cut(query, " "); !slices.Contains([]string{"SELECT", "UPDATE", "DELETE"}, verb) || !strings.Contains(query, "FROM") && verb == "SELECT" {
@@ -95,8 +95,8 @@ func testExplain(t *testing.T, db database, asked []string) {
 			continue
 		}
 		explained++
-		// It is run, since what it expects leaves out that an ordered list is cut: id, select type, table, type, possible keys, key,
-		// its length, ref, rows as expected, as seen…
+		// ANALYZE runs the query, because the estimate alone ignores a LIMIT. Its columns are id, select type, table, type,
+		// possible keys, key, key length, ref, estimated rows, actual rows and so on.
 		for _, step := range db.strings(t, "ANALYZE "+query) {
 			expected, _ := strconv.Atoi(step[8])
 			seen, _ := strconv.ParseFloat(step[9], 64)
@@ -111,7 +111,7 @@ func testExplain(t *testing.T, db database, asked []string) {
 	t.Logf("%d queries, none looks at more than %d of %d rows", explained, most, many)
 }
 
-// testRights finds rights that nodes have and do not use.
+// testRights finds database privileges that nodes have and do not use.
 func testRights(t *testing.T, asked []string) {
 	used := make(map[string]bool)
 	form := regexp.MustCompile("^(INSERT|UPDATE|DELETE)(?: INTO| FROM)? `?([a-z_]+)")
@@ -132,7 +132,7 @@ func testRights(t *testing.T, asked []string) {
 	}
 }
 
-// TestSuitesAskEverything finds methods of Store whose queries no test sends, so that nobody would explain them.
+// TestSuitesAskEverything finds methods of Store that no test calls, whose query plans would go unchecked.
 func TestSuitesAskEverything(t *testing.T) {
 	var tests strings.Builder
 	for _, pattern := range []string{"*_test.go", "../storetest/*.go"} {

@@ -7,7 +7,7 @@ import (
 	"gorm.io/gorm"
 )
 
-// Table shows the tests outside of this package what tables.go says.
+// Table exposes an entry of tables.go to the external test package.
 type Table struct{ Name, Row, Writer, Kept, Service, Reports string }
 
 func Tables() (all []Table) {
@@ -17,7 +17,7 @@ func Tables() (all []Table) {
 	return all
 }
 
-// AfterDelete has f called behind each statement that deletes.
+// AfterDelete registers f to run after each of gorm's delete operations.
 func (s *Store) AfterDelete(f func()) error {
 	return s.db.Callback().Delete().After("gorm:delete").Register("test", func(*gorm.DB) { f() })
 }
@@ -40,7 +40,7 @@ func (s *Store) AfterStatement(f func(query string, args []any)) error {
 // LaterTables lists the tables that each migration after the first release creates.
 var LaterTables = laterTables
 
-// Overload takes every place for clients' queries until the test ends.
+// Overload occupies all connection slots for clients' queries until the test ends.
 func (s *Store) Overload(t *testing.T) {
 	for range cap(s.visitors) {
 		leave, err := s.enter(t.Context(), s.visitors, s.cfg.Pool.Wait)

@@ -57,7 +57,7 @@ func (s *Store) RegisterExternal(ctx context.Context, a game.Account, l game.Ext
 // LinkExternal implements game.ExternalLogins.
 func (s *Store) LinkExternal(ctx context.Context, player game.PlayerID, l game.ExternalLogin) error {
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error {
-		if err := s.lockAccount(tx, player, new(account)); err != nil { // against a concurrent deletion
+		if err := s.lockAccount(tx, player, new(account)); err != nil { // the lock blocks a concurrent deletion of the account
 			return err
 		}
 		return linkExternal(tx, player, l)
@@ -111,7 +111,7 @@ func (s *Store) Subjects(ctx context.Context, issuer string, players []game.Play
 	return subjects, nil
 }
 
-// Issuers lists the issuers that have accounts. The error wraps ErrUnreachable if a later call may succeed.
+// Issuers lists the issuers that have linked accounts or guests. The error wraps ErrUnreachable if a later call may succeed.
 func (s *Store) Issuers(ctx context.Context) (issuers []string, err error) {
 	err = s.read(ctx, func(db *gorm.DB) error {
 		// One index lookup per issuer: DISTINCT may scan all accounts.

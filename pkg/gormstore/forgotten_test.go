@@ -29,7 +29,7 @@ func testRevocations(t *testing.T, s *gormstore.Store) {
 		{Number: 3, Player: 2, Family: 30, All: true, Until: 3000, Ban: token.Ban{EndsUnixMs: token.Indefinite, Restorable: true}},
 		{Number: 4, Player: 2, Until: 3000, Ban: token.Ban{Lift: true}},
 	}
-	for _, batch := range [][]token.Revocation{list[:2], list[2:], list[:2]} { // the last one is a replaced leader's
+	for _, batch := range [][]token.Revocation{list[:2], list[2:], list[:2]} { // the last batch is a late duplicate from a former leader
 		must(t, s.SaveRevocations(ctx, "saved", batch))
 	}
 	must(t, s.RaiseMark(ctx, "other", 9))

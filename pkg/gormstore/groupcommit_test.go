@@ -34,7 +34,7 @@ func handAt(table uint64, hand uint32) game.HandResult {
 	}
 }
 
-// waits returns once so many hands wait for the next transaction.
+// waits blocks until n hands are queued for the next transaction.
 func (s *Store) waits(n int) {
 	for {
 		s.unsettled.mu.Lock()
@@ -47,8 +47,8 @@ func (s *Store) waits(n int) {
 	}
 }
 
-// Hands that wait are settled in one transaction, and each caller hears of his own: who settles again, another result, and a
-// void table harm nobody else.
+// Queued hands are settled as a batch, and each caller gets its own outcome. A duplicate, a conflicting result or a voided
+// table does not fail the other hands.
 func TestSettledTogether(t *testing.T) {
 	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
 	if err := s.Settle(t.Context(), handAt(1, 1)); err != nil {
@@ -105,7 +105,7 @@ func TestSettledTogether(t *testing.T) {
 	}
 }
 
-// If the caller goes who settles for all, the others do it; if one goes who waits, nobody waits for him.
+// If the caller that runs a batch is canceled, another takes over. If a queued caller is canceled, its hand leaves the queue.
 func TestWhoSettlesGoes(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "t.db")
 	s, other := openSettling(t, path), openSettling(t, path)
@@ -135,7 +135,7 @@ func TestWhoSettlesGoes(t *testing.T) {
 	if !errors.Is(left, context.Canceled) || stays != nil {
 		t.Errorf("who left: %v, who stayed: %v", left, stays)
 	}
-	// Whether the first one was in time nobody knows; he may ask again.
+	// The first call may or may not have committed before it was canceled. A retry must succeed either way.
 	if err := s.Settle(t.Context(), handAt(1, 1)); err != nil {
 		t.Errorf("once more: %v (at first: %v)", err, gone)
 	}
@@ -144,7 +144,7 @@ func TestWhoSettlesGoes(t *testing.T) {
 	}
 }
 
-// refuse has the database fail, or panic, when it is to take the archives of these hands.
+// refuse calls bad with the first byte of each archive that is inserted. bad can fail the insert, or panic.
 func refuse(t *testing.T, s *Store, bad func(data byte) error) {
 	t.Helper()
 	err := s.db.Callback().Create().Before("gorm:create").Register("refuse", func(db *gorm.DB) {
@@ -177,7 +177,7 @@ func (s *Store) settleTogether(ctx context.Context, tables ...uint64) []error {
 	return errs
 }
 
-// Who settles with a hand that makes the database panic does not wait for ever.
+// A panic while one hand is stored must not leave the batch's other callers blocked.
 func TestSettledBesideAPanic(t *testing.T) {
 	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
 	refuse(t, s, func(data byte) error {
@@ -193,7 +193,7 @@ func TestSettledBesideAPanic(t *testing.T) {
 	}
 }
 
-// Hands that never can be settled do not keep others from it that come with them again and again.
+// Hands that always fail must not starve the good hands that are retried in the same batches.
 func TestSettledBesideBadOnes(t *testing.T) {
 	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
 	refuse(t, s, func(data byte) error {
@@ -210,7 +210,7 @@ func TestSettledBesideBadOnes(t *testing.T) {
 	t.Error("a good hand never was settled")
 }
 
-// The turn goes to who has waited longest, and so has the least time left. If his deadline ended the transaction, a slow database
+// The caller that runs a batch has waited longest, and so has the least time left. If its deadline aborted the transaction, a slow database
 // with enough callers would never complete one.
 func TestTransactionOutlastsItsCaller(t *testing.T) {
 	s := openSettling(t, filepath.Join(t.TempDir(), "t.db"))
@@ -225,7 +225,7 @@ func TestTransactionOutlastsItsCaller(t *testing.T) {
 	}
 }
 
-// Callers who have gone come again with the same hand. During a long outage the copies must not pile up.
+// A caller that has given up retries with the same hand. During a long outage the copies must not pile up in the queue.
 func TestNoHandWaitsWithoutItsCaller(t *testing.T) {
 	var q queue
 	gone, stays := new(unsettled), new(unsettled)

@@ -45,7 +45,7 @@ func TestHardenedMySQL(t *testing.T) {
 			by := accountsAt(t, pair.URL(longName), "%")
 			t.Run("Switchover", func(t *testing.T) { testSwitchover(t, pair, by[gormstore.Service]) })
 			t.Run("Silent", func(t *testing.T) { testSilentPrimary(t, pair) })
-			pair.Replica.Kill() // it would only cost time
+			pair.Replica.Kill() // the remaining tests need no replica
 			server := pair.Primary
 			t.Run("TLS", func(t *testing.T) { testTLS(t, server) })
 			t.Run("Lock", func(t *testing.T) { testLock(t, server) })
@@ -130,7 +130,7 @@ func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
 			}
 		}
 		must(t, pair.Switchover(t.Context(), fence))
-		time.Sleep(time.Second) // connections to a read-only server expire after that
+		time.Sleep(time.Second) // connections to a read-only server expire after one second
 		settle()
 		for _, s := range stores {
 			if awaitProblem(t, s, ""); s.Stats().Failovers != int64(i+1) {
@@ -140,7 +140,7 @@ func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
 	}
 }
 
-// testSilentPrimary freezes a primary, as a host that has lost power looks, and leaves the replica frozen.
+// testSilentPrimary uses pair.Replica as a primary, and freezes it to simulate a power failure. It leaves that server frozen.
 func testSilentPrimary(t *testing.T, pair *daemon.MySQLPair) {
 	old := pair.Replica
 	must(t, old.Exec(t.Context(), "STOP REPLICA", "SET GLOBAL read_only = OFF"))

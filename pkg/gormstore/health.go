@@ -36,7 +36,7 @@ func refusedAsReadOnly(err error) bool {
 	return errors.Is(err, errReadOnly) || serverSaid(err, 1290, 1792, 1836)
 }
 
-// transient reports whether an error of a MySQL call may pass without a change of configuration or data.
+// transient reports whether an error of a MySQL call may go away without a change of configuration or data.
 func transient(err error) bool {
 	if _, answered := errors.AsType[*mysqldriver.MySQLError](err); answered {
 		return refusedAsReadOnly(err) || serverSaid(err,
@@ -58,7 +58,7 @@ func transient(err error) bool {
 
 // unavailable wraps ErrUnreachable around an error if waiting may help.
 func (s *Store) unavailable(err error) error {
-	if err != nil && s.dialect.shared && transient(err) { // a file's errors may call themselves temporary too
+	if err != nil && s.dialect.shared && transient(err) { // only for MySQL: a file error of SQLite can look like a net.Error too
 		return &unavailableError{err}
 	}
 	return err
@@ -73,11 +73,11 @@ const rejectedFor = 30 * time.Second
 
 // health tracks the state of the database server.
 type health struct {
-	problem   atomic.Value // string
-	migrating atomic.Int32 // migrations may hold all connections
+	problem   atomic.Value // holds a string: the current Stats.Problem
+	migrating atomic.Int32 // number of running migrations; probes pause, because those may hold all connections
 	rejected  atomic.Pointer[rejection]
 
-	stop    context.CancelFunc // nil = nothing is probed
+	stop    context.CancelFunc // stops the goroutines of watch; nil = watch was not called
 	probing sync.WaitGroup
 }
 

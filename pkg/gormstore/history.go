@@ -61,7 +61,7 @@ func (s *Store) handsOfMatches(ctx context.Context, settlements []int64) (ids []
 	return ids, err
 }
 
-// placeIn returns a seat's place in the round that a hand ends; 0 = the hand ends none.
+// placeIn returns a seat's final place in the round; 0 = the hand is not the round's last, or the place is unknown.
 func placeIn(r game.HandResult, seat int) (place uint32) {
 	switch {
 	case !r.Last:

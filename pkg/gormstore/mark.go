@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// mark records the progress of a background task.
+// mark is a named integer, such as the progress of a background task or a cluster setting.
 type mark struct {
 	Name    string `gorm:"primaryKey"`
 	Reached int64

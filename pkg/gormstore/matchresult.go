@@ -112,7 +112,7 @@ func (s *Store) UnseenMatch(ctx context.Context, player game.PlayerID, id game.T
 	return s.matchResult(ctx, player, "s.match_id = ? AND s.unseen = ?", int64(id), true)
 }
 
-// PastMatches lists a player's results, seen or not, newest first and without View. A page follows the match before; 0 = the first page.
+// PastMatches lists a player's results, seen or not, newest first and without View. before is the last match of the previous page, or 0.
 func (s *Store) PastMatches(ctx context.Context, player game.PlayerID, before game.TableID, limit int) ([]game.MatchResult, error) {
 	return s.matchResults(ctx, player, "", func(db *gorm.DB) *gorm.DB {
 		if before != 0 {

@@ -84,7 +84,7 @@ func testMatchChat(t *testing.T, dsn string) {
 	}
 	c.say(c.line(1, 1), 1, 2, 3)
 	c.say(c.line(1, 1), 1)
-	c.say(c.line(2, 1, 2, 3), 2, 3) // both have left the hand
+	c.say(c.line(2, 1, 2, 3), 2, 3) // only players 2 and 3 may receive it, as if both had left the hand
 	must(t, s.Block(ctx, 3, 1, true, 10, now))
 	c.say(c.line(1, 2), 3, 2)
 	c.wantUnread(0, 2, 2)
@@ -166,7 +166,7 @@ func testMatchChat(t *testing.T, dsn string) {
 			t.Errorf("an expired match leaves %v in %s", rows, table)
 		}
 	}
-	other.say(other.line(2, 7), 2, 1, 3) // it is open
+	other.say(other.line(2, 7), 2, 1, 3) // the other match is still open, so its chat has not expired
 }
 
 func TestHistory(t *testing.T) { testHistory(t, sqliteDSN(t)) }
@@ -211,7 +211,7 @@ func testHistory(t *testing.T, dsn string) {
 
 	must(t, errors.Join(s.ReplaceName(ctx, 2, "rude", "player-2", nil), s.Settle(ctx, last)))
 	must(t, s.FinishMatch(ctx, "c", game.MatchResult{Match: c.id, Ended: now, Players: matchPlayers, Outs: []wirepb.Out{exit.Out, 0, 0, 0}}))
-	must(t, s.LeaveMatch(ctx, "c", exit)) // by a replaced leader
+	must(t, s.LeaveMatch(ctx, "c", exit)) // a late write by a former leader
 	wantLeft(nil)
 	ratings, err := s.Ratings(ctx, matchPlayers)
 	must(t, err)

@@ -69,7 +69,7 @@ func testModeration(t *testing.T, dsn string) {
 
 	t.Run("Inbox", func(t *testing.T) {
 		lines := []game.Line{{Number: 70, Player: 3, Name: "Bonny", Text: "hello"}, {Number: 90, Player: 2, Name: "bo_x", Text: "rude"}}
-		for _, number := range []uint64{70, 80} { // the reporter's own message, and none
+		for _, number := range []uint64{70, 80} { // the reporter's own message, and one that does not exist
 			if err := s.ComplainNearby(ctx, game.NearbyComplaint{By: 3, Room: 7, Number: number, Lines: lines}); !errors.Is(err, game.ErrNotFound) {
 				t.Errorf("message %d: %v", number, err)
 			}

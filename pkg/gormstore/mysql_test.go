@@ -39,7 +39,7 @@ func TestMySQL(t *testing.T) {
 		}
 		return server.DSN(name)
 	}
-	// Nodes have the service's account, and so do the suites.
+	// The suites connect with the service account, as nodes do.
 	service := func(t *testing.T) string { return accounts(t, fresh(t))[gormstore.Service] }
 	defer t.Run("Abandoned", abandon(t, fresh(t), fresh(t)))
 	root := look(t, server.DSN(""))
@@ -92,7 +92,7 @@ func accountsAt(t *testing.T, dsn, host string) map[string]string {
 	t.Helper()
 	folder := t.TempDir()
 	admin := open(t, dsn)
-	for range 2 { // again, it changes nothing
+	for range 2 { // the second call must change nothing
 		if err := admin.Accounts(t.Context(), host, folder); err != nil {
 			t.Fatal(err)
 		}
@@ -104,7 +104,7 @@ func accountsAt(t *testing.T, dsn, host string) map[string]string {
 	return all
 }
 
-// testDatabaseAccounts tries what each may not.
+// testDatabaseAccounts checks that each account is denied the statements outside its role.
 func testDatabaseAccounts(t *testing.T, dsn string) {
 	by := accounts(t, dsn)
 	furnish(t, open(t, by[gormstore.Service]))
@@ -135,7 +135,7 @@ func testDatabaseAccounts(t *testing.T, dsn string) {
 	testUpgrade(t, by)
 }
 
-// testUpgrade: the migration's account goes first, and nodes may use what it has made.
+// testUpgrade checks that the service account can use the new tables after the migration account has upgraded the schema.
 func testUpgrade(t *testing.T, by map[string]string) {
 	ctx := t.Context()
 	migration, node := open(t, by[gormstore.Migration]), open(t, by[gormstore.Service])

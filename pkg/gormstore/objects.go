@@ -22,7 +22,7 @@ type object struct {
 	ID             int64 `gorm:"primaryKey;autoIncrement"`
 	Bucket, Upload int64
 	Name           []byte
-	Gone, Parts    bool // Parts: a multipart upload
+	Gone, Parts    bool // Gone: removed; Parts: a multipart upload that has not been published
 	Size           int64
 	Tag            string
 	Headers        []byte

@@ -90,7 +90,7 @@ func lockPair(tx *gorm.DB, one, other game.PlayerID, now int64) (b between, own,
 	low, high := pair(one, other)
 	err = tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "player"}, {Name: "other"}},
-		DoUpdates: clause.Assignments(map[string]any{"state": gorm.Expr("friends.state")}), // only to lock it
+		DoUpdates: clause.Assignments(map[string]any{"state": gorm.Expr("friends.state")}), // a no-op update that locks the row
 	}).Create(&friend{low, high, game.NoFriend, now}).Error
 	if err != nil {
 		return b, 0, 0, err

@@ -84,7 +84,7 @@ func unbounded(query, step string, sorts bool) bool {
 		return true
 	}
 	if strings.Contains(served, "rowid") {
-		served += " id player settlement_id" // the names that it has
+		served += " id player settlement_id" // the columns that are aliases of rowid
 	}
 	columns := strings.FieldsFunc(served, func(r rune) bool { return strings.ContainsRune(" <>=?", r) })
 	_, where, _ := strings.Cut(query, " WHERE ")
@@ -96,7 +96,7 @@ func TestPlanCheckFindsScans(t *testing.T) {
 	var p planner
 	for query, bounded := range map[string]bool{
 		"SELECT * FROM chat_lines WHERE player IN (?) AND say_key IN (?)":                          true,
-		"SELECT * FROM chat_lines WHERE player IN (?) AND say_key IN (?) AND low = ? AND high = ?": false, // from two messages on
+		"SELECT * FROM chat_lines WHERE player IN (?) AND say_key IN (?) AND low = ? AND high = ?": false, // unbounded once the IN lists have two or more values
 		"SELECT * FROM chat_lines WHERE at_ms > ? ORDER BY at_ms LIMIT 9":                          true,
 		"SELECT * FROM chat_lines WHERE at_ms > ? AND emote = ? ORDER BY at_ms LIMIT 9":            false,
 		"SELECT * FROM chat_lines WHERE low = ? AND high = ? ORDER BY text LIMIT 9":                false,
@@ -156,7 +156,7 @@ func (s statement) variants() []statement {
 type planner struct {
 	mu      sync.Mutex
 	db      *sqlite3.Conn
-	checked map[string]bool // by the form of a statement
+	checked map[string]bool // the statement forms that have been checked
 }
 
 var plans = planner{checked: make(map[string]bool)}

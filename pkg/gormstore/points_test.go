@@ -39,7 +39,7 @@ func testPoints(t *testing.T, dsn string) {
 		}
 	}
 	has(7, 51, game.StartPoints)
-	has(7, 5000, game.StartPoints) // more than anybody begins with: no reason for a refill
+	has(7, 5000, game.StartPoints) // no refill, because refills never exceed the starting points
 	plays(-960, false)
 	plays(-999, true)
 	has(7, 40, 40)
@@ -57,7 +57,7 @@ func testPoints(t *testing.T, dsn string) {
 	}
 }
 
-// A hand counts for the day of the place whose people play, not for that of Greenwich.
+// A hand counts for the calendar day in the configured time zone, not in UTC.
 func TestDaysOfAZone(t *testing.T) {
 	dsn := sqliteDSN(t)
 	if err := open(t, dsn).Migrate(t.Context()); err != nil {
@@ -68,7 +68,7 @@ func TestDaysOfAZone(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	evening := time.Date(2026, 12, 22, 20, 0, 0, 0, time.UTC) // it is four in the morning there
+	evening := time.Date(2026, 12, 22, 20, 0, 0, 0, time.UTC) // 04:00 on the next day in the store's time zone
 	err = s.Settle(t.Context(), game.HandResult{
 		Key: game.HandKey{Cluster: "c", Table: game.MakeTableID(1, 1), Hand: 1}, Players: []game.PlayerID{1, 2}, Names: []string{"a", "b"},
 		Scores: []int64{3, -3}, Finished: evening, Mode: "m",

@@ -34,7 +34,7 @@ func TestFullPool(t *testing.T) {
 	})
 }
 
-// testFullPool has look-ups take all that they may: others are told BUSY in time, hands are settled, and afterwards all goes on.
+// testFullPool fills the pool's share for queries. Further ones fail promptly with BUSY, hands are still settled, and the store recovers.
 func testFullPool(t *testing.T, dsn string) {
 	ctx := t.Context()
 	s, err := Open(ctx, Config{DSN: dsn, Pool: Pool{MaxOpen: 4, Wait: 20 * time.Millisecond}})
@@ -93,7 +93,7 @@ func testFullPool(t *testing.T, dsn string) {
 	close(over)
 	holding.Wait()
 
-	// Many at once who hold nothing for long: nobody waits for ever, whatever they do, and no hand is late.
+	// Under many short concurrent calls, some may get BUSY, but none hangs and every hand is settled.
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	for i := range 100 {

@@ -51,7 +51,7 @@ func (p *primary) Connect(ctx context.Context) (driver.Conn, error) {
 	return c, nil
 }
 
-// retire ends a generation, unless another connection has done so.
+// retire invalidates all connections of a generation, unless that has already happened. If demoted is set, it counts a failover.
 func (p *primary) retire(generation int64, demoted bool) {
 	if p.generation.CompareAndSwap(generation, generation+1) && demoted {
 		p.failovers.Add(1)

@@ -26,11 +26,11 @@ func TestDeadlockVictimRunsAgain(t *testing.T) {
 	s.dialect.retryable = mysqlRetryable
 	deadlock := fmt.Errorf("settle: %w", &mysqldriver.MySQLError{Number: 1213, Message: "Deadlock found"})
 	for name, c := range map[string]struct {
-		err   error // of the first tries
-		fails int   // how many
+		err   error // the error of the failing attempts
+		fails int   // number of attempts that fail
 		tries int
 		works bool
-		gone  bool // the caller goes away at the first failure
+		gone  bool // the caller cancels at the first failure
 	}{
 		"no failure":        {nil, 0, 1, true, false},
 		"a victim once":     {deadlock, 1, 2, true, false},
@@ -71,14 +71,14 @@ func TestDeadlockVictimRunsAgain(t *testing.T) {
 		if want := map[bool]int{true: 1}[c.works]; len(rows) != want || want == 1 && rows[0] != tries {
 			t.Errorf("%s: left %v", name, rows)
 		}
-		// Whoever writes next is not kept waiting.
+		// The writer's slot must have been released, or the next write would block.
 		if n := len(s.dialect.writers); n != 0 {
 			t.Fatalf("%s: %d writers are still counted", name, n)
 		}
 	}
 }
 
-// Which database calls what retryable.
+// TestRetryable checks which errors each dialect treats as retryable.
 func TestRetryable(t *testing.T) {
 	victim := &mysqldriver.MySQLError{Number: 1213}
 	if !newMySQL("").retryable(fmt.Errorf("wrapped: %w", victim)) || newMySQL("").retryable(nil) {

@@ -20,7 +20,7 @@ import (
 
 var update = flag.Bool("update", false, "write SCHEMA.md anew")
 
-// column and index are what both databases say of a table.
+// column and index describe a table's schema in a form that fits both SQLite and MySQL.
 type column struct{ name, kind, fallback string }
 
 type index struct {
@@ -33,7 +33,7 @@ type schema map[string]struct {
 	indexes []index // sorted; the primary key is first
 }
 
-// database is one of a server or a file, seen without gorm.
+// database is a MySQL or SQLite database, accessed without gorm.
 type database struct {
 	*sql.DB
 	mysql bool
@@ -59,7 +59,7 @@ func look(t *testing.T, dsn string) database {
 	return database{db, kind == "mysql"}
 }
 
-// strings returns all rows of a query, each as one text.
+// strings returns all rows of a query, with each value as a string.
 func (d database) strings(t *testing.T, query string, args ...any) [][]string {
 	t.Helper()
 	rows, err := d.Query(query, args...)
@@ -131,7 +131,7 @@ func (d database) schema(t *testing.T) schema {
 	return all
 }
 
-// rows returns everything that stands in the tables, but for the list of migrations.
+// rows returns the rows of all tables, except the list of migrations.
 func (d database) rows(t *testing.T) map[string][][]string {
 	all := make(map[string][][]string)
 	for _, name := range d.tables(t) {
@@ -169,7 +169,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	_, dealt := s.Daily(ctx, game.Daily{Day: 20_000, Secret: []byte("s"), Game: "mahjong", Version: 1, Rules: []byte("{}")})
 	_, begun := s.Begin(ctx, game.Attempt{Day: 20_000, Player: 1, State: []byte("s")})
 	if _, err := s.Answer(ctx, game.Attempt{Day: 20_000, Player: 1, Answers: 1, State: []byte("s"), Done: true}); err != nil && !errors.Is(err, game.ErrReplaced) {
-		t.Fatal(err) // it stands already where the rows have outlived a migration
+		t.Fatal(err) // ErrReplaced is tolerated, because the attempt may have survived a migration's rollback
 	}
 	err = errors.Join(err, shared, dealt, begun, s.Hide(ctx, 3, true), said, asked, told, s.Complain(ctx, game.Complaint{By: 2, Number: 1, At: now}))
 	err = errors.Join(err, s.SetBucket(ctx, game.Bucket{Name: "clips", Owner: "films", Made: now}), s.AddBucketKey(ctx, game.BucketKey{Access: "A", Made: now}))
@@ -194,7 +194,7 @@ func furnish(t *testing.T, s *gormstore.Store) {
 	}
 }
 
-// testUpAndDown takes back each migration and makes it again: the schema is what it was, and so are the rows of the tables that stay.
+// testUpAndDown rolls back and reapplies each migration. The schema must be unchanged, and so must the rows of the tables that stay.
 func testUpAndDown(t *testing.T, dsn string) {
 	ctx := t.Context()
 	s, db := open(t, dsn), look(t, dsn)
@@ -250,7 +250,7 @@ func testUpAndDown(t *testing.T, dsn string) {
 
 func TestUpAndDown(t *testing.T) { testUpAndDown(t, sqliteDSN(t)) }
 
-// testReference holds SCHEMA.md, and the SQLite schema, against that of MySQL.
+// testReference compares SCHEMA.md and the SQLite schema with the MySQL schema.
 func testReference(t *testing.T, dsn string) {
 	lite := sqliteDSN(t)
 	if err := errors.Join(open(t, lite).Migrate(t.Context()), open(t, dsn).Migrate(t.Context())); err != nil {

@@ -49,7 +49,7 @@ func (s *Store) AcceptLoss(ctx context.Context, now time.Time) error {
 func (s *Store) Location() string {
 	kind, rest, _ := strings.Cut(s.cfg.DSN, ":")
 	if s.Shared() {
-		c, _ := parseMySQL(rest) // Open has accepted it
+		c, _ := parseMySQL(rest) // cannot fail: Open has already parsed the DSN
 		return fmt.Sprintf("%s://%s/%s", kind, c.Addr, c.DBName)
 	}
 	if path, err := filepath.Abs(rest); err == nil {

@@ -34,7 +34,8 @@ type gain struct {
 	ReachedMs int64 // when it last changed; 0 = it never did
 }
 
-// changedPlayer marks a player whose leaderboard entries are stale. Settlement is the last hand that changed them.
+// changedPlayer marks a player whose leaderboard entries are stale. Settlement is the last hand that changed them, or is 0 or
+// negative after another change, such as a ban.
 type changedPlayer struct {
 	Player     int64 `gorm:"primaryKey;autoIncrement:false"`
 	Settlement int64

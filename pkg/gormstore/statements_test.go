@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm"
 )
 
-// oneConnection is a new database, of which everything is asked on the same connection.
+// oneConnection returns a single connection to the database at path, and a function that lists its cached statements.
 func oneConnection(t *testing.T, path string) (*sql.Conn, func() []*keptStmt) {
 	t.Helper()
 	db, err := openSQLite(path, time.Second, "journal_mode(WAL)")
@@ -24,7 +24,7 @@ func oneConnection(t *testing.T, path string) (*sql.Conn, func() []*keptStmt) {
 	}
 	t.Cleanup(func() {
 		conn.Close()
-		if err := db.Close(); err != nil { // SQLite refuses while a statement is left
+		if err := db.Close(); err != nil { // Close fails if a prepared statement has leaked
 			t.Error(err)
 		}
 	})
@@ -75,7 +75,7 @@ func TestStatementInUseIsNotShared(t *testing.T) {
 	}
 }
 
-// A statement that was left in the midst of its rows, or has failed, would keep its connection at an old state of the database.
+// A cached statement that was only partly read, or has failed, must not pin its connection to an old snapshot of the database.
 func TestKeptStatementSeesWhatOthersWrite(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "db")
 	reader, _ := oneConnection(t, path)

@@ -26,7 +26,7 @@ func (s *Store) RecordStays(ctx context.Context, cluster string, events []game.S
 		if err := s.enqueueStays(tx, cluster, events); err != nil {
 			return err
 		}
-		void, err := s.listed(tx, &voidedTable{}, cluster, table) // after the write, as in Settle
+		void, err := s.listed(tx, &voidedTable{}, cluster, table) // check after the write, as Settle does, to notice a concurrent void
 		if void {
 			return errVoid
 		}

@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 // open returns a handle that lives as long as the test.
 func open(t *testing.T, dsn string) *gormstore.Store {
 	t.Helper()
-	// Writers that come all at once wait for each other as long as a busy machine takes.
+	// Use long timeouts, because concurrent writers wait for each other and the machine may be busy.
 	s, err := gormstore.Open(t.Context(), gormstore.Config{DSN: dsn, Pool: gormstore.Pool{Wait: time.Minute, LockTimeout: time.Minute, Timeout: 2 * time.Minute}})
 	if err != nil {
 		t.Fatal(err)
@@ -57,7 +57,7 @@ func opener(t *testing.T, dsn string) storetest.Opener {
 }
 
 func sqliteDSN(t *testing.T) string {
-	return "sqlite:" + filepath.Join(t.TempDir(), "tea house?50%.db") // no character has a special meaning
+	return "sqlite:" + filepath.Join(t.TempDir(), "tea house?50%.db") // characters that are special in a URL must be taken literally
 }
 
 // migratedSQLite runs the migrations once, and returns a function that gives a test its own copy of the result.
@@ -95,7 +95,7 @@ func TestSQLite(t *testing.T) {
 	})
 }
 
-// A swarm audits a cluster of an earlier release, whose database it must not migrate.
+// The load test (bench/swarm) may audit a cluster of an earlier release, whose database it must not migrate.
 func TestResultsInAReleasedSchema(t *testing.T) {
 	ctx, s, hand := t.Context(), open(t, sqliteDSN(t)), handOf(1)
 	must(t, s.Migrate(ctx))
@@ -115,7 +115,7 @@ func TestResultsInAReleasedSchema(t *testing.T) {
 	}
 }
 
-// testMigrateAtOnce starts the way a cluster does with an empty database.
+// testMigrateAtOnce migrates an empty database concurrently, as the nodes of a new cluster do.
 func testMigrateAtOnce(t *testing.T, dsn string) {
 	start := make(chan struct{})
 	var wg sync.WaitGroup
@@ -198,7 +198,7 @@ func TestDSN(t *testing.T) {
 	for _, dsn := range []string{
 		"", "sqlite:", "postgres://u:" + password + "@h/db", password,
 		"mysql:u:" + password, "mysql:u:" + password + "@tcp(h:1)/%zz", "mysql:u:" + password + "@tcp(h:1)/db?timeout=" + password,
-		"mysql:u:" + password + "@tcp(127.0.0.1:1)/db", // nobody listens
+		"mysql:u:" + password + "@tcp(127.0.0.1:1)/db", // a closed port
 	} {
 		s, err := gormstore.Open(context.Background(), gormstore.Config{DSN: dsn})
 		if err == nil {

@@ -137,7 +137,7 @@ func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool
 	row := chatTalk{Player: low, Other: high, AtMs: lines[0].At.UnixMilli()}
 	err = tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "player"}, {Name: "other"}},
-		DoUpdates: clause.Assignments(map[string]any{"given": gorm.Expr("chat_talks.given")}), // only to lock it
+		DoUpdates: clause.Assignments(map[string]any{"given": gorm.Expr("chat_talks.given")}), // a no-op update that locks the row
 	}).Create(&row).Error
 	if err != nil {
 		return false, err

@@ -19,7 +19,7 @@ type unpairedEvent struct {
 	Data    webhookData `gorm:"serializer:json"` // the data of the event that began the stay or challenge
 }
 
-// pairedMark is the generation before which all stays and challenges have ended.
+// pairedMark names the mark that stores a restore generation: all stays and challenges of earlier generations have been ended.
 const pairedMark = "events_paired"
 
 // enqueuePaired writes beginnings and ends to the outbox, unless they exist. begun describes the beginnings among the events.

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// cashTable writes what the shard of an open table does.
+// cashTable simulates a shard's database writes for one open table.
 type cashTable struct {
 	t  *testing.T
 	s  *gormstore.Store
@@ -93,7 +93,7 @@ func testLostStays(t *testing.T, dsn string) {
 	lost.record(game.PlayerLeft, 5, 6, game.Stay{Number: 7, Key: "own"})
 	for range 2 {
 		must(t, s.Void(t.Context(), "c", lost.id))
-		lost.record(game.PlayerArrived, 6, 6, game.Stay{Number: 8}) // by replicas that have returned
+		lost.record(game.PlayerArrived, 6, 6, game.Stay{Number: 8}) // a late write by the lost shard's replicas, which must be discarded
 	}
 	wantDepartures(t, s,
 		"stay 7 of 5 own: 0, total 0, hand 6",
@@ -125,7 +125,7 @@ func testEarlierStays(t *testing.T, dsn string) {
 		t.Errorf("the migration finds %q, want %q", got, want)
 	}
 
-	// Such a node does not maintain the unpaired events.
+	// A node of release 0.5.0 does not maintain the table unpaired_events.
 	byEarlierNode := func(write func()) {
 		db.strings(t, "CREATE TABLE saved AS SELECT * FROM unpaired_events")
 		write()

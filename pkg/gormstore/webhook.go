@@ -290,7 +290,7 @@ func (s *Store) DropWebhooks(ctx context.Context, now time.Time, n int) (dropped
 	return dropped, webhookError(err)
 }
 
-// isReminder reports whether an event only prompts a player, so that it is dropped before any result.
+// isReminder reports whether an event only notifies players of a turn, a draw offer or a challenge. These are dropped before any result.
 func isReminder(kind string) bool {
 	return kind == game.TurnStarted || kind == game.DrawOffered || kind == game.ChallengeCreated || kind == game.ChallengeEnded
 }

@@ -9,7 +9,7 @@
 // The last path element must not be a symbolic link, which a user with write access to the directory
 // could redirect; parent directories may be links. (Kubernetes mounts a secret's files as links, so name
 // them through its ..data directory.) A file must belong to this process's user or to root. A file of
-// root's may also be group-readable, which is how a non-root container gets its keys.
+// root's may also be group-readable if the process is not root, which is how a non-root container gets its keys.
 //
 // On Windows, a file or directory counts as private only if it is inside the user's home directory, which
 // Windows closes to other users. That is enough for a player's login; gateways and nodes do not run there.

@@ -22,7 +22,7 @@ func keyWith(t *testing.T, mode fs.FileMode) string {
 	return path
 }
 
-// refused fails unless err is of the kind, names the path and what to do, and keeps the content.
+// refused fails the test unless err wraps ErrUnsafe, contains the path and the advice, and does not leak the file's content.
 func refused(t *testing.T, err error, path, advice string) {
 	t.Helper()
 	if !errors.Is(err, ErrUnsafe) || !strings.Contains(err.Error(), path) || !strings.Contains(err.Error(), advice) || strings.Contains(err.Error(), content) {
@@ -30,7 +30,7 @@ func refused(t *testing.T, err error, path, advice string) {
 	}
 }
 
-// follow does what an error says after "chmod".
+// follow applies the chmod that an error suggests.
 func follow(t *testing.T, err error) {
 	t.Helper()
 	_, advice, _ := strings.Cut(err.Error(), "chmod ")
@@ -44,7 +44,7 @@ func follow(t *testing.T, err error) {
 	}
 }
 
-// Every mode that its owner can read, for both kinds of readers; what the error advises helps.
+// TestModes tries ReadPrivate and ReadPublic on every owner-readable mode, and checks that the suggested chmod fixes a refusal.
 func TestModes(t *testing.T) {
 	path := keyWith(t, 0o600)
 	for mode := fs.FileMode(0o400); mode < 0o1000; mode++ {
@@ -90,7 +90,7 @@ func TestOwners(t *testing.T) {
 	for _, owner := range []int{0, 1001} {
 		refused(t, checkFolder("/k", 0o700, owner, me), "/k", "chown 1000 /k")
 	}
-	refused(t, checkFile("/k/key", 0o440, 0, 0, 0o077), "/k/key", "chmod 400 ") // root's group is nobody's container
+	refused(t, checkFile("/k/key", 0o440, 0, 0, 0o077), "/k/key", "chmod 400 ") // the exception for group-readable files does not apply to a root process
 }
 
 func TestOtherKinds(t *testing.T) {

@@ -32,7 +32,7 @@ func open(path string, flag int, others fs.FileMode) (*os.File, error) {
 	return file, nil
 }
 
-// closed is Folder.
+// closed implements Folder on Unix.
 func closed(path string) error {
 	if err := os.MkdirAll(path, 0o700); err != nil {
 		return err

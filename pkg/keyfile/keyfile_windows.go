@@ -21,7 +21,7 @@ func open(path string, flag int, others fs.FileMode) (*os.File, error) {
 	return os.OpenFile(path, flag, 0o600)
 }
 
-// closed is Folder.
+// closed implements Folder on Windows.
 func closed(path string) error {
 	if err := own(path); err != nil {
 		return err

@@ -20,7 +20,7 @@ type cardView struct {
 	Turn   int              `json:"turn"`
 	Played []int            `json:"played"`
 	Scores [cardSeats]int64 `json:"scores"`
-	Asides []int            `json:"asides,omitempty"` // at the end
+	Asides []int            `json:"asides,omitempty"` // the cards put aside, revealed when the hand ends
 }
 
 func (h *cardHand) View(seat int) []byte {
@@ -161,7 +161,7 @@ func cardTwins(g game.Game, rules []byte, rng *rand.Rand) (*gametest.Twins, erro
 		}
 	}
 	script := first.state.Acts
-	if first.over { // all is shown
+	if first.over { // drop the last act, which reveals the hidden cards
 		script = script[:len(script)-1]
 	}
 	hidden := slices.Clone(deck[cardSeats*cardHands:])
@@ -213,7 +213,7 @@ func cardTwins(g game.Game, rules []byte, rng *rand.Rand) (*gametest.Twins, erro
 		case seat < 0:
 			second.Release()
 		case second.prompts[seat] == 0 && move == take:
-			return t, nil // what it takes, all will see
+			return t, nil // stop here: only one twin allows this claim, which would become public
 		case second.prompts[seat] == 0:
 			step[1] = nil
 		default:

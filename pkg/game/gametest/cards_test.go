@@ -12,8 +12,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// cards is a game that keeps every promise. Three seats hold four of fifteen cards each. First each puts one aside, secretly; then they
-// play the others in turns. Whoever holds the card above the one just played may take a point for that, in secret until the
+// cards is a game that meets the whole contract. Three seats hold four of fifteen cards each. First each puts one aside, secretly; then they
+// play the others in turns. The seat that holds the card above the one just played may claim a point, in secret until the claim
 // window closes. At the end the highest card aside earns something.
 type cards struct{}
 
@@ -21,7 +21,7 @@ const (
 	cardSeats = 3
 	cardCount = 15
 	cardHands = 4
-	take      = 100 // the move that claims; pass is above it
+	take      = 100 // the move that claims a card; pass declines it
 	pass      = 101
 )
 
@@ -58,7 +58,7 @@ func (g cards) Rules(overrides []byte) ([]byte, error) {
 	return rulebook.Complete(g.Options(), overrides)
 }
 
-// cardState is what is replicated: a hand is the way to it.
+// cardState is the content of a snapshot: the setup, and the acts that rebuild the hand when replayed.
 type cardState struct {
 	Rules  json.RawMessage `json:"rules"`
 	Deck   []int           `json:"deck"`
@@ -149,7 +149,7 @@ func (h *cardHand) ask(seat int) {
 	h.prompts[seat] = h.serial
 }
 
-// putting reports whether cards are still put aside.
+// putting reports whether any seat still has to put a card aside.
 func (h *cardHand) putting() bool { return h.rules.Aside && slices.Contains(h.aside[:], -1) }
 
 func (h *cardHand) Prompt(seat int) game.Prompt {
@@ -303,7 +303,7 @@ func encode(v any) []byte {
 	return text
 }
 
-// cardEvent is something that happened.
+// cardEvent is the JSON payload of an event.
 type cardEvent struct {
 	What   string `json:"what"`
 	Seat   int    `json:"seat"`

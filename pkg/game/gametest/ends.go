@@ -185,7 +185,7 @@ func checkIdle(s *suite) error {
 	})
 }
 
-// idlePair draws two rule sets that differ only in o, which has no effect in them; nil if there are none.
+// idlePair draws two rule sets that differ only in o, which has no effect in them. It returns nil if it finds none.
 func (s *suite) idlePair(c game.Catalogue, o *game.Option, rng *rand.Rand) (rules, other []byte, err error) {
 	var condition game.Option
 	for _, known := range all(c) {

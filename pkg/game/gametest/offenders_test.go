@@ -1,6 +1,6 @@
 //go:build !race
 
-// Few hands, as many as the race detector gets, do not convict everybody.
+// Under the race detector the suite plays too few hands to catch every faulty game.
 
 package gametest_test
 
@@ -21,7 +21,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// offence is a game that breaks a promise, and what is said of it.
+// offence is a faulty game, the Promise that it breaks, and the expected error text.
 type offence struct {
 	promise string
 	game    func() game.Game
@@ -48,7 +48,7 @@ func (h carrier) Result() (game.Result, bool) {
 	return r, over
 }
 
-// offences are what games do wrong, by the promise that it breaks.
+// offences returns the faulty games, keyed by a description of the fault.
 func offences() map[string]offence {
 	return map[string]offence{
 		"needs a finished seat again": {"rounds", func() game.Game {
@@ -226,7 +226,7 @@ func offences() map[string]offence {
 					return nil, err
 				}
 				return &twisted{cardHand: h, timeout: func(seat int) (game.Step, error) {
-					_ = h.state.Deck[slices.Index(h.state.Deck, cardCount-1)] // there is one, surely
+					_ = h.state.Deck[slices.Index(h.state.Deck, cardCount-1)] // the deliberate bug: panics if a damaged deck lacks this card
 					return h.Timeout(seat)
 				}}, nil
 			}}
@@ -491,7 +491,7 @@ func offences() map[string]offence {
 	}
 }
 
-// TestOffenders: whoever breaks a promise is caught by that promise.
+// Each faulty game fails the check of the Promise that it breaks.
 func TestOffenders(t *testing.T) {
 	for name, c := range offences() {
 		err := broken(t, c.game(), c.promise, cardConfig())
@@ -501,9 +501,9 @@ func TestOffenders(t *testing.T) {
 	}
 }
 
-// TestEveryPromiseIsBroken: there is an offender for each.
+// Every Promise has at least one faulty game that exercises its check.
 func TestEveryPromiseIsBroken(t *testing.T) {
-	caught := map[string]bool{"options": true, "rules": true} // in tests of their own
+	caught := map[string]bool{"options": true, "rules": true} // covered in options_test.go
 	for _, c := range offences() {
 		caught[c.promise] = true
 	}
@@ -514,7 +514,7 @@ func TestEveryPromiseIsBroken(t *testing.T) {
 	}
 }
 
-// TestConfigIsComplete: a game that does not say what it hides, or what may be answered, is told so.
+// The suite reports a Config that does not declare the game's hidden information or its legal moves.
 func TestConfigIsComplete(t *testing.T) {
 	for _, c := range []struct {
 		promise string

@@ -20,7 +20,7 @@ func say(english, chinese string) game.Text { return game.Text{English: english,
 
 func raw(text string) json.RawMessage { return json.RawMessage(text) }
 
-// book is a game of which only the rules matter. It keeps its promises unless it is told otherwise.
+// book is a stub game for testing Options and Rules. It meets the contract unless a test replaces its functions.
 type book struct {
 	game.Game
 	options func() game.Catalogue
@@ -69,7 +69,7 @@ func newBook() book {
 	return book{options: bookOptions, rules: func(given []byte) ([]byte, error) { return rulebook.Complete(bookOptions(), given) }}
 }
 
-// broken returns how a game breaks a promise.
+// broken checks the named Promise for g, and returns its error.
 func broken(t *testing.T, g game.Game, name string, cfg gametest.Config) error {
 	t.Helper()
 	for _, p := range gametest.Promises() {
@@ -89,8 +89,7 @@ func TestBookKeepsItsPromises(t *testing.T) {
 	}
 }
 
-// TestFalseCatalogues: each way in which a catalogue can differ from the rules, or be of no use to people, is
-// found and named.
+// The suite detects and describes a catalogue that disagrees with Rules or has unusable texts.
 func TestFalseCatalogues(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(c *game.Catalogue, kind, turns, double, stakes *game.Option)
@@ -152,7 +151,7 @@ func TestFalseCatalogues(t *testing.T) {
 	}
 }
 
-// TestSharedCatalogue: a catalogue that its callers share is found, however deep it is shared.
+// The suite detects results of Options that share memory, at any depth.
 func TestSharedCatalogue(t *testing.T) {
 	for name, share := range map[string]func(to, from *game.Catalogue){
 		"groups":    func(to, from *game.Catalogue) { to.Groups = from.Groups },
@@ -175,7 +174,7 @@ func TestSharedCatalogue(t *testing.T) {
 	}
 }
 
-// TestFalseRules: each way of reading rules too widely, or of writing them in more than one form, is found.
+// The suite detects a Rules method that accepts invalid input, or whose output is not canonical.
 func TestFalseRules(t *testing.T) {
 	complete := newBook().rules
 	for name, c := range map[string]struct {

@@ -32,7 +32,7 @@ func checkRounds(s *suite) error {
 	})
 }
 
-// playRound plays round n until it ends or has had that many hands. see is called as in play.
+// playRound plays round n for at most the given number of hands, or for one if the game's hands are independent. see is called as in play.
 func (s *suite) playRound(n int, salt uint64, hands int, see func(*walk, *gamecase.Round) error) error {
 	w, err := s.deal(n, salt, nil)
 	if err != nil {

@@ -45,7 +45,7 @@ func (g sized) Follow(seat int, rules, view []byte) (game.Follower, error) {
 
 func (s *suite) noBots() bool { return game.TraitsOf(s.g).NoBots }
 
-// each runs check for some hands. A game with a seat range is played at three sizes, and a hand costs about the cube of
+// each runs check for some hands. A game with a seat range is played at up to three sizes, and a hand costs about the cube of
 // its seats to check, so larger tables get fewer hands.
 func (s *suite) each(hands int, check func(n int) error) error {
 	if g, ok := s.g.(sized); ok {

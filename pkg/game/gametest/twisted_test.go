@@ -7,10 +7,10 @@ import (
 	"teahouse/pkg/game"
 )
 
-// offender is cards with something wrong.
+// offender is the game cards with an injected fault.
 type offender struct {
 	cards
-	wrap   func(h *cardHand) game.Hand // nil = the hands are right
+	wrap   func(h *cardHand) game.Hand // injects a fault into each hand; nil = none
 	deal   func(s game.Setup) (game.Hand, error)
 	read   func(snapshot []byte) (game.Hand, error)
 	think  func(view, prompt []byte, s game.Strength) ([]byte, error)
@@ -53,7 +53,7 @@ func (o offender) Follow(seat int, rules, view []byte) (game.Follower, error) {
 	return o.follow(f), nil
 }
 
-// twisted is a hand of which some methods are others. What steps tell, tell may change.
+// twisted is a hand whose function fields, if set, override its methods. tell may modify the events of a step.
 type twisted struct {
 	*cardHand
 	view    func(seat int) []byte
@@ -125,7 +125,7 @@ func (h *twisted) Snapshot() []byte {
 	return h.cardHand.Snapshot()
 }
 
-// hands makes an offender of what is done to each hand.
+// hands returns a faulty game that applies change to each hand.
 func hands(change func(h *twisted)) offender {
 	return offender{wrap: func(h *cardHand) game.Hand {
 		t := &twisted{cardHand: h}
@@ -134,7 +134,7 @@ func hands(change func(h *twisted)) offender {
 	}}
 }
 
-// results makes an offender of what is done to each result.
+// results returns a faulty game that applies change to each result.
 func results(change func(r *game.Result)) offender {
 	return hands(func(h *twisted) {
 		h.result = func() (game.Result, bool) {
@@ -157,7 +157,7 @@ func (f deafFollower) Told(event []byte) error {
 	return err
 }
 
-// rashFollower relies on what it is told.
+// rashFollower panics on an event that is not valid JSON.
 type rashFollower struct{ *cardFollower }
 
 func (f rashFollower) Told(event []byte) error {

@@ -11,7 +11,7 @@ func diff(old, now []byte) []byte { return delta.Diff(old, now) }
 
 func patch(old, changes []byte) ([]byte, error) { return delta.Patch(old, changes, maxFrame) }
 
-// StateDelta encodes a Result's state by the state that the task started from.
+// StateDelta encodes a Result's state as a delta against the state that the task started from.
 func (t *Task) StateDelta(state []byte) []byte { return diff(t.request.State, state) }
 
 // NextState is the inverse of Task.StateDelta, for a task of the hand's current revision.

@@ -28,7 +28,7 @@ type Hand struct {
 	players []byte // players and totals are cached in the JSON form of a Request
 	totals  []byte
 
-	revision uint32    // counts the installed positions, and the questions of Conclude
+	revision uint32    // counts the installed results, and the times that Conclude has had to ask the script
 	pending  []pending // oldest first
 	state    []byte    // nil in a replay
 	raw      []byte    // the encoded frame; nil before the setup
@@ -42,7 +42,7 @@ type Hand struct {
 // Action is a call of the rules.
 type Action struct {
 	Op   Op
-	Seat int // unless Op is Setup, Expire or Conclude
+	Seat int // the acting seat; unused for operations on the whole table, such as Setup, Expire and Conclude
 }
 
 // pending is an action that waits for a position.
@@ -265,7 +265,7 @@ func (h *Hand) Snapshot() []byte {
 	if !extended {
 		return b
 	}
-	lineup, _ := json.Marshal(h.lineup) // it has been decoded from JSON
+	lineup, _ := json.Marshal(h.lineup) // cannot fail: it was decoded from JSON
 	b = appendUints(appendBytes(b, lineup), uint64(h.turn.Phases))
 	for _, p := range h.pending {
 		b = appendUints(b, uint64(p.late), bit(p.early))

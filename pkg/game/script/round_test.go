@@ -94,7 +94,8 @@ func TestCarriedValueReachesNeitherArchivesNorBots(t *testing.T) {
 	}
 }
 
-// A released carry erases the value by returning nothing. An afterHand that replaces it while the table runs keeps the value.
+// A script's carry function erases the carried value by returning nothing. If an upgrade replaces carry with afterHand while the
+// table runs, returning nothing keeps the value.
 func TestNoCarryAtATableWithoutAfterHand(t *testing.T) {
 	for _, c := range []struct {
 		afterHand   bool

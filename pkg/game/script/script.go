@@ -137,7 +137,7 @@ const (
 // Request is one call. Its raw values are valid JSON without a newline, or nil where Op has no such key. The Worker
 // must not modify them.
 type Request struct {
-	Table string `json:"-"` // for the log
+	Table string `json:"-"` // names the table in log messages
 	Build string `json:"-"` // the Build of the table's description; a Worker without that build uses its current one
 	Trial bool   `json:"-"` // a test run: no player waits for it, and its failure does not count against a table
 
@@ -198,7 +198,7 @@ type Position struct {
 	Unrated bool     `json:"unrated"`
 
 	Finished    []int `json:"finished_seats"`
-	NoIncrement bool  `json:"no_increment"` // after Move
+	NoIncrement bool  `json:"no_increment"` // in the reply to Move: the move adds no time to the seat's clock
 
 	// Release is a checksum of the files of the script, which the Worker sets; 0 = unknown.
 	Release uint64 `json:"-"`

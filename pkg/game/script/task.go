@@ -32,7 +32,7 @@ var ErrMoveFailed = game.Errorf(wirepb.Code_INTERNAL, "the game's script failed 
 // Task is an action together with the position that it starts from. It stays valid while its hand changes.
 type Task struct {
 	OldLimits bool          // as in game.Setup
-	Elapsed   time.Duration // for Move and Bot: since the seat's prompt opened
+	Elapsed   time.Duration // for Move and Bot: the time since the seat's prompt opened
 	// Rand makes Run reproducible, for tests. A node leaves it nil, so that no player can predict the seeds.
 	Rand *mathrand.Rand
 	// KeepRelease stores Position.Release with the position, for its Trial. It needs cluster level 14.
@@ -64,7 +64,7 @@ type Result struct {
 func (h *Hand) Task(table string, a Action, move []byte) *Task {
 	d, seats := &h.g.description, len(h.prompts)
 	if h.players == nil {
-		h.players, _ = json.Marshal(h.lineup.Seated(seats, d.Teams)) // their data has been decoded from JSON
+		h.players, _ = json.Marshal(h.lineup.Seated(seats, d.Teams)) // cannot fail: the players' data was decoded from JSON
 		h.totals = encodeTotals(h.lineup.Totals)
 	}
 	return &Task{

@@ -187,7 +187,7 @@ func sameMoves(a, b []byte) bool {
 	sorted := func(list []byte) (moves []string) {
 		items, _ := decoded(list).([]any)
 		for _, item := range items {
-			text, _ := json.Marshal(item) // it has been decoded from JSON
+			text, _ := json.Marshal(item) // cannot fail: it was decoded from JSON
 			moves = append(moves, string(text))
 		}
 		slices.Sort(moves)

@@ -59,7 +59,7 @@ func (v views) without(names []string) (rest views) {
 		for _, name := range names {
 			delete(fields, name)
 		}
-		text, _ := json.Marshal(fields) // they have been decoded from JSON
+		text, _ := json.Marshal(fields) // cannot fail: they were decoded from JSON
 		rest = append(rest, text)
 	}
 	return rest
@@ -73,7 +73,7 @@ func members(view []byte) (fields map[string]json.RawMessage) {
 // orderedLike returns the views with the order of the stored ones, wherever a value differs from those only in order.
 func (v views) orderedLike(stored views) (ordered views) {
 	for i := range v {
-		text, _ := json.Marshal(orderLike(decoded(v[i]), decoded(stored[i]))) // it has been decoded from JSON
+		text, _ := json.Marshal(orderLike(decoded(v[i]), decoded(stored[i]))) // cannot fail: it was decoded from JSON
 		ordered = append(ordered, text)
 	}
 	return ordered
@@ -104,7 +104,7 @@ func differs(a, b []byte) bool {
 }
 
 func decoded(text []byte) (value any) {
-	_ = json.Unmarshal(text, &value) // it is valid or empty
+	_ = json.Unmarshal(text, &value) // text is valid JSON, or empty, which gives nil
 	return value
 }
 

@@ -141,7 +141,7 @@ func (f functions[S, M, V]) move(t Table, s *S, a action) error {
 	return nil
 }
 
-// refusal makes an error fit for a player. Its text may quote the player's input.
+// refusal converts an error into one for the player. It truncates and sanitizes the text, which may quote the player's input.
 func refusal(code game.Code, err error) error {
 	text := err.Error()
 	if e, ok := errors.AsType[*game.Error](err); ok && e.Code != wirepb.Code_OK {
@@ -187,7 +187,7 @@ func (f functions[S, M, V]) show(seats int, state json.RawMessage) (turns.Frame,
 	return out, err
 }
 
-// encodeMoves returns a JSON array, also of bytes, or nil for no moves.
+// encodeMoves returns a JSON array, or nil for no moves. It encodes pointers, so that a []byte does not become a base64 string.
 func encodeMoves[M any](moves []M) (json.RawMessage, error) {
 	if len(moves) == 0 {
 		return nil, nil

@@ -22,8 +22,8 @@ type hand struct {
 	g *adapter
 	saved
 
-	prompts [][]byte      // payloads by seat; nil = not asked
-	elapsed time.Duration // for the next Move
+	prompts [][]byte      // payloads by seat; nil = the seat has no prompt
+	elapsed time.Duration // thinking time that Elapsed has set for the next Move
 }
 
 // table returns the arguments for a call of the rules in the next step. Each call has a random source of its own, so

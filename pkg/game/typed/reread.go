@@ -20,7 +20,7 @@ func (h *hand) CompareState(snapshot []byte) (lost, gained, changed string) {
 	stored := h.State
 	if snapshot != nil {
 		var s struct{ State json.RawMessage }
-		_ = json.Unmarshal(snapshot[:max(len(snapshot)-crc32.Size, 0)], &s) // without a state, all of it differs
+		_ = json.Unmarshal(snapshot[:max(len(snapshot)-crc32.Size, 0)], &s) // on failure State stays nil, so the whole state counts as different
 		stored = s.State
 	}
 	d := h.g.engine.compare(stored, h.g.engine.reencode(h.State))

@@ -17,9 +17,9 @@ type saved struct {
 	Seed    []byte          `json:"seed"`
 	Dealer  int             `json:"dealer"`
 	Version uint32          `json:"version"`
-	Steps   uint32          `json:"steps"` // states so far
+	Steps   uint32          `json:"steps"` // number of states that the hand has had
 	turns.Hand
-	Asked   []uint32        `json:"asked"`             // by seat: its prompts so far
+	Asked   []uint32        `json:"asked"`             // number of prompts that each seat has had
 	Forfeit *int            `json:"forfeit,omitempty"` // if Players is nil: the seat whose timeout has ended the hand
 	State   json.RawMessage `json:"state"`
 

@@ -13,8 +13,8 @@ import (
 // string is the first top-level key under which there is such a difference, or is empty. It holds no value, which may be secret.
 type Difference struct {
 	Lost    string // a stored member is missing, and was not zero
-	Gained  string // a member was not stored
-	Changed string // a stored value other than null is another one now
+	Gained  string // the computed value has a member that the stored one lacks
+	Changed string // a stored value other than null has changed
 
 	GainedValue bool // a gained member is not null
 }

@@ -51,7 +51,7 @@ type Seat struct {
 
 // Terms are the conditions of a prompt.
 type Terms struct {
-	Limit            time.Duration // 0 = the game's
+	Limit            time.Duration // time to answer; 0 = the game's default
 	Optional, Secret bool
 }
 

@@ -34,7 +34,8 @@ func newRound(s game.Setup, seats int) (Round, error) {
 // Fits reports whether the round can belong to a hand with so many seats.
 func (r Round) Fits(seats int) bool { return r.Totals == nil || len(r.Totals) == seats }
 
-// Remembers reports whether the table knows totals, finished seats, turns and moves without an increment.
+// Remembers reports whether the table supports totals, finished seats, turns and moves without an increment, as it does from
+// cluster level 12 on.
 func (r Round) Remembers() bool { return r.Number > 0 }
 
 // TotalsBefore returns a copy of the totals, with a value for each seat.

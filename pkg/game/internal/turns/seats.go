@@ -39,7 +39,7 @@ type Player struct {
 	Name  string          `json:"name"`
 	Team  int             `json:"team"`
 	Data  json.RawMessage `json:"data,omitempty"`
-	Chair int             `json:"chair,omitempty"` // 0 = the seats never change
+	Chair int             `json:"chair,omitempty"` // the player's fixed position at an open table, from 1; 0 = the table is not open
 }
 
 // Lineup is what a table gives to a hand: its players, setup data, rules of time and round.
@@ -51,7 +51,7 @@ type Lineup struct {
 	Round
 }
 
-// NewLineup returns the lineup of a setup, in the form in which it returns from a snapshot.
+// NewLineup returns the lineup of a setup after a JSON round trip, so that it equals one that is restored from a snapshot.
 func NewLineup(s game.Setup, seats int, teams [][]int) (l Lineup, err error) {
 	given := Lineup{Data: s.Data, Untimed: s.Untimed, Late: s.Late}
 	given.Round, err = newRound(s, seats)

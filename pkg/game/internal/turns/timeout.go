@@ -16,8 +16,8 @@ var ErrForfeit = errors.New("the game has no bot for this prompt")
 // Forfeits records the seats that have left a hand. The JSON tags are those of a typed game's snapshot.
 type Forfeits struct {
 	Out      Seats `json:"out,omitempty"`      // seats that have forfeited by a timeout
-	Last     Seats `json:"last,omitempty"`     // of those, the ones that did so in the latest step
-	Resigned Seats `json:"resigned,omitempty"` // the rules have been told of their resignation
+	Last     Seats `json:"last,omitempty"`     // the seats in Out that forfeited in the latest step
+	Resigned Seats `json:"resigned,omitempty"` // seats whose resignation has been passed to the rules
 	Spared   Seats `json:"spared,omitempty"`   // auto-play would have forfeited for these seats since their last move; see Timeouts
 	Exempt   Seats `json:"exempt,omitempty"`   // seats that had finished before the first forfeit, and so gain nothing from one
 }

@@ -3,7 +3,7 @@
 //	func TestGame(t *testing.T) { typedtest.Run(t, quiz.New()) }
 //	func TestCompatible(t *testing.T) { typedtest.Compatible(t, quiz.New(), "testdata") }
 //
-// Only tests import it.
+// Only tests and their fixtures import it.
 package typedtest
 
 import (
