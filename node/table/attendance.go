@@ -15,7 +15,7 @@ import (
 // A queue's open table reports to the coordinator which of its players can play (its attendance). If the table is stranded with too
 // few players, the coordinator may answer with a Regroup, which returns players to the queue or offers to do so.
 
-// strandedAfter is how long a table waits with too few players and without an arrival before they may move, in milliseconds.
+// strandedAfter is how long, in ms, a table waits with too few players and no arrival before its players may move to another table.
 const strandedAfter = 5000
 
 // updateAttendance recomputes the attendance. Call it after the other changes to the roster.
@@ -77,7 +77,7 @@ func (t *Table) regroup(m *linkpb.Regroup) {
 	}
 }
 
-// acceptMove applies a player's answer to the offer of another table.
+// acceptMove makes a player depart who has accepted the offer to move to another table.
 func (t *Table) acceptMove(i int, s *seat) error {
 	if t.roster == nil || !t.roster.offersMove() {
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "no other table is offered")
@@ -105,14 +105,14 @@ func (r *roster) attendanceReported(m *tablepb.Reported) {
 	}
 }
 
-// whyReleased says why a player has lost the chair at an open table. It is nil at any other table.
+// whyReleased says why a player has lost the chair at an open table. It is nil at other tables, and without policy.TracksPresence.
 func (t *Table) whyReleased(s *seat) *wirepb.Released {
 	if s.stay == nil || !t.policy.TracksPresence {
 		return nil
 	}
 	m := &wirepb.Released{Reason: s.stay.Reason}
 	if m.Reason == game.LeftMoved {
-		m.Ticket = s.stay.Ticket // the coordinator gives the new ticket the id of the stay
+		m.Ticket = s.stay.Ticket // the coordinator queues the player again under the stay's ticket id
 	}
 	return m
 }

@@ -17,7 +17,7 @@ const (
 	// wholeStreamBytes is how much of a seat's stream a JSON game keeps. Its events are whole views, so one snapshot
 	// serves a client that is further behind.
 	wholeStreamBytes = 4 << 10
-	// streamBytes is how much of a seat's stream other games keep: enough for a hand of small incremental events, shown as a log.
+	// streamBytes is how much of a seat's stream a non-JSON game keeps: enough for a hand of small incremental events, shown as a log.
 	streamBytes = 16 << 10
 	// backlogUnit is the record size in bytes that counts as one more unsettled hand.
 	backlogUnit = 256 << 10

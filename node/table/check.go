@@ -48,7 +48,7 @@ func (t *Table) Checking() *tablepb.Command {
 	return &tablepb.Command{Table: uint64(t.id), Body: &tablepb.Command_Check{Check: c}}
 }
 
-// playingBuild returns Check.build for this replica.
+// playingBuild returns the newest version of the game that this replica has, or 0 if the replica only copies the leader's results.
 func (t *Table) playingBuild() uint32 {
 	if t.Abstains() {
 		return 0

@@ -54,7 +54,7 @@ func encodeCheckpoint(m *tablepb.Table) game.Checkpoint {
 	}
 	for _, s := range m.Seats {
 		seat := &linkpb.Seat{Player: s.Player, Name: s.Name}
-		if s.Released != 0 { // the coordinator must not bind the player again
+		if s.Released != 0 { // omit a released player, so that a restore does not make the coordinator bind the player to the match again
 			seat = &linkpb.Seat{}
 		}
 		spec.Seats = append(spec.Seats, seat)

@@ -111,7 +111,7 @@ func TestSecretWindowsLastEquallyLong(t *testing.T) {
 	lags := []uint32{0, 80, 0, 440}
 	for _, claimer := range []int{0, 2} {
 		r := timed(t, &tablepb.Clock{ReserveMs: 3000}, 1, lags...)
-		prompt, next := r.open(1) // an odd number: the seat that far ahead may claim
+		prompt, next := r.open(1) // playing an odd number n lets the seat n places ahead claim
 		r.want(r.apply(withLag(moveCommand(12, 1, next, prompt, byte(claimer-1+4)%4), lags[1])), wirepb.Code_OK)
 		if got := r.due(claimer) - r.now; got != 1440 {
 			t.Errorf("the window of seat %d lasts %d ms", claimer, got)
@@ -224,7 +224,7 @@ func TestTurnIsPublic(t *testing.T) {
 	r.answer(2, 0)
 	r.answer(2, 4)
 	r.answer(3, 4)
-	r.answer(0, 4) // and again seat 1, with less in reserve
+	r.answer(0, 4) // seat 1 has the turn again, with less in its time bank
 	want := fmt.Sprint([]string{
 		"[0 1 2 3] 1000 3000", "[1] 1000 3000", "[2] 1000 3000", "[3] 1000 3000", "[0] 1000 3000", "[1] 1000 3000",
 	})

@@ -40,7 +40,7 @@ func (t *Table) keepFinalView() {
 	}
 }
 
-// Conclusion returns why the round is over, the game's last public view, and the key of the backend that created the table.
+// Conclusion returns why the round is over, the game's last public view, and the idempotency key with which a backend created the table.
 // The first two are empty until the round is over, and at a table that is not Declared. A round that a fault has voided has no view.
 func (t *Table) Conclusion() (ending wirepb.Ending, view []byte, key string) {
 	switch {
@@ -52,7 +52,7 @@ func (t *Table) Conclusion() (ending wirepb.Ending, view []byte, key string) {
 	return t.ending, t.finalView, t.key
 }
 
-// conclude adds the fields of RoundEnded to a view, if the table is Declared.
+// conclude adds the round's ending, final view, places and rating status to a view, if the table has a policy (see Declared).
 func (t *Table) conclude(v *wirepb.TableView) {
 	if t.policy.FullContract {
 		v.Ending, v.FinalView, _ = t.Conclusion()

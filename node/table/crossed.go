@@ -12,7 +12,7 @@ import (
 // maxEarlier bounds the replaced prompts that a seat can still answer.
 const maxEarlier = 4
 
-// turnPrompts are the prompts of a seat's turn. They mean nothing while the seat has no open prompt.
+// turnPrompts holds a seat's open prompt and those that it has replaced within one turn. It is valid only while a prompt is open.
 type turnPrompts struct {
 	payload []byte                   // the open prompt's payload; recallPrompts recomputes it after a restore
 	earlier []*tablepb.EarlierPrompt // oldest first; replaced, never modified

@@ -137,7 +137,7 @@ func (t *Table) noteEnding(o *ending.Outcome) {
 	if o.Result.TimedOut {
 		t.ending = wirepb.Ending_ENDING_TIMEOUT
 	}
-	for _, i := range o.Resigned { // a resigned seat forfeits by its timeout in a game without a bot
+	for _, i := range o.Resigned { // in a game without a bot, a resigned seat loses by timing out; report that as a resignation
 		forfeited := o.Result.TimedOut && o.Earned[i] == slices.Min(o.Earned)
 		if o.Conceded || forfeited {
 			t.ending = wirepb.Ending_ENDING_RESIGNATION

@@ -222,8 +222,8 @@ func (w *twins) step(step mahjongtest.Step) {
 	}
 }
 
-// window applies the commands of a step that may open a window. On the second table they include the
-// passes in it.
+// window applies to table i the commands of a step that may open a claim window. On the second table, the commands include the seats'
+// passes in that window.
 func (w *twins) window(i int, commands []mahjong.Command) {
 	if i == 0 {
 		for seat := range w.lazy {

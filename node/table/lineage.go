@@ -17,7 +17,8 @@ import (
 // field of the state and prompt the same seats. If it does not, it is incompatible: the replica quarantines the table, which stops
 // the rollout. An older build, after a rollback, drops the fields that it lacks or replays the hand from its record.
 
-// Lineage relates the executable that has computed a hand to this replica's. It decides between builds with the same game version.
+// Lineage relates the executable that has computed a hand to this replica's. It tells which of two builds with the same game version
+// is the newer one.
 type Lineage uint8
 
 const (
@@ -31,10 +32,11 @@ const (
 	LaterBuild
 )
 
-// foreign reports whether the executable is known to be another one.
+// foreign reports whether the executable is known to differ from the running one.
 func (l Lineage) foreign() bool { return l >= OtherBuild }
 
-// anotherBuild is the value of Quarantine.incompatible when the incompatible executable was not the running one.
+// anotherBuild replaces the version in Quarantine.incompatible when the table is loaded from what another executable has written, so
+// that this build is not blamed.
 const anotherBuild = math.MaxUint32
 
 // rereader is a hand whose state can be compared field by field; see package typed.
@@ -51,7 +53,7 @@ func (t *Table) direction(version uint32, from Lineage) int {
 }
 
 // blameBuild marks this build as incompatible with a quarantined pinned table, if it is newer than a build that could play the
-// table. able and from describe that build.
+// table. able is that build's game version, and from its lineage.
 func (t *Table) blameBuild(able uint32, from Lineage) {
 	own := &t.supervision
 	if !t.Pinned() || !own.found || t.Incompatible() || t.direction(able, from) <= 0 {
@@ -194,8 +196,8 @@ func (t *Table) agrees(snapshot []byte) error {
 	return nil
 }
 
-// ErrSeveralBuilds is CheckCheckpoint's result for a state that no single build needs to reproduce. A replica fails such a match
-// only if its log shows the difference.
+// ErrSeveralBuilds is CheckCheckpoint's error if the replay differs from a stored state that several builds have computed, which no
+// single build needs to reproduce. A replica quarantines such a match only if the difference arises from the commands in its log.
 var ErrSeveralBuilds = errors.New("several builds have played the hand, so an earlier deploy may be the cause")
 
 // CheckCheckpoint returns an error if a Go game cannot continue the match of a decoded checkpoint. It makes the checks of a restore,

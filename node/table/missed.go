@@ -88,7 +88,7 @@ func (t *Table) out(i int) wirepb.Out {
 	return wirepb.Out_OUT_UNSPECIFIED
 }
 
-// Exit describes the departure of a player that Resigners names. It is nil at a live table.
+// Exit describes how a player who has resigned or departed has left a correspondence match. It is nil at a live table.
 func (t *Table) Exit(player game.PlayerID) *game.MatchExit {
 	i, s, err := t.seatOf(uint64(player))
 	if err != nil || !t.Correspondence() {

@@ -29,7 +29,7 @@ func TestMoveRefusalsInOrder(t *testing.T) {
 	}
 	turn, _ := r.open(1) // the dealer's turn prompt
 	r.want(r.apply(moveCommand(12, 5, 2, turn, 1)), wirepb.Code_OK)
-	open, next := r.open(2) // odd number: the next seat may claim
+	open, next := r.open(2) // seat 2 may claim, because the seat before it has played an odd number
 	if open == 0 || next != 2 {
 		t.Fatalf("prompt %d, next number %d", open, next)
 	}

@@ -61,7 +61,7 @@ func (t *Table) act(i int, s *seat, m *tablepb.Move) error {
 	return t.agreeToDraw(i, action == wirepb.TableAction_OFFER_DRAW)
 }
 
-// alone reports whether a move has no answer, nonce or switch beside its resignation or action.
+// alone reports whether a move carries nothing but a resignation or a table action: no answer, ready signal, nonce or auto-play switch.
 func alone(m *tablepb.Move) bool {
 	return m.GetPrompt() == 0 && m.GetReady() == 0 && len(m.GetMove()) == 0 && len(m.GetNonce()) == 0 && m.GetAutoPlay() == wirepb.AutoPlay_AUTO_UNCHANGED
 }

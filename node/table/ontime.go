@@ -6,7 +6,8 @@ import (
 	"teahouse/pkg/game/ending"
 )
 
-// A seat loses on time if a missed deadline resigns it (see resignSeats), or if its timeout ends the last hand and leaves it behind.
+// A seat loses on time if a missed deadline resigns it (see resignSeats), or if its timeout ends the last hand and loses it both that
+// hand and the round.
 
 // noteLate is called after the rules have handled the timeout of some seats. If that has ended the hand, it provisionally marks
 // them as lost on time; judgeLate decides.
@@ -33,7 +34,7 @@ func (t *Table) judgeLate(o *ending.Outcome) {
 	}
 }
 
-// lostOnTime returns wirepb.RoundEnded.lost_on_time.
+// lostOnTime returns the seats that have lost the round by running out of time. It is nil until the round is over, and if it was voided.
 func (t *Table) lostOnTime() (seats []uint32) {
 	if !t.Over() || t.voided {
 		return nil

@@ -170,7 +170,7 @@ func TestArrivalHasTheTotalSoFar(t *testing.T) {
 	}
 }
 
-// A diverged table discards hands whose players have other seats by now, or none.
+// When a diverged table discards a hand, the scores are taken back from that hand's players, even if they have changed seats or left.
 func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 	l := newLounge(t, chairs(3, 0), 1, 2, 3)
 	l.apply(leaveCommand(1, 1))
@@ -192,7 +192,7 @@ func TestDiscardedHandIsTakenFromItsPlayers(t *testing.T) {
 	}
 }
 
-// A replica without the game follows the leader's checkpoints, and can settle the hands for their own players.
+// A replica without the game follows the leader's checkpoints, and can settle each hand for the players who were seated in it.
 func TestReplicaThatCannotPlayEndsAnOpenTable(t *testing.T) {
 	l := newLounge(t, chairs(3, 0))
 	timing := l.table.Message().Timing // shared with the table, so the next line changes the table
@@ -236,7 +236,7 @@ func churn(t *testing.T, seed uint64, hands int) {
 	const players, size, maxBytes = 100, 5, 48 << 10
 	rng := rand.New(rand.NewPCG(seed, 63))
 	l := newLounge(t, chairs(size, uint32(seed%2*3)), 1, 2)
-	var late []*tablepb.Command // none of them may have an effect on a later stay
+	var late []*tablepb.Command // commands to deliver late; none may affect a player's later stay
 	regulars := func() (bound []uint64) {
 		for p := uint64(1); p <= players; p++ {
 			if g := l.guests[p]; g != nil && g.ticket != 0 {
@@ -321,7 +321,7 @@ func (l *lounge) disturb(rng *rand.Rand, player uint64) (again []*tablepb.Comman
 	return []*tablepb.Command{{Body: &tablepb.Command_Move{Move: m}}}
 }
 
-// repeat applies a late command, which must take no player's chair.
+// repeat applies a late or duplicate command, and checks that the same players of bound are at the table afterwards.
 func (l *lounge) repeat(c *tablepb.Command, bound []uint64) {
 	holders := func() []uint64 {
 		return slices.DeleteFunc(slices.Clone(bound), func(p uint64) bool { return !l.table.Holds(game.PlayerID(p)) })

@@ -17,7 +17,8 @@ func (t *Table) showsPause() bool {
 // Revision returns the revision of the newest operator orders (linkpb.MatchClocks) that the match has applied.
 func (t *Table) Revision() uint64 { return t.saving.state.GetClocks().GetRevision() }
 
-// followOrders applies a Clocks command. It applies each revision of the orders once, and resends the remaining times after an outage.
+// followOrders applies a Clocks command, which carries the operators' orders to pause, resume or add time. It applies each revision
+// of the orders once, and resends the remaining times after an outage.
 func (t *Table) followOrders(c *tablepb.Clocks) {
 	if !t.Correspondence() || t.Over() {
 		return

@@ -127,7 +127,7 @@ func TestAddedTimeLengthensAPhaseThatIsATurn(t *testing.T) {
 
 // The new shard pauses the match again if the cause remains, so its record must not leave the players in the old pause.
 func TestRestoreEndsAPause(t *testing.T) {
-	secret := stage{prompt: game.Prompt{Limit: time.Second, Secret: true}, seats: []int{0}} // no public turn comes with the event
+	secret := stage{prompt: game.Prompt{Limit: time.Second, Secret: true}, seats: []int{0}} // secret, so that no Turn accompanies the pause events
 	for name, pause := range map[string]*tablepb.Command{
 		"by the game": pausing(&tablepb.Pause{}), "by an operator": ordering(&tablepb.Clocks{Orders: &linkpb.MatchClocks{Revision: 1, Paused: true}}),
 	} {

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxPacked bounds the size of a record that is still packed, because each snapshot and checkpoint decodes the packed part.
+// maxPacked is the record size in bytes above which pack does nothing, because reading a record's entries decodes the packed part.
 const maxPacked = 64 << 10
 
 // packed holds the oldest entries of a record in a quarter of their memory, and without pointers for the garbage collector to follow.

@@ -70,7 +70,8 @@ func (t *Table) resumeAfterMove(seat int) {
 	}
 }
 
-// Probe returns the task that must stop failing before a paused match continues. It returns nil if any running worker will do.
+// Probe returns the script task that must stop failing before a paused match continues. nil means that there is no task to retry, so
+// the match only needs a running worker.
 func (t *Table) Probe() *script.Task {
 	h := t.scriptedHand()
 	if h == nil {
@@ -112,7 +113,7 @@ func (t *Table) Control(seat int) *script.Task {
 		if e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0 {
 			continue
 		}
-		if own := int(e.GetSeat()) == seat; last == nil || own { // another seat's moves may have another form
+		if own := int(e.GetSeat()) == seat; last == nil || own { // prefer the seat's own last move: another seat's may have another form
 			if last = e; own {
 				break
 			}

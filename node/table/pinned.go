@@ -32,7 +32,7 @@ func Pin(g game.Game, c *tablepb.Create) error {
 	// If Mode fails, the settlement calls it again and reports the fault.
 	_ = panics.Try(func() error { p.Mode = []byte(game.ModeOf(g, rules)); return nil })
 	c.Spec.Rules, c.Timing.Pinned = rules, p
-	// A typed game has one time limit for all its versions.
+	// Store the turn limit with the table: a typed game has one limit for all its versions, so another build's may differ.
 	if limits, own := g.Limits(), c.Timing.GetClock(); traits.JSON && len(limits) == 1 && own != nil && own.TurnMs == 0 {
 		own.TurnMs = clock.Milliseconds(limits[0].Limit)
 		own.NoTurnLimit = own.NoTurnLimit || own.Declared && own.TurnMs == 0
@@ -163,7 +163,7 @@ func buildOf(g game.Game) uint32 {
 	return g.Version()
 }
 
-// mode returns the mode under which the table's hands are settled.
+// mode returns the name of the game variant (game.ModeOf) under which the table's hands are settled.
 func (t *Table) mode() string {
 	if mode := t.timing.GetPinned().GetMode(); len(mode) > 0 {
 		return string(mode)

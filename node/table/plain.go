@@ -23,7 +23,7 @@ const (
 	plainVersion = 2
 	// maxCalls limits the calls in a plain hand. It is more than any real hand needs.
 	maxCalls = 3000
-	// maxPause caps the time between two calls of a plain hand, in ms, so that viewers of the replay never wait longer.
+	// maxPause caps the time between two recorded calls in a plain archive, in ms, so that viewers of the replay never wait longer.
 	maxPause = 60_000
 	// stepMs is the duration assumed for a call whose time is unknown, in ms.
 	stepMs = 1000
@@ -101,7 +101,7 @@ func (g recordingGame) Deal(setup game.Setup) (game.Hand, error) {
 	return g.s.follow(h), nil
 }
 
-// Restore restores the previous hand. Calls to that hand are discarded at the next deal.
+// Restore restores the hand before the one being recorded. Any calls recorded for it are discarded at the next deal.
 func (g recordingGame) Restore(snapshot []byte) (game.Hand, error) {
 	h, err := g.Game.Restore(snapshot)
 	if err != nil {
@@ -281,7 +281,7 @@ func callPlain(r game.Recorded, g game.Game, h game.Hand, n int) (step game.Step
 	return step, err
 }
 
-// playPlain plays the hand. see, if not nil, is called before each call.
+// playPlain replays the hand of a plain archive. see, if not nil, is called before each recorded call.
 func playPlain(a *wirepb.HandArchive, g game.Game, see func(n int, h game.Hand)) (game.Hand, error) {
 	r := recorded(a)
 	h, err := dealPlain(r, g)

@@ -52,7 +52,7 @@ func (t *Table) nextHand() {
 
 // delay announces that the next hand is late, once per hand.
 func (t *Table) delay() {
-	if t.delayed || t.secret == nil { // no secret: a replay, whose Room is 0 only to prevent the next deal
+	if t.delayed || t.secret == nil { // a replay (no secret) is not really delayed: it sets Entry.Room to 0 to prevent the next deal
 		return
 	}
 	t.delayed = true
@@ -93,7 +93,7 @@ func (t *Table) deal(seed [32]byte) {
 	t.noteCause(game.ByDeal)
 	resigned := t.resignAgain()
 	t.passAbsent()
-	if resigned || t.policy.Remembers { // carried stakes may decide a hand at its deal
+	if resigned || t.policy.Remembers { // a resignation, or stakes carried over from the last hand, may end this one at its deal
 		t.endHand()
 	}
 	t.nextDeserted()

@@ -82,7 +82,7 @@ func (t *Table) Summary() *wirepb.TableView {
 func (t *Table) Opened() (opened *wirepb.Opened, hand uint32) { return t.opened, t.hand }
 
 const (
-	// showBytes bounds the events that one call of Show.Play computes for the seats.
+	// showBytes bounds the bytes of the seats' events that one call of Show.Play computes.
 	showBytes = 16 * budget.Position
 	// viewAfter is the number of event bytes after which spectators get a full view, so that the earlier events can be dropped.
 	viewAfter = 64 << 10
@@ -148,7 +148,7 @@ func (s *Show) Hear(ended, open Recording) {
 // Play advances the show to a log time. A hand that has ended is shown to its end, because spectators can no longer help a player.
 // Play returns at the end of each hand, so that the next one does not replace it unseen. A large game may need several calls.
 func (s *Show) Play(until uint64) error {
-	restored := 0 // index of the last restore; earlier entries have another shard's log time, so they use its time
+	restored := 0 // index of the last restore entry, whose time stands in for that of earlier entries, which is another shard's
 	if len(s.hands) > 0 {
 		for i, e := range s.hands[0].entries[s.applied:] {
 			if e.GetKind() == wirepb.ArchiveEntry_RESTORED {
@@ -195,7 +195,7 @@ func (s *Show) compact() {
 	s.items, s.fresh = wire.ThinWatched(&wirepb.Watched{Items: s.items}, s.items).Items, 0
 }
 
-// begin shows the table right before the deal.
+// begin starts replaying a recording. The first item for spectators is the table's public view right before the deal.
 func (s *Show) begin(r Recording) error {
 	if len(r.seed) != secretBytes {
 		return fmt.Errorf("table: a recording with a seed of %d bytes", len(r.seed))

@@ -204,7 +204,7 @@ func (t *Table) applyVoid(m *tablepb.Table) {
 	case q.GetFollowing():
 	case q.GetDiverged():
 		t.discardAfter(t.supervision.confirmed)
-	case t.voided: // the game has failed again, with only results left: they cannot be settled
+	case t.voided: // the game has failed again at an already voided table, so its remaining results cannot be settled
 		t.discardAfter(0)
 	}
 	t.void(string(q.GetWhy()))

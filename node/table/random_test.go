@@ -111,7 +111,7 @@ func TestRandomLogs(t *testing.T) {
 				}
 			}
 		}
-		first, err := table.Restore(state(t, r.table), games) // first is never restored: it stays the original table
+		first, err := table.Restore(state(t, r.table), games) // after the swap below, first is the original, which is never restored
 		if err != nil {
 			rt.Fatal(err)
 		}

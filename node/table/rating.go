@@ -31,7 +31,7 @@ func (t *Table) unratedReason() string {
 	return ""
 }
 
-// showsUnrated returns wirepb.RoundEnded.unrated.
+// showsUnrated reports whether the players are told that the round is unrated, by the game's decision or the table's.
 func (t *Table) showsUnrated() bool { return t.unrated || t.unratedReason() != "" }
 
 // uncontested reports whether no player has moved and all seats share one place. A seat that has resigned before another shares no
@@ -41,7 +41,7 @@ func (t *Table) uncontested() bool {
 	return !t.answered && slices.Max(t.allPlaces()) == 1 && !slices.ContainsFunc(t.seats, apart)
 }
 
-// addResignations adds the resigned seats to the result of a round's last hand, with the places that rate the other seats.
+// addResignations adds the resigned seats to the result of a round's last hand, and the places by which the other seats are rated.
 func (t *Table) addResignations(r *game.HandResult) {
 	if !t.policy.FairResults || t.resignations() == 0 {
 		return

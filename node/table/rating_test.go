@@ -105,7 +105,7 @@ func (r ratedRound) order() (property string, merits []int64) {
 	}
 	scaledMean := func(totals []int64) (mean int64) {
 		for _, total := range totals {
-			mean += 6 * total / int64(len(totals)) // a team has at most three seats
+			mean += 6 * total / int64(len(totals)) // scaling by 6 makes the division exact, because a team has at most three seats
 		}
 		return mean
 	}

@@ -51,7 +51,7 @@ type BotPrompt struct {
 	Payload []byte        // for Game.Think
 	Limit   time.Duration // the time limit by which the bot paces its answer
 	Secret  bool          // the other seats must not learn that this seat was prompted
-	Hold    time.Duration // the window stays open at least this long from when it opened; 0 = until all answered
+	Hold    time.Duration // minimum duration of the prompt's answer window, from its opening; 0 = it closes once all have answered
 }
 
 // BotPrompts returns the open prompts of the bots.

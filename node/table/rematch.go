@@ -6,7 +6,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// rematchSettings returns game.MatchResult.Settings. It is nil if a backend has passed data, which players must not be able to reuse.
+// rematchSettings returns the encoded CreateTable settings for a rematch. It is nil if a backend has passed setup data, which players
+// must not be able to reuse.
 func (t *Table) rematchSettings() []byte {
 	hasData := len(t.data) > 0 || slices.ContainsFunc(t.seats, func(s *seat) bool { return len(s.data) > 0 })
 	if hasData && t.saving.state.GetOwner() != "" {

@@ -37,7 +37,7 @@ func Retell(archive []byte, games func(name string) (game.Game, bool)) (*Told, e
 	}
 }
 
-// Teller is Retell one step at a time, for a hand whose events need not fit in memory.
+// Teller replays an archived hand like Retell, but one step at a time, so that the hand's events need not all fit in memory.
 type Teller struct {
 	step   func() (*Told, error) // replays one step and appends its events to events
 	events []*wirepb.HandEvent

@@ -67,8 +67,8 @@ func (t *Table) resignLate(late []int, applies func(seat int) bool) bool {
 // resignSeats resigns the given seats, which then share their place. One of three things follows:
 //
 //   - At an unrated table whose players have all resigned, the round is voided.
-//   - If at most one seat or team is left, or the game ends the hand, that hand is the last; but see ending.Round.Resumes.
-//   - Otherwise the others play on, auto-play answers for the seat (but see passAbsent), and its player is released early.
+//   - If at most one seat or team is left, that hand is the last. So is a hand that the game ends, unless ending.Round.Resumes is set.
+//   - Otherwise the others play on, and the player is released early. Auto-play answers for the seat or, if it may not, passAbsent acts.
 func (t *Table) resignSeats(why wirepb.AutoPlayChanged_Reason, seats ...int) {
 	order := uint32(t.resignations()) + 1
 	for _, i := range seats {
@@ -108,7 +108,7 @@ func (t *Table) resignAgain() bool {
 	if t.resignations() == 0 {
 		return false
 	}
-	if !t.policy.OpenEnded && !t.policy.Endings { // such a round ends if the deal has decided the hand
+	if !t.policy.OpenEnded && !t.policy.Endings { // in such a round, a hand that is already over at its deal counts as ended by resignation
 		t.noteCause(game.ByResignation)
 	}
 	for _, i := range t.standing().Withdrawals() {
@@ -140,7 +140,8 @@ func (t *Table) noteExitCause(i int) {
 	}
 }
 
-// forfeitIfDecided cuts the open hand short against the resigned seats if the round is decided. It does nothing while a script has yet to react.
+// forfeitIfDecided ends the open hand as a loss for the resigned seats if at most one seat or team is left. It does nothing while
+// a script has yet to react.
 func (t *Table) forfeitIfDecided() {
 	if t.resignations() == 0 || !t.decided() || t.Waiting() || t.handOver() {
 		return

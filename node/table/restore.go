@@ -67,14 +67,14 @@ func (t *Table) restart() {
 	}
 }
 
-// restore makes the checkpoints of a restored match newer than any of its lost table, forgets the turns that were announced there,
-// and marks all seats as unaware of the restore.
+// restore raises a restored match's change count, so that its checkpoints supersede any from the table that was lost. It also drops
+// that table's unsaved turn notifications, and marks all seats as unaware of the restore.
 func (s saving) restore(checkpointUnixMS int64, seats int) {
 	s.state.Changes += restoredChanges
 	s.state.Turns, s.state.RestoredUnixMs, s.state.Unaware = nil, checkpointUnixMS, 1<<seats-1
 }
 
-// restoredAt returns TableView.restored_unix_ms for a seat.
+// restoredAt returns the Unix time in ms of the checkpoint from which the match was restored; 0 if none, or if the seat has moved since.
 func (s saving) restoredAt(seat int) int64 {
 	if seat == noSeat || s.state.GetUnaware()&(1<<seat) == 0 {
 		return 0
@@ -82,7 +82,7 @@ func (s saving) restoredAt(seat int) int64 {
 	return s.state.GetRestoredUnixMs()
 }
 
-// acknowledge stops showing the restore to a seat, once it has moved.
+// acknowledge is called when a seat moves. From then on, the seat's views no longer say that the match was restored.
 func (s saving) acknowledge(seat int) {
 	if s.state.GetUnaware() != 0 {
 		s.state.Unaware &^= 1 << seat

@@ -30,7 +30,7 @@ func TestResignationIsFinedOnce(t *testing.T) {
 		level     uint32
 		afterHand func(int) []int64
 		first     string // what seat 0 does in the first hand
-		second    bool   // seat 1 resigns after that hand
+		second    bool   // seat 1 resigns after the first hand
 		want      string // totals and places
 	}{
 		{"without afterHand", 14, nil, "resign", false, "[-6 0 0 0] [4 1 1 1]"},

@@ -92,7 +92,7 @@ func newQueueLounge(t *testing.T, queue string, players ...uint64) *lounge {
 	return l
 }
 
-// attendance delivers the table's report, which must be due.
+// attendance returns the table's pending attendance report and acknowledges it. The test fails if there is none.
 func (l *lounge) attendance() *linkpb.Attendance {
 	l.Helper()
 	a := l.table.Attendance().GetAttendance()
@@ -144,7 +144,7 @@ func TestLonePlayerMoves(t *testing.T) {
 func TestPlayerWithSomethingToLoseGetsAnOffer(t *testing.T) {
 	move := func(l *lounge) game.Code { return l.send(1, &tablepb.Move{Action: wirepb.TableAction_MOVE_TABLE}) }
 	l := newQueueLounge(t, "cash", 1, 2)
-	for l.nextHand(); ; l.nextHand() { // until only the carried value is at stake
+	for l.nextHand(); ; l.nextHand() { // until player 1's total is 0, so that only the value carried between hands is at stake
 		if l.finishHand(); l.won(1) == 0 {
 			break
 		}

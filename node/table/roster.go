@@ -31,7 +31,7 @@ const (
 type roster struct {
 	state      *tablepb.Roster // without the two lists below; changed in place, so messages get a copy
 	bystanders []*seat         // players who are not dealt in, including departed ones that are not released yet
-	departed   []*seat         // released, oldest first; without events and data
+	departed   []*seat         // players who have left and been released, oldest first; their events and setup data are dropped
 }
 
 // ChangesSeats reports whether the table is an open table.
@@ -168,8 +168,8 @@ func (t *Table) arrive(a *tablepb.Arrive) error {
 	return nil
 }
 
-// admit starts a stay. Its event and move numbers are above all that the player's client may still hold of an earlier one, so the
-// client gets a snapshot, and a resent move has no effect.
+// admit starts a player's stay at an open table. Its event and move numbers start above any that the client may still hold from an
+// earlier stay, so the client gets a snapshot, and a resent move has no effect.
 func (t *Table) admit(in *linkpb.Seat, key string, fresh bool) {
 	r := t.roster
 	r.state.Stays++

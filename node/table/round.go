@@ -26,7 +26,7 @@ type terms struct {
 	stake  uint32
 	queue  string
 	data   []byte // setup data for the game, hidden from players
-	key    string // the key of the backend that created the table
+	key    string // the idempotency key of the backend request that created the table
 
 	timing *tablepb.Timing   // the policy as it is stored
 	policy *policy.Behaviour // derived from timing
@@ -41,7 +41,7 @@ type round struct {
 	memory memory
 	offers offers
 
-	phase    tablepb.Phase // never decreases, except from PLAYING to BETWEEN
+	phase    tablepb.Phase // increases, except from BETWEEN back to PLAYING at each deal
 	hand     uint32        // number of the current or last hand, 0 before the first
 	lastHand uint32        // the hand after which the round is over early; 0 = none
 	dealer   int           // dealer of the current or last hand

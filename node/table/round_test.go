@@ -283,7 +283,7 @@ func TestBrokenGameVoidsTheTable(t *testing.T) {
 		}
 		r.want(r.apply(moveCommand(11+uint64(turn), 1, next, prompt, 1)), wirepb.Code_PROMPT_GONE)
 		r.want(r.attach(11, 1, 0), wirepb.Code_OK)
-		r.apply(settledCommand(1)) // the previous hand counts
+		r.apply(settledCommand(1)) // the hand before the voided one is still settled
 		if r.table.Ended() == nil {
 			t.Error("the players stay bound to a void table")
 		}

@@ -14,9 +14,9 @@ const (
 	// maxUnsavedTurns bounds the turns that a match keeps during a database outage. The oldest go first, but never a seat's latest
 	// prompt or draw offer.
 	maxUnsavedTurns = 256
-	// restoredChanges is more than a lost table can have counted after its last checkpoint.
+	// restoredChanges is added to the change count at a restore. It exceeds what the lost table can have counted after its checkpoint.
 	restoredChanges = 1 << 32
-	// skippedChanges is more than a replica can have missed while it had the table in quarantine.
+	// skippedChanges is added to the change count at a Void. It exceeds the changes that a replica can have missed during quarantine.
 	skippedChanges = 1 << 30
 )
 
@@ -42,7 +42,7 @@ type milestone struct {
 	paused bool
 	offer  bool                  // a draw offer is open, and the policy announces offers
 	added  uint64                // time added by operators, in ms
-	turns  [game.MaxSeats]uint64 // see awaited
+	turns  [game.MaxSeats]uint64 // by seat: the id of the player's current turn, from Table.awaited; 0 = none
 }
 
 func (t *Table) milestone() milestone {
@@ -91,7 +91,7 @@ func (t *Table) applyToMatch(e Entry) Output {
 	case *tablepb.Command_Check:
 		return out
 	case *tablepb.Command_Settled:
-		if t.phase == tablepb.Phase_ENDED { // a restored match would settle its last hand again, which has no effect
+		if t.phase == tablepb.Phase_ENDED { // needs no checkpoint: after a restore, settling the last hand again has no effect
 			return out
 		}
 	}
@@ -120,7 +120,7 @@ func (t *Table) countChange(before milestone) {
 		if turn == 0 || known {
 			continue
 		}
-		if s.Prompt.Optional { // the prompt may be older than the phase
+		if s.Prompt.Optional { // identify the turn by the latest event instead, because the prompt may be older than the phase
 			turn = s.stream.last()
 		}
 		t.saving.addTurn(&tablepb.TurnStart{Seat: uint32(i), Prompt: turn, Hand: t.hand, DueMs: ends})

@@ -29,7 +29,7 @@ type scriptUse struct{ failures, recorded, streamed uint32 }
 // errStale answers a command whose outcome was computed from another position. Clients retry.
 var errStale = game.Errorf(wirepb.Code_TABLE_UNAVAILABLE, "the table has changed meanwhile")
 
-// errNeedsRules is for uses of an archive that would run the rules outside a table.
+// errNeedsRules refuses a use of a scripted game's archive that would have to run the script.
 var errNeedsRules = game.Errorf(wirepb.Code_NOT_FOUND, "a hand of a scripted game can only be watched")
 
 // Scripted reports whether the table's rules run in a worker.
@@ -66,7 +66,7 @@ func (t *Table) scriptedHand() *script.Hand {
 	return nil
 }
 
-// Waiting reports whether the open hand needs a Step.
+// Waiting reports whether the open hand of a scripted game has a pending action, which a Step command must carry out.
 func (t *Table) Waiting() (waiting bool) {
 	if h := t.scriptedHand(); h != nil {
 		_, waiting = h.Pending()

@@ -21,7 +21,7 @@ type seat struct {
 	left   bool   // the player needs nothing more from the table
 
 	finishedOrder uint32 // 1 + the number of resignations when the rules finished the seat; 0 below cluster level 13
-	fined         bool   // as in ending.Seat; false below cluster level 14, like lostOnTime
+	fined         bool   // the seat's resignation has already been scored in a hand; false below cluster level 14, like lostOnTime
 	lostOnTime    bool
 
 	released uint64 // number of the Released event that the seat got while the others played on; 0 = none
@@ -42,14 +42,14 @@ type seat struct {
 	// Used only if the policy announces readiness and presence:
 	ready   bool   // the player is ready for the next hand
 	here    bool   // the value of Attached that was last broadcast
-	comings uint32 // broadcasts of here since the deal; see maxComings
+	comings uint32 // presence changes broadcast since the deal, limited by maxComings
 
 	// The number and content hash of the last accepted move. Its reply can be made from its number.
 	number uint64
 	hash   uint64
 
 	stream stream
-	mark   uint64 // the last event that a failure of the game leaves in the stream; see guard
+	mark   uint64 // if the game panics, guard rolls the stream back to this event number
 
 	turn   turnPrompts
 	offers seatOffers
@@ -156,7 +156,7 @@ func (s *stream) steps() []uint64 {
 	return steps
 }
 
-// walk is the inverse of steps. If the times are unknown it uses the maximum, so that the events have an age of 0.
+// walk restores the events' times from the deltas that stream.steps returns. Unknown times become the maximum, which gives an age of 0.
 func (s *stream) walk(steps []uint64) {
 	s.times = make([]uint64, len(s.events))
 	at := uint64(0)

@@ -139,7 +139,7 @@ func (r *roster) list() (all []*wirepb.Bystander) {
 }
 
 // showBystanders sends a Seating if the bystanders have changed, or if always is set. The open hand's record gets the new list,
-// which replays without the commands of the bystanders.
+// so that a replay does not need the bystanders' commands.
 func (t *Table) showBystanders(always bool) {
 	shown := t.roster.list()
 	if !always && slices.EqualFunc(shown, t.roster.state.Shown, func(a, b *wirepb.Bystander) bool { return proto.Equal(a, b) }) {

@@ -54,7 +54,7 @@ func (t *Table) Result(hand uint32) (r game.HandResult, ok bool) {
 
 		BackendKey: t.key,
 	}
-	if t.roster != nil { // an open table has no last hand; see Closing
+	if t.roster != nil { // an open table's hands carry no round result; Table.Closing reports it
 		for _, s := range t.pending[at].GetSeats() {
 			r.Players, r.Names = append(r.Players, game.PlayerID(s.GetPlayer())), append(r.Names, s.GetName())
 		}

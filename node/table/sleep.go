@@ -107,8 +107,8 @@ func (s Sleeper) Wake(games func(name string) (game.Game, bool)) *Table {
 	return t
 }
 
-// Outline returns a copy of the match without its hand, as it will be once it has followed the operators' orders, which may be
-// nil. It is only for the methods that call no code of the game.
+// Outline returns a copy of the match without its hand, with the operators' pause and added time (orders, which may be nil) applied.
+// It is only for the methods that call no code of the game.
 func (s Sleeper) Outline(games func(name string) (game.Game, bool), orders *linkpb.MatchClocks) *Table {
 	t, _, _ := s.withoutHand(games)
 	t.followOrders(&tablepb.Clocks{Orders: orders})

@@ -37,7 +37,7 @@ func (t *Table) withoutEntries() *tablepb.Table {
 	m.Draw, m.Drawn, m.Aborted, m.AbortedBy = t.offers.draw, t.offers.drawn, t.offers.aborted, uint64(t.offers.abortedBy)
 	m.Carried, m.Roster = t.memory.carried, t.roster.message()
 	m.Places, m.Answered = t.fixedPlaces, t.answered
-	if t.policy.Endings { // an older table never waits with a cause, and its replicas may not know the fields
+	if t.policy.Endings { // an older table never keeps a hand's end cause between commands, and its replicas may not know the fields
 		m.EndReason, m.EndSeats = string(t.cause.Reason), convert[uint32](t.cause.Seats)
 	}
 	t.clock.SaveRest(m)
@@ -122,7 +122,7 @@ func (t *Table) withoutSecrets() *tablepb.Table {
 	if match := t.saving.state.GetMatch(); match != 0 {
 		m.Correspondence = &tablepb.Correspondence{Match: match, Clocks: t.saving.state.GetClocks()}
 	}
-	if !t.Scripted() { // the record of a script has its positions instead
+	if !t.Scripted() { // a scripted hand replays from its recorded positions, and needs no carried value
 		m.Carried = t.memory.carried
 	}
 	if t.roster != nil {

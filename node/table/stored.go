@@ -63,7 +63,8 @@ func (s Stored) Table(games func(name string) (game.Game, bool)) (*Table, error)
 // Encode returns the marshalled Message. It calls the game.
 func (t *Table) Encode() []byte { return encodeWithRecord(t.withoutEntries(), &t.record) }
 
-// cutRecord splits an encoded correspondence match into its packed record and the rest. It declines anything unusual.
+// cutRecord splits an encoded correspondence match into its packed record and the rest. ok is false for a live table, for data that is
+// too large or malformed, and for an entry with unknown fields.
 func cutRecord(data []byte) (head []byte, r record, ok bool) {
 	if len(data) > maxSleeping {
 		return nil, r, false

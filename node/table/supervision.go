@@ -10,13 +10,13 @@ type supervision struct {
 	confirmed uint32 // the last finished hand that a Check has covered
 
 	inherited bool   // another build may have computed part of the hand
-	doubted   bool   // see Table.Doubted
+	doubted   bool   // the last Check had the level 10 format and did not match, possibly only because the builds differ
 	agreed    uint64 // the last term whose leader had the same build and the same state
 
 	quarantine *tablepb.Quarantine // nil = the table runs on this replica
 	fault      *Fault              // the newest fault; TakeFault clears it
 	found      bool                // this process has begun the quarantine, so its build may be the cause
-	suspended  bool                // see Table.Suspended
+	suspended  bool                // the leader has logged a Pause for the stalled match
 
 	used   handUse
 	script scriptUse

@@ -66,7 +66,7 @@ type Output struct {
 	Pushes []Push // for attached seats, in order; sent after the reply
 	Answer Answer // set if a player has answered a required prompt at a live table
 	Void   string // if not empty, the command has voided the table: the reason, for the operator
-	Ended  string // like Void, if the cause is not a fault of the game
+	Ended  string // set instead of Void if the table was voided for a reason other than a fault of the game
 
 	changed bool // the command belongs in the record of the hand
 	hurried bool // deal the next hand without waiting for players or the intermission
@@ -76,7 +76,7 @@ type Output struct {
 type Answer struct {
 	MS       uint32 // 0 = no answer was timed
 	Secret   bool
-	Declined bool // as in game.Step
+	Declined bool // the seat has passed on a secret prompt
 }
 
 // Reply answers the player.
@@ -306,7 +306,7 @@ func (t *Table) guard(f func()) (ok bool) {
 		for _, s := range t.members {
 			s.stream.rollBack(s.mark)
 		}
-		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // a replay has no other replicas
+		if _, hung := p.(*panics.Hang); hung && t.secret != nil { // other replicas may not hang, so quarantine; a replay (no secret) is voided
 			t.quarantineAfterFault(describe(p))
 			return
 		}

@@ -20,7 +20,7 @@ import (
 
 var errLongTranscript = fmt.Errorf("the record would exceed %d bytes", budget.Record)
 
-// NeedsTranscript reports whether a rollback could remove the table's version, and this build can still replay it.
+// NeedsTranscript reports whether a rollback could remove the table's game version, and this build has that version to transcribe with.
 func (t *Table) NeedsTranscript() bool {
 	_, lacking := t.game.(standIn)
 	return t.Pinned() && t.GameVersion() > 1 && !lacking

@@ -18,7 +18,7 @@ import (
 const (
 	// removeAfter is how long a player keeps a chair without being dealt in.
 	removeAfter = 5 * 60_000
-	// stallAfter is how long a table waits with too few players, unless it may stay empty for longer.
+	// stallAfter is how long a table waits with too few players before it closes. OpenSeats.close_after_ms applies if it is longer.
 	stallAfter = 60 * 60_000
 )
 
@@ -92,7 +92,7 @@ func (t *Table) awaitPlayers() {
 	}
 	t.runWhile(len(holders) == 0, &state.EmptyDueMs, open.GetCloseAfterMs())
 	t.runWhile(tooFew, &state.StallDueMs, max(open.GetCloseAfterMs(), stallAfter))
-	t.clock.Deserted, t.clock.DesertedDue = false, 0 // only a hand that all its players have left is hurried
+	t.clock.Deserted, t.clock.DesertedDue = false, 0 // an open table counts as deserted only during a hand, not between hands
 	for _, s := range t.seats {
 		s.comings = 0 // reset the limit on presence events: the wait may be long, and it adds to no record
 	}

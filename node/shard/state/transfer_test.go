@@ -31,7 +31,7 @@ func TestAFrozenMatchLosesNoTime(t *testing.T) {
 
 		freeze := &tablepb.Transfer{Number: 1, Step: &tablepb.Transfer_Freeze{Freeze: &tablepb.Transfer_Tables{Tables: []uint64{uint64(id)}}}}
 		r.apply(t, 0, &tablepb.Command{Body: &tablepb.Command_Transfer{Transfer: freeze}})
-		frozenMs := rapid.Uint64Range(1, 60_000).Draw(t, "frozen") // the most that one entry adds
+		frozenMs := rapid.Uint64Range(1, 60_000).Draw(t, "frozen") // up to the most log time that one entry can add
 		r.apply(t, frozenMs)
 		r = r.restored()
 		cancel := &tablepb.Transfer{Number: 1, Step: &tablepb.Transfer_Finish{Finish: &tablepb.Transfer_Tables{}}}

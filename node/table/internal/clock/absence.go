@@ -109,7 +109,7 @@ func (c *Clock) Visit(now uint64) {
 	}
 }
 
-// Awaited returns the players' seats that must answer a prompt, unless an early answer would forfeit.
+// Awaited returns the players' seats that must answer a prompt, except those for which auto-play may not answer early (answersEarly).
 func (c *Clock) Awaited() (seats []int) {
 	for i, s := range c.Seats {
 		if !s.Bot && s.Prompt.Required() && s.answersEarly(false) {

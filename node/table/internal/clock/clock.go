@@ -57,7 +57,7 @@ type Seat struct {
 	Bot      bool
 	Attached bool
 	Resigned uint32 // order of resignation, from 1, shared by seats that resign together; 0 = not resigned
-	Finished uint32 // the hand in which the rules have finished the seat; 0 = none
+	Finished uint32 // the hand in which the rules have ended the seat's part in the round; 0 = none
 	Departed bool   // the player has departed from a finished seat or an open table
 
 	Prompt  Prompt
@@ -99,11 +99,11 @@ func (t Timer) Left(now uint64) (limit, reserve uint32) {
 // Prompt is a seat's open prompt. One that auto-play has closed early keeps its start and limit, in case the game reopens it.
 type Prompt struct {
 	Number uint64 // the prompt's event number in the seat's stream; 0 = no open prompt
-	Serial uint32 // as in game.Prompt
+	Serial uint32 // the game's serial number for the prompt
 	Timer
 	Wait             uint32 // hidden timeout in ms, for a prompt that shows no time limit
 	Secret, Optional bool
-	Forfeits         bool // as in game.Prompt
+	Forfeits         bool // a timeout of this prompt makes the seat lose
 
 	// Ends orders timeouts under policy.SharedGrace, and is otherwise 0. Unlike Due it includes no grace, which archives do not record.
 	Ends uint64
@@ -200,7 +200,7 @@ func (c *Clock) prompt(s *Seat, p game.Prompt, reserve uint32, now uint64) Promp
 	case p.Optional:
 		q.Optional, q.Limit, q.Reserve = true, 0, 0
 	case b.Banks == policy.PlayerBanks:
-		if b.Untimed { // slack adds the hidden timeout
+		if b.Untimed { // show no time; Clock.slack still gives the prompt a hidden timeout
 			q.Limit, q.Reserve = 0, 0
 		}
 	case b.Untimed && !keepsLimit, q.Limit == 0 && b.Reserve == 0:
@@ -231,7 +231,8 @@ func (c *Clock) setDue(s *Seat, now uint64) {
 	}
 }
 
-// answersEarly reports whether auto-play may answer before the deadline. It makes a seat forfeit only if its player is gone.
+// answersEarly reports whether auto-play may answer before the deadline. If its answer would forfeit, it may do so only for a player
+// who has resigned or departed.
 func (s *Seat) answersEarly(alwaysForfeits bool) bool {
 	forfeits := alwaysForfeits || s.Prompt.Forfeits
 	return !forfeits || s.Gone()
@@ -265,8 +266,8 @@ func (c *Clock) Close(seat int, now uint64) {
 	}
 }
 
-// reserveAt returns a seat's time bank if its prompt closes now. Archives hold no latency, so every seat may overrun a
-// limit by MaxGrace for free. A chess clock is exact.
+// reserveAt returns a seat's time bank if its prompt closes now. A replay must compute the same bank without knowing the seat's latency,
+// so every seat may overrun a limit by MaxGrace for free. A chess clock allows no free overrun.
 func (c *Clock) reserveAt(s *Seat, now uint64) uint32 {
 	p := &s.Prompt
 	free := p.Opened + uint64(p.Limit)
@@ -277,7 +278,7 @@ func (c *Clock) reserveAt(s *Seat, now uint64) uint32 {
 	return s.Reserve - uint32(min(max(now, free)-free, uint64(p.Reserve)))
 }
 
-// Credit adds the increment for a move or a timeout that answers the seat's open prompt.
+// Credit adds the increment to a seat's time bank when a move or a timeout answers its prompt. Secret and optional prompts earn none.
 func (c *Clock) Credit(seat int) {
 	if s := c.Seats[seat]; !s.Prompt.Secret && !s.Prompt.Optional {
 		s.Reserve += min(c.Policy.Increment, maxReserve-min(s.Reserve, maxReserve))

@@ -81,7 +81,8 @@ const (
 	// TakeoverGrace is the least time that a deadline has left after a leader change, for gateways to
 	// find the new leader. The outage itself needs no refund, because log time stands still without a leader.
 	TakeoverGrace = 3000
-	// prolongedAfter keeps frequent leader changes from filling the streams under policy.FullTime: younger prompts get no event.
+	// prolongedAfter is the age in ms above which a prompt gets a Prolonged event when Refill restarts it. It keeps frequent leader
+	// changes from filling the streams.
 	prolongedAfter = 1000
 )
 
