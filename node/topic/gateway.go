@@ -18,8 +18,8 @@ const maxAnswer = 64 << 10
 // gateway is a subscribed gateway process.
 type gateway struct {
 	run     uint64
-	number  uint64                 // the number of its last Follow call
-	reply   func(*linkpb.Response) // answers the open call; nil = there is none
+	number  uint64                 // sequence number of its last Follow call (long poll)
+	reply   func(*linkpb.Response) // answers the open long poll; nil = there is none
 	topics  []string
 	pending []*linkpb.Told
 	bytes   int // total size of pending
@@ -110,7 +110,7 @@ func (t *Topics) postLocked(g *gateway, told *linkpb.Told) {
 
 func size(told *linkpb.Told) int { return len(told.Notice) + 10*len(told.Players) + 16 }
 
-// answer answers the open call, if any notices are pending.
+// answer answers the gateway's open long poll, if any notices are pending.
 func (g *gateway) answer() {
 	if g.reply == nil || len(g.pending) == 0 {
 		return

@@ -260,7 +260,7 @@ func (c Client) do(ctx context.Context, method, path string, body []byte, to any
 	return json.Unmarshal(text, to)
 }
 
-// inDoubt reports a request that was sent and not answered. If it changes something, its code is OUTCOME_UNKNOWN.
+// inDoubt returns the error for a request that was sent and not answered. For any method but GET, its code is OUTCOME_UNKNOWN.
 func inDoubt(method string, err error) error {
 	if method == http.MethodGet {
 		return err

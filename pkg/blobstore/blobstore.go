@@ -58,7 +58,8 @@ type Info struct {
 	Modified time.Time // time of the last Put, by the store's clock, accurate to a second
 }
 
-// Store stores objects. Implementations are safe for concurrent use. They report transient failures with errors other than those above.
+// Store stores objects. Implementations are safe for concurrent use. They report transient failures with errors other than
+// ErrNotFound, ErrDamaged and ErrFull.
 type Store interface {
 	// Put stores the next size bytes of content. If they do not match id, it stores nothing and returns ErrDamaged. Once it
 	// returns nil, the object survives a power failure. Put is idempotent, and repairs a damaged copy.

@@ -25,7 +25,7 @@ func TestAdvise(t *testing.T) {
 		"123m456m789m1p4p7p9p":         1,
 		"11m22m33m55p66p77p9p void=s":  0, // seven pairs
 		"147m258p369s1234m void=s":     4,
-		"123456789m 1234s":             0, // two suits, whichever is void
+		"123456789m 1234s":             0, // no void suit is given, so the absent suit is assumed
 		"[111m] 123p456p789p2m void=s": 0,
 	} {
 		if a := bot.Advise(shape(t, text)); a.Shanten != want {

@@ -18,7 +18,7 @@ const maxFan = 16
 // climbs is the value of a hand for each number of rounds left.
 type climbs [longest + 1]float64
 
-// doubt is the weight that the nearest win keeps when the hand aims for a better one.
+// doubt is the weight of the nearest win's value in a hand's value. The best target's value has the remaining weight.
 const doubt = 0.2
 
 // value returns the expected earnings of the hand, after its discard, over the remaining rounds if it

@@ -10,7 +10,7 @@ const (
 // pace holds a hand's average chances in one round, which runs from one of its draws to the next.
 type pace struct {
 	draw, feed float64               // chance that a waiting hand draws its tile, and that one of three opponents discards it
-	progress   [farthest + 1]float64 // chance that a hand of the shanten gets nearer
+	progress   [farthest + 1]float64 // by shanten: chance that the hand gets one tile nearer to waiting
 }
 
 // paces holds the pace toward each form with two suits. The plain form's was measured in hands

@@ -79,7 +79,7 @@ func TestWeakDiscardsWhatStandsAlone(t *testing.T) {
 		"11m55m9m8m":           "1m", // a pair ties with two neighbours, and a tie discards the first tile
 		"9m1p":                 "9m", // tiles of different suits are not neighbours
 		"19m9p1s":              "1m",
-		"112m99p":              "9p", // a pair with a neighbour is more than a pair
+		"112m99p":              "9p", // a pair with a neighbour is worth more than a bare pair
 		"12p12s5s":             "5s",
 		"889m1p1p":             "1p",
 	} {

@@ -35,8 +35,8 @@ type heard struct {
 }
 
 // Say records a message and its recipients, which include the sender. The message gets the next number, or least if that is
-// higher, so numbers keep rising across a change of owner if least does. For a client's retry, Say returns the original
-// message and fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
+// higher, so a rising least keeps the numbers rising when another node takes over the chat. For a client's retry, Say returns the
+// original message and fresh is false. It returns TOO_OFTEN if the sender exceeds the rate limit.
 func (c *Circles[K]) Say(in K, line *wirepb.ChatLine, hearers []game.PlayerID, least uint64, now time.Time) (_ *wirepb.ChatLine, fresh bool, err error) {
 	at := c.all[in]
 	if at == nil {

@@ -16,7 +16,7 @@ import (
 const (
 	MaxText   = 200 // user-perceived characters (grapheme clusters)
 	maxPoints = 4 * MaxText
-	maxBytes  = 4 * maxPoints // before it is cleaned
+	maxBytes  = 4 * maxPoints // limit on the raw text, before Clean
 )
 
 // Limits on combining marks after one letter: script-independent accents, which can be stacked, and all non-spacing marks.

@@ -26,7 +26,7 @@ var (
 	// field matches the next entry of a line, quoted or not, with its separator.
 	field   = regexp.MustCompile(`^ *(?:["“]((?:[^"“”]|"")*)["”] *|(?s:(.*?)))(?:[,;、]|\s\|\s|$)`)
 	numeric = regexp.MustCompile(`^[-+]?\d+(?:\.\d+)?$`)
-	// Chinese needs no space within a phrase, so these are several words or a second column.
+	// spacedHan matches Chinese text with a separator. A Chinese phrase needs none, so the line has several words or a second column.
 	spacedHan = regexp.MustCompile(`\p{Han}{2}[ |]\p{Han}{2}|\p{Han}[ |:=]\d+(?: |$)`)
 	// annotated matches a word with a count, a label, a replacement or a row number.
 	annotated = regexp.MustCompile(`\pL[ |:=]\d+(?:\.\d+)?$|\pL{2}(?:[|:] ?\pL{2}| ?=.| - .| ?\(.+\)$)|^\d+[.)] `)
@@ -75,7 +75,8 @@ func readList(text string, warn func(line int, text string)) ([]listed, error) {
 			return nil, textfile.Errorf("", number, "the list has more than the limit of %d words", maxWords)
 		}
 	}
-	// One line cannot tell "idiot,insult" from two words, or "idiot 3" from a phrase. A whole table can.
+	// On its own, "idiot,insult" may be two entries or an entry with a label, and "idiot 3" a phrase or an entry with a count. If nearly
+	// all lines have such a form, the file is a table with extra columns, and is rejected.
 	for width, n := range widths {
 		if lines > 1 && (width > 1 || counted >= max(2, lines-1)) && n >= max(2, lines-1) {
 			return nil, &textfile.Error{Line: all[0].line, Err: errColumns}

@@ -30,7 +30,7 @@ type Words struct {
 	next map[edge]int32 // trie of the entries; node 0 is the root
 	node []node
 
-	// symbols has the entries with emoji, or is nil. They need their own pass, because the others must match across an emoji.
+	// symbols has the entries with emoji, or is nil. They need their own pass, because other entries are matched with emoji skipped.
 	symbols  *Words
 	warnings []error
 }
@@ -46,7 +46,7 @@ type node struct {
 	length int16  // letters in the entry that ends here, if any
 	inside bool   // the entry also matches within longer words
 	whole  bool   // an entry ends here
-	spaces uint64 // a bit for each letter before which the list has a space
+	spaces uint64 // a bit for each letter of the entry that is preceded by a space
 }
 
 // Parse reads a list with one word or phrase on each line, or several words separated by commas. A # starts a comment.
@@ -218,7 +218,7 @@ type letter struct {
 	r         rune
 	at        int  // byte offset of the original character
 	connected bool // there is nothing between it and the letter before
-	spaced    bool // there is a space between them
+	spaced    bool // a space separates it from the letter before
 	alphabet  bool // its script puts spaces between words
 }
 

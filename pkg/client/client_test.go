@@ -314,7 +314,7 @@ func TestDialGivesUp(t *testing.T) {
 	}
 }
 
-// The client abandons a gateway that hangs before the login timeout has passed.
+// The client abandons a hung gateway without waiting for the whole login timeout.
 func TestSilentGateway(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

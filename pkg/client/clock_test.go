@@ -55,7 +55,7 @@ func TestHeartbeatsAndASilentGateway(t *testing.T) {
 	})
 }
 
-// Traffic replaces heartbeats, and a connection that dies at any moment is still left within half a heartbeat, doubtAfter and busyWithin.
+// Other traffic reduces the Pings, yet the client still detects a dead connection within half a heartbeat + doubtAfter + busyWithin.
 func TestHeartbeatsFollowTraffic(t *testing.T) {
 	for _, c := range []struct {
 		name      string

@@ -28,7 +28,7 @@ type departure struct {
 	old    *conn
 	rand   *rand.Rand // used only by the goroutine that executes run
 
-	begun bool // owned by the reader of the old connection
+	begun bool // begin has been called; used only by the goroutine that reads the old connection
 
 	resuming bool // guarded by Client.mu; the resume is in flight, and may cause the old connection to close
 

@@ -38,7 +38,7 @@ func TestAnAttachGivenUpLeavesTheTableToOthers(t *testing.T) {
 	}
 }
 
-// Giving up an attach does not change the binding.
+// Giving up an attach does not make the client forget which table the player is assigned to.
 func TestAnAttachGivenUpKeepsTheBinding(t *testing.T) {
 	g := startGateway(t)
 	c, conn := g.dial(nil)

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// seatGame is a game whose view is the seat that follows it.
+// seatGame is a game whose view is just the viewer's seat number.
 type seatGame struct{ game.Game }
 
 type seatFollower int

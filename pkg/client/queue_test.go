@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A ticket whose round was over before the match was announced is gone: do not wait for it.
+// The client does not keep waiting on a ticket whose round was over before the client learned of its table.
 func TestATicketThatIsGone(t *testing.T) {
 	g := startGateway(t)
 	c, conn := g.dial(nil)

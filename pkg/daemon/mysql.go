@@ -52,10 +52,10 @@ func StartMySQL(ctx context.Context, dir string, version MySQLVersion) (*MySQL, 
 	return runMySQL(ctx, dir, version, cert, newMySQLPassword(), 1)
 }
 
-// newMySQLPassword passes the password policy. MySQL allows 32 characters for a replication password.
+// newMySQLPassword returns a random password that satisfies the password policy and MySQL's 32-character limit for replication.
 func newMySQLPassword() string { return rand.Text() + "-Aa1" }
 
-// smallMySQL keeps a server small and quick to start.
+// smallMySQL returns the flags that keep a server small and quick to start.
 func smallMySQL(dir string) []string {
 	return []string{
 		"--no-defaults", "--datadir=" + filepath.Join(dir, "data"), "--innodb-flush-method=nosync", "--innodb-doublewrite=OFF",

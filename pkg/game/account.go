@@ -30,7 +30,7 @@ type Account struct {
 	Name     string // as shown to others
 	Key      string // the unique lookup key, equal for names that look alike in lower case
 	Look     string // a second unique key, from how the name's capital letters look; "" = none
-	Password string // argon2id hash in PHC format; for a bot, the SHA-256 of its key
+	Password string // argon2id hash in PHC format; for a bot, the SHA-256 of its key; "" = no password
 	Created  time.Time
 	Renamed  time.Time // zero = never
 	Banned   bool      // by an operator
@@ -80,7 +80,7 @@ type Accounts interface {
 	// Change calls f with exclusive access to an account, and stores the result unless f returns an error. f may run several times,
 	// and must not change Player. If f changes the key, the old one stays reserved for NameKept from now.
 	Change(ctx context.Context, player PlayerID, now time.Time, f func(*Account) error) (Account, error)
-	// Delete removes an account, and replaces its name with anonymous in its hands and chat messages. It rewrites a thousand of each
-	// at once, and leaves the rest to Retention (OldAccounts).
+	// Delete removes an account, and replaces its name with anonymous in its hands and chat messages. It rewrites up to 1,000 hands and
+	// 1,000 messages immediately, and leaves the rest to Retention (OldAccounts).
 	Delete(ctx context.Context, player PlayerID, anonymous string) error
 }

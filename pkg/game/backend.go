@@ -79,16 +79,16 @@ type WebhookResult struct {
 	Rated             bool
 	Players           []PlayerID // by seat; 0 = a bot
 	Scores            []int64    // by seat; for RoundEnded, the totals
-	Places            []int      `json:",omitempty"` // set in RoundEnded events; as in HandResult
-	Teams             []int      `json:",omitempty"` // set in HandSettled and RoundEnded events; as in HandResult
+	Places            []int      `json:",omitempty"` // set in RoundEnded events; by seat, 1 = best
+	Teams             []int      `json:",omitempty"` // set in HandSettled and RoundEnded events; by seat, from 1
 
 	BackendKey string `json:",omitempty"`
 	Ending     string `json:",omitempty"` // how the round ended: played, timeout, resignation or voided
 	Reason     string `json:",omitempty"` // why the round was voided, or in PlayerLeft why the player left
 	ViewFormat string `json:",omitempty"` // format of Webhook.View: ViewJSON or ViewBinary; "" = there is no view
-	Drawn      bool   `json:",omitempty"` // as in HandResult
-	Aborted    bool   `json:",omitempty"` // as in VoidedRound
-	LostOnTime []int  `json:",omitempty"` // as in HandResult
+	Drawn      bool   `json:",omitempty"` // the players have agreed to a draw
+	Aborted    bool   `json:",omitempty"` // the round was voided by or because of a player who had not moved yet
+	LostOnTime []int  `json:",omitempty"` // the seats that have lost by running out of time
 
 	// Stay is set in PlayerArrived and PlayerLeft events. They also set Game, Queue, Hand, BackendKey, Reason, and one player in Players.
 	Stay *Stay `json:",omitempty"`
@@ -117,7 +117,7 @@ type VoidedRound struct {
 	View       []byte
 	JSON       bool
 
-	Aborted bool // as in wirepb.RoundEnded
+	Aborted bool // voided by or because of a player who had not moved yet
 	// Closed is not nil if an open table has closed normally. The event is then RoundEnded, with this result.
 	Closed *WebhookResult
 }

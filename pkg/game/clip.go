@@ -5,7 +5,7 @@ import "strconv"
 const (
 	// ClipsBucket is the bucket for the video clips that players upload.
 	ClipsBucket = "teahouse-clips"
-	// ClipsPath is the URL path under which gateways and nodes serve them.
+	// ClipsPath is the URL path under which gateways and nodes serve clips.
 	ClipsPath = "/clips/"
 )
 

@@ -54,7 +54,7 @@ type MatchResult struct {
 	Settings []byte // a linkpb.CreateTable for a rematch, with private setup data; MatchResults does not read it
 }
 
-// Checkpoints stores open correspondence matches. Only shards and the restore use it. Implementations are safe for concurrent use.
+// Checkpoints stores open correspondence matches, for shards, restores and offline checks. Implementations are safe for concurrent use.
 type Checkpoints interface {
 	// SaveMatches stores checkpoints, and the webhooks of turns, in one transaction. It skips a checkpoint that is older than the stored
 	// one or whose match is finished, and a turn that it already has. It returns the tables whose match another table has continued or
@@ -72,7 +72,7 @@ type Checkpoints interface {
 type MatchResults interface {
 	// UnseenMatches lists a player's unseen results, newest first and without View.
 	UnseenMatches(ctx context.Context, player PlayerID, limit int) ([]MatchResult, error)
-	// UnseenMatch returns one of them with its View, or ErrNotFound.
+	// UnseenMatch returns one of a player's unseen results with its View, or ErrNotFound.
 	UnseenMatch(ctx context.Context, player PlayerID, match TableID) (MatchResult, error)
 	// SeeMatch removes a result from the player's list, if it is there.
 	SeeMatch(ctx context.Context, player PlayerID, match TableID) error

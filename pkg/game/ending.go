@@ -39,7 +39,7 @@ type Conclusion struct {
 	Places []int64
 }
 
-// Concluder is a Hand whose rules answer its ending, including one that leaves the hand without a result. See Policy.Concludes.
+// Concluder is a Hand whose rules are told how it ended, even without a result, and return a Conclusion. See Policy.Concludes.
 type Concluder interface {
 	// Conclude changes nothing that a seat sees. Its answer replaces Result.Carry and Result.EndsRound, unless the error is
 	// errors.ErrUnsupported.

@@ -25,7 +25,7 @@ func printCalls(w io.Writer, n operator.Nodes) {
 	fmt.Fprintln(w)
 }
 
-// degraded says what is wrong with a cluster that needs no moves. --wait does not wait for outliers, because no move heals them.
+// degraded says what is wrong with a cluster that needs no shard moves. --wait does not wait for slow nodes, because no move fixes them.
 func degraded(n operator.Nodes) string {
 	var all []string
 	if missing := n.Missing(); missing != "" {

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// checkCommand is for scripts that stop machines one at a time.
+// checkCommand checks whether a node or gateway is safe to stop, for scripts that stop machines one at a time.
 func checkCommand(t *target) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{

@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/textfile"
 )
 
-// stream is the FILE argument for standard input or output. A command in a container has no other way to the operator's files.
+// stream is the FILE argument for standard input or output. A command in a container cannot otherwise reach the operator's files.
 const stream = "-"
 
 // openInput opens a FILE argument, and returns its name for messages.

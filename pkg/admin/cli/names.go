@@ -15,7 +15,7 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// player resolves a PLAYER argument. Digits are always an ID, so that no player can take another's ID as a name.
+// player resolves a PLAYER argument. Digits are always an ID, so that a name equal to another player's ID cannot redirect a command.
 // Anything else must be the whole name of exactly one player, ignoring case.
 func (t *target) player(ctx context.Context, text string) (game.PlayerID, error) {
 	name := strings.Join(strings.Fields(norm.NFC.String(text)), " ")

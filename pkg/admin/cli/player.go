@@ -94,7 +94,7 @@ Correspondence matches are resigned, except those in which the ban ends before t
 	return cmd
 }
 
-// banFor is operator.Links.BanFor. A cluster without that method counts no matches.
+// banFor calls the cluster's BanFor method, which also counts the player's matches. Without that method it bans and counts none.
 func banFor(ctx context.Context, cluster admin.Cluster, player game.PlayerID, lasts time.Duration) (resigned, kept int, err error) {
 	counter, counts := cluster.(interface {
 		BanFor(context.Context, game.PlayerID, time.Duration) (resigned, kept int, err error)

@@ -77,7 +77,7 @@ func printGames(w io.Writer, r *linkpb.ListGamesReply) {
 	fmt.Fprintln(w, "GAME\tVERSION\tOPEN TABLES\tOLDEST\tNODES")
 	for _, g := range r.Games {
 		oldest := "-"
-		if len(g.Oldest) > 0 { // table numbers follow the coordinator's clock
+		if len(g.Oldest) > 0 { // sequence numbers follow the coordinator's clock, so the lowest is the oldest
 			oldest = game.TableID(slices.MinFunc(g.Oldest, func(a, b uint64) int { return cmp.Compare(game.TableID(a).Seq(), game.TableID(b).Seq()) })).String()
 		}
 		fmt.Fprintf(w, "%s\t%d\t%d\t%s\t%s\n", inert(g.Game), g.Version, g.OpenTables, oldest, playedBy(g, r.Games))
@@ -91,7 +91,7 @@ func printGames(w io.Writer, r *linkpb.ListGamesReply) {
 	}
 }
 
-// playedBy names the nodes of a version, or else the later version that plays its tables.
+// playedBy names the nodes that have a game version, or else the later version that plays its tables.
 func playedBy(g *linkpb.GameUse, all []*linkpb.GameUse) string {
 	if len(g.Nodes) > 0 {
 		return strings.Join(g.Nodes, " ")

@@ -5,11 +5,11 @@ import (
 	"sync"
 )
 
-// maxRemembered bounds a rotation, because a name's addresses may change without end.
+// maxRemembered limits the IP addresses that a rotation remembers, because a name's addresses may keep changing.
 const maxRemembered = 64
 
 // rotation orders the IP addresses of a name so that the least recently used comes first. A client dials again only after a failure,
-// and a gateway that is frozen, full or cut off still accepts TCP connections.
+// so it should avoid the last address: a gateway that is frozen, full or cut off still accepts TCP connections.
 type rotation struct {
 	mu   sync.Mutex
 	used []string // IP addresses in order of use, the most recent last

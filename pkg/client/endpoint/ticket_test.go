@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// A connection that the server closes during the handshake keeps the ticket; an alert drops it.
+// The client keeps its TLS session ticket if the server closes the connection during the handshake, and drops it after a TLS alert.
 func TestTicketSurvivesShedding(t *testing.T) {
 	web := httptest.NewTLSServer(nil) // started for its test certificate
 	defer web.Close()

@@ -46,7 +46,7 @@ const (
 	// stepped is how far two exchanges may disagree before one of the clocks is assumed to have been
 	// set. It allows for drift, and for times in whole milliseconds.
 	stepped = 10 * time.Millisecond
-	// farOff and oldest bound a valid time in the future and in the past. A correspondence match replays events that are weeks old.
+	// farOff and oldest are how far a valid time may lie in the future and in the past. A correspondence match replays weeks-old events.
 	farOff = 24 * time.Hour
 	oldest = (1 << 32) * time.Millisecond
 	// maxTime is the latest time accepted from a gateway, in the year 2248. In nanoseconds it still fits a

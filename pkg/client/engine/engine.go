@@ -31,12 +31,12 @@ import (
 // Config configures an Engine.
 type Config struct {
 	Name      string // name of a new guest or of an account; empty = the cluster generates one
-	Password  string // password of the account; empty = a guest
+	Password  string // password of the account; empty = a guest, unless Register, IDToken or Token is set
 	Register  bool   // create the account if it does not exist
-	Guest     string // token of the guest who becomes that account; empty = a new player
+	Guest     string // with Register or IDToken: token of a guest to turn into the account; empty = a new player
 	IDToken   string // ID token from the cluster's OIDC provider; replaces Password
 	Token     string // resumes the session of a player; empty = log in with the fields above
-	Device    uint64 // a random id of this running client; 0 = the cluster cannot order its login attempts
+	Device    uint64 // random id of this running client, so that the cluster can order its resume attempts; 0 = none
 	MaxEvents int    // maximum events that a table buffers for Receive; further ones are dropped and fetched again
 }
 
@@ -59,7 +59,7 @@ type Engine struct {
 
 	up     bool   // logged in on a connection
 	late   bool   // the token has expired, so it works for auth.return but not for auth.resume
-	held   bool   // see Hold
+	held   bool   // Hold is in effect: no new request is sent
 	gen    uint64 // counts the logged-in connections
 	login  *wirepb.LoginReply
 	logins uint64 // counts the login attempts
@@ -253,8 +253,7 @@ func (e *Engine) Player() game.PlayerID { return game.PlayerID(e.login.Player) }
 // Token returns the newest session token, with which another client can resume the session. It is a secret.
 func (e *Engine) Token() string { return e.login.Token }
 
-// Bound is the table that the player was bound to at the last login or resume, or since then
-// by a match; 0 = none.
+// Bound returns the table that the player is assigned to, as far as the client knows; 0 = none.
 func (e *Engine) Bound() game.TableID { return e.queue.table }
 
 // Ticket returns the player's queue ticket as far as the client knows, or 0.
@@ -272,7 +271,7 @@ func (e *Engine) Progress() *wirepb.Progress {
 // Unqueued reports whether the player's ticket has ended without a table. The next Join clears it.
 func (e *Engine) Unqueued() bool { return e.queue.lost }
 
-// WhyUnqueued returns the code with which the cluster ended that ticket; OK = its round is already over.
+// WhyUnqueued returns why the player's ticket has ended, if Unqueued is true. OK means that it was matched, but its round is already over.
 func (e *Engine) WhyUnqueued() wirepb.Code { return e.queue.why }
 
 // Stats returns the current counters.

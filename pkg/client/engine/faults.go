@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// After snapshotAfter faults the table's next event is skipped by a snapshot, and after giveUpAfter the table ends.
+	// After snapshotAfter faults the client asks for a snapshot, to skip the undecodable event. After giveUpAfter it ends the Table.
 	snapshotAfter, giveUpAfter = 2, 4
 	// beyondStream is an event number past the end of any stream. Attaching with it as the last event yields a snapshot.
 	beyondStream = 1 << 63

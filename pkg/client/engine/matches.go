@@ -22,7 +22,8 @@ func (e *Engine) matchChanged(m *wirepb.MatchChanged) {
 	}
 }
 
-// findMatch handles TABLE_UNAVAILABLE for a match's table. A restored cluster has never had that table, and would answer so forever.
+// findMatch handles TABLE_UNAVAILABLE for a match's table: it attaches again unless the player's match list no longer has the table.
+// A cluster restored from a backup has never had that table, and would answer TABLE_UNAVAILABLE forever.
 func (t *Table) findMatch() {
 	e, list := t.e, &wirepb.MatchListReply{}
 	r := e.request("match.list", 0, nil, list, nil, true)

@@ -19,13 +19,13 @@ type queue struct {
 	newest game.TableID     // the last table that the player was bound to
 	ticket uint64           // the player's ticket, or 0
 	lost   bool             // the ticket has ended without a table
-	why    wirepb.Code      // why it was lost, such as WAS_AWAY or QUEUE_CLOSED; OK = its round is over
+	why    wirepb.Code      // why the ticket has ended, such as WAS_AWAY or QUEUE_CLOSED; OK = it was matched, and its round is over
 	news   *wirepb.Progress // progress of this ticket or an earlier one; nil = none yet
 	lane   lane
 
 	matched uint64 // the ticket of the last Matched
 
-	unseated *wirepb.Unseated // LoginReply.unseated of the last login
+	unseated *wirepb.Unseated // from the last login: why the player has lost a chair at an open table
 }
 
 // loggedIn restarts the command numbering for the new epoch, and adopts the cluster's state.
@@ -39,7 +39,7 @@ func (q *queue) loggedIn(l *wirepb.LoginReply) {
 	q.newest = cmp.Or(q.table, q.newest)
 }
 
-// Unseated returns LoginReply.unseated of the last login.
+// Unseated returns the last login's report of why the player has lost a chair at an open table, or nil.
 func (e *Engine) Unseated() *wirepb.Unseated { return e.queue.unseated }
 
 // lose records that the ticket has ended. It takes the reason from m if m is about this ticket.
@@ -127,7 +127,7 @@ func (e *Engine) CancelTicket(ticket uint64, done func(error)) *Request {
 // was overtaken would be refused as outdated, whether or not it had been executed.
 func (e *Engine) queueCommand(method string, build func(number uint64) proto.Message, reply proto.Message, done func(doubt bool, err error)) *Request {
 	var gen, number uint64
-	var doubt, open bool // open: an attempt under number may have taken effect
+	var doubt, open bool // open: an attempt under the current command number may have taken effect
 	r := e.request(method, 0, nil, reply, nil, false)
 	r.lane = &e.queue.lane
 	r.payload = func() ([]byte, error) {

@@ -135,8 +135,8 @@ func (r *Request) end(err error) {
 	r.pass()
 }
 
-// withdrawJoins ends the lane's joins with NO_TICKET as soon as each is known to have had no effect, and returns them. It asks the
-// gateway to answer one that waits for admission.
+// withdrawJoins ends the lane's queue.join and room.start requests with NO_TICKET as soon as each is known to have had no effect, and
+// returns them. For one in flight it sends queue.withdraw, so that the gateway answers it if it still waits for admission.
 func (l *lane) withdrawJoins() (joins []*Request) {
 	for _, r := range slices.Backward(slices.Clone(l.queue)) { // go backwards, because ending one join would send the next
 		if r.method != wirepb.MethodQueueJoin && r.method != wirepb.MethodRoomStart {
@@ -182,7 +182,7 @@ func (r *Request) leave() {
 		r.e.open = slices.Delete(r.e.open, i, i+1)
 	}
 	if r.e.held {
-		r.e.out.Changed = true // see Quiet
+		r.e.out.Changed = true // Engine.Quiet may have become true, so wake the owner that waits for it
 	}
 	if r.lane != nil {
 		if i := slices.Index(r.lane.queue, r); i >= 0 {

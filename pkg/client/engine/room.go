@@ -18,7 +18,8 @@ func (e *Engine) Room() *wirepb.Room {
 	return e.room
 }
 
-// Missed returns LoginReply.left_room and LoginReply.missed_result of the last login.
+// Missed returns the last login's reports of the room that the player is no longer in, and of a round that ended while the player
+// was disconnected or on auto-play. Either may be nil.
 func (e *Engine) Missed() (*wirepb.RoomLeft, *wirepb.RoundResult) {
 	return e.login.GetLeftRoom(), e.login.GetMissedResult()
 }

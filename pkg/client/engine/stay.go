@@ -48,8 +48,8 @@ func seatIn(p *wirepb.Push) (seat int, assigned bool) {
 	return seatOf(seating), err == nil
 }
 
-// followMove replaces the binding to an open table with the ticket in that table's Released, which moves the player to another
-// table. It does nothing if a login or Matched has already changed the binding.
+// followMove handles a Released event by which an open table sends the player back to the queue for another table: the client drops
+// the table and adopts the event's ticket. It does nothing if a login or a Matched notice has already changed the player's table.
 func (t *Table) followMove(p *wirepb.Push) {
 	q := &t.e.queue
 	body, found := fieldOf(p, eventReleased, viewRelease)

@@ -56,7 +56,7 @@ type moves struct {
 	over bool   // the player has left and returned to the table, so this state is obsolete
 }
 
-// movesAt returns the state for a new Table.
+// movesAt returns the move state for a new Table: that of a request still open at the same table, or else a fresh one.
 func (e *Engine) movesAt(id game.TableID) *moves {
 	for _, r := range e.open {
 		if r.moves != nil && r.table == id && !r.moves.over {

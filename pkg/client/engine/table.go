@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// ErrLeft is the error of a table after Leave, and of an open table to which the player has returned.
+// ErrLeft is the error of a Table after Leave, and of the Table of an earlier stay once the player has returned to that open table.
 var ErrLeft = errors.New("client: table left")
 
 // retryAttach is the pause before an attach that the gateway could not deliver is repeated.
@@ -31,13 +31,13 @@ type Table struct {
 	behind   bool           // events were dropped: attach again once the buffer is empty
 	attached uint64         // Engine.gen of the connection on which it is attached
 	pending  uint64         // Engine.gen of the connection on which an attach is in flight
-	doubtful bool           // the reply to that attach may have an outdated move number
-	match    game.TableID   // see Match
+	doubtful bool           // the reply to the attach in flight may have an outdated move number
+	match    game.TableID   // id of the table's correspondence match; 0 = a live table, or not known yet
 	waiting  bool           // the gateway has reported that the table has no leader
 	err      error          // why the stream has ended
 
-	seat       int  // see Seat
-	newestSeat int  // the seat as of event number last
+	seat       int  // the player's seat, as of the events that Receive has returned
+	newestSeat int  // the player's seat as of the newest event, which may still be buffered
 	reseats    bool // a Seating has arrived, so events rather than attach replies determine the seat
 }
 
@@ -141,7 +141,7 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 		}
 		e.changed()
 	case again(err):
-		// Rare: the gateway has already waited for a leader, or was full.
+		// A retryable error is rare here: the gateway has already waited for a leader, or was full.
 		t.behind = t.behind || t.attached == gen // dropped events are still to be fetched
 		if t.match != 0 && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_UNAVAILABLE {
 			t.findMatch()
@@ -217,7 +217,7 @@ func (t *Table) Move(req *wirepb.MoveRequest, done func(number uint64, answered 
 			return false, ErrDetached
 		}
 		if r.sent && errors.Is(t.err, ErrDetached) {
-			return e.up, nil // the table needs no attachment to recognize a repetition
+			return e.up, nil // a resent move need not wait for an attach: the table recognizes it by its number
 		}
 		return t.Ready()
 	}
@@ -256,7 +256,7 @@ func numberIsWrong(code wirepb.Code) bool {
 // doubt attaches again when it is unknown whether a move counts, or which stream the gateway has. Moves wait for the reply.
 func (t *Table) doubt() {
 	t.attached = 0
-	t.doubtful = t.pending == t.e.gen // that attach may have been answered before the move arrived
+	t.doubtful = t.pending == t.e.gen // an attach already in flight may have been answered before the move reached the table
 	t.attach()
 }
 
@@ -291,7 +291,7 @@ func (t *Table) end(err error) {
 	t.close(err)
 }
 
-// close is end, but keeps the binding.
+// close closes the stream and forgets the table like end, but keeps the record that the player is assigned to it (Engine.Bound).
 func (t *Table) close(err error) {
 	if t.err == nil {
 		t.err = err
