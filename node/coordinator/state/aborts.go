@@ -13,8 +13,8 @@ import (
 	"teahouse/pkg/planted"
 )
 
-// An abort gains nothing: a rematch repeats the aborted seating, and a queue gives the player the aborted position again. A position
-// is both a seat and a distance from the dealer, because only the game knows which of them moves first.
+// A player cannot escape a bad position by aborting: a rematch repeats the aborted seating, and a queue assigns that position again.
+// A position is both a seat and a distance from the dealer, because only the game knows which of the two decides who moves first.
 
 // noteAborters remembers the positions that players have aborted in a queue's mode. The players are still bound to the table.
 func (s *State) noteAborters(mode queueconfig.ModeKey, aborters []*linkpb.Position) {

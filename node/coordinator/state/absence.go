@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A closed connection is not a departure: a room waits for its absent host, and a player that returns learns what has happened.
+// A player whose connection closes has not left: a room waits for its absent host, and a returning player learns what has happened.
 
 // inRound reports whether the round of a member's room runs. An open table may run for days, so it counts only while the member has a chair.
 func (s *State) inRound(p *players.Player) bool {

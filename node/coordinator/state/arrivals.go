@@ -17,8 +17,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An arrival brings the players of one ticket to a running open table: from a queue, a room or a backend. It is an item of the
-// shard's outbox, numbered like a creation, so the shard's log accepts or refuses it once.
+// An arrival brings the players of one ticket to a running open table: from a queue, a room or a backend. Like a request to create a
+// table, it gets a sequence number in the shard's outbox, so the shard detects a resend and accepts or refuses the arrival only once.
 
 // openSeats returns the seating rules of a new open table. q is its queue, or nil for a private table. Bots in the result is the
 // number of seats up to which bots fill each hand.
@@ -44,7 +44,7 @@ func (s *State) beginStays(seats []*linkpb.Seat) []*linkpb.Seat {
 	return seats
 }
 
-// planArrivals is tables.Directory.PlanArrivals for the live tickets with a key.
+// planArrivals plans which open tables the waiting live tickets with this key join, using tables.Directory.PlanArrivals.
 func (s *State) planArrivals(key queueconfig.Key, now uint64) (plan []tables.Arrival, next uint64) {
 	if !s.tables.HasVacancy(key) || s.live.Queue(key) == nil {
 		return nil, 0
@@ -82,7 +82,7 @@ func (s *State) refuseArrival(t *tables.Table) error {
 	return nil
 }
 
-// sendArrival pairs a live ticket at an open table, reserves its chairs, and asks the table's shard for them.
+// sendArrival assigns a live ticket to an open table, reserves chairs for its players, and asks the table's shard to seat them.
 func (s *State) sendArrival(ticket *tickets.Ticket, t *tables.Table, e *Effects) {
 	id, after := s.outboxes.Of(t.ID.Shard()).Number(1)
 	order := ticket.Order()

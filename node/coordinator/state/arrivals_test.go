@@ -317,7 +317,7 @@ func TestBannedAndDeletedPlayersAreRemoved(t *testing.T) {
 		table, _ := c.starts(0, 1)
 		seat := c.arrives(2, table).Arrival.Seats[0]
 		c.one(command(seat.Player))
-		c.departs() // the shard would not know the stay yet
+		c.departs() // no removal is due until the shard has confirmed the arrival
 		c.confirm(c.item())
 		c.departs(Forfeit{Table: table, Player: c.all[2].Player, Stay: seat.Ticket})
 		c.one(staysEnd(table, true, seat))
@@ -363,7 +363,7 @@ func TestRoomWithAnOpenTable(t *testing.T) {
 	guest = c.item()
 	c.confirm(guest)
 
-	// A player who has left the room keeps the chair, until the host objects.
+	// A player who has left the room keeps the chair, until the host kicks that player.
 	c.ask(1, leave, wirepb.Code_OK)
 	for _, i := range []int{2, 3} {
 		c.ask(i, enter(code), wirepb.Code_OK)

@@ -148,7 +148,7 @@ func (s *State) refuseMatchSeat(id game.PlayerID, name string) error {
 	return nil
 }
 
-// refuseOpenOrder is the part of RefusePlay about open tables. people are the order's seats without its bots.
+// refuseOpenOrder does RefusePlay's checks for open tables. people are the order's players, without its bots.
 func (s *State) refuseOpenOrder(o *coordpb.Order, people []game.PlayerID) error {
 	if i := slices.IndexFunc(people, s.players.Banned); i >= 0 {
 		return game.Errorf(wirepb.Code_BANNED, "player %d is banned", uint64(people[i]))

@@ -20,7 +20,7 @@ import (
 
 var errChallengeGone = game.Errorf(wirepb.Code_CHALLENGE_GONE, "the challenge has ended, or has no seat for you")
 
-// challengeAct applies a player's call. See Result.Challenge.
+// challengeAct applies a player's command about a challenge. Result.Challenge returns the challenge's id.
 func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	if !s.env.Allows(versions.Challenges) {
 		return Result{Code: wirepb.Code_LEVEL_LOW}
@@ -28,7 +28,7 @@ func (s *State) challengeAct(a *coordpb.ChallengeAct, e *Effects) Result {
 	defer s.players.Evict()
 	s.expireChallenges(a.GetUnixMs(), e)
 	for _, party := range a.GetParties() {
-		if party.GetGone() { // the database may have a ban whose revocation has failed
+		if party.GetGone() { // a ban may have reached the database although revoking the player's logins has failed
 			s.leaveChallenges(game.PlayerID(party.Player), e)
 		}
 	}
@@ -300,7 +300,8 @@ func (s *State) startChallenge(c *coordpb.Challenge) {
 	s.repin(c, s.challenges.Start(c))
 }
 
-// leaveChallenge takes a player out of a waiting challenge. That ends it, unless the player has taken the seat with the link.
+// leaveChallenge takes a player out of a waiting challenge. That ends the challenge, unless the player joined through its invitation
+// link, in which case the seat becomes free again.
 func (s *State) leaveChallenge(c *coordpb.Challenge, id game.PlayerID, unixMs uint64, e *Effects) {
 	switch seat := challenges.Seat(c, id); {
 	case seat == nil:

@@ -43,7 +43,7 @@ func (a act) with(edit func(*coordpb.ChallengeAct)) act {
 	return a
 }
 
-// relating edits what the leader has found about the last player of an act.
+// relating edits the leader's lookup result (ChallengeParty) for the last player of the act.
 func (a act) relating(edit func(*coordpb.ChallengeParty)) act {
 	edit(a.Parties[len(a.Parties)-1])
 	return a
@@ -70,7 +70,7 @@ func (w *world) sending(p Result, opponents ...Result) act {
 	return a
 }
 
-// answering names a challenge by its link, if it has one.
+// answering builds p's answer to a challenge. The act carries the challenge's id, and its link if it has one.
 func (w *world) answering(p Result, id uint64, answer coordpb.ChallengeAct_Answer) act {
 	c := w.challenges.Get(id)
 	a := actOf(p, challenges.Players(c)...)
@@ -390,7 +390,7 @@ func TestChallengeLimits(t *testing.T) {
 		w.call(w.sending(p[0], byLink), wirepb.Code_MATCHES_FULL)
 		w.call(w.answering(p[0], received, accept), wirepb.Code_MATCHES_FULL)
 		w.expect(matchJoin(p[0], 1<<40), wirepb.Code_MATCHES_FULL)
-		w.call(w.answering(p[1], sent, accept), ok) // the absent challenger's place was reserved
+		w.call(w.answering(p[1], sent, accept), ok) // the challenge already counts toward the match limit of p[0]
 		w.holds(p[0], 0, 1)
 	})
 	t.Run("address and cluster", func(t *testing.T) {
@@ -631,7 +631,7 @@ func TestChallengesKeepTheirBooks(t *testing.T) {
 	})
 }
 
-// challengeBooks prints what is derived from challenges.
+// challengeBooks prints the indexes and counts that are derived from challenges.
 func (s *State) challengeBooks() string {
 	if s == nil {
 		return ""

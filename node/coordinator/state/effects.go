@@ -18,11 +18,11 @@ type Result struct {
 	Player game.PlayerID
 	Name   string
 	Epoch  uint64
-	Ticket uint64 // ticket id; also carries the values of Challenge, Stay and Withdrawn
+	Ticket uint64 // ticket id; also holds the value that the methods Challenge, Stay and Withdrawn return
 	Table  game.TableID
 	Lost   lost
 
-	Floor  uint64 // with POINTS_LOW: the points that the stake needs; see also WaitMs
+	Floor  uint64 // with POINTS_LOW: the points that the stake needs; with BARRED: the value that WaitMs returns
 	Points int64  // with POINTS_LOW: the player's points
 
 	Room uint32 // the room's code, after a login or a placement

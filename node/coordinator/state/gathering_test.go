@@ -15,7 +15,7 @@ import (
 )
 
 // openQueue describes the open tables of one queue, which are numbered from 1. Each table has a letter for each of its players: m can
-// move at no cost, t is tied to the table by a total, and i is idle.
+// move at no cost, t would lose a running total by moving, and i is idle.
 type openQueue struct {
 	tables         string
 	minSeats, bots uint32 // a table has one chair more than minSeats
@@ -97,7 +97,7 @@ func TestWhichStrandedPlayersMove(t *testing.T) {
 	}
 }
 
-// oneParty makes some players one party, and leaves the others alone.
+// oneParty returns a party lookup in which members form one party, and every other player is a party of one.
 func oneParty(queues bool, members ...game.PlayerID) func(game.PlayerID) tables.Party {
 	return func(p game.PlayerID) tables.Party {
 		if slices.Contains(members, p) {

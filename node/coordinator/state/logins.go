@@ -122,7 +122,7 @@ func (s *State) AwaitsReturn(id game.PlayerID) bool {
 // Ended reports whether a login has been revoked.
 func (s *State) Ended(player, family uint64) bool { return s.players.Revocations().End(player, family) }
 
-// RevocationReason is token.Revocations.Reason.
+// RevocationReason returns the error detail for refusing a token of this family; "" = the family is not revoked.
 func (s *State) RevocationReason(player, family uint64) string {
 	return s.players.Revocations().Reason(player, family)
 }

@@ -49,13 +49,13 @@ func (s *State) createMatch(shard game.GroupID, paired []*tickets.Ticket, bots i
 	m := s.addMatch(record)
 	s.players.TouchAll(m.Players()...)
 	item := &outbox.Item{Create: create, Match: m.ID()}
-	if order == nil { // if the shard refuses a backend's match, the leader orders another
+	if order == nil { // a backend's tickets are not requeued after a refusal, because the leader retries the order
 		item.Tickets = paired
 	}
 	s.send(item, e)
 }
 
-// addMatch records a match and binds its players, which the caller then touches.
+// addMatch records a match and adds it to its players' records. The caller must then call Registry.Touch for them.
 func (s *State) addMatch(record *coordpb.OpenMatch) *matches.Match {
 	m := s.matches.Add(record)
 	for _, seat := range record.Seats {
@@ -110,13 +110,13 @@ func (s *State) confirmMatch(m *matches.Match, item *outbox.Item, e *Effects) {
 	}
 }
 
-// strandMatch takes a match off its shard, if it has one. Its players stay bound.
+// strandMatch takes a match off its shard, if it has one. Its players stay in the match.
 func (s *State) strandMatch(m *matches.Match) {
 	if m.Table() == 0 {
 		return
 	}
 	if item := s.outboxes.Take(m.Table()); item != nil {
-		for _, t := range item.Tickets { // a restore continues or voids the match under its id
+		for _, t := range item.Tickets { // their challenges count as started, because a restore continues or voids the match under the same id
 			s.challenges.Settle(t.ID, m.ID())
 		}
 	}
@@ -141,7 +141,8 @@ func (s *State) matchEnded(m *matches.Match, released []uint64, e *Effects) {
 	}
 }
 
-// closeMatch frees all players of a match. Its backend can read the result, and repeat the order, for as long as after a live table.
+// closeMatch frees all players of a match. A backend's match leaves a receipt, so the backend can read the result and retry its
+// request for as long as it could after a live table.
 func (s *State) closeMatch(m *matches.Match) {
 	if m.Owner() != "" {
 		s.receipts.Expire(s.now)
@@ -165,8 +166,8 @@ func (s *State) releaseFromMatch(m *matches.Match, leavers []game.PlayerID) {
 	s.players.Evict()
 }
 
-// lockOut ends the correspondence tickets of a banned or deleted player, and marks the player's seats for the leader to resign. A
-// timed ban keeps the matches, because their shards know the deadlines.
+// lockOut ends the correspondence tickets of a banned or deleted player, and marks the player's seats for the leader to resign. With
+// keepsMatches (a temporary ban) it marks none, and leaves the matches to the deadlines that their shards enforce.
 func (s *State) lockOut(id game.PlayerID, keepsMatches bool, e *Effects) {
 	p := s.players.Get(id)
 	switch {
@@ -215,7 +216,8 @@ type Forfeit struct {
 	Regroup tables.Regroup
 }
 
-// Forfeits lists the marked seats at confirmed tables: those of matches, then the departures from open tables.
+// Forfeits lists what the leader must ask of confirmed tables: first the resignations in correspondence matches, then the removals,
+// closures and regroupings at open tables.
 func (s *State) Forfeits() (all []Forfeit) {
 	for _, id := range s.matches.Forfeiting() {
 		m := s.matches.Get(id)

@@ -489,7 +489,7 @@ func TestMatchesKeepTheirBooks(t *testing.T) {
 	})
 }
 
-// books prints what is derived from matches and their tickets.
+// books prints the indexes and counts that are derived from matches and their tickets.
 func (s *State) books() string {
 	if s == nil {
 		return ""

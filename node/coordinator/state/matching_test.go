@@ -314,7 +314,7 @@ func TestModesSayHowManyPlay(t *testing.T) {
 	}
 }
 
-// Up to level 2 a new leader may offer less than the one before.
+// Up to cluster level 2, a new leader's settings may drop a queue or a mode. Tickets that wait for it then get no table.
 func TestWhatIsNoLongerOfferedMakesNoTable(t *testing.T) {
 	for name, edit := range map[string]func(*coordpb.Settings){
 		"queue": func(s *coordpb.Settings) { s.Queues = s.Queues[:1] },

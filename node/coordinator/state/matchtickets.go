@@ -18,8 +18,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Correspondence tickets wait by the leader's wall clock, which commands carry, because log time passes only while the leader keeps
-// waking up.
+// The waits of correspondence tickets are measured by the leader's wall clock, which commands carry. Log time would not do, because it
+// advances only while the leader keeps waking up.
 
 const (
 	ticketLastsMs = 14 * 24 * 3600 * 1000
@@ -27,7 +27,7 @@ const (
 	placeAgainMs = 100
 )
 
-// joinMatch gives the player a correspondence ticket, or the one that the key already has.
+// joinMatch gives the player a correspondence ticket. A retry with the same idempotency key gets the first ticket again.
 func (s *State) joinMatch(j *coordpb.MatchJoin) (ticket uint64, code game.Code) {
 	p, code := s.players.Sender(j)
 	if code != wirepb.Code_OK {
@@ -137,7 +137,8 @@ func (s *State) removeMatchTicket(t *tickets.Ticket) {
 	}
 }
 
-// endMatchTicket ends a waiting ticket without a match; see reasonFor. The caller calls Evict.
+// endMatchTicket ends a waiting ticket without a match. reasonFor derives each player's reason from by and code. The caller calls
+// Registry.Evict.
 func (s *State) endMatchTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e *Effects) {
 	s.removeMatchTicket(t)
 	s.challenges.Fail(t.ID, s.env.Allows(versions.Returns))
@@ -163,7 +164,7 @@ func (s *State) cancelMatch(c *coordpb.MatchCancel, e *Effects) game.Code {
 	return wirepb.Code_OK
 }
 
-// pairMatches ends the tickets that have expired, and pairs the others while shards take their matches.
+// pairMatches ends the expired correspondence tickets, and pairs the others for as long as a shard has room for the new match.
 func (s *State) pairMatches(m *coordpb.MatchTickets, e *Effects) game.Code {
 	if len(m.GetSeed()) != SeedLen {
 		return wirepb.Code_BAD_REQUEST

@@ -81,8 +81,8 @@ func (s *State) unseated(t *tables.Table, d departure, e *Effects) {
 	s.requeue(ticket, false, e)
 }
 
-// ticketOfMove returns the ticket with which a player has moved within a queue in this session, or 0. A client that knows no moves
-// joins again when it is released, and must not be refused.
+// ticketOfMove returns the ticket with which a player was moved between a queue's open tables in this session, or 0. A client that
+// does not support such moves joins the queue again when its old table releases it, and that join must not be refused.
 func (s *State) ticketOfMove(p *players.Player, key queueconfig.Key) uint64 {
 	if p.Unseated.Reason != game.LeftMoved {
 		return 0

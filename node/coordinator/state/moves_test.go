@@ -32,7 +32,7 @@ func (c casino) releases(table game.TableID, reason string, seat *linkpb.Seat) {
 	c.one(end)
 }
 
-// plan returns a word for what the leader is to tell a table.
+// plan names the regrouping step that is due for a table: "move", "offer", "withdraw", or "wait" if there is none.
 func (c casino) plan(table game.TableID) string {
 	for _, f := range c.Forfeits() {
 		switch m := f.Regroup.Message(); {
@@ -52,7 +52,7 @@ func (c casino) guestAt(seat *linkpb.Seat) int {
 	return slices.IndexFunc(c.all, func(p Result) bool { return uint64(p.Player) == seat.Player })
 }
 
-// twoTables fills two tables, and then frees chairs until each has as many seats as letters.
+// twoTables fills two tables, and then frees chairs until table i has one player for each letter of states[i] (see casino.reports).
 func twoTables(t *testing.T, states [2]string) (c casino, ids [2]game.TableID, seats [2][]*linkpb.Seat) {
 	c = newCasino(t, 8)
 	ids[0], seats[0] = c.starts(0, 1, 2)

@@ -121,7 +121,7 @@ func (s *State) Queues(own []Queue) []*coordpb.Queue {
 	return slices.DeleteFunc(QueueMessages(own, versions.Choices.Level()), func(q *coordpb.Queue) bool { return q.GetAlone() || q.GetUntimed() })
 }
 
-// Count finds out how many players could share each table.
+// Count completes the overview: for each waiting ticket, it computes how many players could share a table with it now.
 func (o *Overview) Count() {
 	for i := range o.kinds {
 		k := &o.kinds[i]

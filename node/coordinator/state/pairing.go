@@ -91,7 +91,7 @@ func (s *State) sendTable(shard game.GroupID, paired []*tickets.Ticket, bots int
 	s.send(item, e)
 }
 
-// describe numbers the table that live or correspondence tickets have got on a shard, and returns its creation.
+// describe allocates a table id on a shard for paired live or correspondence tickets, and returns the request that creates the table.
 func (s *State) describe(shard game.GroupID, paired []*tickets.Ticket, bots int, seed []byte) *linkpb.CreateTable {
 	id, after := s.outboxes.Of(shard).Number(1)
 	key, play := paired[0].Key, paired[0].Play

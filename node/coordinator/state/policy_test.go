@@ -27,7 +27,7 @@ func TestRematchKeepsTheQueuesPolicy(t *testing.T) {
 	if !w.Room(w.all[0].Player).Play.GetUntimed() {
 		t.Error("the rematch of an untimed queue is timed")
 	}
-	edited := playing(4, true) // what a host can send
+	edited := playing(4, true) // only the settings that a host can send, without those inherited from the queue
 	edited.Untimed = true
 	w.ask(0, change(edited), wirepb.Code_OK)
 	w.ask(0, start, wirepb.Code_OK)

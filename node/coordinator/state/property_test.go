@@ -484,7 +484,7 @@ func TestStateMachineWithOpenTables(t *testing.T) {
 	})
 }
 
-// arrives sends a player to an open table, in one of the three ways.
+// arrives sends a player to an open table: through a queue, by a backend's order, by room.sit or by entering a room.
 func (m *model) arrives(t *rapid.T) {
 	p := m.session()
 	m.numbers[p.Epoch]++

@@ -76,8 +76,8 @@ func (s *State) Pushes(e *Effects) (all []Push) {
 	return all
 }
 
-// Reminder repeats the notice of the open table to which a ticket has led a player. A gateway that has never seen the ticket does not
-// poll for it, so the notice would be lost with a leader that fails. A later session has learned of the table by its login.
+// Reminder repeats the notice that a ticket has seated a player at an open table. A gateway that has never seen the ticket does not poll
+// for it, so a leader failure would lose the first notice for good. A later session gets no reminder, because its login names the table.
 func (s *State) Reminder(id game.PlayerID, ticket uint64) []Push {
 	p := s.players.Get(id)
 	if p == nil {
@@ -94,8 +94,8 @@ func (s *State) Reminder(id game.PlayerID, ticket uint64) []Push {
 	return pushes(n.matched(), n)
 }
 
-// Reminders repeats the notice of a backend's table for the players that are at it. Nothing polls for a player without a
-// ticket, so the notice would be lost with a leader that fails.
+// Reminders repeats the notice of a backend's table for the players that are at it. Gateways do not poll for a player without a
+// ticket, so a leader failure would lose the first notice for good.
 func (s *State) Reminders(r *coordpb.Receipt) (all []Push) {
 	t := s.tables.Get(game.TableID(r.GetTable()))
 	if t == nil {

@@ -115,7 +115,7 @@ func (s *State) cancel(c *coordpb.Cancel, e *Effects) players.Answer {
 			return players.Answer{Code: wirepb.Code_NO_TICKET}
 		case t.Waits():
 			s.endTicket(t, p.ID, wirepb.Code_OK, e)
-		case s.leadsToOpen(t): // the table would not know the player yet, and the client must not attach
+		case s.leadsToOpen(t): // not AT_TABLE, or the client would attach to an open table that does not know the player yet
 			return players.Answer{Code: wirepb.Code_BUSY}
 		case planted.Is(planted.CancelMatched):
 			s.live.Remove(t)
@@ -136,7 +136,7 @@ func reasonFor(id, by game.PlayerID, code game.Code) game.Code {
 	return code
 }
 
-// endTicket ends a live ticket without a table; see reasonFor. The caller calls Evict.
+// endTicket ends a live ticket without a table. reasonFor derives each player's reason from by and code. The caller calls Registry.Evict.
 func (s *State) endTicket(t *tickets.Ticket, by game.PlayerID, code game.Code, e *Effects) {
 	s.live.Remove(t)
 	for _, id := range t.Players {

@@ -25,7 +25,7 @@ type Holds struct {
 	Idle    int    // players without a ticket, table, room, match or challenge
 	Waiting int    // tickets in a queue
 	Queues  int    // combinations of queue, mode, stake and hands that have a waiting ticket
-	Pending int    // tables not confirmed by their shard yet
+	Pending int    // live tables, and tombstones of withdrawn tables, that their shard has not answered yet
 	Tables  int    // live tables that are confirmed and have not ended
 	Rooms   int
 	Revoked int // revoked logins
@@ -56,10 +56,10 @@ type Agenda struct {
 	Timed       bool                 // log time has to pass: for tickets, for rooms, or for a barred player
 	Maintenance *coordpb.Maintenance // planned maintenance that has not begun; nil = none
 
-	MatchTickets int      // waiting correspondence tickets, which need no log time
+	MatchTickets int      // waiting correspondence tickets; they wait by the wall clock, so they do not set Timed
 	Revision     Revision // changes whenever the result of TicketsDue may have changed
 	Forfeits     uint64   // changes whenever State.Forfeits may list more
-	Stranded     bool     // Forfeits may change at any time, because players wait at an open table
+	Stranded     bool     // an open table has too few players, so the result of State.Forfeits may change at any time
 
 	Challenges struct {
 		DueUnixMs             uint64 // when a ChallengeUpkeep would expire something; 0 = never

@@ -60,7 +60,7 @@ func (s *State) rematchPlay(p *players.Player, table game.TableID) *coordpb.Room
 	return play
 }
 
-// privateRoomOf returns the room whose last private table was this one, if the player has sat there and may still come.
+// privateRoomOf returns the room whose last private table was this one, if the player sat at that table and may enter for a rematch.
 func (s *State) privateRoomOf(p *players.Player, table game.TableID) *rooms.Room {
 	r := s.rooms.Get(p.Played.Lineup.GetRoom())
 	if r == nil || p.Played.Table != table || r.Next().GetTable() != uint64(table) || r.RefusesRematch(p.ID) {
@@ -91,7 +91,7 @@ func (s *State) RematchPlayers(id game.PlayerID, table game.TableID) (others []g
 	return others
 }
 
-// RematchStrangers returns the Strangers of the room that a player would enter through room.rematch.
+// RematchStrangers returns the players to check for blocks (see Strangers) in the room that a player would enter through room.rematch.
 func (s *State) RematchStrangers(id game.PlayerID, table game.TableID) []game.PlayerID {
 	p := s.lastPlayedAt(id, table)
 	if p == nil || p.Room != nil {

@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A correspondence match without a table is stranded: its players stay bound until the leader restores it from its checkpoint.
+// A correspondence match without a table is stranded: it keeps its players, and waits for the leader to restore it from its checkpoint.
 
 // restoreMatch applies one step of a restore. A step that is no longer needed has no effect.
 func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
@@ -41,8 +41,8 @@ func (s *State) restoreMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 	return wirepb.Code_OK
 }
 
-// reopenMatch binds the players of a match that has no table, ignoring all limits, and orders a table. If no shard takes it
-// now (QUEUE_FULL), or if it has no spec, the match is stranded.
+// reopenMatch assigns a match that has no table to its players again, ignoring all limits, and asks a shard for a new table. The match
+// stays without a table if r has no spec, or if no shard takes it now (QUEUE_FULL).
 func (s *State) reopenMatch(r *coordpb.RestoreMatch, e *Effects) game.Code {
 	spec, m := r.GetSpec(), s.matches.Get(game.TableID(r.Match))
 	if spec != nil && spec.GetRestores() != r.Match {
@@ -88,7 +88,7 @@ func (s *State) recallMatch(id uint64, spec *linkpb.CreateTable) *matches.Match 
 	return m
 }
 
-// MatchesFound reports whether a restored cluster has found all its saved matches and bound their players.
+// MatchesFound reports whether a restored cluster has found all its saved correspondence matches and assigned them to their players.
 func (s *State) MatchesFound() bool { return s.matchesFound }
 
 // Reopening lists the matches whose restored table is in an outbox, sorted.
@@ -116,7 +116,7 @@ func (s *State) Restores(table game.TableID) game.TableID {
 // Stranded is what the coordinator knows of a match without a table.
 type Stranded struct {
 	Game, Queue, Key string
-	Seats            []*wirepb.SeatInfo // the bound players, not in seat order
+	Seats            []*wirepb.SeatInfo // the players still in the match, not in seat order
 }
 
 // Stranded describes a match that has no table; ok is false for any other.

@@ -30,7 +30,7 @@ func (s *State) publish(host *players.Player, listed bool, random uint64) game.C
 	return wirepb.Code_OK
 }
 
-// refuseStranger returns why the list omits a listed room, or OK.
+// refuseStranger returns why a published room is currently left out of the public room list, or OK if it is shown.
 func (s *State) refuseStranger(r *rooms.Room) game.Code {
 	open := s.openTableOfRoom(r)
 	started := r.Ticket() != 0 || open == nil && s.tables.Get(r.Table()) != nil
@@ -76,8 +76,8 @@ func seatHolders(r *rooms.Room) []game.PlayerID {
 	return r.Players()
 }
 
-// Strangers returns the players whose blocks apply to a player that enters with a code. There are none if the room is private, or is
-// kept for that player.
+// Strangers returns the players to check for blocks before a player enters the room with this code: its members and its absent host.
+// There are none if the room is unlisted, or if the entering player is that absent host.
 func (s *State) Strangers(id game.PlayerID, code uint32) []game.PlayerID {
 	r := s.rooms.Find(code)
 	if r == nil || !r.Listed() || r.AbsentHost() == id {

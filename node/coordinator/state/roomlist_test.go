@@ -16,7 +16,7 @@ func publish(listed bool) func(*coordpb.RoomAct) {
 	return func(a *coordpb.RoomAct) { a.What = &coordpb.RoomAct_Publish{Publish: listed} }
 }
 
-// byCode enters a room after the leader's lookup, which has found blocks with avoids.
+// byCode enters a room by its code. avoids are the indexes of the guests with whom the leader's lookup has found a block.
 func (p *people) byCode(code uint32, avoids ...int) func(*coordpb.RoomAct) {
 	return func(a *coordpb.RoomAct) {
 		enter(code)(a)
@@ -98,7 +98,7 @@ func TestListedRoomRefusesAtTheJoin(t *testing.T) {
 	}
 	p.ask(blocked, p.join(code, host), roomGone)
 	p.ask(blocked, p.byCode(code, host), unknownRoom)
-	p.ask(blocked, enter(code), wirepb.Code_BUSY) // without a lookup
+	p.ask(blocked, enter(code), wirepb.Code_BUSY) // the command lacks the leader's lookup of blocks
 	p.ask(kicked, p.join(code), ok)
 	p.ask(host, kick(p.all[kicked].Player), ok)
 	p.ask(kicked, p.join(code), roomGone)
@@ -131,7 +131,7 @@ func TestUnlistingRenewsTheCode(t *testing.T) {
 	stranger, friend := p.add(2), p.add(3)
 	p.ask(host, publish(false), ok)
 	p.ask(host, publish(true), ok)
-	p.ask(stranger, p.join(first), ok) // so the private room had kept its code
+	p.ask(stranger, p.join(first), ok) // the first code still works: unlisting a room that was not listed has not changed it
 	p.timeOut(stranger)
 	p.ask(host, start, ok)
 	table := p.seated().ID()

@@ -302,7 +302,7 @@ func (s *State) refusePartyMember(p *players.Player, key queueconfig.Key, purses
 		return wirepb.Code_BARRED
 	case s.config.ExcludesBot(key.Queue, p.Name):
 		return wirepb.Code_QUEUE_UNKNOWN
-	case points == nil && len(purses) > 0 && s.config.LowestFloor(key.ModeKey) > 0: // the player has entered during the lookup
+	case points == nil && len(purses) > 0 && s.config.LowestFloor(key.ModeKey) > 0: // the player entered the room during the points lookup
 		return wirepb.Code_UNAVAILABLE
 	}
 	_, code := s.config.CheckPoints(key, points)

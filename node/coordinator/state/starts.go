@@ -75,7 +75,8 @@ func (s *State) Party(id game.PlayerID) (members []game.PlayerID, least uint64) 
 	return nil, 0
 }
 
-// LacksPoints reports whether a join or a room's start is new and lacks points that it needs. Applying it would store UNAVAILABLE as its answer.
+// LacksPoints reports whether an undecided join or room start needs a player's point balance that the command does not carry.
+// Applying such a command would store UNAVAILABLE as its answer.
 func (s *State) LacksPoints(c *coordpb.Command) bool {
 	undecided := func(c players.Numbered) *players.Player {
 		if p, code := s.players.Sender(c); code == wirepb.Code_OK && p.Undecided(c.GetNumber()) {

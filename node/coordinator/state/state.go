@@ -28,7 +28,7 @@ import (
 // the iteration order of a map.
 type State struct {
 	now uint64  // log time in ms
-	env env.Env // gives the parts below the log time, the cluster level and the limits
+	env env.Env // gives the components below access to the log time, the cluster level and the limits
 
 	topology     *topology.Topology
 	config       *queueconfig.Config
@@ -46,7 +46,7 @@ type State struct {
 
 	lastID       uint64               // last id of the sequence that tickets, challenges and stays share
 	maintenance  *coordpb.Maintenance // planned or running maintenance, or nil; never modified
-	matchesFound bool                 // a restored cluster has bound the players of all its saved matches
+	matchesFound bool                 // a restored cluster has found all its saved correspondence matches and assigned them to their players
 
 	// These are in no snapshot, and decide nothing that is replicated.
 	forfeitChanges uint64 // rises whenever Forfeits may list more seats of matches
@@ -158,7 +158,7 @@ func (s *State) command(c *coordpb.Command, r *Result, e *Effects) {
 	case *coordpb.Command_Block:
 		s.block(c.Block, e)
 	case *coordpb.Command_WithdrawChallenges:
-		r.Ticket = uint64(s.withdrawChallenges(c.WithdrawChallenges, e)) // see Result.Withdrawn
+		r.Ticket = uint64(s.withdrawChallenges(c.WithdrawChallenges, e)) // read through Result.Withdrawn
 	case *coordpb.Command_Restore:
 		r.Code = s.restoreMatch(c.Restore, e)
 	case *coordpb.Command_Transfer:

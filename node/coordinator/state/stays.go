@@ -43,7 +43,7 @@ func (s *State) dismiss(p *players.Player) uint64 {
 	return 0
 }
 
-// unseat is dismiss for a backend. See Result.Stay.
+// unseat applies a backend's request to remove a player from an open table. Result.Stay returns the id of the stay that will end.
 func (s *State) unseat(m *coordpb.Unseat) Result {
 	p := s.players.Get(game.PlayerID(m.GetPlayer()))
 	if t := s.openTableOf(p); t == nil || uint64(t.ID) != m.GetTable() {
@@ -62,8 +62,9 @@ func (s *State) OpenSpec(table game.TableID, player game.PlayerID) (spec *linkpb
 	return t.Spec(), t.StayOf(player).ID
 }
 
-// staysEnded releases players from an open table. It confirms the arrivals that the message has overtaken, and ignores a stay that is
-// not the player's current one. notices are those of a creation that the message has confirmed.
+// staysEnded releases the players that c names from an open table, ignoring a stay that is not the player's current one. If c has
+// overtaken the shard's answer to a player's arrival, it confirms that arrival. If c has likewise confirmed the table's creation, notices
+// are the resulting notices for its players.
 func (s *State) staysEnded(t *tables.Table, c *coordpb.Ended, notices []notice, e *Effects) {
 	s.tables.Attend(t, c.GetAttendance())
 	var leavers []game.PlayerID

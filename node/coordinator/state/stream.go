@@ -21,7 +21,7 @@ type stream struct {
 	err     error
 }
 
-// copyBefore writes the message's fields with lower numbers.
+// copyBefore flushes the pending output, and then writes the fields of s.rest whose numbers are lower than field.
 func (s *stream) copyBefore(field protowire.Number) {
 	end := 0
 	for end < len(s.rest) {
@@ -36,7 +36,7 @@ func (s *stream) copyBefore(field protowire.Number) {
 	s.pending, s.rest = s.pending[:0], s.rest[end:]
 }
 
-// merge writes the message's fields with lower numbers, and then the elements of a repeated field.
+// merge writes the fields of s.rest whose numbers are lower than field, and then elements as that repeated field.
 func (s *stream) merge(field protowire.Number, elements iter.Seq[proto.Message]) {
 	s.copyBefore(field)
 	for m := range elements {

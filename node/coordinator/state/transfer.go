@@ -35,7 +35,7 @@ func (s *State) Reserving(t *coordpb.Transfer) bool {
 // A restored match has no such history, because a client may be ahead of it.
 func (s *State) Successor(table game.TableID) game.TableID { return s.matches.Successor(table) }
 
-// shardOpened gives a new shard its share of the matches, however few there are.
+// shardOpened starts rebalancing matches to a new shard, even if the imbalance is below the usual threshold.
 func (s *State) shardOpened() {
 	if s.env.Allows(versions.Growth) {
 		s.transfers.SetLeveling(!s.capacity.Even())
@@ -110,7 +110,7 @@ func (s *State) decideTransfer(number uint64, moves []*coordpb.MatchMove) {
 	}
 }
 
-// abandonTransfer ends the part of a shard that closes. An undecided transfer is cancelled.
+// abandonTransfer marks a closing shard as finished in every open transfer from or to it. An undecided transfer is cancelled.
 func (s *State) abandonTransfer(shard game.GroupID) {
 	for _, t := range s.transfers.Open() {
 		if t.Target == uint32(shard) {

@@ -28,12 +28,12 @@ type wait struct {
 	ms  uint64
 }
 
-// waits are the latest waits by kind.
+// waits holds the latest waiting times of tickets, by table kind.
 type waits struct {
 	kinds map[waitKind]*recent
 }
 
-// recent are the latest waits of one kind, in a ring.
+// recent is a ring buffer of the latest waiting times for one table kind.
 type recent struct {
 	list [maxWaits]struct{ at, ms uint64 }
 	n    int // total number of waits recorded
@@ -64,7 +64,7 @@ func (w *waits) note(ended []wait, now uint64) {
 	}
 }
 
-// drop evicts the least recently updated kind.
+// drop evicts the waiting times of the least recently updated table kind.
 func (w *waits) drop() {
 	var oldest waitKind
 	var at uint64

@@ -48,7 +48,7 @@ func (p *Planner) Accepts(id game.GroupID, now uint64) bool {
 	return open && !p.Outboxes.Of(id).Stuck(now) && !p.Topology.Stalled(id)
 }
 
-// Load is a topology.Load.
+// Load returns how many tables a shard has or is about to get, and how many of them are correspondence matches.
 func (p *Planner) Load(id game.GroupID) (tables, matches int) {
 	matches = p.Matches.OnShard(id)
 	return p.Tables.OnShard(id) + p.Outboxes.Of(id).Counts().Live + matches, matches

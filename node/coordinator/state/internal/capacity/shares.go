@@ -10,12 +10,12 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Transfers empty the retiring shards and even out the others. New matches are placed with some slack, so leveling begins only when
-// a shard opens or the load is clearly uneven.
+// Transfers move matches off retiring shards, and rebalance ("level") the other shards. New matches are placed with some slack, so
+// leveling begins only when a shard opens or the load is clearly uneven.
 const (
-	// Leveling begins at a spread of a fifth of the average, and of at least this many matches.
+	// Leveling begins when the fullest and the emptiest shard differ by a fifth of the average match count, and by at least 4 matches.
 	beginAtShare, beginAtLeast = 5, 4
-	// Leveling ends at a spread of a hundredth of the average, or of one match.
+	// Leveling ends when they differ by at most a hundredth of the average match count, or by one match.
 	endAtShare = 100
 )
 
@@ -47,7 +47,7 @@ func (p *Planner) shares() shares {
 func (a shares) even() bool   { return a.spread <= max(1, a.low/endAtShare) }
 func (a shares) uneven() bool { return a.spread >= max(beginAtLeast, a.low/beginAtShare) }
 
-// Even reports whether the matches are spread evenly enough for leveling to end.
+// Even reports whether the matches are spread evenly enough over the shards for rebalancing to end.
 func (p *Planner) Even() bool { return p.shares().even() }
 
 // mayTransfer reports whether transfers are allowed at all.

@@ -63,7 +63,7 @@ func NewBook() *Book {
 // Get returns a challenge, or nil.
 func (b *Book) Get(id uint64) *coordpb.Challenge { return b.byID[id] }
 
-// RematchOf returns the rematch of a match that waits or has started, or nil.
+// RematchOf returns the waiting or started challenge that asks for a rematch of a match, or nil.
 func (b *Book) RematchOf(match uint64) *coordpb.Challenge { return b.byID[b.byRematch[match]] }
 func (b *Book) HasLink(link string) bool                  { return b.byLink[link] != 0 }
 func (b *Book) SeatsFrom(origin uint64) int               { return b.originSeats[origin] }
@@ -85,7 +85,7 @@ func (b *Book) Find(player game.PlayerID, id uint64, link string) *coordpb.Chall
 	return nil
 }
 
-// WaitingFor returns the waiting challenges that name a player or are among those that it has accepted, oldest first.
+// WaitingFor returns the waiting challenges that invite the player by name or whose ids are in accepted, oldest first.
 func (b *Book) WaitingFor(id game.PlayerID, accepted []uint64) (all []*coordpb.Challenge) {
 	ids := slices.Concat(b.invited[id], accepted)
 	slices.Sort(ids)
@@ -121,7 +121,7 @@ func (b *Book) Hide(id game.PlayerID, c *coordpb.Challenge) {
 	b.Replace(c, next)
 }
 
-// ratedPair is two players in a queue.
+// ratedPair is the key under which the rated challenges between two players in one queue are counted.
 type ratedPair struct {
 	queue     string
 	low, high uint64
@@ -197,7 +197,8 @@ func (b *Book) Settle(ticket uint64, match game.TableID) {
 	b.closeStarting(ticket, Outcome{Stage: coordpb.Challenge_STARTED, Match: match})
 }
 
-// Fail closes the challenge of a ticket that has ended without a match, if it has one. For listed, see Outcome.
+// Fail closes the challenge of a ticket that has ended without a match, if it has one. If listed is set, the affected players see the
+// outcome in their lists until they dismiss it.
 func (b *Book) Fail(ticket uint64, listed bool) {
 	b.closeStarting(ticket, Outcome{Stage: coordpb.Challenge_FAILED, Listed: listed})
 }
@@ -251,7 +252,7 @@ func (b *Book) remove(c *coordpb.Challenge) {
 	b.count(c, -1, records.Without)
 }
 
-// count adds a challenge to the counts and the invitations, or removes it.
+// count adds a challenge to the derived counts and indexes (n = 1), or removes it (n = -1). edit does the same to a list of ids.
 func (b *Book) count(c *coordpb.Challenge, n int, edit func([]uint64, uint64) []uint64) {
 	if Waiting(c) {
 		b.weight += n * weight(c)

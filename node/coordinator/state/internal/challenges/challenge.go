@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// Waiting reports whether a seat has yet to accept.
+// Waiting reports whether the challenge still waits for a player to accept.
 func Waiting(c *coordpb.Challenge) bool { return c.GetStage() == coordpb.Challenge_WAITING }
 
 // Accepted reports whether all seats of a challenge have accepted, and its match has not failed to start.

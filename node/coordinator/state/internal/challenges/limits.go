@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An invitation counts against no limit of its recipient, and does not pin that player. Only a seat that a player has accepted does.
+// An invitation neither counts against its recipient's match limit nor protects that player from eviction. Only an accepted seat does.
 const (
 	// Limits of the invitations to one player from one source: a player, or the strangers at one address.
 	maxInvitations = 3  // invitations that are waiting
@@ -22,7 +22,7 @@ const (
 	maxFromStrangers = 16
 	maxFromKnown     = 32
 
-	// Waiting challenges may have these fractions of the limits on matches.
+	// Waiting challenges are limited to 1/originShare of an address's match limit, and to 1/clusterShare of the cluster's.
 	originShare, clusterShare = 10, 5
 )
 
@@ -30,8 +30,8 @@ func full(format string, args ...any) error {
 	return game.Errorf(wirepb.Code_CHALLENGES_FULL, format, args...)
 }
 
-// CheckInvitation applies the limits of a recipient to a new challenge from the given networks. They are the same for a hidden seat,
-// so a refusal does not reveal a block.
+// CheckInvitation applies a recipient's invitation limits to a new challenge from the given networks. They also apply to an invitation
+// that is hidden from its recipient, so a refusal does not reveal that the recipient has blocked the sender.
 func (b *Book) CheckInvitation(draft *coordpb.Challenge, to *coordpb.ChallengeSeat, networks []origin.Network) error {
 	from, byNetwork := draft.Seats[0], make(map[uint64]int)
 	var invitations, unanswered, listed int

@@ -1,4 +1,4 @@
-// Package env gives the parts of the coordinator's state read access to the three values that most of them depend on.
+// Package env gives the components of the coordinator's state read access to the log time, the cluster level and the settings.
 package env
 
 import (
@@ -16,7 +16,7 @@ type Env struct {
 // Allows reports whether the cluster's level allows a feature.
 func (e *Env) Allows(f versions.Feature) bool { return f.At(e.Level()) }
 
-// IDsPerMs is how many ids of one kind belong to a millisecond of log time. Further ones briefly run ahead of it.
+// IDsPerMs is how many ids of one kind are set aside for each millisecond of log time. A larger burst borrows from the next milliseconds.
 const IDsPerMs = 16
 
 // NextID returns the successor of a player id, ticket id, epoch or room revision. From level 3 on these follow log time, because

@@ -29,7 +29,7 @@ type Directory struct {
 	forfeiting map[game.TableID]bool // matches with a seat that the leader must resign
 
 	onShard map[game.GroupID]int        // number of matches by shard, confirmed or not
-	seated  map[queueconfig.ModeKey]int // number of bound players by mode
+	seated  map[queueconfig.ModeKey]int // number of players in matches, by mode
 	origins map[uint64]int              // number of seats by the client address that requested them
 
 	changes uint64 // rises whenever a match leaves a shard or ends; not in snapshots
@@ -124,7 +124,7 @@ func (d *Directory) SetTable(m *Match, table game.TableID) {
 	delete(d.stranded, m.id)
 }
 
-// Strand takes a match off its table, and stops forwarding its earlier ones. Its players stay bound.
+// Strand takes a match off its table, and forgets its earlier tables. Its players stay in the match.
 func (d *Directory) Strand(m *Match) {
 	records.Count(d.onShard, m.table.Shard(), -1)
 	delete(d.byTable, m.table)
@@ -163,7 +163,7 @@ func (d *Directory) Resign(m *Match, id game.PlayerID) {
 	m.seats[m.find(id)].forfeit, d.forfeiting[m.id] = true, true
 }
 
-// Release unbinds a player.
+// Release removes a player from a match.
 func (d *Directory) Release(m *Match, id game.PlayerID) {
 	i := m.find(id)
 	d.count(m, m.seats[i], -1)

@@ -74,7 +74,7 @@ func (m *Match) Owner() string             { return m.kind.Value().owner }
 func (m *Match) RatedUnixMs() uint64       { return m.rated }
 func (m *Match) Key() string               { return m.key }
 
-// Players returns a new list of the bound players.
+// Players returns a new list of the players that are still in the match.
 func (m *Match) Players() (ids []game.PlayerID) {
 	for _, s := range m.seats {
 		ids = append(ids, s.player)

@@ -45,8 +45,8 @@ func (i *Item) TicketOf(id game.PlayerID) *tickets.Ticket {
 // Counts divides the items of an outbox by the limit that they count against.
 type Counts struct {
 	Live     int // live tables, and the tombstones of all tables
-	Matches  int // tables of correspondence matches, and reservations
-	Arrivals int // arrivals and their tombstones
+	Matches  int // tables of correspondence matches, and table id reservations for transfers
+	Arrivals int // requests to seat players at an open table, and their tombstones
 }
 
 func (c *Counts) add(item *Item, n int) {
@@ -115,7 +115,7 @@ func (o *Outbox) search(id game.TableID) (int, bool) {
 // PauseLive keeps live tables off the shard for a while.
 func (o *Outbox) PauseLive() { o.pauses.Live = o.env.Now() + uint64(o.env.Settings().GetPassOverMs()) }
 
-// PauseMatches keeps correspondence matches off the shard for a while.
+// PauseMatches keeps new correspondence matches off the shard for a while. full means that the shard has reached its byte limit.
 func (o *Outbox) PauseMatches(full bool) {
 	o.pauses.Matches = o.env.Now() + uint64(o.env.Settings().GetPassOverMs())
 	if full {
@@ -184,7 +184,7 @@ func (s *Set) All(yield func(*Item) bool) {
 	}
 }
 
-// Live adds up Counts.Live.
+// Live returns the sum of Counts.Live over all outboxes.
 func (s *Set) Live() (n int) {
 	for _, o := range s.boxes {
 		n += o.counts.Live

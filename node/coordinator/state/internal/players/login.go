@@ -117,7 +117,7 @@ func (r *Registry) Sender(c Command) (*Player, game.Code) {
 	return r.Session(game.PlayerID(c.GetPlayer()), c.GetEpoch())
 }
 
-// Session is Sender for a player and an epoch.
+// Session returns the player if epoch is that of its newest, unrevoked session. Otherwise the code says why the session is over.
 func (r *Registry) Session(id game.PlayerID, epoch uint64) (*Player, game.Code) {
 	p := r.Get(id)
 	switch {

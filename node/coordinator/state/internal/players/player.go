@@ -17,8 +17,8 @@ import (
 type Player struct {
 	ID game.PlayerID
 
-	// Package state writes the following fields, in the same step as the part that they refer to. After a change of Busy or Held,
-	// it must call Registry.Touch. A login also sets Name and OpenTables.
+	// Package state writes the following fields, in the same step in which it changes the ticket, table, room or match that they refer
+	// to. If the result of Busy or Held changes, it must call Registry.Touch. A login also sets Name and OpenTables.
 	Name         string
 	Rating       int64                   // rating shown to other players, as looked up for the last live ticket; 0 = unknown
 	OpenTables   bool                    // the newest session's client supports open tables

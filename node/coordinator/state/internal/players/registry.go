@@ -13,11 +13,11 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// Registry holds the players. Every player is remembered from its login on, so one that is missing was forgotten, and every epoch
-// that it can name is too old.
+// Registry holds the players. Every login adds its player, so a missing player has been evicted ("forgotten"), and no session epoch
+// of that player is valid any more.
 //
-// A player that is neither busy nor holds anything is idle. Only idle players are forgotten: after a long absence, and at the limits
-// least recently used first. An origin at its limit loses its own players.
+// A player without a ticket, table, room, match or accepted challenge is idle. Only idle players are forgotten: after a long absence, or
+// least recently used first when a limit is exceeded. A client address (origin) that exceeds its limit loses only its own players.
 type Registry struct {
 	env *env.Env
 	all records.Map[game.PlayerID, Player, *Player]
@@ -71,7 +71,7 @@ func (r *Registry) Idle() int                    { return r.idle.len() }
 // Issued reports whether an id may belong to a player, remembered or not.
 func (r *Registry) Issued(id game.PlayerID) bool { return id != 0 && uint64(id) <= r.lastID }
 
-// KnowsEach reports whether each player is remembered and listed once.
+// KnowsEach reports whether the registry holds every player in ids, and ids has no duplicates.
 func (r *Registry) KnowsEach(ids []game.PlayerID) bool {
 	for i, id := range ids {
 		if r.Get(id) == nil || slices.Contains(ids[:i], id) {
@@ -81,7 +81,8 @@ func (r *Registry) KnowsEach(ids []game.PlayerID) bool {
 	return true
 }
 
-// ContinueAt starts all numbers after those that an earlier cluster with the same database can have issued before a log time.
+// ContinueAt starts player ids, epochs and revocation numbers above any that an earlier cluster with the same database can have issued
+// before log time logMs.
 func (r *Registry) ContinueAt(logMs uint64) {
 	r.lastID, r.lastEpoch = logMs*env.IDsPerMs, logMs*env.IDsPerMs
 	r.revocations.Reach(logMs) // running gateways ask for the revocations after the last that they know
@@ -210,7 +211,7 @@ func (r *Registry) trim(l *list.List, most int) {
 	}
 }
 
-// TouchAll touches those of the players that are still remembered at their turn.
+// TouchAll calls Touch for each player that is still remembered. Touching one player may evict a later one, which is then skipped.
 func (r *Registry) TouchAll(ids ...game.PlayerID) {
 	for _, id := range ids {
 		if p := r.Get(id); p != nil {
@@ -239,7 +240,7 @@ func (r *Registry) forget(p *Player) {
 	r.all.Delete(p.ID)
 }
 
-// Recall returns a player, and remembers a forgotten one again without a session. The caller must touch it.
+// Recall returns a player, and recreates a forgotten one without a session. The caller must then call Touch.
 func (r *Registry) Recall(id game.PlayerID, name string) *Player {
 	p := r.Get(id)
 	if p == nil {
@@ -247,12 +248,12 @@ func (r *Registry) Recall(id game.PlayerID, name string) *Player {
 		p = &Player{ID: id, Name: name, seen: r.env.Now(), newcomer: true}
 		r.all.Put(id, p)
 	} else if r.loggedOut(p) {
-		p.revoked = true // a revocation below level 11 has not set it, and a match may outlast that revocation
+		p.revoked = true // below level 11 a revocation does not set this flag, and its record may expire before the player's match ends
 	}
 	return p
 }
 
-// Promote records that a player is no longer a newcomer. The caller must touch it.
+// Promote records that a player is no longer a newcomer. The caller must then call Touch.
 func (r *Registry) Promote(p *Player) {
 	r.unlist(p)
 	p.newcomer = false

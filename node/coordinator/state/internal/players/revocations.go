@@ -40,8 +40,8 @@ func (r *Registry) loggedOut(p *Player) bool {
 	return p.family != 0 && r.revocations.End(uint64(p.ID), p.family)
 }
 
-// makeRoom forgets old revocations up to the number saved, and reports whether another one fits. Below level 12 the list makes room
-// by itself.
+// makeRoom drops old revocations if the list is too long, and reports whether another one fits. It drops none numbered above saved,
+// the last one that the database has. Below level 12 the list makes room by itself.
 func (r *Registry) makeRoom(saved uint64) bool {
 	if !r.env.Allows(versions.Growth) {
 		return true
@@ -116,7 +116,7 @@ func (r *Registry) markRevoked(p *Player, m *coordpb.Revoke, added token.Revocat
 		p.revoked = true
 		c.LockedOut = added.Ban.EndsUnixMs != 0 || m.GetGuest()
 	}
-	if p.epoch == 0 { // the player was recalled, so any family may be the newest
+	if p.epoch == 0 { // Recall has recreated the record without a login, so the revoked family may be the newest
 		p.revoked = true
 	}
 	c.Offline = newest || m.GetEpoch() != 0 || p.family == 0

@@ -122,7 +122,7 @@ func ReadQueues(file []byte, complete func(*Mode) error) ([]Queue, error) {
 			if field, err := m.narrow(&mode); err != nil {
 				return nil, r.wrong(fmt.Sprintf("%s.modes[%d]%s", at, j, field), "%v", err)
 			}
-			if m.Hands != 0 || len(e.Hands) > 0 { // the file overrides the game
+			if m.Hands != 0 || len(e.Hands) > 0 { // a round length in the file overrides the game's default
 				mode.Hands, mode.declared.defaultHands = m.Hands, false
 			}
 			q.Modes = append(q.Modes, mode)
@@ -180,7 +180,7 @@ func QueuesFile(queues []*coordpb.Queue) ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// readRated reads the key rated into a queue that is otherwise complete.
+// readRated applies the JSON key "rated" to q, whose other fields must already be filled in.
 func (e *queueEntry) readRated(q *Queue) error {
 	switch {
 	case e.Rated == nil:
@@ -259,7 +259,7 @@ func (e *queueEntry) writeTimers(q *coordpb.Queue) {
 	}
 }
 
-// narrow restricts a completed mode to the entry's part of its game's seat range, or names the field that is wrong.
+// narrow applies the entry's min_seats and max_seats to a mode that already has its game's seat range, or names the invalid field.
 func (e *modeEntry) narrow(m *Mode) (field string, err error) {
 	if e.MinSeats == 0 && e.MaxSeats == 0 {
 		return "", nil

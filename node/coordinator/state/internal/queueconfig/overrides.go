@@ -41,7 +41,7 @@ type Timers struct {
 	Aborts     *bool         // a player may abort the round before moving
 }
 
-// SetTraits fills in the traits of the mode's game, after Seats and Floor.
+// SetTraits fills in the traits of the mode's game. The caller must set Seats and Floor first.
 func (m *Mode) SetTraits(t game.Traits) {
 	m.JSON, m.NoBots, m.NeedsPolicy = t.JSON, t.NoBots, NeedsPolicy(t)
 	m.declared = declaredBy(t.Policy)
@@ -69,7 +69,7 @@ func (m Mode) needs() versions.Feature {
 	return versions.FirstLevel
 }
 
-// overridesProblem is the part of problem about overrides and seat ranges.
+// overridesProblem validates the queue's overrides and seat ranges, for Queue.problem.
 func (q Queue) overridesProblem() (field, text string) {
 	if field := q.liveOnly(); field != "" && q.Timers.Correspondence {
 		return field, "not allowed with correspondence"
@@ -90,7 +90,7 @@ func (q Queue) overridesProblem() (field, text string) {
 	return "", ""
 }
 
-// liveOnly names a setting that only the queues of live tables have, besides the overrides, or returns "".
+// liveOnly names a setting of q that a correspondence queue must not have, or returns "". It does not check q.Timers.
 func (q Queue) liveOnly() (field string) {
 	switch {
 	case slices.ContainsFunc(q.Stakes, func(stake uint32) bool { return stake != 1 }):
@@ -110,7 +110,7 @@ func CheckLevel(queues []Queue, level uint32) error {
 	for _, q := range queues {
 		over := policy.Overrides(q.Timers)
 		over.AutoPlay = false // ignore it: auto-play is the default at the levels that cannot store the setting
-		over.OpenSeats = nil  // ignore it: false is the default at those levels too
+		over.OpenSeats = nil  // ignore it: false is the default at the levels that cannot store it, and true is checked below
 		needed, _ := policy.Needs(&linkpb.CreateTable{Timers: over.Message(versions.Levels().Max)}, policy.Game{})
 		for _, m := range q.Modes {
 			needed = max(needed, m.needs())

@@ -62,8 +62,8 @@ func (c *Config) Play(key ModeKey) *coordpb.RoomPlay {
 	}
 }
 
-// Complete fills in the settings of a room that is to wait in a queue, from what that queue offers now. Those of a private table
-// are complete.
+// Complete fills in the settings of a room that is to wait in a queue, from what that queue offers now. It returns the settings of a
+// private table unchanged.
 func (c *Config) Complete(play *coordpb.RoomPlay) (*coordpb.RoomPlay, game.Code) {
 	if play.GetQueue() == "" {
 		return play, wirepb.Code_OK

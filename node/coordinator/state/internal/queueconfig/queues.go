@@ -35,7 +35,8 @@ type Queue struct {
 	// OpenToBots admits bot accounts. Below level 6 every queue does.
 	OpenToBots bool
 
-	// A player that has left AbandonAfter rounds in a row to auto-play may not queue for AbandonWait; 0 = no limit. From level 6 on.
+	// A player that has aborted, or left to auto-play, AbandonAfter rounds in a row may not queue for AbandonWait; 0 = no limit.
+	// From level 6 on.
 	AbandonAfter int
 	AbandonWait  time.Duration
 
@@ -78,7 +79,7 @@ type Mode struct {
 	Rules string // overrides of the game's default rules, JSON
 
 	Version uint32 // the highest game.Game.Version that is played; 0 = 1; ignored from level 3 on
-	Floor   uint32 // points that a player must have for each point of the stake; 0 = any number; from level 3 on
+	Floor   uint32 // points that a player must have for each point of the stake; 0 = no minimum; from level 3 on
 
 	// These four fields are those of game.Traits. A mode that sets one of the first three is offered from level 10 on.
 	// MinSeats 0 means Seats.

@@ -27,7 +27,7 @@ func declaredBy(p *game.Policy) declared {
 	return declared{policy.NeedsRounds(p), p.OpenSeats, p.EndsRound, len(p.Teams) > 0, true}
 }
 
-// closedBy names a setting of the queue that open tables exclude, or returns "".
+// closedBy names a setting of the queue that is incompatible with open tables, or returns "".
 func (q Queue) closedBy() (setting string) {
 	switch {
 	case q.Timers.Correspondence:
@@ -76,7 +76,7 @@ func (q Queue) withOpenHands() []Mode {
 	return modes
 }
 
-// roundsProblem is the part of problem about open tables and the length of rounds.
+// roundsProblem validates the settings for open tables and round lengths, for Queue.problem.
 func (q Queue) roundsProblem() (field, text string) {
 	if setting := q.closedBy(); setting != "" && q.asksOpen() {
 		return ".open_seats", "not allowed with " + setting
@@ -106,8 +106,8 @@ func (q Queue) handsAt(level uint32) []uint32 {
 	return slices.DeleteFunc(slices.Clone(q.Hands), func(hands uint32) bool { return hands > MaxHands })
 }
 
-// OffersHands reports whether a mode of a queue, from level 2 on, plays rounds of this length. A long default need not be among the
-// queue's choices, which its other modes share.
+// OffersHands reports whether a mode of a queue, from level 2 on, plays rounds of this length. A mode's default above MaxHands need not
+// be among the queue's choices, because the queue's other modes share those.
 func OffersHands(q *coordpb.Queue, m *coordpb.Mode, hands uint32) bool {
 	switch {
 	case hands <= MaxHands:
