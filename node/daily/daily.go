@@ -314,7 +314,7 @@ func (s *Service) back(a game.Attempt) (*solo, error) {
 
 // answer applies the player's move and the bots' replies, and stores the result. A resend changes nothing and succeeds.
 func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *game.Attempt, at *solo) error {
-	if want.Prompt == 0 { // there is no auto-play, and the deal takes no nonce
+	if want.Prompt == 0 { // a daily hand takes no unprompted command, such as turning on auto-play or sending a nonce for the deal
 		return game.Errorf(wirepb.Code_NOT_OFFERED, "only answers to prompts are accepted")
 	}
 	if err := at.answer(want.Number, want.Prompt, want.Move); err != nil || want.Number == uint64(a.Answers) {
@@ -342,7 +342,7 @@ func (s *Service) answer(ctx context.Context, want *wirepb.DailyPlayRequest, a *
 	return err
 }
 
-// Record returns the archive of a player's hand, once its day is open.
+// Record returns the archive of a player's hand, once that day's hand is public (see Open).
 func (s *Service) Record(ctx context.Context, day int32, player game.PlayerID) ([]byte, error) {
 	a, err := s.cfg.Dailies.Attempt(ctx, day, player)
 	switch {

@@ -343,7 +343,7 @@ func testAnswers(t *testing.T) {
 	}
 }
 
-// diary is a shelf that is safe for concurrent use.
+// diary is an in-memory store (shelf) that is safe for concurrent use.
 type diary struct {
 	shelf
 	mu sync.Mutex

@@ -14,7 +14,7 @@ import (
 const (
 	// mostThinkers limits the calls that run bots or wait to. It is half of a node's default lookup workers, so other lookups continue.
 	mostThinkers = 16
-	// mostOfOne is the same limit per player, so that one player cannot take all of them.
+	// mostOfOne limits one player's calls that run bots or wait to, so that one player cannot take all slots.
 	mostOfOne = 2
 )
 

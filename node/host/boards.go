@@ -16,7 +16,7 @@ var (
 	_ login.Buckets  = (*redisstore.Store)(nil)
 )
 
-// openRedis connects to Redis. It returns nil if Redis is not configured.
+// openRedis returns the Redis store, which connects in the background, or nil if Redis is not configured.
 func (c Config) openRedis(cluster string) (*redisstore.Store, error) {
 	if c.Redis == "" {
 		if c.RedisAccess != (redisstore.Access{}) {

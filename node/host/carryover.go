@@ -76,7 +76,7 @@ func carryoverCommands(c gormstore.Carryover, now time.Time) (commands []*coordp
 	return commands
 }
 
-// bootstrap implements coordinator.Config.Birth.
+// bootstrap returns a new cluster's first members, and the commands carried over from a restore. It is coordinator.Config.Birth.
 func (n *node) bootstrap() coordinator.Birth {
 	b := n.member.FirstMembers()
 	b.Commands = n.carryover

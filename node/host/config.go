@@ -7,7 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"time"
-	_ "time/tzdata" // images have no time zones
+	_ "time/tzdata" // container images may lack a time zone database
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -29,7 +29,7 @@ import (
 	"teahouse/registry/connect"
 )
 
-// defaultGiveUpAfter is longer than a reboot of the machine takes.
+// defaultGiveUpAfter is the default of Config.GiveUpAfter. It is longer than a reboot of the machine takes.
 const defaultGiveUpAfter = 10 * time.Minute
 
 // MaxExpect bounds Config.Expect.
@@ -67,7 +67,7 @@ type Config struct {
 	Status   status.Config  // by default a free port on 127.0.0.1
 	Traces   tracing.Config // off by default
 	Registry connect.Config // the registry's address; the node fills in its own credentials
-	Database string         // see gormstore.Config.DSN
+	Database string         // the database's DSN, in a format of gormstore.Config.DSN
 	Pool     gormstore.Pool // this process's database connection pool
 	Keep     map[string]int // retention in days, by kind of data; see retention.Days
 	Data     string         // data directory, used by this node only
@@ -117,8 +117,9 @@ type Config struct {
 	// For tests of two builds in one cluster.
 	MaxLevel uint32
 
-	// Queues is the path of a queues.json with the queues that players can join. It applies when the cluster is bootstrapped, and
-	// has no effect later; "" = state.DefaultQueues. BotsAfter is the wait after which bots fill a table in the default queues.
+	// Queues is the path of a queues.json with the queues that players can join. The cluster adopts them only at its bootstrap.
+	// "" = state.DefaultQueues, plus a correspondence queue and a queue for each added game. BotsAfter is the wait after which bots
+	// fill a table in those default queues.
 	Queues    string
 	BotsAfter time.Duration // default 10 s
 	// BotStrength and BotPace configure the bots at tables with players. BotStrength names a game.Strength (default strong),
@@ -165,7 +166,7 @@ type Config struct {
 type Machine struct {
 	Listen  func(addr string) (net.Listener, error)
 	Connect func(ctx context.Context, addr string) (net.Conn, error)
-	Logs    vfs.FS // see store.Config.FS
+	Logs    vfs.FS // the file system that holds the Raft logs
 }
 
 // Check validates the values of the settings. It reads no files, and accepts that required settings are missing.

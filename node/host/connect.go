@@ -199,7 +199,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 	return err
 }
 
-// ended sends one item of a shard's outbox to the coordinator.
+// ended delivers a shard's TableEnded message to the coordinator.
 func (n *node) ended(ctx context.Context, m *linkpb.TableEnded) error {
 	return n.member.Call(ctx, game.Coordinator, link.MethodEnded, m.Table, m, new(linkpb.TableEndedReply))
 }

@@ -54,7 +54,8 @@ func (n *node) migrate(ctx context.Context) error {
 	return err
 }
 
-// openWatermark refuses a database that is known to be superseded. After a restore, the cluster's data starts without a watermark.
+// openWatermark opens the watermark, which detects that the database has lost this node's writes. It refuses a database that is known
+// to be superseded. After a restore, the cluster's data starts without a watermark.
 func (n *node) openWatermark(ctx context.Context) (err error) {
 	disk := fmt.Sprintf("%s-%d", n.disk.ID(), n.birth.Log)
 	n.watermark, err = watermark.Open(ctx, watermark.Config{Store: n.store, Data: n.cfg.Data, Disk: disk, Log: n.birth.Log, Logger: n.log})

@@ -22,7 +22,7 @@ type guards struct {
 
 func (n *node) clusterLevel() uint32 { return n.raft.Level() }
 
-// newKeeper may be called before the coordinator exists.
+// newKeeper creates the service that saves revoked logins to the database. It may be called before n.coord is set.
 func (n *node) newKeeper() *revocation.Keeper {
 	return revocation.NewKeeper(revocation.KeeperConfig{
 		Store: n.store, Leads: n.member.ServesCoordinator, Level: n.clusterLevel, Logger: n.log,
@@ -45,7 +45,7 @@ func (n *node) newGuards(keeper *revocation.Keeper) guards {
 
 func (g guards) wrap(next ingress.Handler) ingress.Handler { return g.gate.Guard(g.visits.Guard(next)) }
 
-// tell implements coordinator.Config.Tell. Errors are ignored, because notices may be lost anyway.
+// tell sends a notice to a player whose session the coordinator does not know. Errors are ignored, because notices may be lost anyway.
 func (n *node) tell(player game.PlayerID, m *wirepb.Notice) {
 	workers.Within(n.talks, 2*time.Second, func(ctx context.Context) ([]game.PlayerID, error) {
 		return n.topics.Tell(ctx, []game.PlayerID{player}, m), nil

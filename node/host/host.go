@@ -60,12 +60,12 @@ import (
 // Files in the data directory.
 const (
 	knownFile = "known-nodes.json" // the nodes' last addresses
-	viewFile  = "view.pb"          // see package roster
+	viewFile  = "view.pb"          // the roster's cached copy of the cluster's members and shards
 )
 
 // node is the assembled process.
 type node struct {
-	matchesChecked atomic.Bool // the scripts' first check of the open matches is done; see missing
+	matchesChecked atomic.Bool // the scripts' first check of the open matches is done; until then the node is not ready
 
 	// immutable once Run has built them
 	cfg      Config
@@ -128,7 +128,7 @@ type node struct {
 	disk      *store.Disk
 	space     *diskspace.Monitor
 	watermark *watermark.Watermark
-	carryover []*coordpb.Command // see loadCarryover
+	carryover []*coordpb.Command // commands that a restored cluster applies at its bootstrap; set by loadCarryover
 }
 
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.

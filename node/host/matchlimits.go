@@ -10,7 +10,7 @@ import (
 type MatchLimits struct {
 	Cluster, Shard, Address int
 	TransferRate            int   // limit on the matches moved between shards per second
-	ShardBytes              int64 // see shard.Config.MaxMatchBytes; the value of a shard's leader applies
+	ShardBytes              int64 // limit on the memory of one shard's matches; the value on the shard's leader applies
 }
 
 // AddFlags adds the flags of the limits.

@@ -12,7 +12,7 @@ const (
 	// readyBehind is how many entries a replica may have unapplied and still be ready: as many as one append
 	// request carries.
 	readyBehind = 64
-	// readyStall is how long a write of the log may take, in milliseconds.
+	// readyStall is how long the log store's writes may stall before the node reports that it is not ready, in milliseconds.
 	readyStall = 250
 )
 

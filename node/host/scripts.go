@@ -31,7 +31,7 @@ type Scripts struct {
 	Timeout   time.Duration // limit for one request; default 2 s. A longer limit also applies to the hands of Go games
 	MemoryMiB int           // limit on one worker's resident memory; default 512
 
-	// Watch applies a saved script to new tables. It is for development.
+	// Watch reloads a script when its file changes, and uses it for new tables. It is for development.
 	Watch bool
 	// Notice, if set, receives reloads and the scripts' failures, as text that is safe for a terminal.
 	Notice func(text string) `json:"-"`

@@ -179,7 +179,7 @@ type GroupStatus struct {
 	RoundTripMS int64 `json:"round_trip_ms"`
 	TimeoutMS   int64 `json:"timeout_ms"`
 	Steady      bool  `json:"steady"`
-	// ServingSince is when TookOver was applied, in Unix microseconds; 0 = not serving.
+	// ServingSince is when this leader applied the first entry of its term, in Unix microseconds; 0 = not serving.
 	ServingSince int64 `json:"serving_since_us" metric:"-"`
 	Tables       int   `json:"tables"`
 	// Refused counts the new tables that the shard has refused in entries that this process applied: its

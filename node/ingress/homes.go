@@ -12,7 +12,7 @@ import (
 const (
 	// listWithin is how long a call waits for the member list that the gateway has routed it by.
 	listWithin = 200 * time.Millisecond
-	// maxEarly limits such waiting calls; more get BUSY.
+	// maxEarly limits the calls that wait for a newer member list; further ones get BUSY.
 	maxEarly = 1024
 )
 
@@ -27,7 +27,7 @@ func (h *homes) of(player uint64) string {
 	return name
 }
 
-// early is a call that has arrived before its member list.
+// early is a call that a gateway has routed by a member list that this node has not received yet.
 type early struct {
 	members uint64
 	timer   *time.Timer // refuses the call after listWithin

@@ -25,7 +25,7 @@ type Handler func(from string, req *linkpb.Request, reply func(*linkpb.Response)
 
 // Group is a Raft group on this node, leading or not.
 type Group interface {
-	// Request is a Handler.
+	// Request handles a request to the group, under the rules of Handler.
 	Request(from string, req *linkpb.Request, reply func(*linkpb.Response))
 	// SessionClosed reports that a client of gateway from, seated at a table of this group, is
 	// gone. It must not block.
@@ -48,7 +48,8 @@ type Config struct {
 	// strictly alternate for each name: during a hot restart a gateway has two links, which count as one. It must not block.
 	// May be nil.
 	OnPeer func(name, role string, up bool)
-	// OnEnd is called for each closed link, with the sender name that link.MethodFollow gets for it. It must not block. May be nil.
+	// OnEnd is called for each closed link. process identifies the peer's process, and equals the sender name that the handler of
+	// link.MethodFollow gets. It must not block. May be nil.
 	OnEnd func(process string)
 	// Tracer continues the traces of incoming requests; nil = no tracing.
 	Tracer *tracing.Tracer
@@ -64,7 +65,7 @@ type Ingress struct {
 	groups  atomic.Pointer[map[game.GroupID]Group]         // replaced under mu
 	peers   atomic.Pointer[map[peer.Identity][]*link.Conn] // replaced under mu; two links during a hot restart
 	homes   atomic.Pointer[homes]                          // replaced under mu
-	atHomes map[string]Handler                             // Config.Services, for players; immutable
+	atHomes map[string]Handler                             // Config.Services, each wrapped by atHome; immutable
 	counts  counts
 
 	// mu orders what is sent to all links: a new link gets the current state and joins peers in one

@@ -123,10 +123,11 @@ func (s *Service) begin(d *game.Deed) {
 	s.cfg.Logger.Info("operator action", "who", d.Who, "from", d.From, "what", d.What, "outcome", d.Outcome)
 }
 
-// frequentLog is the cluster id under which the entries of frequent methods are stored. The column holds 64 bytes.
+// frequentLog returns the pseudo cluster id under which the audit entries of link.Method.Frequent methods are stored, so that they
+// do not displace other entries. The column holds 64 bytes.
 func (s *Service) frequentLog() string { return fmt.Sprintf("%.64s", "frequent/"+s.cfg.Cluster) }
 
-// pendingEntry is an entry of a frequent method that waits for its batch.
+// pendingEntry is an audit entry of a link.Method.Frequent method that waits to be stored in a batch.
 type pendingEntry struct {
 	game.Deed
 	done func()

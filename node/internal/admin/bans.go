@@ -16,13 +16,13 @@ import (
 // Enforcement holds the dependencies of bans and content takedowns.
 type Enforcement struct {
 	Store      EnforcementStore
-	Revoke     func(game.PlayerID, token.Ban, service.Reply) // see coordinator.Coordinator.Revoke
+	Revoke     func(game.PlayerID, token.Ban, service.Reply) // revokes all of a player's logins, or lifts a ban
 	AssignName func(ctx context.Context, player game.PlayerID, record func(name string, oldKeys []string) error) (string, error)
 	Online     func(context.Context, game.PlayerID) bool
 	Broadcast  func(*wirepb.Notice) // sends to all clients; a removal also clears the nodes' caches
 }
 
-// EnforcementStore is the database.
+// EnforcementStore is the part of the database that bans and content takedowns use.
 type EnforcementStore interface {
 	Ban(context.Context, game.Ban) error
 	Unban(context.Context, game.PlayerID) error
@@ -109,7 +109,7 @@ func (s *Service) unban(ctx context.Context, player game.PlayerID) error {
 	return s.liftLocked(ctx, player)
 }
 
-// liftLocked deletes the ban's record last, so that Run retries after a failure. The caller holds s.bans.
+// liftLocked lifts a ban. It deletes the ban's record last, so that Run retries after a failure. The caller holds s.bans.
 func (s *Service) liftLocked(ctx context.Context, player game.PlayerID) error {
 	if err := s.cfg.Accounts.Close(ctx, player, false); err != nil && !errors.Is(err, game.ErrNotFound) {
 		return err

@@ -19,7 +19,7 @@ import (
 // clipTitle is the header in which node/buckets stores a clip's title.
 const clipTitle = "X-Amz-Meta-Title"
 
-// clipsBucket returns game.ErrNotFound until the first clip is uploaded.
+// clipsBucket returns the id of the bucket that holds clips, or game.ErrNotFound until the first clip is uploaded.
 func (s *Service) clipsBucket(ctx context.Context) (uint64, error) {
 	all, err := s.cfg.Moderation.Store.Buckets(ctx)
 	if err != nil {

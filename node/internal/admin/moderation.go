@@ -22,13 +22,13 @@ import (
 type Moderation struct {
 	Store   ModerationStore
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
-	NameKey func(prefix string) string         // see login.SearchKey
+	NameKey func(prefix string) string         // converts a name prefix to the prefix of its stored key (login.SearchKey)
 	Seated  func(game.TableID) []game.PlayerID // lists the players at a running table
-	MatchOf func(game.TableID) game.TableID    // see coordinator.Coordinator.MatchOf; optional
+	MatchOf func(game.TableID) game.TableID    // returns the id of the match at a table, or else the table's own id; optional
 	Named   func(name string) []game.PlayerID  // finds recently active players by name, including guests who are not in the database
 }
 
-// ModerationStore is the database.
+// ModerationStore is the part of the database that the moderation handlers use.
 type ModerationStore interface {
 	SearchPlayers(ctx context.Context, key, prefix string, limit int) ([]game.Listing, error)
 	TableResults(ctx context.Context, cluster string, table game.TableID) ([]game.SeatResult, error)
@@ -48,7 +48,7 @@ type ModerationStore interface {
 
 const (
 	pageSize = 20 // items in one page of a list
-	maxQuery = 64 // characters
+	maxQuery = 64 // length of a search query, in characters
 )
 
 // search treats the query as the start of a name, as a player ID and as a table ID, because a name may consist of digits.
@@ -172,7 +172,7 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 			})
 		}
 		for _, d := range sanctions {
-			if holder, _, named := strings.Cut(d.From, " at "); named { // the name of an admin token; all tokens share one certificate
+			if holder, _, named := strings.Cut(d.From, " at "); named { // prefer the admin token's name, because all tokens share one certificate
 				d.Who = holder
 			}
 			out.Sanctions = append(out.Sanctions, &linkpb.Sanction{AtUnixMs: unixMs(d.At), Operator: d.Who, Action: d.What})
@@ -181,13 +181,13 @@ func (s *Service) showPlayer(c service.Call[linkpb.ShowPlayer]) {
 	})
 }
 
-// names returns the current names of players, which may be listed more than once.
+// names returns the current names of players. The list may contain duplicates.
 func (s *Service) names(ctx context.Context, players []game.PlayerID) map[game.PlayerID]string {
 	slices.Sort(players)
 	return s.cfg.Moderation.Names(ctx, slices.Compact(players)...)
 }
 
-// unixMs is 0 for the zero time.
+// unixMs returns t in Unix milliseconds, or 0 for the zero time.
 func unixMs(t time.Time) int64 {
 	if t.IsZero() {
 		return 0

@@ -104,7 +104,7 @@ func (s *Service) cancelTable(c service.Call[linkpb.OwnTable]) {
 	s.endTable(service.Call[linkpb.EndTable]{Body: end, Reply: c.Reply})
 }
 
-// listGames combines the versions that the members have reported with the open tables of all shards.
+// listGames combines the game versions that the members have reported with the counts of running tables on all shards.
 func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 	s.query(c.Reply, func(ctx context.Context) (proto.Message, error) {
 		view, out := s.cfg.Shards.View(), new(linkpb.ListGamesReply)
@@ -139,7 +139,7 @@ func (s *Service) listGames(c service.Call[linkpb.ListGames]) {
 	})
 }
 
-// pendingMatches adds up the pending matches of the shards. It returns nil unless all have reported theirs.
+// pendingMatches adds up the matches that the shards have yet to check, pause or resume. It returns nil unless all have reported theirs.
 func pendingMatches(counts []*linkpb.ListGamesReply) *uint32 {
 	var sum uint32
 	for _, count := range counts {
@@ -151,7 +151,7 @@ func pendingMatches(counts []*linkpb.ListGamesReply) *uint32 {
 	return &sum
 }
 
-// census returns a shard's open tables, or nil if its leader does not answer.
+// census returns a shard's counts of running tables by game version, or nil if the call to its leader fails.
 func (s *Service) census(ctx context.Context, shard game.GroupID) *linkpb.ListGamesReply {
 	count := new(linkpb.ListGamesReply)
 	r, err := s.cfg.Shards.Call(ctx, shard, &linkpb.Request{Method: link.MethodCensus, Group: uint32(shard)})

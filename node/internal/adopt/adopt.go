@@ -28,7 +28,7 @@ import (
 const (
 	// RingDir is the subdirectory of the data directory that holds a node's part of a ring: store.
 	RingDir = "objects"
-	// recordFile maps the directories that the node has used or found to whether it has adopted their objects.
+	// recordFile lists the object directories that the node has used or found, and whether it has imported (adopted) each one's objects.
 	recordFile = "object-directories.json"
 )
 

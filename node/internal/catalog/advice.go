@@ -29,7 +29,7 @@ func (c Games) resigns(g game.Game) (reacts bool) {
 		return declared.Resigns()
 	}
 	guarded := c.All[g.Name()]
-	_ = panics.Try(func() error { // a game that cannot deal without setup data gets the advice
+	_ = panics.Try(func() error { // a game that cannot deal without setup data counts as not reacting
 		rules, err := guard.Rules(guarded, nil)
 		if err != nil {
 			return err

@@ -20,8 +20,8 @@ type Start struct {
 	Own    []game.Game
 }
 
-// Differences tells an author how a cluster that has kept its level and its queues.json differs from a new one. Each command that
-// removes a difference has an indented line of its own.
+// Differences tells a game's author how an existing cluster, with the given level and queues.json, differs from one that s would
+// bootstrap. Each admin command that removes a difference has an indented line of its own.
 func (s Start) Differences(level uint32, queues []byte) (all []string) {
 	if level < s.Level {
 		all = append(all, fmt.Sprintf("The cluster keeps level %d of an earlier release. A game that needs more gets no table; afterHand needs %d. "+

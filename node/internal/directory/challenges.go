@@ -30,7 +30,7 @@ type Challenges struct {
 	}
 	Cluster    string
 	Pool       home.Pool
-	Remembered func(game.PlayerID) string                           // see Players.Remembered
+	Remembered func(game.PlayerID) string                           // the name that the coordinator has for a player; "" = none
 	Find       func(context.Context, string) (game.PlayerID, error) // the account with a name, or game.ErrNotFound
 }
 

@@ -192,7 +192,7 @@ func (g *guarded) Think(rules, view, prompt []byte, s game.Strength) ([]byte, er
 	return work("Think", &g.thinking, func() ([]byte, error) { return g.inner.Think(rules, view, prompt, s) })
 }
 
-// Follow is not limited: only clients call it.
+// Follow has no time limit, because only clients call it.
 func (g *guarded) Follow(seat int, rules, view []byte) (game.Follower, error) {
 	return g.inner.Follow(seat, rules, view)
 }

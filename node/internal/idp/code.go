@@ -155,8 +155,8 @@ func (p *Provider) Exchange(ctx context.Context, want *wirepb.ExchangeRequest) (
 	return &wirepb.ExchangeReply{IdToken: jwt, Name: p.nameFromUserInfo(ctx, m, c, tokens.AccessToken)}, nil
 }
 
-// redeem asks the token endpoint. Discovery does not say how this client must send its secret, so both ways are tried.
-// oauth2.AuthStyleAutoDetect would also resend the code after a lost answer.
+// redeem exchanges an authorization code at the token endpoint. Discovery does not say how this particular client must send its secret,
+// so it tries HTTP Basic, if offered, and then the form body. oauth2.AuthStyleAutoDetect would also resend the code after a lost answer.
 func (p *Provider) redeem(ctx context.Context, flow *oauth2.Config, m *metadata, code, verifier string) (tokens *oauth2.Token, err error) {
 	if flow.ClientSecret, err = ReadSecret(p.cfg.SecretFile); err != nil {
 		return nil, err

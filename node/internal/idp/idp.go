@@ -44,7 +44,7 @@ type Config struct {
 	Issuer    string
 	Audiences []string // a token must name one of them
 	JWKS      string   // URL of the keys; "" = found by discovery
-	NameClaim string   // "" = no claim is published
+	NameClaim string   // the claim that supplies the player's public name; "" = none
 
 	// For the authorization code flow.
 	ClientID   string
@@ -66,7 +66,7 @@ type Provider struct {
 	cfg      Config
 	keys     atomic.Pointer[keySet]    // nil = none has been fetched yet
 	failed   atomic.Pointer[time.Time] // when the last fetch failed; nil = it succeeded
-	metadata atomic.Pointer[metadata]  // nil = not discovered
+	metadata atomic.Pointer[metadata]  // the discovery document; nil = not fetched
 	fetches  singleflight.Group
 	demand   *rate.Limiter // limits the key fetches that unverifiable tokens cause
 
@@ -75,7 +75,7 @@ type Provider struct {
 	pairwiseWarning, nameWarning sync.Once
 }
 
-// New does not contact the provider.
+// New returns a Provider without contacting the identity provider.
 func New(cfg Config) *Provider {
 	return &Provider{cfg: cfg, demand: rate.NewLimiter(rate.Every(fetchEvery), fetchBurst)}
 }

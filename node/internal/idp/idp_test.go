@@ -28,7 +28,7 @@ type server struct {
 	published []jose.JSONWebKey // nil = the provider is down
 	fetches   int
 	token     http.HandlerFunc
-	sendsIss  bool // its metadata promises the parameter of RFC 9207
+	sendsIss  bool // its metadata promises the iss response parameter (RFC 9207)
 	metadata  map[string]any
 	userInfo  http.HandlerFunc
 }

@@ -26,7 +26,7 @@ const (
 	refreshEvery = 5 * time.Minute
 	// Tokens that no known key verifies cause fetchBurst fetches, and then one per fetchEvery.
 	fetchBurst, fetchEvery = 5, 2 * time.Second
-	// retryAfter is how long after a failed fetch no token may cause another. Run waits five times as long.
+	// retryAfter is how long after a failed key fetch no token may trigger a new fetch. Run retries after five times as long.
 	retryAfter  = 2 * time.Second
 	fetchWithin = 3 * time.Second
 	maxKeySet   = 1 << 20 // bytes

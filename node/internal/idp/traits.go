@@ -113,7 +113,7 @@ func (p *Provider) warnOfMismatches(c claims) {
 		})
 	}
 	lacksName := p.cfg.NameClaim != "" && c.text(p.cfg.NameClaim) == "" && !c.anonymous()
-	if lacksName && !c.addresses(p.cfg.ClientID) { // Exchange also asks UserInfo
+	if lacksName && !c.addresses(p.cfg.ClientID) { // no warning for the code flow's client, because Exchange falls back on UserInfo
 		p.nameWarning.Do(func() { p.warnOfName("the ID token lacks it, and UserInfo is read only in the code flow") })
 	}
 }

@@ -28,7 +28,7 @@ func (p *Provider) nameFromUserInfo(ctx context.Context, m *metadata, token clai
 	case info.text(p.cfg.NameClaim) == "":
 		p.warnOfName("neither the ID token nor UserInfo has it")
 	default:
-		all := maps.Clone(token) // either may have the email address that publicName looks for
+		all := maps.Clone(token) // merge the ID token and UserInfo: either may have the email address that publicName looks for
 		maps.Copy(all, info)
 		return fmt.Sprintf("%.64s", all.publicName(p.cfg.NameClaim))
 	}

@@ -26,7 +26,7 @@ func (s *Service) locate(ctx context.Context, player game.PlayerID, ids []uint64
 	return slices.DeleteFunc(open.Matches, func(m *wirepb.Match) bool { return !slices.Contains(ids, m.GetId()) }), nil
 }
 
-// readLeft describes the matches that continue without a player, except those that are listed already.
+// readLeft describes the matches that the player is out of but that others still play, except those already in listed.
 func (s *Service) readLeft(ctx context.Context, player game.PlayerID, left map[game.TableID]wirepb.Out, listed []*wirepb.Match) []*wirepb.Match {
 	for _, m := range listed {
 		delete(left, game.TableID(m.GetId()))

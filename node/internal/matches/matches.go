@@ -76,7 +76,7 @@ type Service struct {
 	speakers *memo.Cache[speaker, *rate.Limiter]
 }
 
-// New checks cfg.
+// New validates cfg and returns the service.
 func New(cfg Config) (*Service, error) {
 	calls, err := home.New(home.Config{Pool: cfg.Pool, Logger: cfg.Logger})
 	if err != nil {
@@ -121,7 +121,8 @@ func (s *Service) List(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 	})
 }
 
-// restoredTo returns the Unix time in milliseconds to which a recent restore has taken the player back; 0 = none has.
+// restoredTo returns the Unix time, in ms, to which a recent restore has rolled the cluster's data back. It returns 0 if there was no
+// such restore, or if the player was created after it.
 func (s *Service) restoredTo(player game.PlayerID) int64 {
 	if history, ok := s.cfg.Results.(restore.History); ok {
 		if r, recent := history.Restores().Recent(time.Now()); recent && state.CreatedBefore(player, r.Generation) {
@@ -198,7 +199,8 @@ func byUrgency(a, b *wirepb.Match) int {
 	return cmp.Or(cmp.Compare(uint64(a.GetDeadlineUnixMs()-1), uint64(b.GetDeadlineUnixMs()-1)), cmp.Compare(a.GetId(), b.GetId()))
 }
 
-// readStored returns the matches that continue without a player, and the unseen results. One that finishes meanwhile is in both.
+// readStored returns the running matches that the player is out of, and the player's unseen results. A match that finishes meanwhile
+// is in both.
 func (s *Service) readStored(ctx context.Context, player game.PlayerID) (left map[game.TableID]wirepb.Out, results []*wirepb.Match, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepWithin)
 	defer cancel()

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// finishedPerPage is the number of matches in a page of match.list with finished.
+// finishedPerPage is the page size of match.list when it lists finished matches.
 const finishedPerPage = 20
 
 // listFinished returns a page of a player's finished matches. before is the last match of the previous page.

@@ -31,7 +31,7 @@ type Chat struct {
 	Off bool
 	// Line applies the mutes, the blocklist and the limits to a message.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
-	// Report answers a request that reports one of lines.
+	// Report answers a player's request to report one of lines to the moderators.
 	Report func(req *linkpb.Request, table game.TableID, room uint32, lines []*wirepb.ChatLine, reply func(*linkpb.Response))
 	// Push sends to a session on a gateway.
 	Push func(gateway string, p *linkpb.Push)
@@ -118,7 +118,7 @@ func seatOf(a *linkpb.Audience, player game.PlayerID) *linkpb.Audience_Listener 
 	return nil
 }
 
-// finishedAudience returns nil unless the match has a result.
+// finishedAudience returns the chat audience of a finished match, or nil if the match has no result.
 func (s *Service) finishedAudience(ctx context.Context, match game.TableID) (*linkpb.Audience, error) {
 	players, err := s.cfg.Store.MatchPlayers(ctx, match)
 	if len(players) == 0 {
@@ -131,7 +131,7 @@ func (s *Service) finishedAudience(ctx context.Context, match game.TableID) (*li
 	return a, nil
 }
 
-// openAudience returns nil unless the match is open and the player has a seat.
+// openAudience returns the chat audience of an open match. It returns nil unless the match is open and the player has a seat.
 func (s *Service) openAudience(ctx context.Context, by speaker, sending bool) (*linkpb.Audience, error) {
 	unavailable := game.Errorf(wirepb.Code_UNAVAILABLE, "the match cannot be reached at the moment: retry")
 	found, err := s.locate(ctx, by.player, []uint64{uint64(by.match)})
@@ -160,7 +160,7 @@ func (s *Service) openAudience(ctx context.Context, by speaker, sending bool) (*
 	return nil, nil
 }
 
-// binds reports whether the coordinator has the match among the player's, or does not answer.
+// binds reports whether the coordinator lists the match among the player's matches. It also returns true if the call fails.
 func (s *Service) binds(ctx context.Context, by speaker) bool {
 	var bound linkpb.PlayerMatchesReply
 	err := s.call(ctx, game.Coordinator, link.MethodPlayerMatches, &linkpb.PlayerMatches{Player: uint64(by.player)}, &bound)
@@ -180,7 +180,7 @@ func (s *Service) say(ctx context.Context, by speaker, want *wirepb.TalkRequest,
 		Player: by.player, Name: seatOf(a, by.player).GetName(), Text: clean.GetText(), Emote: int32(clean.GetEmote()), Key: want.GetKey(),
 		At: time.Now().Truncate(time.Millisecond),
 	}}
-	if l.Key == 0 { // the store would take every message without a key for a repetition
+	if l.Key == 0 { // otherwise the store would treat all messages without an idempotency key as duplicates
 		l.Key = rand.Uint64()
 	}
 	for _, seat := range a.GetSeats() {

@@ -30,7 +30,7 @@ import (
 // Files in the data directory.
 const (
 	addressFile = "address"           // the link address at which this server was last admitted
-	copyFile    = "copy-of-live-node" // present once the original has answered: the directory is out of date for good
+	copyFile    = "copy-of-live-node" // marks this directory, permanently, as a copy of another running node's
 )
 
 const (
@@ -141,7 +141,7 @@ func (n *Node) awaitAdmission(ctx context.Context, own string) error {
 	}
 }
 
-// othersRun reports whether a known peer answers at its address, or the original of this node at the address that both advertise.
+// othersRun reports whether a known peer answers at its address, or whether the node of which this one is a copy answers at own.
 func (n *Node) othersRun(ctx context.Context, own string) bool {
 	known := n.directory.addresses()
 	known[n.name] = own

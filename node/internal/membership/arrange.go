@@ -104,7 +104,7 @@ func (n *Node) align(ctx context.Context, id game.GroupID) (*linkpb.AlignReply, 
 		return nil, raftgroup.ErrNotLeader
 	}
 	n.mu.Lock()
-	r := n.shards[id] // nil for the coordinator, which only arrange changes
+	r := n.shards[id] // nil for the coordinator's group, which needs no guard: only the arrange loop changes it
 	n.mu.Unlock()
 	if r != nil {
 		// Only one call at a time may read the member list and take a step. A late step would undo the changes made for a newer list,

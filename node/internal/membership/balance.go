@@ -17,9 +17,8 @@ import (
 const (
 	// balanceEvery is how often a node checks whether it should lead.
 	balanceEvery = 500 * time.Millisecond
-	// balanceChecks is how many checks in a row must find this node ready before it asks: gateways
-	// need a moment to find a node that has just started, and a failed attempt must not be repeated
-	// at once.
+	// balanceChecks is how many checks in a row must find this node ready before it requests a leadership: gateways need a moment
+	// to find a node that has just started, and a failed attempt must not be repeated at once.
 	balanceChecks = 4
 	// asideChecks is for how many checks in a row a leader that lacks a game looks for a successor. Later it does so once in
 	// asideEvery checks, because paused correspondence matches may wait for days.

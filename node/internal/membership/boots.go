@@ -60,7 +60,8 @@ func openBoots(dir string, alive func(string, uint64) bool) (*boots, error) {
 	return b, nil
 }
 
-// admit is peer.Config.Admit.
+// admit implements peer.Config.Admit. It refuses a node whose boot count has fallen, a second process with a running server's id,
+// and new server ids beyond maxServers.
 func (b *boots) admit(p peer.Peer) error {
 	if p.Server == "" {
 		return nil
@@ -145,5 +146,5 @@ func (n *Node) OpenBoots(contacts *link.Contacts) (err error) {
 	return err
 }
 
-// AdmitPeer is peer.Config.Admit.
+// AdmitPeer implements peer.Config.Admit: it refuses a node that runs on an outdated or duplicated data directory.
 func (n *Node) AdmitPeer(p peer.Peer) error { return n.boots.admit(p) }

@@ -106,7 +106,7 @@ func (n *Node) Meta() map[string]string {
 	}
 }
 
-// renewal is the error of a database that waits for new nodes after database renew.
+// renewal is the error of a database that, after the command "database renew", waits for new nodes to bootstrap a cluster.
 type renewal interface {
 	error
 	Renewed()

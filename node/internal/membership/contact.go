@@ -15,11 +15,12 @@ import (
 const (
 	// contactWithin is how long a survey by the coordinator's leader counts as contact. Surveys are less than 2 s apart.
 	contactWithin = 5 * time.Second
-	// contactEvery is how often a node without contact asks whether its peers have it.
+	// contactEvery is how often a node that has no contact with the coordinator's leader asks whether its peers do.
 	contactEvery = time.Second
-	// contactChecks is how many checks in a row must find such a peer, so that a new leader's first survey reaches every node first.
+	// contactChecks is how many checks in a row must find a peer with contact before this node gives up its shards. The delay lets
+	// a new leader's first survey reach every node.
 	contactChecks = 3
-	// contactRetry is the number of checks between two attempts to transfer, because each pauses the shard.
+	// contactRetry is the number of checks between two attempts to transfer a leadership, because each attempt pauses the shard.
 	contactRetry = 15
 )
 

@@ -54,7 +54,7 @@ func (d *directory) addLocked(i registry.Instance) {
 	d.rafts[raftgroup.ServerID(i.Server)] = i.LinkAddr
 }
 
-// addUnlistedLocked adds the last addresses of the unlisted nodes that may be members.
+// addUnlistedLocked adds the last known addresses of the nodes that the registry no longer lists, if they may be members.
 func (d *directory) addUnlistedLocked() {
 	for _, i := range d.unlisted {
 		if len(d.members) == 0 || d.members[i.Name] != "" {

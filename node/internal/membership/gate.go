@@ -17,14 +17,14 @@ type gate struct {
 	why  string
 }
 
-// start opens the gate at once for a node that bootstraps the cluster.
+// start initializes the readiness gate. It opens at once for a founder, a node that bootstraps the cluster.
 func (g *gate) start(newDisk, founder bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.newDisk, g.open = newDisk, founder
 }
 
-// closed says what the gate waits for, or returns "".
+// closed returns why the readiness gate is still closed, or "" if it is open.
 func (g *gate) closed() string {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -37,7 +37,8 @@ func (g *gate) closed() string {
 	return "waiting for full replication: " + g.why
 }
 
-// update opens the gate if a survey of v's members shows nothing to wait for, and otherwise records the reason.
+// update opens the readiness gate if the replies of v's members show no degraded group and no pending change. Otherwise it records
+// what the gate waits for.
 func (g *gate) update(v coordinator.View, replies map[string]*linkpb.ReplicasReply) {
 	why := v.Degraded(reportsOf(replies))
 	for _, m := range v.Members.GetMembers() {

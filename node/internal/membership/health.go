@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// leaderlessAfter is longer than an election takes.
+	// leaderlessAfter is how long a shard must lack a leader to count as leaderless. It is longer than an election takes.
 	leaderlessAfter = 2 * time.Second
 	// deadAfter is the downtime after which a member is no longer shown as on probation, so that nothing waits for a dead node's probation to
 	// end.
@@ -39,9 +39,9 @@ type observed struct {
 	starting []string // members that are about to become fit (healthy and caught up)
 	progress placement.Progress
 	next     string // what the planner does or waits for
-	idleAt   uint64 // number of the member list for which the planner has no step in sight; 0 = it has one
+	idleAt   uint64 // number of the member list for which the planner has nothing left to do; 0 = it has work
 
-	lostWrites map[string]string // linkpb.NodesReply.database_behind; replaced, never modified
+	lostWrites map[string]string // by member: which of its writes the database lacks; replaced, never modified
 }
 
 func (h *health) forget() {

@@ -25,7 +25,7 @@ import (
 const (
 	// membershipEvery is how often a node that knows no leader asks whether it is still a member.
 	membershipEvery = 2 * time.Second
-	// membershipTimeout bounds one such call.
+	// membershipTimeout bounds one call that asks whether this node is still a member.
 	membershipTimeout = 5 * time.Second
 	// lostAfter is how long a server must be unresponsive before another disk may replace its own. A new
 	// leader, an election or a slow write cause shorter gaps.
@@ -57,7 +57,7 @@ func (n *Node) join(ctx context.Context, fresh bool) error {
 	}
 	switch game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_SUPERSEDED:
-		retry.Sleep(ctx, verdictWithin) // ctx ends when awaitReplaced has ended the node
+		retry.Sleep(ctx, verdictWithin) // give awaitReplaced time to stop the node with a more precise reason, which ends ctx
 		if rejoin {
 			return fmt.Errorf("host: %s: %w", n.server, errNameTaken)
 		}

@@ -17,7 +17,7 @@ const (
 	renewAfterMs = 3600 * 1000
 )
 
-// Hash returns the Order.Key of an idempotency key.
+// Hash hashes a backend's idempotency key into the form that coordpb.Order.Key holds.
 func Hash(key string) [16]byte {
 	sum := sha256.Sum256([]byte(key))
 	return [16]byte(sum[:16])
@@ -63,7 +63,8 @@ func (l *Log) Expire(now uint64) {
 	}
 }
 
-// Renew keeps the owner of a table that has ended after a long round, so that its backend can still read the result.
+// Renew adds a fresh receipt for a backend's table that has ended, if its receipt is old or gone, so that the backend can still read
+// the result.
 func (l *Log) Renew(id game.TableID, owner string, now uint64) {
 	if owner == "" {
 		return

@@ -2,7 +2,7 @@ package records
 
 import "teahouse/pkg/origin"
 
-// CountOrigin is Count for an origin and for each of its networks.
+// CountOrigin adds n to the counts of a client address hash (origin) and of each of its IPv6 networks.
 func CountOrigin(counts map[uint64]int, from uint64, n int) {
 	Count(counts, from, n)
 	for _, network := range origin.Networks(from) {

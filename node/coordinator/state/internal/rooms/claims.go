@@ -49,7 +49,7 @@ func (c *claims) ClaimedBy(id game.PlayerID) *Room {
 	return nil
 }
 
-// Expired returns the room with the oldest claim if that has expired, or else nil.
+// Expired returns the room that has been kept longest for an absent host, if its time is up, or else nil.
 func (l *List) Expired() *Room {
 	if at := l.expiring.Front(); at != nil && at.Value.(*Room).claim.UntilMs <= l.env.Now() {
 		return at.Value.(*Room)
@@ -57,7 +57,8 @@ func (l *List) Expired() *Room {
 	return nil
 }
 
-// Await records that a member is about to be removed for absence. If the room then becomes empty, its claim starts again.
+// Await records that a member is about to be removed for absence. If that will empty a room that is kept for an absent host, the time
+// for which it is kept starts again.
 func (l *List) Await(r *Room, id game.PlayerID) {
 	r.absent = remember(r.absent, id)
 	if old := r.claim; old != nil && len(r.members) == 1 {
@@ -72,7 +73,7 @@ func (l *List) Claim(r *Room, host game.PlayerID, from uint64) {
 	l.byHost[host] = l.expiring.PushBack(r)
 }
 
-// Unclaim ends a room's claim, and closes the room if it is empty.
+// Unclaim stops keeping a room for its absent host, and closes the room if it is empty.
 func (l *List) Unclaim(r *Room) {
 	l.expiring.Remove(l.byHost[r.AbsentHost()])
 	delete(l.byHost, r.AbsentHost())

@@ -119,7 +119,7 @@ func (l *List) nextRevision() uint64 {
 	return l.lastRevision
 }
 
-// Enter adds a member. An absent host becomes the first one again.
+// Enter adds a member. A returning absent host becomes the first member, and so the host, again.
 func (l *List) Enter(r *Room, id game.PlayerID) {
 	if r.claim != nil && len(r.members) == 0 {
 		l.removeEmpty(r)

@@ -127,7 +127,7 @@ func (r *Room) edit(id game.PlayerID) *Member {
 	return &r.members[r.find(id)]
 }
 
-// Enter adds a member to a draft; see List.Enter.
+// Enter adds a member to a room that is not in a List yet. For a room in a List, use List.Enter.
 func (r *Room) Enter(m Member) { r.members = append(slices.Clip(r.members), m) }
 
 // Kick keeps a player from entering again.
@@ -189,7 +189,7 @@ func (r *Room) Inherit(next *coordpb.RoomPlay) *coordpb.RoomPlay {
 		if next.Open {
 			next.Timers.CloseAfterMs = t.CloseAfterMs
 		}
-		if old.WatchS == 0 && next.WatchS == 0 { // with a delay, the host decides about spectators
+		if old.WatchS == 0 && next.WatchS == 0 { // a spectator delay (WatchS) means that the host decides about spectators
 			next.Timers.Spectators = t.Spectators
 		}
 	}

@@ -17,7 +17,7 @@ type Regroup struct {
 	Offers   bool
 }
 
-// Message returns nil for the zero value.
+// Message returns r as a linkpb.Regroup, or nil for the zero value.
 func (r Regroup) Message() *linkpb.Regroup {
 	if r.Revision == 0 {
 		return nil
@@ -26,7 +26,7 @@ func (r Regroup) Message() *linkpb.Regroup {
 	return &linkpb.Regroup{Revision: r.Revision, Moves: moves, Offers: r.Offers}
 }
 
-// Attend records a shard's report, unless a newer one has overtaken it.
+// Attend records a shard's report about the players of an open table, unless a newer report has arrived first.
 func (d *Directory) Attend(t *Table, report *linkpb.Attendance) {
 	if report.GetRevision() > t.chairs.attendance.GetRevision() {
 		t.chairs.attendance = report
@@ -42,7 +42,7 @@ func (c *chairs) playing() []Stay {
 // movable reports whether a move would cost a player nothing.
 func (c *chairs) movable(st Stay) bool { return slices.Contains(c.attendance.GetMovable(), st.ID) }
 
-// AnyStranded reports whether the players of a table may have to move, or an offer to be withdrawn.
+// AnyStranded reports whether any open table with too few players may need them moved, or an offer to move withdrawn.
 func (d *Directory) AnyStranded() bool { return len(d.stranded) > 0 }
 
 // Queue describes a queue to PlanRegroups.
@@ -58,8 +58,8 @@ type Party struct {
 	Queues  bool // the party can return to the table's queue
 }
 
-// PlanRegroups returns what the stranded tables have to change, by table. queue describes the queue of a key, or returns false if that
-// takes no tickets.
+// PlanRegroups returns the moves and move offers for the open tables with too few players, by table. queue describes the queue of a
+// key, or returns false if that queue takes no tickets.
 func (d *Directory) PlanRegroups(queue func(queueconfig.Key) (Queue, bool), party func(*Table, game.PlayerID) Party) (all []Departure) {
 	byKey := make(map[queueconfig.Key][]*Table)
 	for id := range d.stranded {
@@ -92,7 +92,7 @@ type regrouper struct {
 	minSeats int
 }
 
-// countWaiting adds the players that wait at tables to Waiting.
+// countWaiting adds to p.Waiting the players at those tables that have too few players to deal a hand.
 func (p *regrouper) countWaiting(stranded []*Table) {
 	for _, t := range stranded {
 		if v := t.vacancy(); !v.deals() {
@@ -101,7 +101,7 @@ func (p *regrouper) countWaiting(stranded []*Table) {
 	}
 }
 
-// plan decides for each player or party at a stranded table whether it moves, gets the offer, or stays.
+// plan decides for each player or party at a table with too few players whether it moves to another table, is offered a move, or stays.
 func (p *regrouper) plan(t *Table, want *Regroup) {
 	at := slices.IndexFunc(p.Vacancies, func(v vacancy) bool { return v.table == t.ID })
 	own := new(t.vacancy())
@@ -127,7 +127,8 @@ func (p *regrouper) plan(t *Table, want *Regroup) {
 		if !mayMove || !helps {
 			continue
 		}
-		// Of two tables that could both gather the players, only the worse one sends its own, or they would swap places.
+		// If two tables could each take the other's players, only the one that byGathering ranks worse sends its players. Otherwise
+		// they would swap places.
 		isMeetingPlace := !deals && at >= 0 && byGathering(*own, *to) < 0
 		costs := slices.ContainsFunc(group, func(st Stay) bool { return !t.chairs.movable(st) })
 		if costs {

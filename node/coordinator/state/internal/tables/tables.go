@@ -28,7 +28,7 @@ type Table struct {
 	chairs  *chairs         // nil unless the table is open
 }
 
-// Players lists the bound players. The list is valid until the table changes.
+// Players lists the seated players. The list is valid until the table changes.
 func (t *Table) Players() []game.PlayerID { return t.players }
 
 // Has reports whether a player is bound to the table.
@@ -52,7 +52,7 @@ type Directory struct {
 
 	all     records.Map[game.TableID, Table, *Table]
 	onShard map[game.GroupID]int        // number of tables by shard; no entry is 0
-	seated  map[queueconfig.ModeKey]int // number of bound players by mode; no entry is 0
+	seated  map[queueconfig.ModeKey]int // number of seated players by mode; no entry is 0
 
 	open     map[game.TableID]bool
 	leaving  map[game.TableID]bool                        // open tables with a stay that the leader must end
@@ -80,7 +80,7 @@ func (d *Directory) Changes() uint64             { return d.changes }
 // IDs yields the tables' ids in no particular order.
 func (d *Directory) IDs() iter.Seq[game.TableID] { return d.all.Keys() }
 
-// Seated returns a new map of the numbers of bound players.
+// Seated returns a new map of the number of seated players by mode.
 func (d *Directory) Seated() map[queueconfig.ModeKey]int { return maps.Clone(d.seated) }
 
 // Add records a table without players. Bind must follow.
@@ -89,7 +89,7 @@ func (d *Directory) Add(t *Table) {
 	d.onShard[t.ID.Shard()]++
 }
 
-// Bind binds players to a table.
+// Bind records players as seated at a table ("bound" to it).
 func (d *Directory) Bind(t *Table, players []game.PlayerID) {
 	t.players = append(t.players, players...)
 	slices.Sort(t.players)
@@ -99,7 +99,7 @@ func (d *Directory) Bind(t *Table, players []game.PlayerID) {
 	}
 }
 
-// Release unbinds a player, and reports whether the player was bound to the table.
+// Release removes a player from a table, and reports whether the player was seated there.
 func (d *Directory) Release(t *Table, id game.PlayerID) bool {
 	i := slices.Index(t.players, id)
 	if i >= 0 {

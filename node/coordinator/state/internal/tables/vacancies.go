@@ -52,7 +52,7 @@ func (v *vacancy) take(players int) {
 	v.playing += players
 }
 
-// The preferences for a table, best first.
+// The results of vacancy.preference: how well an open table suits arriving players, best first.
 const (
 	completes = iota // the players bring the table up to the number needed for a hand
 	runs
@@ -108,13 +108,14 @@ type Arrival struct {
 	Table  game.TableID
 }
 
-// VacantKeys yields the keys for which a table has free chairs, in no particular order.
+// VacantKeys yields the ticket keys (queue, mode, stake, hands) for which an open table has free chairs, in no particular order.
 func (d *Directory) VacantKeys() iter.Seq[queueconfig.Key] { return maps.Keys(d.vacant) }
 
-// HasVacancy reports whether VacantKeys has a key.
+// HasVacancy reports whether an open table has a free chair for tickets with this key.
 func (d *Directory) HasVacancy(key queueconfig.Key) bool { return d.vacant[key] != nil }
 
-// Search holds the criteria for finding open tables that take a queue's tickets.
+// Search is the input of Vacancies and PlanArrivals, which look for open tables (tables that players can join between hands) with
+// free chairs for the tickets that have Key.
 type Search struct {
 	Key       queueconfig.Key
 	Now       uint64
@@ -123,7 +124,8 @@ type Search struct {
 	ByChair   bool                   // judge tables by their free chairs only; set below cluster level 13
 }
 
-// Vacancies returns the tables that take tickets now. next is the log time at which another does; 0 = never.
+// Vacancies returns the open tables that accept tickets now. next is the log time at which a table that has refused an arrival is
+// tried again; 0 = there is none.
 func (d *Directory) Vacancies(q Search) (tables Vacancies, next uint64) {
 	for id, v := range d.vacant[q.Key] {
 		v.byChair = q.ByChair

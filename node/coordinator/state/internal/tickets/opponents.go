@@ -13,7 +13,7 @@ import (
 // wait would not be enough: a pairing that repeats opponents is also held back, to let another player arrive.
 const (
 	repeatAfterMs = 10_000 // minimum delay of a pairing that repeats opponents, counted from its newest ticket
-	// repeatWithinMs is the longest hold while a rating window is about to admit a new opponent.
+	// repeatWithinMs is the longest delay of a pairing that repeats opponents, while a widening rating window is about to admit a new one.
 	repeatWithinMs = 10 * 60_000
 	// neighbours is how many tickets on each side, by rating, are searched for new opponents.
 	neighbours = 32

@@ -68,7 +68,8 @@ func (s Seating) Seats() []*linkpb.Seat {
 	return at
 }
 
-// Dealer returns the seat that deals first: that of the planned player, which may have chosen another seat since, or a random one.
+// Dealer returns the seat that deals first. If the room has planned a dealer, that is this player's current seat, or the planned seat
+// if the player has left. Otherwise it is random.
 func (s Seating) Dealer(seats []*linkpb.Seat) uint32 {
 	next := s.Tickets[0].lineup(len(seats))
 	if next == nil {

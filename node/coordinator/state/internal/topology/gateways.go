@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxDrainedGateways limits the list, which keeps a gateway's name after the gateway has stopped.
+// maxDrainedGateways limits the list of drained gateways, which keeps a name after its gateway has stopped.
 const maxDrainedGateways = 1024
 
 // DrainGateway takes a gateway out of service, or puts it back.

@@ -74,7 +74,7 @@ func (t *Topology) compatible(m *linkpb.Member, settings *coordpb.Settings) bool
 // reported its versions counts as version 1.
 func (t *Topology) GameVersion(mode *coordpb.Mode) uint32 {
 	version := max(1, mode.GetVersion())
-	if t.allows(versions.Presence) { // the queues may be older than the binaries
+	if t.allows(versions.Presence) { // ignore the mode's version: the stored queues may be older than the binaries
 		version = math.MaxUint32
 	}
 	for _, m := range t.members.GetMembers() {

@@ -31,7 +31,8 @@ func (t *Topology) Configure(c *coordpb.Tend, settings *coordpb.Settings) game.C
 	return t.configureNode(c, int(settings.GetReplicas()))
 }
 
-// overridePlacement applies the settings that need level 8.
+// overridePlacement applies an operator's number of voters, manual node admission and shard retirement, and validates a zone. All of
+// these need level 8.
 func (t *Topology) overridePlacement(c *coordpb.Tend) game.Code {
 	if c.Zone == nil && c.Votes == nil && c.Manual == nil && c.GetRetire() == 0 {
 		return wirepb.Code_OK

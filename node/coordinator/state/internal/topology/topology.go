@@ -99,7 +99,8 @@ func (t *Topology) SetStalled(shards []uint32) (changed bool, code game.Code) {
 	return true, wirepb.Code_OK
 }
 
-// SetMatchClocks replaces the orders for the clocks of correspondence matches. It returns BUSY unless m has the next revision.
+// SetMatchClocks replaces the operator's pauses and time extensions for correspondence matches. It returns BUSY unless m has the next
+// revision.
 func (t *Topology) SetMatchClocks(m *linkpb.MatchClocks) game.Code {
 	if m.GetRevision() != t.matchClocks.GetRevision()+1 {
 		return wirepb.Code_BUSY
