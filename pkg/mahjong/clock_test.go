@@ -172,7 +172,7 @@ func TestMinClaim(t *testing.T) {
 			}
 			inWindow := c.Action >= mahjong.ActHu && events[0].Kind == mahjong.EventAnswered
 			if inWindow && plainHand.Prompt(c.Seat).Tile != openBefore {
-				return // the other hand's window has closed early
+				return // plainHand has no minimum claim time, and its window has closed without this answer
 			}
 			mustApply(t, plainHand, c)
 			if plainHand.Holding() {

@@ -59,7 +59,7 @@ func TestLaterOptions(t *testing.T) {
 			t.Fatalf("%s, version %d: %+v, %v", later, data[0], back.Rules(), err)
 		}
 	}
-	const count = 1 + 80 // after the version and the options that every build knows
+	const count = 1 + 80 // offset of the count of newer options: after the version and the options that every build knows
 	for name, spoil := range map[string]func([]byte) []byte{
 		"a default at the end":       func(b []byte) []byte { b[count]++; return slices.Insert(b, count+2, 0) },
 		"more than this build knows": func(b []byte) []byte { b[count] = 200; return b },

@@ -115,7 +115,7 @@ func slowWaits(s mahjong.Shape) (waits mahjong.KindSet) {
 	return waits
 }
 
-// slowRaw is the sum of the patterns of the best reading when the hand wins by a claim, -1 if it does not win.
+// slowRaw returns the uncapped fan of the hand's best split into sets, for a win on a discard; -1 if the hand does not win.
 func slowRaw(s *mahjong.Shape, r *mahjong.Rules) int {
 	best := -1
 	for _, way := range slowReadings(s) {
@@ -174,8 +174,7 @@ func hasOpenMeld(melds []mahjong.MeldShape) bool {
 	return slices.ContainsFunc(melds, func(m mahjong.MeldShape) bool { return m.Type != mahjong.AnGang })
 }
 
-// randomShape draws a hand of 13 tiles (a meld counting three) in few kinds, so that
-// near-hands are common.
+// randomShape draws a hand of 13 tiles (a meld counting three) in few kinds, so that hands close to a win are common.
 func randomShape(rng *rand.Rand) mahjong.Shape {
 	s := mahjong.Shape{Void: mahjong.Suit(rng.IntN(3))}
 	if rng.IntN(4) == 0 {
@@ -261,7 +260,7 @@ func TestEvaluatorAgreesWithBacktracking(t *testing.T) {
 	}
 }
 
-// TestJiangQiDui looks at every hand of seven pairs of 2, 5 and 8 in two suits, by each of its tiles.
+// TestJiangQiDui compares the score of every seven-pairs hand of ranks 2, 5 and 8 in two suits with the reference evaluator's.
 func TestJiangQiDui(t *testing.T) {
 	rules := []mahjong.Rules{
 		mahjong.DefaultRules(), mustRules(t, `{"jiangqidui":1}`), mustRules(t, `{"jiangqidui":2,"cap":0}`), mustRules(t, `{"jiangqidui":8,"cap":6}`),

@@ -101,7 +101,7 @@ var unfair = map[string]func(rng *rand.Rand) mahjong.Deal{
 	},
 }
 
-// shuffled goes from the end and swaps each place with the one that index returns.
+// shuffled permutes a sorted wall as Fisher-Yates does: from the last position down, it swaps position i with index(i).
 func shuffled(index func(i int) int, direction int) mahjong.Deal {
 	d := mahjong.Deal{SwapDir: direction}
 	for i := range d.Wall {

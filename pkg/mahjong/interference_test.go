@@ -112,7 +112,7 @@ func compare(t *testing.T, pair *mahjongtest.Pair, leak func(*mahjong.Hand, int)
 		sum.phases[one.View.Phase]++
 		sum.steps++
 	}
-	for _, side := range sides { // a returning player sees the same as the others
+	for _, side := range sides { // a hand restored from its encoding must give the same view as the original
 		var again mahjong.Hand
 		if err := again.UnmarshalBinary(mustMarshal(t, side.h)); err != nil {
 			t.Fatal(err)

@@ -45,8 +45,8 @@ func TestDefaultRulesText(t *testing.T) {
 	}
 }
 
-// TestLaterOptionsText pins that the text of a rule set names later options only where they are set:
-// builds that do not know them read and write the same text for everything that they can play.
+// A rule set's JSON includes the newer options only if they are set, so older builds read and write the same text for all rules
+// that they support.
 func TestLaterOptionsText(t *testing.T) {
 	text, err := json.Marshal(mahjong.DefaultRules())
 	if err != nil {

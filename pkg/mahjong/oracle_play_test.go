@@ -20,7 +20,7 @@ func (o *oracle) begin() { // RULES.md 4.1
 	}
 }
 
-// pass returns the turn to the next playing seat after i.
+// pass gives the turn to the next playing seat after i, or ends the hand if the wall is empty.
 func (o *oracle) pass(i int) {
 	if o.wall() == 0 {
 		o.wallOut()

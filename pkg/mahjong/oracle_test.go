@@ -18,7 +18,7 @@ type oracle struct {
 	drawn int // tiles taken from the wall
 	event int // number of the newest event
 
-	swaps, voids int // choices made
+	swaps, voids int // number of seats that have chosen their swap tiles, and their void suit
 	given        [4][]mahjong.Tile
 	seat         [4]oracleSeat
 	gangs        []oracleGang

@@ -19,7 +19,7 @@ func randomPlayer(seed uint64) chooser {
 	return func(v *mahjong.View) mahjong.Command { return bot.Random(v, rng) }
 }
 
-// randomCommand returns a legal command: of a random seat that is asked, or a release.
+// randomCommand returns a legal command: a random prompted seat's answer, or ActRelease, which ends a window's minimum time.
 func randomCommand(h *mahjong.Hand, rng *rand.Rand) mahjong.Command {
 	if h.Holding() && rng.IntN(4) == 0 {
 		return mahjong.Command{Action: mahjong.ActRelease}
@@ -31,7 +31,7 @@ func randomCommand(h *mahjong.Hand, rng *rand.Rand) mahjong.Command {
 		if p.Serial == 0 {
 			continue
 		}
-		v := mahjong.View{Seat: seat, Prompt: p} // a random player needs no more
+		v := mahjong.View{Seat: seat, Prompt: p} // bot.Random needs only the prompt, and the hand for a swap
 		if p.Kind == mahjong.PromptSwap {
 			v.Hand = h.View(seat).Hand
 		}

@@ -11,8 +11,8 @@ func Presets() []Preset {
 	return []Preset{
 		{"xuezhan", `{}`},
 		{"xueliu", `{"mode":"xueliu","cap":6}`},
-		// The competition rules of the Mahjong International League, except for their penalty of 24
-		// and the lock by one's own discard.
+		// The competition rules of the Mahjong International League, without their 24-point penalty and their restriction
+		// on a seat's wins after its own discard.
 		{"sbr", `{"swap":false,"cap":3,"transfer":"refund","jiangdui":false,"daiyaojiu":0,"tiandihu":0}`},
 	}
 }

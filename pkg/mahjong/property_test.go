@@ -96,8 +96,7 @@ func TestRandomHands(t *testing.T) {
 	})
 }
 
-// TestManyRandomHands does the same for very many hands if there is time, but looks closely at only
-// a few steps of each.
+// TestManyRandomHands is TestRandomHands for many more hands, with the full state check at only a few steps. It is a slow check.
 func TestManyRandomHands(t *testing.T) {
 	inParallel(t, slowly(0, manyHands), func(t *testing.T, n uint64) {
 		rng := rand.New(rand.NewPCG(n, 4))
@@ -164,7 +163,7 @@ func (c *checker) state() {
 	for range 4 {
 		c.try(anyCommand(c.rng))
 	}
-	// A nearly correct probe finds more: a seat that is asked, an action that fits.
+	// Nearly legal commands find more bugs, so also try random ones from prompted seats, and discards on their turns.
 	for seat := range mahjong.Seats {
 		if p := c.h.Prompt(seat); p.Serial != 0 {
 			probe := anyCommand(c.rng)
@@ -302,7 +301,7 @@ func (c *checker) try(cmd mahjong.Command) {
 		c.t.Errorf("%+v was refused (%v) with events", cmd, err)
 	}
 	if err == nil {
-		c.restore() // for a fresh spare
+		c.restore() // the command has changed c.spare, so rebuild it from c.h
 	}
 }
 

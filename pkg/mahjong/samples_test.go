@@ -102,8 +102,7 @@ func checkSample(t *testing.T, g *sampleGame) {
 	}
 }
 
-// recorded writes an event as in recorded games: nothing for a secret answer, two for the end of a
-// wall.
+// recorded converts an event to the entries of a recorded game: usually one, none for EventAnswered, and two when the wall runs out.
 func recorded(e mahjong.Event) []map[string]any {
 	m := map[string]any{"e": e.Kind.String(), "s": e.Seat}
 	switch e.Kind {

@@ -36,7 +36,7 @@ type TableOrder struct {
 
 	OpenSeats  *bool  `json:"open_seats,omitempty"`
 	Seats      uint32 `json:"seats,omitempty"`
-	CloseAfter string `json:"close_after,omitempty"` // a duration
+	CloseAfter string `json:"close_after,omitempty"` // how long an open table may be without players, as a duration
 	Aborts     *bool  `json:"aborts,omitempty"`
 }
 
@@ -191,7 +191,7 @@ type Redelivery struct {
 // Redelivered counts the events that were queued.
 type Redelivered struct {
 	Events uint64 `json:"events"`
-	Next   uint64 `json:"next,omitempty"` // not 0 = there may be more
+	Next   uint64 `json:"next,omitempty"` // if not 0, more events may match: pass it as Redelivery.After
 }
 
 // Redeliver queues stored webhook events for delivery now.

@@ -15,7 +15,7 @@ import (
 // Check says whether a node or gateway is safe to stop now.
 type Check struct {
 	Node  string   `json:"node"`
-	Stops []string `json:"stops"` // what would stall without it, and why; empty = safe
+	Stops []string `json:"stops"` // what would stall without Node, and why; empty = safe to stop
 
 	Gateway bool `json:"gateway,omitempty"` // Node names a gateway
 }

@@ -20,16 +20,18 @@ import (
 const (
 	// checksStallAfter is how long AwaitMatches waits without progress.
 	checksStallAfter = 2 * time.Minute
-	// pauseLasts is how long a new pause must last to count. A match also pauses briefly if its worker restarts during a call.
+	// pauseLasts is how long AwaitMatches waits before a newly paused match fails the deploy. A match also pauses briefly if its
+	// game worker restarts during a call.
 	pauseLasts = 3 * time.Second
-	// unreportedChecks is the wait for nodes up to release 0.6.0, which do not report their checks. They pause a match after 5 s.
+	// unreportedChecks is how long AwaitMatches waits for nodes up to release 0.6.0, which do not report when they have checked
+	// all matches. They take 5 s to pause a match.
 	unreportedChecks = 10 * time.Second
 	// shownPaused is the most match IDs that DescribePaused lists.
 	shownPaused = 10
 )
 
-// AwaitMatches judges a deploy. It waits until the shards' leaders have checked all correspondence matches, and fails if one is
-// paused that was not in before, which may be nil. ask is Links.Ask or its equivalent, and say is as in Await.
+// AwaitMatches verifies a deploy. It waits until the shards' leaders have checked all correspondence matches, and fails if one is newly
+// paused compared with before, the listing from before the deploy (may be nil). ask is Links.Ask or its equivalent; say is as in Await.
 func AwaitMatches(
 	ctx context.Context, ask func(ctx context.Context, method string, req, reply proto.Message) error, before *linkpb.ListGamesReply, say func(string),
 ) error {
@@ -65,7 +67,7 @@ type matchWatch struct {
 	unsettled  time.Time // when a leader was last missing or had pending matches
 }
 
-// judge is one step of Await.
+// judge evaluates one poll of AwaitMatches. It returns what is still awaited ("" = done), or an error if the deploy has failed.
 func (w *matchWatch) judge(now *linkpb.ListGamesReply) (missing string, err error) {
 	if len(now.UnreachableShards) > 0 {
 		return w.wait(fmt.Sprintf("shard %d does not answer", now.UnreachableShards[0]))
@@ -116,7 +118,7 @@ func newlyPaused(before, now *linkpb.ListGamesReply) (lines []string) {
 	return lines
 }
 
-// mayBePaused reports whether g lists a match as paused, or may only count it: each shard lists just its oldest paused matches.
+// mayBePaused reports whether g lists match id as paused, or could have omitted it: each shard lists only its oldest paused matches.
 func mayBePaused(g *linkpb.GameUse, id uint64) bool {
 	var newest uint64
 	for _, named := range g.Paused {

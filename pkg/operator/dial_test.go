@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/peer/peertest"
 )
 
-// The handshake timeouts of three frozen members add up to more than Timeout.
+// A request reaches the leader past three unresponsive members, although their handshake timeouts add up to more than Timeout.
 func TestFrozenMembersDoNotHideTheLeader(t *testing.T) {
 	addresses := make(map[string]string)
 	for i := range 3 {

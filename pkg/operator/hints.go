@@ -10,7 +10,7 @@ import (
 
 const (
 	fullHintFor = 10 * time.Minute
-	pongDueMS   = 5000 // far longer than a round trip
+	pongDueMS   = 5000 // a Ping unanswered for this long suggests that the client is not reading
 
 	// An idle timeout shows as idleRepeats disconnects whose idle times are at least minIdleMS and differ by at most a tenth.
 	idleRepeats = 3
@@ -25,7 +25,7 @@ func (c *Connections) addHint(hint string) {
 
 // fullHint reports a gateway that is or was full. A refused client has not logged in, so its refusal is in no player's history.
 func fullHint(g *linkpb.GatewayConnections, now time.Time) string {
-	if g.MaxClients > 0 && g.Clients >= g.MaxClients { // a balancer may keep it from ever refusing a client
+	if g.MaxClients > 0 && g.Clients >= g.MaxClients { // check the count too: behind a load balancer, a full gateway may refuse no client
 		return fmt.Sprintf("%s is full: it has %d of %d connections", g.Gateway, g.Clients, g.MaxClients)
 	}
 	ago := max(0, now.Sub(time.UnixMilli(g.FullUnixMs)))

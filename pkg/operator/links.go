@@ -84,7 +84,7 @@ func (l *Links) Nodes(ctx context.Context, change *linkpb.Nodes) (Nodes, error) 
 	}
 	reply := new(linkpb.NodesReply)
 	err := l.insist(ctx, max(l.Insist, Timeout), link.MethodNodes, change, reply)
-	if err != nil { // a refusal has no members, and its empty list would clear the revoked certificates
+	if err != nil { // return before Revoke: the empty reply would clear the list of revoked certificates
 		return Nodes{}, err
 	}
 	l.Transport.Revoke(link.Revoked(reply.Members))

@@ -40,7 +40,7 @@ func TestInsist(t *testing.T) {
 	}
 }
 
-// node-1 dies with each request that it receives, and node-2 answers with a given code.
+// node-1 closes the link on each request without answering, and node-2 answers with a given code.
 func TestALostAnswerIsOutcomeUnknown(t *testing.T) {
 	var code, repeated atomic.Int32
 	addresses := make(map[string]string)

@@ -20,7 +20,7 @@ import (
 // Verbosity is a request to change log levels. The zero value changes nothing.
 type Verbosity struct {
 	Level     string        // minimum level: debug, info, warn or error
-	Lasts     time.Duration // until the configured level returns; 0 = until the processes exit
+	Lasts     time.Duration // how long until the configured level is restored; 0 = Level stays until the processes exit
 	Processes []string      // names; empty = all nodes, and the gateway that serves the request
 }
 
@@ -28,7 +28,7 @@ type Verbosity struct {
 type LogLevel struct {
 	Process string `json:"process"`
 	Level   string `json:"level"`             // minimum level
-	LeftMS  int64  `json:"left_ms,omitempty"` // until the configured level returns; 0 = no override is due to expire
+	LeftMS  int64  `json:"left_ms,omitempty"` // time until the configured level is restored; 0 = no override is due to expire
 	Failed  string `json:"failed,omitempty"`  // why the level is unknown
 }
 
@@ -100,7 +100,7 @@ func (l *Links) logLevel(ctx context.Context, addr string, w Verbosity) (level s
 	return reply.Level, time.Duration(reply.LeftMs) * time.Millisecond, err
 }
 
-// ownLogLevel is logLevel for this process. Nodes audit their own changes; this one is reported to the coordinator.
+// ownLogLevel is logLevel for this process. It also sends the change to the coordinator's audit log, as nodes do for theirs.
 func (l *Links) ownLogLevel(ctx context.Context, w Verbosity) (level string, left time.Duration, err error) {
 	if level, left, err = l.Log(w.Level, w.Lasts); err == nil && w.Level != "" {
 		ctx, cancel := context.WithTimeout(ctx, answersWithin)

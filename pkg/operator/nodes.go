@@ -15,7 +15,7 @@ type Nodes struct {
 	Level  uint32  `json:"level,omitempty"` // the cluster version; 0 = not reported
 	Plan
 	Admission
-	// DatabaseProblem and RedisProblem say why that leader cannot use a store, such as "unreachable"; "" = it can.
+	// DatabaseProblem and RedisProblem say why the coordinator's leader cannot use that store, such as "unreachable"; "" = it can.
 	DatabaseProblem string `json:"database_problem,omitempty"`
 	RedisProblem    string `json:"redis_problem,omitempty"`
 

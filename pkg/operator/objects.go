@@ -102,7 +102,7 @@ func (b Buckets) ask(ctx context.Context, verb, path string, query url.Values, b
 		return resp, err
 	}
 	defer resp.Body.Close()
-	text, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10)) // the status decides if the body is cut off
+	text, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10)) // a read error is ignored: the status already shows the failure
 	var no struct{ Code, Message, Detail string }
 	switch {
 	case resp.Header.Get("Content-Type") == "application/problem+json" && json.Unmarshal(text, &no) == nil: // from the admin API

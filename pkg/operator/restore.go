@@ -157,7 +157,7 @@ func (b Buckets) verifyByTag(ctx context.Context, bucket, name, tag string, cont
 	case multipart:
 		resp, err := b.getObject(ctx, bucket, name)
 		if err != nil {
-			return false, ctx.Err() // missing or unreadable: the backup is the only copy
+			return false, ctx.Err() // the stored object is missing or unreadable, so the entry stays unverified
 		}
 		defer resp.Body.Close()
 		if resp.Header.Get("ETag") != tag {

@@ -14,7 +14,7 @@ type Restoring struct {
 	Waiting   int              `json:"waiting"`           // matches without a table, including the failed ones
 	Failed    int              `json:"failed"`            // matches whose last restore attempt was refused
 	Failures  []RestoreFailure `json:"failures"`          // the first ten, by id
-	Searching bool             `json:"searching"`         // the database has not been read to its end, so there may be more
+	Searching bool             `json:"searching"`         // the database scan is not finished, so more matches may be waiting
 	Problem   string           `json:"problem,omitempty"` // why the restore makes no progress
 }
 
@@ -53,7 +53,7 @@ func (r *Restoring) String() string {
 	return text
 }
 
-// unrestored says what a restore will still do without the operator; "" = nothing.
+// unrestored describes the progress of restoring matches, or returns "" if no more can be restored without the operator.
 func (n Nodes) unrestored() string {
 	r := n.Restoring
 	if r == nil || r.Waiting == r.Failed || n.restoreBlocked() {
@@ -62,8 +62,8 @@ func (n Nodes) unrestored() string {
 	return r.String()
 }
 
-// restoreBlocked reports whether matches may have to wait until another leaderless shard is declared lost too. From level 12 on,
-// any working shard takes them instead.
+// restoreBlocked reports whether restoring matches may have to wait until another leaderless shard is declared lost too. From cluster
+// version 12 on, they are restored on any working shard instead.
 func (n Nodes) restoreBlocked() bool {
 	leaderless := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Leader == "" })
 	working := slices.ContainsFunc(n.Shards, func(s Shard) bool { return s.Group != 0 && s.Leader != "" && !s.Retiring })

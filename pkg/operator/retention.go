@@ -12,7 +12,7 @@ import (
 type Retention struct {
 	Kinds []Kept    `json:"kinds"`
 	Last  time.Time `json:"last"` // when the current leader last finished a full pass; zero = not yet
-	// Counting reports that the counts of Due are incomplete, and that the leader continues them if it is asked again at once.
+	// Counting reports that the Kept.Due counts are incomplete. The leader resumes counting if the request is repeated at once.
 	Counting bool `json:"counting,omitempty"`
 }
 
@@ -20,8 +20,8 @@ type Retention struct {
 type Kept struct {
 	What string `json:"what"`
 	Days uint32 `json:"days"` // retention period; 0 = until the item expires
-	Gone uint64 `json:"gone"` // deleted by the current leader's process
-	Due  uint64 `json:"due"`  // would be deleted now; counted only on request
+	Gone uint64 `json:"gone"` // items deleted by the current leader's process
+	Due  uint64 `json:"due"`  // items that would be deleted now; counted only on request
 	More bool   `json:"more"` // Due is incomplete
 }
 

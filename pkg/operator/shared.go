@@ -57,7 +57,7 @@ func (l *sharedLink) suspect() bool {
 
 type dialer func(ctx context.Context, addr string) (*link.Conn, error)
 
-// get returns a link for one call, which ends with release.
+// get returns a link for one call. The caller must call release when that call is over.
 func (s *sharedLinks) get(ctx context.Context, addr string, dial dialer) (c *link.Conn, release func(), err error) {
 	if err := ctx.Err(); err != nil {
 		return nil, nil, err

@@ -83,10 +83,10 @@ func TestCallsShareALink(t *testing.T) {
 	calls.Wait()
 	stop()
 	opened := n.opened.Load()
-	if opened >= callers { // a machine that stalls makes a link overdue
+	if opened >= callers { // allow a few: on a stalling machine a link can look dead and be replaced
 		t.Errorf("%d calls opened %d links", callers*each, opened)
 	}
-	n.rebuild(t) // on a link of its own
+	n.rebuild(t) // after stop, a call opens its own link
 	for range opened + 1 {
 		<-n.closed
 	}

@@ -19,7 +19,7 @@ type Whereabouts struct {
 	Gateway string        `json:"gateway"` // gateway of the player's newest session
 	Ticket  *Ticket       `json:"ticket"`  // null = none
 	Table   *Table        `json:"table"`   // null = none
-	Says    string        `json:"says"`    // a summary of all but Connections
+	Says    string        `json:"says"`    // a readable summary of the other fields, except Connections
 
 	Correspondence *Correspondence `json:"correspondence,omitempty"` // absent = no such match or ticket
 	Connections    *Connections    `json:"connections,omitempty"`    // absent = the admin API runs release 0.6.0 or an earlier one
@@ -34,7 +34,7 @@ type Correspondence struct {
 // OpenMatch is a player's correspondence match.
 type OpenMatch struct {
 	ID    game.TableID `json:"id,string"`
-	Table game.TableID `json:"table,string"` // differs from ID after a restore; 0 = the match waits for one
+	Table game.TableID `json:"table,string"` // differs from ID after a restore; 0 = the match waits to be restored
 }
 
 // MatchTicket is a place in a correspondence queue.

@@ -23,7 +23,7 @@ func Of(ip netip.Addr) uint64 {
 		return max(1, hash(ip, 32))
 	}
 	prefix := binary.BigEndian.Uint64(ip.AsSlice())
-	// Masking with the hash of the enclosing network lets no two subnets collide.
+	// XOR with the enclosing network's hash obscures each part and is one-to-one, so subnets of one network never collide.
 	site := (prefix>>16 ^ hash(ip, 32)) & 0xffff
 	subnet := (prefix ^ hash(ip, 48)) & 0xffff
 	return tag64<<56 | hash(ip, 32)>>40<<32 | site<<16 | subnet
@@ -36,9 +36,9 @@ func hash(ip netip.Addr, bits int) uint64 {
 
 // Network is an IPv6 /48 or /32.
 type Network struct {
-	Key       uint64 // It differs from the origins of addresses, so one map can count both.
-	Addresses int    // The network's limit is this many times that of one address.
-	odds      int    // Of a shared limit, it may hold this many times what is still free.
+	Key       uint64 // identifies the network; distinct from the origins of addresses, so one map can count both
+	Addresses int    // the network's limit is this many times that of one address
+	odds      int    // it may hold up to this many times the part of a shared limit that is still free
 }
 
 // Networks returns the /48 and the /32 of an IPv6 origin, and nil for any other.
@@ -58,13 +58,14 @@ func Site(origin uint64) uint64 {
 	return origin
 }
 
-// Exceeds reports whether the network holds more than its multiple of an address's limit; 0 = there is no limit.
+// Exceeds reports whether held is above the network's limit, which is Addresses times perAddress. perAddress 0 = no limit.
 func (n Network) Exceeds(held, perAddress int) bool {
 	return perAddress > 0 && held > n.Addresses*perAddress
 }
 
-// Crowds reports whether the network, which holds at most held of the used units of a shared limit, must leave the free ones to
-// others. So a /48 can take half of what the others leave, and a /32 three quarters. It is false if no unit is free.
+// Crowds reports whether the network has used up its share of a shared limit. used and free are the units of that limit in all;
+// held, capped at used, is the network's part. A /48 may take half of what others leave, and a /32 three quarters.
+// Crowds is false if no unit is free.
 func (n Network) Crowds(held, used, free int) bool {
 	return free > 0 && min(held, used)/n.odds >= free
 }

@@ -66,7 +66,7 @@ var free = sync.Pool{New: func() any { return new([Copied]byte) }}
 func (buffers) Get() []byte  { return free.Get().(*[Copied]byte)[:] }
 func (buffers) Put(b []byte) { free.Put((*[Copied]byte)(b)) }
 
-// whole fills the buffer on each Read, because a node's data arrives in small records.
+// whole is a response body that fills the buffer on each Read, because a node's data arrives in small pieces.
 type whole struct{ io.ReadCloser }
 
 func (r whole) Read(p []byte) (int, error) {

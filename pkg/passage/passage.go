@@ -104,8 +104,8 @@ func (c *conn) Close() error {
 	return c.Conn.Close()
 }
 
-// raw returns the connection beneath TLS if word selects plaintext. TLS cannot have buffered any of it: the node sends more
-// only after a request, and the client sends that only after reading word.
+// raw returns the connection beneath TLS if word, the node's first byte, selects plaintext. TLS cannot have buffered any plaintext:
+// the node sends more only after a request, and the client sends that only after reading word.
 func raw(c *peer.Conn, word byte) net.Conn {
 	if t, ok := c.Conn.(*tls.Conn); ok && word == clear {
 		return t.NetConn()
@@ -143,7 +143,7 @@ func join(c *peer.Conn) (net.Conn, error) {
 
 type from struct{}
 
-// Context is for http.Server.ConnContext.
+// Context adds the connection's authenticated peer to ctx, for From to return. Use it as http.Server.ConnContext.
 func Context(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, from{}, c.(*conn).Peer)
 }

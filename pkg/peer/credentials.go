@@ -51,7 +51,8 @@ type material struct {
 	roots *x509.CertPool
 }
 
-// Load reads a process's credentials from a directory that Bundle.Write, cert-manager or a Kubernetes secret has filled.
+// Load reads a process's credentials from a directory in the layout of Bundle.Write and cert-manager. It refuses files that are
+// symbolic links, so for a mounted Kubernetes secret pass its ..data directory, or use ReadMounted.
 func Load(dir string, log *slog.Logger) (*Credentials, error) {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)

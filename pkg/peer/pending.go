@@ -28,7 +28,7 @@ type pendingHandshakes struct {
 	mu       sync.Mutex
 	waiting  []*visitor // oldest first
 	proven   map[netip.Addr]time.Time
-	second   time.Time          // start of the second that fresh counts
+	second   time.Time          // start of the one-second window for fresh and freshAll
 	fresh    map[netip.Addr]int // new connections from unknown addresses
 	freshAll int
 }

@@ -28,7 +28,7 @@ type Protocol struct {
 type Peer struct {
 	Identity
 	Server  string // Raft server id of a node, "" = it has none
-	Boot    uint64 // how often that server has started
+	Boot    uint64 // how many times Server has started
 	Run     uint64 // random id of the process; two may run on copies of one data directory
 	After   uint64 // the Run of the process that it replaces in a hot restart; 0 = none
 	Serial  string // serial number of its certificate, hexadecimal
@@ -55,7 +55,7 @@ func (c *Conn) Close() error {
 	return c.Conn.Close()
 }
 
-// Config describes this end of all connections. A zero time means its default.
+// Config describes this end of all connections. A zero timeout selects its default.
 type Config struct {
 	// Credentials authenticate this process. Without them, Claim is its identity and the Transport behaves as with Insecure.
 	Credentials *Credentials
@@ -71,7 +71,7 @@ type Config struct {
 	// goroutines. The peer receives the error's text, and can recognize ErrOutdated. May be nil.
 	Admit func(Peer) error
 
-	// Outdated is called when a peer refuses this process because it has seen a later start of its server. May be nil.
+	// Outdated is called when a peer refuses this process because the peer has seen Server with a higher boot count. May be nil.
 	Outdated func(by Peer)
 
 	// Connect opens a connection, for simulations. Default: TCP.
@@ -88,8 +88,8 @@ type Config struct {
 // called from any goroutine.
 type Transport struct {
 	cfg   Config
-	run   uint64        // see Peer.Run
-	after atomic.Uint64 // see Peer.After
+	run   uint64        // random id of this process
+	after atomic.Uint64 // run id of the process that this one replaces in a hot restart; 0 = none
 
 	live live
 }

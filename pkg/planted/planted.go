@@ -18,18 +18,18 @@ const (
 
 	// node/table
 	RepeatBehindEpoch // Moves: a resent move is looked up only after its epoch is checked
-	ReplyWithoutHash  // guarantee 1: any content under the last number gets the last reply
-	RefusalUsesNumber // Moves: a refused move uses up its number
+	ReplyWithoutHash  // guarantee 1: a different move that reuses the last move's number gets that move's reply
+	RefusalUsesNumber // Moves: a refused move uses up its sequence number
 	TimeCarriedOver   // Time: after a leader change, open prompts keep only the time they had left
 	NoSnapshot        // guarantee 3: a client that is too far behind gets the remaining events instead of a snapshot
-	PaceForgotten     // Bots: a snapshot omits the players' pace, so later holds differ between replicas
+	PaceForgotten     // Bots: a snapshot omits the players' pace, so later timing padding differs between replicas
 	DesertedCutShort  // Clocks: a table with no player present does not play its remaining hands
 	LowerEpoch        // Sessions: an attach with a lower epoch is accepted
 
 	// node/shard
 	AnswerInDoubt   // guarantee 1: a command is answered OK although it may never be applied
-	CreatedAgain    // Outboxes: repeating a confirmed creation creates the table again
-	RefusalForgot   // Outboxes: a creation that was refused is confirmed when it is repeated
+	CreatedAgain    // Outboxes: repeating a confirmed request to create a table creates it again
+	RefusalForgot   // Outboxes: a refused request to create a table succeeds when it is repeated
 	SettledUnasked  // guarantee 5: a hand counts as settled whatever the database says
 	SettleTimeInSum // guarantee 5: the hash of a result covers the time of its settlement, so a retry conflicts
 	GoneUnasked     // Leaders: a leader reports a table as gone that it has merely not seen
@@ -72,19 +72,19 @@ const (
 	// Each of these breaks a property in "What players get" of guarantees.md.
 	LonePlayersStay     // an open table neither moves its only player to another table nor offers to
 	MoveLosesTotal      // a queue moves a player to another table although the player has a score total
-	SitInKeepsChair     // sitting in restarts the idle time
-	AutoPlayStays       // a return does not end auto-play
-	ChoiceForgotten     // a return ends auto-play that the player chose
+	SitInKeepsChair     // sitting back in at an open table restarts the player's idle time
+	AutoPlayStays       // auto-play stays on when an absent player returns
+	ChoiceForgotten     // auto-play that the player chose is turned off when the player returns
 	OutcomeVanishes     // an ended challenge is not listed
 	OfferUnmarked       // match.list does not show a draw offer
-	NoRemovalReason     // a login does not say why the player has lost a chair
+	NoRemovalReason     // a login does not say why the player was removed from a table
 	BlockKeepsChallenge // a block does not end earlier challenges
 	RematchIgnoresBlock // a blocked player's rematch offer arrives
-	BlockDeclines       // a block declines the challenge, which reveals it
+	BlockDeclines       // blocking a challenger declines the challenge, which reveals the block
 	AbortPassesOn       // the rematch of an aborted round gives the first move to the next player
 	AbortForgotten      // a queue seats a player at random after an abort
-	AbortCounts         // an aborted match uses up a rated challenge
-	CancelMissesJoin    // a cancel does not reach a join that has no answer yet
+	AbortCounts         // an aborted match still counts against the limit on rated challenges
+	CancelMissesJoin    // a cancel has no effect on a queue join that has no answer yet
 	OfferOutlasts       // a draw offer survives a timeout
 	NetworkUnlimited    // limits on challenges count only single addresses
 	RoomDiesWithHost    // a room closes when its disconnected host is removed

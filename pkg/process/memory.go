@@ -25,7 +25,7 @@ func SetMemory() { adaptMemory(nodePercent) }
 // gets less room for garbage, see gatewayPercent.
 func SetGatewayMemory() { adaptMemory(func(live, _ uint64) int { return gatewayPercent(live) }) }
 
-// gcPolicy returns the GOGC percentage for a live heap, of which the collector has to scan some bytes for pointers.
+// gcPolicy returns the GOGC percentage, given the bytes of live heap and the bytes that the collector must scan for pointers.
 type gcPolicy func(live, scannable uint64) int
 
 func adaptMemory(policy gcPolicy) {

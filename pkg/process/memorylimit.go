@@ -19,7 +19,7 @@ import (
 const (
 	// limitPercent is Go's share of the available memory. The rest is for socket buffers, the page cache and game workers.
 	limitPercent = 80
-	// warnPercent is the share of the limit in use above which the collector runs noticeably more often.
+	// warnPercent is the memory use, in percent of the limit, that triggers a warning. Above it the collector runs noticeably more often.
 	warnPercent = 70
 	warnEvery   = 10 * time.Minute
 )
@@ -41,7 +41,7 @@ func memoryLimit(proc string) int64 {
 	return slices.Min(limits) / 100 * limitPercent
 }
 
-// cgroupLimits returns the memory limits that can be read of the process's cgroups and their ancestors, in both versions.
+// cgroupLimits returns the readable memory limits of the process's cgroups and their ancestors, for cgroup v1 and v2.
 func cgroupLimits(fs procfs.FS) (limits []int64) {
 	self, err := fs.Self()
 	if err != nil {

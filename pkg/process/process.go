@@ -218,7 +218,7 @@ func (p *Process) explain(cmd *cobra.Command, err error) error {
 	if missing, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := missing.GetSpecifiedName()
 		if group := missing.GetSpecifiedShortnames(); group != "" {
-			name, _, _ = strings.Cut(group, "=") // -name, in the style of Go's flag package
+			name, _, _ = strings.Cut(group, "=") // the user may have written a long flag with one dash, as for Go's flag package
 		}
 		if now := p.Renamed[name]; now != "" {
 			hint = "it is called --" + now + " now"

@@ -262,12 +262,12 @@ func TestMemory(t *testing.T) {
 	}
 }
 
-// TestRun: Run leaves nothing behind.
+// Run calls hangup on SIGHUP, cancels the context on SIGTERM, and returns its function's error.
 func TestRun(t *testing.T) {
 	want := fmt.Errorf("an end")
 	hungUp := make(chan struct{})
 	if err := Run(t.Context(), func() { close(hungUp) }, func(ctx context.Context) error {
-		// Two signals may arrive in either order, and a SIGHUP that comes after Run ends the process.
+		// Wait for SIGHUP's effect before sending SIGTERM. If SIGHUP arrived after Run had returned, it would kill the test process.
 		syscall.Kill(os.Getpid(), syscall.SIGHUP)
 		select {
 		case <-hungUp:

@@ -117,7 +117,7 @@ func lineOf(text, name string) string {
 	return strings.TrimSpace(value) + " # " + from
 }
 
-// What --print-config writes is a configuration file, also where nothing is set, and whatever characters a value has.
+// The output of --print-config reads back as a configuration file, even with unset settings and values that need quoting.
 func TestPrintedSettingsRead(t *testing.T) {
 	got, err := say(t, "", nil, "--data", "[::]:7700")
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/value"
 )
 
-// A translation rewrites text as people type it into the form that pflag reads, once for each call of Set.
+// A translation rewrites a flag value as people type it into the form that pflag reads. Each result is passed to the flag's Set.
 type translation func(text string) ([]string, error)
 
 // translated is a flag's value behind a translation.
@@ -66,7 +66,7 @@ func translateFlags(cmd *cobra.Command) {
 
 func translationOf(f *pflag.Flag) translation {
 	switch kind := f.Value.Type(); kind {
-	case "string": // --rules "$(cat FILE)" brings the file's byte order mark and carriage return
+	case "string": // with --rules "$(cat FILE)", the value keeps the file's byte order mark and final carriage return
 		return func(text string) ([]string, error) {
 			return []string{strings.TrimSuffix(strings.TrimPrefix(text, "\ufeff"), "\r")}, nil
 		}

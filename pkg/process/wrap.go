@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// helpWidth is COLUMNS, or else the width of the terminal, or else 80, within the limits of what reads well.
+// helpWidth is $COLUMNS, or else the width of the terminal, or else 80, clamped to between 40 and 120.
 func helpWidth() int {
 	width, _ := strconv.Atoi(os.Getenv("COLUMNS"))
 	if width <= 0 {
@@ -35,7 +35,8 @@ func reflow(text string) string {
 	return text
 }
 
-// wrap breaks lines at spaces. A description continues under its start, or moves to its own lines if there is too little room.
+// wrap breaks lines at spaces. In a list of terms and descriptions, a description gets a hanging indent, or starts below its term
+// if there is too little room.
 func wrap(text string, width int) string {
 	const minRoom, ownIndent = 36, 10
 	length := utf8.RuneCountInString

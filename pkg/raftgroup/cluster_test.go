@@ -391,7 +391,7 @@ func (c *cluster) leader(id GroupID) *node {
 		}
 		select {
 		case <-wait:
-		case <-time.After(20 * time.Millisecond): // they agree on a leader that is just stepping down
+		case <-time.After(20 * time.Millisecond): // poll too: the nodes may agree on a leader that is just stepping down
 		case <-ctx.Done():
 			c.t.Fatalf("group %d has no leader", id)
 		}

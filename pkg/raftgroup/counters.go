@@ -8,7 +8,7 @@ import (
 // divide them by the number of moves.
 type Counters struct {
 	Appends    uint64 // append requests sent, without heartbeats
-	Ahead      uint64 // of these, early appends whose answer was used; see ahead.go
+	Ahead      uint64 // those of Appends that were sent before the leader's own write ended, and whose answer was used
 	Heartbeats uint64 // heartbeats sent, without those that were unnecessary after an append request
 	SentBytes  uint64 // written to connections with other servers, including frame heads and answers
 	LogEntries uint64 // entries given to the log store

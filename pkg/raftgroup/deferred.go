@@ -98,7 +98,7 @@ func (d *deferral) suspended() bool {
 
 func (g *Group) batching() bool { return g.host.pacer.Batch(g.id, time.Now()) > 0 }
 
-// defers reports whether the quorum can do without a follower for now.
+// defers reports whether appends to follower id may be delayed now, because the leader and the other follower form a quorum.
 func (g *Group) defers(id ServerID, term uint64) bool {
 	g.mu.Lock()
 	fast, known := g.fastest, g.matchedTerm == term

@@ -80,7 +80,8 @@ func TestDeferredFollowerLagIsBounded(t *testing.T) {
 	}
 }
 
-// Between followers that are about equally fast, each leader chooses the next node, so that no node follows two leaders at once.
+// Between followers that are about equally fast, each leader chooses the next by server id as its fast (never deferred) follower,
+// so that no node is the fast follower of two leaders.
 func TestFastFollowersFormARing(t *testing.T) {
 	for slower, wantNext := range map[time.Duration]bool{shareSyncWithin / 2: true, 4 * shareSyncWithin: false} {
 		simulated(t, 1, withGroupCommit, func(t *testing.T, c *cluster, _ []*node) {
@@ -192,7 +193,8 @@ func TestDeferralIsLimitedInBytes(t *testing.T) {
 	}
 }
 
-// A follower that still accepts the old term would apply its uncommitted entries up to a later leader's commit index.
+// A deferred append request must not pick up a later term's entries or commit index. A follower that still accepts the old term
+// would apply its own uncommitted entries up to that index.
 func TestHeldRequestTakesNothingFromALaterTerm(t *testing.T) {
 	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
 		g := nodes[0].group(1)

@@ -83,7 +83,7 @@ type Group struct {
 	changed      chan struct{}      // closed and replaced at every change of leadership
 	matched      map[ServerID]match // each follower's progress in matchedTerm; leader only
 	matchedTerm  uint64
-	fastest      ServerID               // the fast follower, which is never deferred; see noteMatched
+	fastest      ServerID               // the follower that acknowledges first, whose appends are never deferred; set by noteMatched
 	matchedSince time.Time              // time of the first answer in matchedTerm
 	added        map[ServerID]time.Time // members that were added in matchedTerm
 	accepted     map[ServerID]acceptance
@@ -336,10 +336,10 @@ type Status struct {
 	Applied   uint64              // index of the last entry that the Machine has applied
 	LastIndex uint64              // index of the last entry in the log
 	Members   []Member            // newest known, possibly not committed
-	Config    uint64              // index of the configuration that Members was read from; lower while that is not committed and applied
+	Config    uint64              // log index of the newest applied configuration; Members may come from a later one
 	Matched   map[ServerID]uint64 // leader only: index up to which the log of each member that currently answers matches
-	// Silent, leader only, is how long each other member has not answered. The time is counted from
-	// the first answer of any member in the term, and the map is empty before that.
+	// Silent, leader only, is how long each other member has not answered. For one with no answer in this term, it counts from when
+	// the member was added in this term, or else from the term's first answer by any member. The map is empty before that answer.
 	Silent map[ServerID]time.Duration
 	// RoundTrip is the round-trip time to the farthest connected voter. Timeout, which follows from it, is how long a leader
 	// may be silent.

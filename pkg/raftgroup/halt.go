@@ -17,7 +17,7 @@ import (
 // A Machine must halt only if the decision depends on the binary. A command that every replica refuses
 // in the same way, because of the replicated state, is no reason to halt.
 type Halt struct {
-	// Reason tells the operator what is not known. It must not contain a secret.
+	// Reason tells the operator which data this binary does not understand. It must not contain a secret.
 	Reason string
 }
 

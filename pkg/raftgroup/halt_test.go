@@ -252,7 +252,7 @@ func TestLevelAboveAMember(t *testing.T) {
 		t.Fatalf("the old member stored level %d", got)
 	}
 
-	// A newer binary accepts both, and the level survives restarts.
+	// A newer binary accepts entries and snapshots of level 2, and the level survives restarts.
 	old.reopen("", two, 1)
 	old.machines[1].awaitEntry(t, "third")
 	for _, nd := range c.nodes {

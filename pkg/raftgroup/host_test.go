@@ -41,7 +41,7 @@ func TestAlone(t *testing.T) {
 	}
 }
 
-// A group that takes the place of another has higher terms, also after a restart.
+// A group started with GroupConfig.After leads only in terms above that value, also after a restart without it.
 func TestAfter(t *testing.T) {
 	c := newCluster(t, 1, false, nil)
 	nd := c.nodes[0]
@@ -112,7 +112,7 @@ func (c *cluster) accepted(id GroupID, data func(try int) []byte) (leader *node,
 	}
 }
 
-// A leader without followers answers within the lease, and never with success.
+// On a leader that is cut off from its followers, a proposal fails with ErrUnknown, and no later one succeeds.
 func TestLostLeadershipIsUnknown(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, false, nil)
@@ -143,8 +143,7 @@ func TestFailover(t *testing.T) {
 	if raceEnabled {
 		tries = 3
 	}
-	// With timeouts alone, even the shortest of these times would be longer; a slow machine gets more
-	// tries.
+	// The fastest failover must beat the heartbeat timeout, which raft's timeouts alone could not do. A slow machine gets more tries.
 	var took []time.Duration
 	for limit, more := DefaultTimings().Heartbeat, 5; len(took) == 0 || took[0] > limit && more > 0; more-- {
 		took = failovers(t, false, tries)
@@ -421,7 +420,7 @@ func TestOnState(t *testing.T) {
 
 // A heartbeat is skipped only if an append request has just had the same effect.
 func TestHeartbeatLeftOut(t *testing.T) {
-	c := newCluster(t, 1, false, func(cfg *Config) { cfg.Timings.Stall = 1000 * time.Hour }) // or the watchdog resets withheld
+	c := newCluster(t, 1, false, func(cfg *Config) { cfg.Timings.Stall = 1000 * time.Hour }) // or the watchdog would clear g.withheld
 	c.startAll(1)
 	g := c.leader(1).group(1)
 	term := g.State().Term

@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/raftgroup/transport"
 )
 
-// A follower that catches up never takes the capped commit index of a request for the leader's.
+// An append request caps its commit index at its last entry. A follower that catches up must not report that as Status.LeaderCommit.
 func TestLeaderCommitWhileCatchingUp(t *testing.T) {
 	const missed = 6 * transport.MaxAppend
 	c := newCluster(t, 3, false, func(cfg *Config) { cfg.Timings = SlowTimings() })

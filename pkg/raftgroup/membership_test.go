@@ -146,7 +146,7 @@ func TestPromoteOnlyMembersThatKnowIt(t *testing.T) {
 	}
 }
 
-// TestHesitate: a new leader does not take a voter for dead that has not had the time to answer.
+// A new leader does not drop a silent voter until that voter has had time to answer.
 func TestHesitate(t *testing.T) {
 	timings := Timings{Heartbeat: time.Second, Election: time.Second, Lease: time.Second}
 	g := &Group{host: &Host{cfg: Config{Timings: timings}}}
@@ -278,7 +278,7 @@ func TestIdleMemberAnswers(t *testing.T) {
 			t.Errorf("before any answer: %v, %v", matched, silent)
 		}
 		now := time.Now()
-		g.noteMatched("a", 3, 7, now.Add(-2*timings.Commit)) // raft's longest pause
+		g.noteMatched("a", 3, 7, now.Add(-2*timings.Commit)) // raft's longest interval between append requests in an idle group
 		g.noteMatched("b", 3, 7, now.Add(-time.Hour))
 		matched, silent := g.answers(3, members)
 		if len(matched) != 1 || matched["a"] != 7 {
@@ -305,9 +305,8 @@ func TestWhyIsSaidOnce(t *testing.T) {
 	}
 }
 
-// TestOneStepAtATime: a step may be requested again while the first request is still running. A second
-// promotion after it would make a server a voter again that was removed meanwhile, and nobody would
-// check the group any more.
+// Concurrent calls of Align make a change only once. A duplicate promotion that ran later could make a server a voter again
+// that was removed meanwhile, when no caller checks the group any more.
 func TestOneStepAtATime(t *testing.T) {
 	c := newCluster(t, 3, false, nil)
 	c.startAll(1)
@@ -400,7 +399,7 @@ func TestAlign(t *testing.T) {
 	old.close()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for answers := true; answers; { // it counts as alive for a moment
+	for answers := true; answers; { // wait until the leader no longer counts the closed node as responding
 		_, answers = c.leader(1).group(1).Status().Matched[old.id]
 		<-tick.C
 	}

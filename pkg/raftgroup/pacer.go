@@ -36,7 +36,7 @@ type Pacer struct {
 	mu     sync.Mutex
 	began  time.Time // start of the current window
 	seen   map[source]struct{}
-	active map[GroupID]int // sources in the previous window
+	active map[GroupID]int // number of distinct command sources in the previous window
 	early  map[GroupID]int // calls of Hurry in the current window
 	busy   bool
 }

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/simnet"
 )
 
-// The cluster simulation cannot find these planted bugs: it models neither disks nor connections between replicas, and its leaders
+// The cluster simulation cannot find these planted bugs: it models neither stored votes nor timed elections, and its leaders
 // without a majority step down before they change anything.
 
 // TestPlantedVote shows that TestOneVoteATerm can fail.

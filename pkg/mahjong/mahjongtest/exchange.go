@@ -28,7 +28,7 @@ func (p *past) exchanged(rng *rand.Rand) exchange {
 	for seat, hand := range p.now {
 		for _, t := range hand {
 			places[t].sameKind = p.won[seat] // a winning hand must keep its kinds
-			// A seat that discarded another suit had no tile of the void suit left then.
+			// A seat discards other suits only once it has no void-suit tile, so a tile that it held by then cannot be of that suit.
 			if p.voids != nil && p.got[t] <= p.free[seat] {
 				places[t].without = p.voids.Suits[seat]
 			}

@@ -66,7 +66,7 @@ type mirror struct {
 	rng    *rand.Rand
 	given  [mahjong.Seats][]mahjong.Tile // the tiles that each seat gives in the swap on the second deal; nil until the swap is known
 	hands  [2]*mahjong.Hand
-	events [2][]mahjong.Event // without the secret answers
+	events [2][]mahjong.Event // each hand's events, except EventAnswered, which only the answering seat sees
 	same   int                // number of events compared so far
 }
 
@@ -180,8 +180,8 @@ func (m *mirror) mapped(c mahjong.Command) (mahjong.Command, bool) {
 	case mahjong.ActAnGang:
 		c.Kind = m.x[c.Kind*4].Kind()
 	case mahjong.ActHu, mahjong.ActGang, mahjong.ActPeng:
-		// An answer that had no effect may be impossible here; the events will tell whether it had
-		// one.
+		// A claim that had no effect on the first deal may not be offered on the second, so pass instead. If it did have an effect,
+		// step finds that the events differ.
 		if m.mayClaim(0, c.Seat) && !offers(m.hands[1].Prompt(c.Seat), c.Action) {
 			c.Action = mahjong.ActPass
 		}

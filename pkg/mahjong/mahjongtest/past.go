@@ -19,7 +19,7 @@ type past struct {
 	swap    *mahjong.Event                // nil before the swap
 	voids   *mahjong.Event                // nil while the void suits are secret
 	base    [mahjong.Seats][]mahjong.Tile // held after the swap, or as dealt
-	now     [mahjong.Seats][]mahjong.Tile // each seat's concealed tiles at that moment
+	now     [mahjong.Seats][]mahjong.Tile // each seat's concealed tiles at the end of the recorded history
 	got     [mahjong.NumTiles]int         // number of the input at which the holder got the tile
 	free    [mahjong.Seats]int            // last input that the seat could not have made while holding a tile of its void suit
 	won     [mahjong.Seats]bool
@@ -27,7 +27,7 @@ type past struct {
 	anGangs []mahjong.Event // concealed gangs whose tiles the viewer cannot see
 }
 
-// follow plays all inputs, and records the history of the first few.
+// follow plays all inputs, but records the hand's history only for inputs[:few].
 func follow(rules mahjong.Rules, deal mahjong.Deal, inputs []mahjong.Command, viewer, few int) (*past, error) {
 	h, err := mahjong.New(rules, deal)
 	if err != nil {

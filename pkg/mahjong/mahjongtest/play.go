@@ -18,7 +18,7 @@ func Play(rules mahjong.Rules, deal mahjong.Deal, rng *rand.Rand) ([]mahjong.Com
 		return nil, err
 	}
 	clever := bot.New(game.Middle, rules)
-	var idle, random [mahjong.Seats]int // percent of answers
+	var idle, random [mahjong.Seats]int // percentage of each seat's prompts that time out, and that get a random answer
 	for seat := range mahjong.Seats {
 		idle[seat] = []int{0, 0, 10, 60}[rng.IntN(4)]
 		random[seat] = []int{0, 0, 20, 100}[rng.IntN(4)]

@@ -46,7 +46,7 @@ func audited(t *testing.T, n uint64, rules string, distort func(game.Event)) (hi
 	return hidden
 }
 
-// With -tags leak, TestNoHiddenTile demands instead that the leak is found.
+// No message shows a seat a tile that it may not know. With -tags leak, the test instead expects to find the deliberate leak.
 func TestNoHiddenTile(t *testing.T) {
 	for name, rules := range ruleSets {
 		t.Run(name, func(t *testing.T) {
@@ -125,8 +125,8 @@ func TestAuditKnows(t *testing.T) {
 	}
 }
 
-// TestAuditFields demands that no field for tiles lacks its option: a message in which every number
-// is a tile must be entirely hidden from a seat that knows none.
+// TestAuditFields checks that every protobuf field for tiles has the (tile) option: for a seat that knows no tile,
+// Audit.Hidden must count every tile in each message.
 func TestAuditFields(t *testing.T) {
 	one := proto.Uint32(1)
 	some := []uint32{0, 1}

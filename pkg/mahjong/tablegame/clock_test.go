@@ -171,7 +171,7 @@ func TestForced(t *testing.T) {
 	}
 }
 
-// TestTotals deals with balances that the round has changed.
+// A deal adds the round's totals to the starting balances, so a seat that has lost its whole balance is out.
 func TestTotals(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	rules, err := g.Rules([]byte(`{"bankrupt":"leave","balances":[10,10,10,10]}`))

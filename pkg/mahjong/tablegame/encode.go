@@ -7,7 +7,7 @@ import (
 
 // The enums of mahjongpb have the engine's numbers; a test compares the names.
 
-// encodeEvent encodes an event that is already projected. wall is used for a draw.
+// encodeEvent encodes an event that is already filtered for its viewer. wall is the number of tiles left, which a draw reports.
 func encodeEvent(e *mahjong.Event, wall int) *mahjongpb.Event {
 	m := &mahjongpb.Event{Items: encodeItems(e.Items)}
 	seat := uint32(max(e.Seat, 0)) // a negative seat means that the event has none, and seat is then unused

@@ -286,7 +286,7 @@ func (f *follower) melded(seat uint32, m *mahjongpb.Meld) error {
 		return err
 	}
 	if m.Type == mahjongpb.Meld_ZHI_GANG || m.Type == mahjongpb.Meld_AN_GANG {
-		// A winner's revealed hand never includes the tile just drawn.
+		// A winner's revealed hand omits the tile just drawn, so it has only three of the gang's tiles.
 		s.Hand, _ = take(s.Hand, m.GetKind(), 3)
 	}
 	switch m.Type {

@@ -20,8 +20,8 @@ type Config struct {
 	// The time to answer a prompt: defaults 15 s, 10 s, 15 s and 8 s. Claim is for discards and
 	// bu-gangs.
 	Swap, Void, Turn, Claim time.Duration
-	// Forced is how long the drawn tile of a locked hand is shown if it can only be discarded:
-	// default 700 ms. The seat is not asked.
+	// Forced is how long a locked hand (one that has won and plays on) shows a drawn tile that it can only discard.
+	// The seat gets no prompt for that discard. Default 700 ms.
 	Forced time.Duration
 
 	// Observe, if not nil, gets every event before it is projected, with all hidden tiles: only for
@@ -172,8 +172,8 @@ func (g *sichuan) Deal(s game.Setup) (game.Hand, error) {
 	return g.wrap(played, s.Version), nil
 }
 
-// marked is added to the hand's version to form a snapshot's first byte. Snapshots before version 6 lack that byte, and
-// start with the engine's own low number.
+// marked is added to the hand's game version to form a snapshot's first byte. Snapshots before version 6 lack that byte, and
+// start with the engine's format version, which is below marked.
 const marked = 0x80
 
 func (g *sichuan) Restore(snapshot []byte) (game.Hand, error) {

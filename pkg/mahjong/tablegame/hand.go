@@ -52,8 +52,8 @@ func (h *hand) Hold() time.Duration {
 	return 0
 }
 
-// lockedPaddingPercent is the percentage of holds that are padded for a locked hand. Players almost never decline an offer
-// there, so a few padded holds are enough to keep a long hold from proving anything.
+// lockedPaddingPercent is how often a pause is lengthened as if a locked hand (one that has won and plays on) were declining a secret
+// prompt. Such players almost never decline, so a few padded pauses keep a long pause from proving that there was a prompt.
 const lockedPaddingPercent = 5
 
 // Conceals implements game.Concealer.

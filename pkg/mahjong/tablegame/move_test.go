@@ -64,11 +64,11 @@ func TestRefusals(t *testing.T) {
 	g := newGame(t, tablegame.Config{})
 	h := deal(t, g, 4, "") // seat 0 deals
 	own := view(t, h, 0).Hand
-	mixed := []uint32{own[0], own[1], own[len(own)-1]} // ascending: not all of one suit
+	mixed := []uint32{own[0], own[1], own[len(own)-1]} // the hand is sorted, so these are not all of one suit
 	if own[0]/9 == own[len(own)-1]/9 {
 		t.Fatal("this seed deals a single suit")
 	}
-	// missing is a kind of which seat holds n tiles.
+	// missing returns a kind of which seat holds exactly n tiles.
 	missing := func(seat, n int) uint32 {
 		for kind := range uint32(mahjong.NumKinds) {
 			held := 0

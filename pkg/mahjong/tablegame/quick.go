@@ -28,7 +28,7 @@ const (
 	fieldPromptGang, fieldPromptPeng, fieldPromptTile, fieldPromptFrom, fieldPromptPreviews  = 6, 7, 8, 9, 12
 )
 
-// quickRoom is a buffer size that fits both encodings of any quick event.
+// quickRoom is a buffer size that fits both results of quickEvent: the acting seat's encoding and the other seats'.
 const quickRoom = 32
 
 // quickMove decodes a well-formed discard or call. ok is false for any other move.
@@ -119,7 +119,7 @@ func promptBytes(p *mahjong.Prompt, previews []mahjong.Preview) []byte {
 	return b
 }
 
-// appendNumber adds a number below 128; 0 is left out.
+// appendNumber appends a protobuf varint field whose value n is below 128. It omits the field if n is 0.
 func appendNumber(b []byte, field byte, n int) []byte {
 	if n == 0 {
 		return b

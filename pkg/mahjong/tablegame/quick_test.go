@@ -23,7 +23,7 @@ func TestQuickBytes(t *testing.T) {
 		rules := []string{"", `{"mode":"xueliu","cap":6}`, `{"gang_ready":true}`}[n%3]
 		rng := rand.New(rand.NewPCG(n, 21))
 		h := deal(t, g, n, rules)
-		told = told[len(told)-1:] // the opening
+		told = told[len(told)-1:] // keep only the new hand's deal event
 		play(t, g, h, rng, func(h game.Hand, events []game.Event) game.Hand {
 			if len(events) != len(told) {
 				t.Fatalf("%d events, %d observed", len(events), len(told))

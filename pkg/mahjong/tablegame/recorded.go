@@ -61,7 +61,7 @@ func (g *sichuan) Read(record []byte) (game.Recorded, error) {
 		if call.What != 0 {
 			out.Calls = append(out.Calls, call)
 		}
-		for h.played.Holding() { // a record has no clock
+		for h.played.Holding() { // a record has no timing, so end each of the hand's pauses at once
 			if _, err := h.Release(); err != nil {
 				return none, fmt.Errorf("input %d: %w", i, err)
 			}
@@ -74,7 +74,8 @@ func (g *sichuan) Read(record []byte) (game.Recorded, error) {
 	return out, nil
 }
 
-// read plays an input and returns the matching call, or a zero Call if the hand has already moved past it.
+// read plays a recorded input and returns the equivalent game.Call, or a zero Call if the hand has already moved past it.
+// later says that the input answers the same claim window as the previous one.
 func (h *hand) read(in notation.Input, later bool) (game.Call, error) {
 	prompt := h.played.Prompt(in.Seat)
 	if prompt.Tile.Kind() == in.Tile.Kind() {

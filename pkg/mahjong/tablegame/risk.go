@@ -3,7 +3,7 @@ package tablegame
 // fanWithoutCap is the fan that Risk assumes for rules without a cap.
 const fanWithoutCap = 5
 
-// Risk implements game.Risky: three self-drawn wins of others, each at the cap.
+// Risk implements game.Risky. It returns what a player pays for three self-drawn wins of other seats, each at the fan cap.
 func (g *sichuan) Risk(rules []byte) uint32 {
 	r, err := g.read.of(rules)
 	if err != nil {

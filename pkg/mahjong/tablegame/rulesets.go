@@ -26,7 +26,7 @@ func (r *ruleSets) of(text []byte) (mahjong.Rules, error) {
 		return rules, nil
 	}
 	rules, err := mahjong.ParseRules(text)
-	if err != nil || len(text) > maxRuleText || rules.Balances != ([mahjong.Seats]int{}) { // balances may differ from table to table
+	if err != nil || len(text) > maxRuleText || rules.Balances != ([mahjong.Seats]int{}) { // rules with balances are not cached: they vary by table
 		return rules, err
 	}
 	r.mu.Lock()

@@ -201,7 +201,7 @@ func (d *decoder) suit(s *uint32) mahjong.Suit {
 	return mahjong.Suit(*s)
 }
 
-// tile stands for any tile of its kind; no decision depends on which one it is.
+// tile converts a kind to the first tile of that kind, and nil to NoTile. No bot decision depends on which copy it is.
 func (d *decoder) tile(t *uint32) mahjong.Tile {
 	if t == nil {
 		return mahjong.NoTile
