@@ -8,7 +8,7 @@ func (g *Group) replaying(applied, commit uint64) bool {
 	for i := min(g.lastAtStart, commit); i > applied; i-- {
 		var l raft.Log
 		if err := g.log.GetLog(i, &l); err != nil {
-			return false // a snapshot covers it
+			return false // the entry has been compacted into a snapshot, so it is applied
 		}
 		if l.Type == raft.LogCommand { // other entries do not advance applied
 			return true

@@ -84,8 +84,8 @@ func (h *Host) onRequest(r transport.Request) {
 
 func (g *Group) noteTerm(term uint64) { raise(&g.newestTerm, term) }
 
-// noteCommit learns the leader's commit index. The transport caps it at a request's last entry, so a request that ends
-// at that index does not reveal it. If such a request is also full, this replica lags by an unknown amount.
+// noteCommit learns the leader's commit index. The transport caps that index at a request's last entry, so if the two are equal
+// the real one may be higher. If such a request also has MaxAppend entries, this replica lags by an unknown amount.
 func (g *Group) noteCommit(req *raft.AppendEntriesRequest) {
 	switch n := uint64(len(req.Entries)); {
 	case isHeartbeat(req):

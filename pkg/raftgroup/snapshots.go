@@ -25,7 +25,7 @@ type checkedSnapshots struct {
 	damage error              // why newest cannot be opened
 }
 
-// List offers only the newest snapshot once that is known, because the log need not reach back to an older one.
+// List offers only the newest snapshot once that is known, because the entries after an older one may have been deleted.
 func (s *checkedSnapshots) List() ([]*raft.SnapshotMeta, error) {
 	s.mu.Lock()
 	newest := s.newest

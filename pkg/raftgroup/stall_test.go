@@ -172,9 +172,8 @@ func TestStallOfOneStore(t *testing.T) {
 	}
 }
 
-// A stall shorter than Timings.Stall has no effect, however many heartbeats it lasts; nor has a follower's
-// stall. On a machine that is too slow for the heartbeats, leaderships move with and without a stall, so
-// only one of several tries has to show it.
+// A leader's disk stall that is shorter than Timings.Stall changes no leadership, however many heartbeats it lasts; nor does a
+// follower's stall. A slow machine may change leaders even without a stall, so one successful try out of several is enough.
 func TestShortStall(t *testing.T) {
 	t.Parallel()
 	c, nd, gate := gated(t, true, logDir, func(cfg *Config) { cfg.Timings.Stall = testTimeout }, 1)

@@ -66,7 +66,7 @@ func (g *Group) adapt() {
 	}
 	g.roundTrip.Store(int64(farthest))
 	t := g.timings()
-	if g.State().Leading { // a leader uses this only to pace heartbeats; keep the base rate, since followers may have measured less
+	if g.State().Leading { // a leader uses the timeout only to pace heartbeats; keep the base rate, as followers may have shorter timeouts
 		t.Heartbeat = g.host.cfg.Timings.Heartbeat
 	}
 	if err := g.reconfigure(func(c *raft.ReloadableConfig) {

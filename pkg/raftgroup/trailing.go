@@ -37,8 +37,8 @@ func (l *trailingLog) release(id ServerID) {
 	delete(l.needs, id)
 }
 
-// needed returns the oldest index that each follower needs, highest first. It is empty unless this replica leads, and a leader
-// deletes entries only to compact.
+// needed returns the oldest index that each connected follower needs, highest first. It is empty unless this replica leads, so it
+// can hold back only compaction: a leader never truncates the end of its log.
 func (l *trailingLog) needed() (indexes []uint64) {
 	l.needing.Lock()
 	defer l.needing.Unlock()

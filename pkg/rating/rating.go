@@ -54,7 +54,7 @@ func (r Rating) Shown() int64 {
 // Round returns the ratings after a round in which before[i] has won totals[i]. Equal totals share a place.
 func Round(before []Rating, totals []int64) []Rating { return TeamRound(before, totals, nil) }
 
-// side is the players who are rated by one result.
+// side is a group of players that is rated as one competitor: a single player, or teammates with the same total.
 type side struct {
 	team, players int
 	total         int64

@@ -64,8 +64,8 @@ func (s *connection) Entries(ctx context.Context, players []game.PlayerID) (entr
 	return entries, nil
 }
 
-// weights looks up all members on each board in turn, perCommand at a time. A member that is absent has nil: the client's own
-// ZMScore would report it as 0.
+// weights returns the Redis scores of all members on each leaderboard in turn, asking for perCommand at a time. An absent member's
+// score is nil. It sends raw commands, because go-redis's ZMScore would report such a member as 0.
 func (s *connection) weights(ctx context.Context, command string, perCommand int, boards []string, members []any) (weights []any, err error) {
 	var replies []*redis.Cmd
 	_, err = s.client().Pipelined(ctx, func(p redis.Pipeliner) error {

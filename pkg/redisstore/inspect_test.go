@@ -25,7 +25,7 @@ func TestEntriesCostOneCommandPerBoard(t *testing.T) {
 	for i := range boards {
 		u := game.BoardUpdate{Board: fmt.Sprintf("board/%02d", i), Player: ids[3*i], Value: int64(i-1) << 40}
 		want = append(want, u)
-		u.Reached = time.Unix(lastSecond, 0) // with the value 0 this is the score 0, which is not an absent member
+		u.Reached = time.Unix(lastSecond, 0) // the value 0 then has the Redis score 0, which must not read as an absent member
 		updates = append(updates, u)
 	}
 	must(t, s.Write(t.Context(), "", "m", updates))

@@ -62,7 +62,7 @@ func classify(err error) (problem string, permanent bool) {
 // failed wraps the error of a call. If it suggests a demoted primary, the monitor replaces all connections:
 // the pool may hold both old and new ones, so a successful probe proves nothing about the others.
 func (s *connection) failed(err error) error {
-	if redis.IsReadOnlyError(err) || redis.IsExecAbortError(err) { // a transaction hides the cause
+	if redis.IsReadOnlyError(err) || redis.IsExecAbortError(err) { // in a transaction, READONLY shows only as EXECABORT
 		s.suspect.Store(true)
 	}
 	return fmt.Errorf("redisstore: %w", err)

@@ -83,7 +83,7 @@ func secretFile(t *testing.T, text string) string {
 	return file
 }
 
-// The probe's connection stays authenticated after a rotation, so only the file shows it.
+// An open connection stays authenticated after a password rotation, so the monitor must notice the change from the password file.
 func TestPasswordChangesUnderOpenConnections(t *testing.T) {
 	server, file := miniredis.RunT(t), secretFile(t, "old")
 	server.RequireAuth("old")
@@ -203,7 +203,7 @@ func TestSentinelWithTLSAndACL(t *testing.T) {
 	}
 }
 
-// The machine with the primary and the Sentinel that the node uses goes silent.
+// The store switches to another Sentinel when both the primary and the Sentinel in use stop responding.
 func TestSilentSentinel(t *testing.T) {
 	slow(t)
 	ctx := patient(t)
@@ -279,7 +279,7 @@ func TestContradictorySettings(t *testing.T) {
 	}
 }
 
-// After a refusal, one interval is enough, however many attempts were refused.
+// An empty token bucket gains one token per interval, however many attempts it has refused meanwhile.
 func TestBucketRefills(t *testing.T) {
 	server := miniredis.RunT(t)
 	s := openWith(t, Config{URL: "redis://" + server.Addr()})

@@ -79,7 +79,7 @@ type connection struct {
 	monitoring sync.WaitGroup
 
 	// Owned by the monitor.
-	loaded        [sha256.Size]byte // fingerprint of the files behind current
+	loaded        [sha256.Size]byte // fingerprint of the password and TLS files with which the current client was made
 	reloadFailing bool
 
 	mu        sync.Mutex
@@ -106,7 +106,7 @@ func Open(cfg Config) (*Store, error) {
 	return &Store{&connection{prefix: prefix, cfg: cfg, loaded: loaded, current: redis.NewUniversalClient(options), stop: func() {}}}, nil
 }
 
-// clientOptions reads the URL and the files.
+// clientOptions builds the Redis client's options from the URL and from the password and TLS files.
 func clientOptions(cfg Config) (*redis.UniversalOptions, error) {
 	options, err := parse(cfg.URL)
 	if err != nil {
@@ -138,7 +138,7 @@ func (s *connection) Close() error {
 	return err
 }
 
-// Stats describes the connections to Redis. The last three fields need Monitor.
+// Stats describes the connections to Redis. Degraded, Problem and Failovers are maintained only while Monitor runs.
 type Stats struct {
 	Open      int    `json:"open"`
 	Idle      int    `json:"idle"`

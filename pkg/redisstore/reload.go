@@ -15,7 +15,7 @@ func (cfg Config) fingerprint() [sha256.Size]byte {
 	return keyfile.Fingerprint(cfg.PasswordFile, a.SentinelPasswordFile, a.CAFile, a.CertFile, a.KeyFile)
 }
 
-// newClient reads the files again.
+// newClient creates a Redis client, reading the password and TLS files again.
 func (s *connection) newClient(ctx context.Context) (redis.UniversalClient, error) {
 	options, err := clientOptions(s.cfg)
 	if err != nil {
@@ -25,8 +25,8 @@ func (s *connection) newClient(ctx context.Context) (redis.UniversalClient, erro
 	return redis.NewUniversalClient(options), nil
 }
 
-// reload returns a new client if the files have changed and the server accepts them, otherwise nil. Open connections outlive their
-// password, so the probe would keep passing while every new connection fails.
+// reload returns a new client if the password or TLS files have changed and the server accepts them, otherwise nil. The probe alone
+// would miss a new password: its open connection stays authenticated while every new connection fails.
 func (s *connection) reload(ctx context.Context, log *slog.Logger) redis.UniversalClient {
 	files := s.cfg.fingerprint()
 	if files == s.loaded {

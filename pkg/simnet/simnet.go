@@ -34,7 +34,7 @@ type Line struct {
 // Break is the way in which a broken link fails.
 type Break int
 
-// The breaks.
+// The ways in which a broken link can fail.
 const (
 	Vanish Break = iota + 1 // data is dropped silently
 	Reject                  // new connections are refused

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// maxConns is far above what health probes and an operator's tools need.
+// maxConns limits a Port's open connections. It is far above what health probes and an operator's tools need.
 const maxConns = 64
 
 // clientTimeout is how long a client may take to send a request or read a response.

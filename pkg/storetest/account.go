@@ -209,7 +209,7 @@ func testBotsAtOnce(t *testing.T, open Opener) {
 	}
 }
 
-// A store that implements NameHeld knows both keys of an account, and a former name until it is released.
+// NameHeld, if the store has it, finds an account's name by its Key and by its Look, and a former name for game.NameKept.
 func testNameHeld(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	names, ok := s.(interface {

@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// optional returns the store as a contract that Store does not require.
+// optional asserts s to an interface that Store does not include, and skips the test if s lacks it.
 func optional[Contract any](t *testing.T, s Store) Contract {
 	c, ok := s.(Contract)
 	if !ok {
@@ -167,7 +167,7 @@ func testRoundEvents(t *testing.T, open Opener) {
 			t.Fatal(err)
 		}
 	}
-	end(10, "") // without webhooks, only a backend's tables are kept, and nothing is due
+	end(10, "") // without webhooks, an event is stored only for a backend's table, and none is queued for delivery
 	end(20, "match-7")
 	outbox.EnableWebhooks()
 	end(30, "match-7")

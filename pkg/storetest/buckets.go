@@ -202,7 +202,7 @@ func patiently(t *testing.T, do func() error) {
 	}
 }
 
-// testPublishAtOnce publishes many objects under one name concurrently. One keeps the name, and the others are deleted.
+// testPublishAtOnce publishes many objects under one name concurrently. One keeps the name, and the others are marked for deletion.
 func testPublishAtOnce(t *testing.T, open Opener) {
 	b := bucketOf(t, open(), "clips", 0)
 	var mu sync.Mutex

@@ -108,7 +108,7 @@ func testOverlappingHands(t *testing.T, open Opener) {
 	seating := func(n int) []game.PlayerID {
 		seats := make([]game.PlayerID, 4)
 		for i := range seats {
-			seats[i] = game.PlayerID((n*5+i*(1+4*(n%2)))%players + 1) // forwards and backwards
+			seats[i] = game.PlayerID((n*5+i*(1+4*(n%2)))%players + 1) // even and odd n seat the players in opposite orders
 		}
 		return seats
 	}

@@ -112,7 +112,7 @@ func testDeletedInReports(t *testing.T, open Opener) {
 	check(3, "deleted", "", "Cai", "")
 }
 
-// Text that no key can contain is not found. It is not a database failure, which callers would retry.
+// A lookup by a non-ASCII key, which no stored key can match, finds nothing. It must not be a database failure, which callers would retry.
 func testNonASCIIKeys(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	const key = "茶😀"

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testLadder: only one of two answers to a prompt is stored, and the list has the ranked bots that are not banned.
+// testLadder: the bot ladder stores only the first of two answers to a prompt, and Rungs lists the ranked bots that are not banned.
 func testLadder(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	for id := game.PlayerID(1); id <= 5; id++ {

@@ -42,7 +42,7 @@ func testLinks(t *testing.T, open Opener) {
 	_, err = s.Linked(ctx, "Ab")
 	wantError(t, "another token", err, game.ErrNotFound)
 
-	// A linked hand does not expire until its link is removed.
+	// A hand with a share link does not expire until the link is removed.
 	expire := func(what string) int64 {
 		out, err := s.Expire(ctx, game.Expiry{What: what, Before: finished.Add(time.Hour), Limit: 9, Term: 1})
 		if err != nil {

@@ -282,7 +282,7 @@ func testOldMatches(t *testing.T, open Opener) {
 	if _, err := matches.Checkpoint(ctx, "c1", 1); errors.Join(err, listed) != nil || len(left) != 1 || left[0].Match != 5 {
 		t.Errorf("results %v, %v; the open match: %v", left, listed, err)
 	}
-	mustFinish(t, matches, matchResult(2, late, 1, 2)) // fails if its seats were left behind
+	mustFinish(t, matches, matchResult(2, late, 1, 2)) // reusing an expired match's id fails if its seat records were not deleted
 }
 
 func errorOf[T any](_ T, err error) error { return err }

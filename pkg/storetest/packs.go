@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testPacks moves hand records from the database into packs, in batches and amid other activity.
+// testPacks moves hand records from the database into packs (objects that hold many records), in batches and amid other activity.
 func testPacks(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	var results []game.HandResult

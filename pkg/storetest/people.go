@@ -88,7 +88,7 @@ func testFriendsFull(t *testing.T, open Opener) {
 	ask(t, s, 1, 119, game.AskedFriend, false)
 	ask(t, s, 119, 1, game.Friends, true) // accepting needs no extra room
 
-	// Players cannot see their sent requests, so the oldest one is withdrawn.
+	// At the limit, a new request withdraws the oldest sent one, because players cannot list their sent requests.
 	ask(t, s, 1, 200, game.AskedFriend, true)
 	wantFriends(t, s, 100)
 	for other := range game.PlayerID(18) {

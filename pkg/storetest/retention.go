@@ -174,7 +174,7 @@ func testOldTalks(t *testing.T, open Opener) {
 	if err := errors.Join(s.Block(ctx, 1, 3, true, 9, late), second(s.Say(ctx, []game.Line{{Player: 1, Text: "hi", At: finished}}))); err != nil {
 		t.Fatal(err)
 	}
-	whisper(3, 1, late) // 3 is blocked, so only 3's row records this
+	whisper(3, 1, late) // 1 has blocked 3, so only 3's side of the conversation records this
 	talks := game.Expiry{What: game.OldTalks, Before: late, Limit: 1}
 	if n := expire(t, s, talks); n != 0 {
 		t.Errorf("%d talks go that have lines", n)

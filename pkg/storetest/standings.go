@@ -9,13 +9,13 @@ import (
 	"teahouse/pkg/game"
 )
 
-// testStandings: each hand updates the standings, and a changed player stays listed until Shown is called.
+// testStandings: each hand updates the standings, and Changed lists an affected player until Shown acknowledges the change.
 func testStandings(t *testing.T, open Opener) {
 	s, ctx := open(), t.Context()
 	const day = 24 * time.Hour
 	today := int(finished.Unix() / int64(day/time.Second))
 	table := uint64(0)
-	even := false // all scores are 0
+	even := false // if set, play makes all scores 0
 	play := func(mode string, at time.Time, last, practice bool) {
 		t.Helper()
 		table++
@@ -43,7 +43,7 @@ func testStandings(t *testing.T, open Opener) {
 	}
 	play("b", finished.Add(time.Minute), false, false) // changes the players again between Changed and Shown
 	even = true
-	play("b", finished.Add(2*time.Minute), false, false) // a score of 0 does not change when the total was reached
+	play("b", finished.Add(2*time.Minute), false, false) // a score of 0 keeps the time at which the total was reached
 	even = false
 	if err := s.Shown(ctx, changed); err != nil {
 		t.Fatal(err)
@@ -88,7 +88,7 @@ func testStandings(t *testing.T, open Opener) {
 	}
 }
 
-// testLoadTestStandings: a load test's hand is settled in full, and only its guests lack a standing for the leaderboards.
+// testLoadTestStandings: a load test's hand is settled in full, but the simulated clients get no leaderboard standing. Other players do.
 func testLoadTestStandings(t *testing.T, open Opener) {
 	s := open()
 	r := result(game.MakeTableID(1, 1), 1, 1, 2, 0, 3)

@@ -139,7 +139,7 @@ func testWhispers(t *testing.T, open Opener) {
 	if err := s.Mute(ctx, 7, finished.Add(1)); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := s.Whisper(ctx, line(7, 3, 6, "f")); err != nil { // the mute ended with that millisecond
+	if _, _, err := s.Whisper(ctx, line(7, 3, 6, "f")); err != nil { // stores keep milliseconds, so this mute has already ended
 		t.Error(err)
 	}
 	if err := s.Mute(ctx, 7, finished.Add(time.Hour)); err != nil {

@@ -51,7 +51,7 @@ func testUploadedHands(t *testing.T, open Opener) {
 		t.Errorf("another player has %v, %v", hands, err)
 	}
 
-	// An hour later, two more are accepted. Older uploads are dropped, but not a linked one or played hands.
+	// Two hours later, two more are accepted. Older uploads are dropped, but not one that has a share link, nor played hands.
 	for n := range uint64(2) {
 		if _, err := upload(10+n, 2*time.Hour); err != nil {
 			t.Fatal(err)

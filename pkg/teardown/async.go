@@ -58,7 +58,7 @@ func async() (stop func(), err error) {
 				break
 			}
 		}
-		runtime.KeepAlive(calls) // the closure keeps both on the heap, where they do not move
+		runtime.KeepAlive(calls) // the helper reads calls and wait; this closure keeps them on the heap, where they do not move
 		runtime.KeepAlive(wait)
 	}, nil
 }

@@ -5,7 +5,7 @@ import (
 	"encoding/pem"
 )
 
-// maxPEM is far above a system's whole bundle of certificate authorities.
+// maxPEM limits a PEM file, in bytes. It is far above a system's whole bundle of certificate authorities.
 const maxPEM = 4 << 20
 
 var pemBegin = []byte("-----BEGIN ")

@@ -10,12 +10,12 @@ type Revocation struct {
 	Number uint64 // sequence number
 	Player uint64
 	Family uint64
-	All    bool   // also revokes all of the player's families with lower numbers
+	All    bool   // also revokes all of the player's token families with numbers below Family
 	Until  uint64 // when all of the family's tokens have expired, in ms of the list holder's clock
 	Ban    Ban
 }
 
-// ends reports whether r revokes this family of its player. Any revocation covers the tokens that predate families.
+// ends reports whether r revokes this token family of its player. Any revocation but a Lift covers family 0: tokens that predate families.
 func (r Revocation) ends(family uint64) bool {
 	return !r.Ban.Lift && (family == 0 || r.Family == family || r.All && family < r.Family)
 }
@@ -25,19 +25,19 @@ type Revocations struct {
 	list   []Revocation // sorted by Number
 	player map[uint64][]Revocation
 	last   uint64
-	floor  uint64 // see Forgotten
+	floor  uint64 // highest number passed to Forget
 }
 
-// Limits of Revocations. Beyond MaxRevocations, Add drops the revocations of the youngest families, except those with All set,
-// which the caller must then limit to MaxBans. The coordinator's log depends on this rule up to cluster level 11. Neither limit
-// affects a caller that calls Forget in time.
+// Limits of Revocations. Beyond MaxRevocations, Add drops the revocations of the youngest token families. It never drops those with
+// All set, so the caller must limit them to MaxBans. Up to cluster version 11, applying the coordinator's log depends on this rule.
+// Neither limit affects a caller that keeps the list short with Forget.
 const (
 	MaxRevocations = 100_000
 	MaxBans        = 20_000
 	forgetAtOnce   = MaxRevocations / 64
 )
 
-// Add appends a revocation, ignoring one whose number it has already passed. forgotten is how many were dropped to make room.
+// Add appends a revocation, unless its Number is not above Last. forgotten is how many were dropped to make room.
 func (l *Revocations) Add(r Revocation) (forgotten int) {
 	if r.Number <= l.last {
 		return 0
@@ -65,7 +65,7 @@ func (l *Revocations) Add(r Revocation) (forgotten int) {
 	return l.drop(func(r Revocation) bool { return !r.All && r.Family >= youngest })
 }
 
-// Follow is Add for a copy of another list. When it is full, it forgets the oldest revocations instead of the youngest families.
+// Follow is Add for a list that mirrors another. If l is full, it forgets its oldest revocations, not those of the youngest families.
 func (l *Revocations) Follow(r Revocation) {
 	if len(l.list) >= MaxRevocations {
 		l.Forget(l.list[forgetAtOnce].Number)
@@ -128,6 +128,6 @@ func (l *Revocations) Bans() (n int) {
 // Reach raises Last to at least last, so that numbers of dropped revocations are not reused.
 func (l *Revocations) Reach(last uint64) { l.last = max(l.last, last) }
 
-// Last returns the highest number ever seen. Len counts the revocations that remain.
+// Last returns the highest Revocation.Number ever seen. Len counts the revocations that remain.
 func (l *Revocations) Last() uint64 { return l.last }
 func (l *Revocations) Len() int     { return len(l.list) }

@@ -53,7 +53,7 @@ func (t *Tracer) Begin(name string) *Span {
 // Join continues a request's trace with a span inside this process. It returns nil if the request has no trace.
 func (t *Tracer) Join(from, name string) *Span { return t.join(from, name, trace.SpanKindInternal, 0) }
 
-// Serve is Join for an incoming request, and Ask for a request to another process.
+// Serve is like Join, but starts a server span, for an incoming request. Ask starts a client span, for a request to another process.
 func (t *Tracer) Serve(from, name string) *Span { return t.join(from, name, trace.SpanKindServer, 0) }
 
 func (t *Tracer) Ask(from, name string) *Span { return t.join(from, name, trace.SpanKindClient, 0) }

@@ -34,7 +34,7 @@ func Narrow(text string) string {
 }
 
 var (
-	// grouped has two or more commas, so neither can be a decimal comma.
+	// grouped matches a number with two or more thousands separators, which therefore cannot be decimal commas.
 	grouped  = regexp.MustCompile(`^(\d{1,3}(?:,\d{3}){2,})(?:\D|$)`)
 	sizeText = regexp.MustCompile(`^(\d{1,30}(?:\.\d{0,30})?|\.\d{1,30}) *(?:([kmgtpe])(i?))?(?:b|bytes?)?$`)
 	decimal  = regexp.MustCompile(`^[+-]?\d{1,30}(\.\d{1,30})?([eE]\+?\d{1,2})?$`)
@@ -180,7 +180,7 @@ func whole(text string) (*big.Int, error) {
 	return nil, fmt.Errorf("%q is not a whole number", text)
 }
 
-// Float parses a number with a decimal point.
+// Float parses a finite floating-point number. It refuses a decimal comma.
 func Float(text string) (float64, error) {
 	s, err := number(text)
 	if err != nil {

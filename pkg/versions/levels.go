@@ -16,7 +16,7 @@ const (
 
 	// Revocations are token families, logout and bans.
 	Revocations Feature = 3
-	// Presence ends tickets when their players leave. It comes with replicated queue settings, points and quotas per origin.
+	// Presence ends tickets when their players leave. It also adds replicated queue settings, points, and quotas per client address.
 	Presence Feature = 3
 	// Desertion ends tables that all players have left. It comes with timing padding.
 	Desertion Feature = 3
@@ -38,7 +38,8 @@ const (
 	// QueueTiming is a queue's own timing padding and desertion time.
 	QueueTiming Feature = 8
 
-	// Voters limits the coordinator's group to its voters. Other nodes fetch its view, which the member list's number identifies.
+	// Voters limits the coordinator's Raft group to its voters. Other nodes fetch the cluster's topology from it, versioned by
+	// the member list's number.
 	Voters Feature = 9
 
 	// OpenGames are third-party games and backends: seat ranges, point scores, queue timers, resigning,
@@ -52,11 +53,11 @@ const (
 	// Matches are correspondence matches and their restore from the database.
 	Matches Feature = LevelBudgets
 
-	// LateRules store with a table what its missed deadlines do.
+	// LateRules stores with each table the rule for what happens when a player misses a deadline.
 	LateRules Feature = Growth
 	// MatchTime stops the clocks of correspondence matches during an outage, and lets operators pause them and add time.
 	MatchTime Feature = Growth
-	// Rounds remember their hands, can be long, and have finished seats, draw offers and aborts.
+	// Rounds adds a round's history of hands, long rounds, finished seats, draw offers and aborts.
 	Rounds Feature = Growth
 	// OpenTables change their players between hands.
 	OpenTables Feature = Growth
@@ -65,7 +66,7 @@ const (
 	// Growth is every replicated format that release 0.4.0 cannot read.
 	Growth Feature = 12
 
-	// RefusedArrivals let a shard's leader refuse an arrival at an open table.
+	// RefusedArrivals lets a shard's leader refuse a player who is to join an open table.
 	RefusedArrivals Feature = Continuity
 	// Stalls records the leader's executable in the log, and preserves a correspondence match through any fault of its Go game.
 	Stalls Feature = Continuity

@@ -43,7 +43,7 @@ type plan struct {
 	extensible bool
 }
 
-var plans sync.Map // by protoreflect.MessageDescriptor
+var plans sync.Map // caches each message type's plan, by protoreflect.MessageDescriptor
 
 func planOf(d protoreflect.MessageDescriptor) *plan {
 	if p, ok := plans.Load(d); ok {

@@ -47,7 +47,7 @@ func (r *Reply) inner() int {
 // Size returns the encoded length of an Envelope that holds the reply.
 func (r *Reply) Size() int { return flat.SizeMessage(r.inner()) }
 
-// Append appends that Envelope, without a frame header.
+// Append appends an Envelope that holds the reply, without a frame header.
 func (r *Reply) Append(dst []byte) []byte {
 	dst = flat.AppendHead(dst, envelopeReply, r.inner())
 	dst = flat.AppendUint(dst, replyID, r.ID)

@@ -29,7 +29,7 @@ type Framer interface {
 type Frame struct {
 	Len  int // bytes of the input that were consumed
 	Kind Kind
-	Body []byte // valid until the input changes; see Kind
+	Body []byte // valid until the input changes; its meaning depends on Kind
 	More bool   // a message is incomplete, and its bytes so far are at the start of the remaining input
 }
 

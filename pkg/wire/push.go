@@ -40,7 +40,7 @@ func (p *Push) inner() int {
 // Size returns the encoded length of an Envelope that holds the push.
 func (p *Push) Size() int { return flat.SizeMessage(p.inner()) }
 
-// Append appends that Envelope, without a frame header.
+// Append appends an Envelope that holds the push, without a frame header.
 func (p *Push) Append(dst []byte) []byte {
 	dst = flat.AppendHead(dst, envelopePush, p.inner())
 	dst = flat.AppendUint(dst, pushKind, uint64(p.Kind))

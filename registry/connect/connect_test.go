@@ -24,7 +24,7 @@ func file(t *testing.T, content string, mode os.FileMode) string {
 	return name
 }
 
-// TestBothEnds registers a node at an embedded registry, with CONSUL_ variables that are meant for other servers.
+// TestBothEnds registers a node at an embedded registry. CONSUL_ environment variables must not affect that connection.
 func TestBothEnds(t *testing.T) {
 	t.Setenv("CONSUL_HTTP_SSL", "true")
 	t.Setenv("CONSUL_HTTP_TOKEN", "another")

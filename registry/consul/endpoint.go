@@ -55,7 +55,7 @@ type endpoint struct {
 
 	published  bool // the service has been registered at least once
 	registered bool
-	token      string // the ACL token of the last registration; see registration.keep
+	token      string // ACL token of the last registration; a new token causes a new registration
 }
 
 // update sets the check, and registers the service first if the agent lacks it.

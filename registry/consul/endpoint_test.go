@@ -135,7 +135,7 @@ func TestPublish(t *testing.T) {
 	withdraw(t.Context())
 	a.lists(service, "")
 
-	// A token that names only the services of release 0.6.0.
+	// A token for only the services of release 0.6.0 cannot publish the address, but can still register the gateway.
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	log := &cancelOnWrite{cancel: cancel}
 	narrow := a.open("teahouse-b", `service "teahouse-b-gateway" { policy = "write" } node_prefix "" { policy = "read" }`, slog.New(slog.NewTextHandler(log, nil)))

@@ -48,7 +48,7 @@ func TestTokenRotation(t *testing.T) {
 	})
 }
 
-// The agent moves to a new CA, for its own certificate and for those of its clients.
+// The client keeps working when the Consul agent moves to a new CA, for its own certificate and for those of its clients.
 func TestCertificateRotation(t *testing.T) {
 	if os.Getenv("TEAHOUSE_SLOW") == "" {
 		t.Skip("TEAHOUSE_SLOW is not set")

@@ -8,7 +8,7 @@ type crowd struct {
 
 	mu      sync.Mutex
 	all     int            // guarded by mu
-	owned   map[string]int // guarded by mu; by process, without zero entries
+	owned   map[string]int // guarded by mu; units in use by each process, without zero entries
 	refused uint64         // guarded by mu
 }
 

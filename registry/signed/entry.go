@@ -47,9 +47,9 @@ func (r *Registry) seal(i registry.Instance, now time.Time) ([]byte, error) {
 	return proto.Marshal(&signedpb.Proof{Entry: text, Sum: s.Sum, Cert: s.Cert})
 }
 
-// entry is the content of a proof.
+// entry is the decoded content of an Instance.Proof, the signed form of a registry entry.
 type entry struct {
-	instance registry.Instance // without the proof
+	instance registry.Instance // with an empty Proof field
 	order    order
 	err      error // why the proof is rejected; the other fields are then empty or not to be relied on
 }

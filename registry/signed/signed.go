@@ -153,7 +153,7 @@ func (r *Registry) hurryLocked() {
 // registration is a registry.Registration.
 type registration struct {
 	registry *Registry
-	instance registry.Instance // without a proof
+	instance registry.Instance // with an empty Proof field
 
 	// guarded by registry.turn
 	written time.Time             // wall-clock time, because entries expire by the wall clock
@@ -209,7 +209,7 @@ func (r *Registry) renew() {
 	}
 }
 
-// renewAll renews what is due until ctx ends, and reports whether anything is registered.
+// renewAll makes one pass over the registrations and renews those that are due, unless ctx has ended. It reports whether any exist.
 func (r *Registry) renewAll(ctx context.Context) bool {
 	r.turn <- struct{}{}
 	defer r.endTurn()

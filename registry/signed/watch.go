@@ -43,9 +43,9 @@ func (r *Registry) ClockSkewed() bool {
 // seen is the state that all watches share.
 type seen struct {
 	mu     sync.Mutex
-	newest map[string]order // by server, until that entry has expired
+	newest map[string]order // each server's newest entry so far, kept until that entry expires
 	stats  Stats
-	skewed bool      // see ClockSkewed
+	skewed bool      // most other nodes' entries disagree with this process's clock
 	told   time.Time // when an ignored entry was last logged
 }
 
@@ -59,10 +59,10 @@ func (r *Registry) Watch(ctx context.Context, role string) (<-chan registry.Snap
 		return nil, err
 	}
 	w := &watch{registry: r, role: role, listed: listed, out: make(chan registry.Snapshot, 1)}
-	return w.out, r.spawn(w.run) // if this fails, the underlying registry is closed too
+	return w.out, r.spawn(w.run) // spawn fails only after Close, which also ends the underlying watch
 }
 
-// watch is owned by its goroutine.
+// watch is the state of one Watch call, which verifies the underlying registry's snapshots. Only its goroutine uses it.
 type watch struct {
 	registry *Registry
 	role     string
@@ -70,7 +70,7 @@ type watch struct {
 	out      chan registry.Snapshot   // holds the newest snapshot until it is read
 
 	opened  map[string]entry    // the decoded entries of the newest list, keyed by their signed bytes (Instance.Proof)
-	refused map[[2]string]error // why entries of that list were ignored, keyed by instance ID and signed bytes
+	refused map[[2]string]error // why entries of the newest list were ignored, keyed by instance ID and signed bytes
 	sent    bool                // a snapshot has been sent
 	last    []registry.Instance // the instances of the last snapshot sent
 }

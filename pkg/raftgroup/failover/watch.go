@@ -160,7 +160,7 @@ func (a candidate) before(b candidate, group uint32) bool {
 	return ha < hb || ha == hb && a.id < b.id
 }
 
-// rank decides between equal positions. It depends on the group, so that a dead server's groups are
+// rank breaks ties between candidates whose logs are equally up to date. It depends on the group, so that a dead server's groups are
 // spread over the survivors.
 func rank(group uint32, id transport.ServerID) uint64 {
 	return xxhash.Sum64(append([]byte{byte(group >> 24), byte(group >> 16), byte(group >> 8), byte(group)}, id...))
@@ -190,7 +190,7 @@ func (w *Watch) awaitSuccessor(term uint64) bool {
 	}
 }
 
-// Answer answers another survivor's survey. It does not block.
+// Answer answers another voter's survey about a leader that seems to have failed. It does not block.
 func (w *Watch) Answer(r transport.Request, s transport.Survey) {
 	select {
 	case w.d.surveys <- struct{}{}:

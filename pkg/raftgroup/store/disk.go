@@ -44,14 +44,14 @@ const (
 type identity struct {
 	ID    string `json:"id"`
 	Split bool   `json:"split"`   // the coordinator has a store of its own
-	Sync  bool   `json:"sync"`    // policy of the last run
+	Sync  bool   `json:"sync"`    // whether the last run synced its log writes
 	Boot  string `json:"boot_id"` // kernel boot of the last run
 	Clean bool   `json:"clean"`   // the last run closed the disk, and all its data is durable
 
 	Boots   uint64 `json:"boots"`           // how often the disk was opened, this time included
 	Lost    string `json:"lost,omitempty"`  // why the data must not be used; see Forsake
 	Cluster string `json:"cluster"`         // id of the cluster that the data belongs to; "" = created by an earlier build
-	Begun   uint64 `json:"begun,omitempty"` // see Adopt
+	Begun   uint64 `json:"begun,omitempty"` // log time at which the cluster was bootstrapped
 }
 
 // Disk is an open data directory: its identity and its log stores.
@@ -63,7 +63,7 @@ type Disk struct {
 	reason string
 	clean  bool // the last run closed the disk
 	logger *slog.Logger
-	fatal  func(error) // see Config
+	fatal  func(error) // Config.Fatal: ends the process after a disk failure
 	lock   io.Closer
 
 	main        *engine
@@ -149,7 +149,7 @@ func (d *Disk) Boots() uint64 { return d.id.Boots }
 // Cluster returns the id of the cluster that the data belongs to, or "" if an earlier build created the directory without one.
 func (d *Disk) Cluster() string { return d.id.Cluster }
 
-// Begun returns the log time that was passed to Adopt.
+// Begun returns the log time at which the cluster was bootstrapped, as passed to Adopt.
 func (d *Disk) Begun() uint64 { return d.id.Begun }
 
 // Adopt records the cluster that the data belongs to, and the log time at which that cluster was bootstrapped. The time is needed

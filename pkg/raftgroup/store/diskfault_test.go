@@ -47,7 +47,7 @@ func opOn(pattern string, kinds ...errorfs.OpKind) func(errorfs.Op) bool {
 	}
 }
 
-// rewrite leaves two tables that overlap, so that a compaction has to write one.
+// rewrite leaves two overlapping Pebble tables (sstables), so that a compaction has to write a new one.
 func rewrite(d *Disk) error {
 	for range 2 {
 		err := errors.Join(d.log(1).Set([]byte("k"), []byte("v")), d.main.db.Flush())
@@ -64,13 +64,13 @@ func compact(d *Disk) error {
 	return d.main.db.Compact(context.Background(), []byte("a"), []byte("z"), false)
 }
 
-// afterSome lets the first n hits pass.
+// afterSome returns a predicate that matches the same operations as hits, except for the first n of them.
 func afterSome(n int32, hits func(errorfs.Op) bool) func(errorfs.Op) bool {
 	var seen atomic.Int32
 	return func(op errorfs.Op) bool { return hits(op) && seen.Add(1) > n }
 }
 
-// storeBatch stores many entries at once, and then acknowledges them.
+// storeBatch stores many entries at once, and then acknowledges them by printing the last index.
 func storeBatch(d *Disk) error {
 	last, err := d.log(1).LastIndex()
 	if err != nil {
@@ -224,7 +224,7 @@ func TestFailedDiskEndsProcess(t *testing.T) {
 		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			d := mustOpenDisk(t, dir, Config{Sync: true}) // its id must stay
+			d := mustOpenDisk(t, dir, Config{Sync: true}) // create the disk first, to check that the fault does not change its id
 			if err := errors.Join(d.log(1).StoreLog(entry(1, faultyBytes)), d.Close()); err != nil {
 				t.Fatal(err)
 			}

@@ -47,13 +47,13 @@ type engine struct {
 
 	sharing sharing
 
-	// progress is for the watchdog, see stalledFor.
+	// progress tracks the running writes, so that stalledFor can detect a stalled disk.
 	progress struct {
 		sync.Mutex
 		writing int           // running writes
 		since   time.Time     // when a write last finished, or else the first of the running ones began
 		worst   time.Duration // the longest recent interval in which no write finished
-		ended   time.Time     // when that interval ended
+		ended   time.Time     // when the interval in worst ended
 	}
 }
 
@@ -297,7 +297,7 @@ func stableKey(id GroupID, name []byte) []byte {
 	return append(k, name...)
 }
 
-// pebbleLog sends Pebble's errors to slog and its fatal errors to the store.
+// pebbleLog sends Pebble's errors to slog, and treats its fatal errors as a failure of the engine.
 type pebbleLog struct {
 	s *engine
 	l *slog.Logger

@@ -9,10 +9,10 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// An entry's level is in its extensions, as a uvarint. Entries of the first level have no extensions, and
+// An entry's level (cluster version) is in raft.Log.Extensions, as a uvarint. Entries of the first level have no extensions, and
 // neither do those that raft writes itself.
 
-// Level returns the level of a log entry. Extensions of another form count as a level above all others.
+// Level returns the cluster version stored in a log entry's Extensions. Malformed Extensions count as a version above all others.
 func Level(l *raft.Log) uint32 {
 	if len(l.Extensions) == 0 {
 		return versions.FirstLevel

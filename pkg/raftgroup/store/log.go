@@ -177,7 +177,7 @@ func (l *Log) RaiseTerm(least uint64) error {
 	return l.SetUint64([]byte(currentTermKey), least)
 }
 
-// Set stores a value. With a vote's candidate it also stores the vote's term, which was held back for that; see Log.voteTerm.
+// Set stores a value. If that is a vote's candidate, the same write also stores the vote's term, which waited in l.voteTerm.
 func (l *Log) Set(name, value []byte) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// expectSyncs is for how long a sync suggests that another one will follow soon.
+// A write waits to share another write's sync only if a write with patience 0, which syncs at once, began within expectSyncs.
 const expectSyncs = 30 * time.Millisecond
 
 // sharing lets a write wait for the sync of a later one. The write-ahead log is sequential, so a sync covers every write that was

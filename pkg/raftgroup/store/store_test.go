@@ -137,7 +137,7 @@ func TestStableStore(t *testing.T) {
 	set(l.SetUint64([]byte("CurrentTerm"), 7))
 	set(l.SetUint64([]byte(voteTermKey), 7))
 	set(l.Set([]byte(voteCandidateKey), []byte("a")))
-	set(l.SetUint64([]byte(voteTermKey), 8)) // the candidate is never stored
+	set(l.SetUint64([]byte(voteTermKey), 8)) // half a vote: no candidate follows, so this term must not reach the disk
 	if v, err := l.GetUint64([]byte(voteTermKey)); err != nil || v != 8 {
 		t.Errorf("vote term %d, %v, want 8", v, err)
 	}
@@ -311,7 +311,7 @@ func TestDamagedFiles(t *testing.T) {
 			name := filepath.Join(c, logDir, file.Name())
 			info, err := os.Stat(name)
 			if errors.Is(err, os.ErrNotExist) {
-				continue // a lock is not copied
+				continue // crashed omits the LOCK file from its copy
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -356,7 +356,7 @@ func TestHoleIsDamage(t *testing.T) {
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
-	// No snapshot has entries 1 to 4.
+	// The log starts at entry 5 and no snapshot covers 1 to 4, so Open must treat the disk as lost.
 	d = mustOpenDisk(t, dir, Config{Sync: true})
 	defer d.Close()
 	if fresh, reason := d.Fresh(); !fresh || d.ID() == id {
@@ -459,7 +459,7 @@ func TestDiskPolicy(t *testing.T) {
 	if _, err := Open(dir, Config{}); !errors.Is(err, ErrDiskPolicy) {
 		t.Errorf("a synced folder opened without syncing: %v, want ErrDiskPolicy", err)
 	}
-	// Changing the policy in the other direction loses nothing.
+	// A directory that was created without syncing can be opened with syncing, and loses nothing.
 	dir = t.TempDir()
 	d = mustOpenDisk(t, dir, Config{})
 	if d.main == d.coordinator {

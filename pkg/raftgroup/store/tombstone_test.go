@@ -201,8 +201,8 @@ func TestForgetOnFailingDisk(t *testing.T) {
 	}
 }
 
-// TestForgetOnlySnapshot: the tombstone of a replica that has just received a snapshot, and no entry since,
-// says where the snapshot ends. A disk without any replica remains a used one.
+// The tombstone of a replica that has a snapshot and no entries records where the snapshot ends. Disk.Used stays true after
+// the last replica is deleted.
 func TestForgetOnlySnapshot(t *testing.T) {
 	d := mustOpenDisk(t, t.TempDir(), Config{})
 	defer d.Close()

@@ -62,8 +62,8 @@ func checkTail(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// damagedChunk returns the first offset at which there is no intact chunk, and the offset of an intact chunk
-// after it. bad is false if there is none.
+// damagedChunk looks for damage in the middle of a write-ahead log. at is the first offset without an intact chunk, and after is the
+// offset of a later intact chunk. bad is false if no intact chunk follows.
 func damagedChunk(b []byte, number uint32) (at, after int, bad bool) {
 	for {
 		if walBlock-at%walBlock < walHead {

@@ -49,8 +49,8 @@ func (p *Peer) Relieve(group uint32, within time.Duration, cancel <-chan struct{
 	return p.call(kindRelieve, group, emptyMsg{}, emptyMsg{}, within, cancel)
 }
 
-// Leading returns nil if the peer answers that it leads the group. It does not dial: without a connection, or if the peer is Old,
-// it fails at once.
+// Leading returns nil if the peer answers that it leads the group. It does not dial: without a connection, or if the peer's protocol
+// version predates this request, it fails at once.
 func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{}) error {
 	l, _ := p.links()
 	if l == nil || l.version < controlVersion {
@@ -59,7 +59,7 @@ func (p *Peer) Leading(group uint32, within time.Duration, cancel <-chan struct{
 	return p.quickest(l).call(kindLeading, group, emptyMsg{}, emptyMsg{}, time.After(within), cancel)
 }
 
-// Survey asks another survivor for the end of its log.
+// Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 func (p *Peer) Survey(group uint32, s Survey, within time.Duration, cancel <-chan struct{}) (Position, error) {
 	var end Position
 	err := p.call(kindPosition, group, &s, &end, within, cancel)

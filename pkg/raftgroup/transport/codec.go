@@ -30,7 +30,7 @@ const (
 	kindTimeoutNow    = 4
 	kindSnapshot      = 5  // opens a snapshot stream, answered when it is installed
 	kindSnapshotChunk = 6  // one piece of the stream, answered when it is consumed
-	kindPosition      = 7  // asks another survivor for the end of its log, see package failover
+	kindPosition      = 7  // after a leader failure, asks another voter for the end of its log; see package failover
 	kindRelieve       = 8  // like kindTimeoutNow, from a leader whose log store is stalled; since version 3
 	kindPing          = 9  // answered at once
 	kindLeading       = 10 // answered at once, with an error unless the receiver leads the group
@@ -307,7 +307,7 @@ func (m *chunkMsg) decode(r *bodyReader) {
 	m.data = r.bytes()
 }
 
-// Survey reports that a leader is lost, and asks for the end of the receiver's log.
+// Survey tells another voter that the leader seems to have failed, and asks for the end of that voter's log.
 type Survey struct {
 	Lost ServerID
 	Term uint64 // the term in which Lost was the leader

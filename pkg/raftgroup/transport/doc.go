@@ -2,7 +2,7 @@
 // for entries and snapshots, and limits the bytes in flight by the measured throughput. The other is for requests that must not
 // wait behind them.
 //
-//	t := transport.New(transport.Config{Peers: peers, Timeout: 500 * time.Millisecond, Handler: handler})
+//	t := transport.New(transport.Config{Peers: peers, Versions: versions.Raft(), Timeout: timeout, Handler: handler, Logger: log})
 //	t.Start()
 //	err := t.Peer("node-2-0f").Vote(group, request, &response, time.Second, nil)
 //

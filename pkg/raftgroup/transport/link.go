@@ -13,8 +13,8 @@ type link struct {
 	mu      sync.Mutex
 	waiting map[uint64]*call // nil once the link is broken
 	nextID  uint64
-	owed    bool          // a request is unanswered, even if its caller has given up
-	since   time.Duration // by the clock: when that request was sent or the last frame was received, whichever is later
+	owed    bool          // a request is unanswered; one whose caller has given up counts until the next frame arrives
+	since   time.Duration // on clock: when owed became true or the last frame was received, whichever is later
 }
 
 func newLink(c *conn, clock *clock) *link {

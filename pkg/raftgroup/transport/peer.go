@@ -66,9 +66,9 @@ func (p *Peer) links() (bulk, control *link) {
 	return p.link, p.control
 }
 
-// quickest returns the link for a small request: the control link, unless the bulk link has gone silent. The request then tests
-// the bulk link. It is answered if only the peer's disk is slow. If the link is stuck, heartbeats fail too, so a leader whose
-// entries cannot arrive is replaced.
+// quickest returns the link for a small request: the control link if there is one, unless the bulk link has gone silent. Sending
+// the request on a silent bulk link tests that link. If only the peer's disk is slow, the request is still answered. If the link is
+// stuck, heartbeats fail too, so a leader whose entries cannot arrive is replaced.
 func (p *Peer) quickest(bulk *link) *link {
 	if _, control := p.links(); control != nil && bulk.silence() < p.stretched(p.net.timeout/2) {
 		return control

@@ -28,7 +28,7 @@ type snapshotStream struct {
 	cancel  <-chan struct{}
 	chunks  chan chunk // capacity 1
 
-	now  chunk // owned by the reader
+	now  chunk // the chunk being read; only the reader uses it
 	left []byte
 }
 
@@ -78,7 +78,7 @@ func (s *streams) push(k streamKey, c chunk) error {
 	}
 }
 
-// onChunk runs on the connection's reader.
+// onChunk passes a snapshot chunk to its stream. It runs on the connection's reader goroutine.
 func (n *Transport) onChunk(c *conn, f frame) error {
 	var m chunkMsg
 	if err := decodeBody(f.body, &m); err != nil {

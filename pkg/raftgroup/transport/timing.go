@@ -94,7 +94,8 @@ func (w *window) open() (share int, mark int64) {
 	return max(minShare, w.bytes/w.senders), w.delivered
 }
 
-// close ends a request, of which arrived bytes were delivered within took, and adjusts the window.
+// close ends a request and resizes the window. mark comes from open; arrived is the number of bytes delivered (0 = not measured),
+// and took is the time that they needed.
 func (w *window) close(mark int64, arrived int, took, roundTrip time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

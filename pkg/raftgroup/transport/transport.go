@@ -107,7 +107,7 @@ func (n *Transport) Self() ServerID { return n.dialer.Self() }
 // Done is closed when Close begins.
 func (n *Transport) Done() <-chan struct{} { return n.ctx.Done() }
 
-// Now returns how long this process has run without pauses, counted in ticks. A peer's silence is measured by it.
+// Now returns how long this process has run, excluding pauses, as of the last Tick. A peer's silence is measured by it.
 func (n *Transport) Now() time.Duration { return n.clock.now() }
 
 // Tick advances the clock, and closes the links that have been silent for too long. every is the intended interval, and passed the

@@ -38,7 +38,7 @@ type Did struct {
 	Events []Event
 }
 
-// Now is a State with all fields set.
+// Now is the client's actual state, which is compared with a script's expected State.
 type Now struct {
 	Online        bool
 	Table, Ticket uint64

@@ -12,7 +12,7 @@ import (
 type Script struct {
 	Name  string   `json:"name"`
 	Rules []string `json:"rules"`           // the rules in ../protocol/client-rules.md that it tests
-	Needs []string `json:"needs,omitempty"` // optional client features that it requires; see Needs
+	Needs []string `json:"needs,omitempty"` // optional client features that it requires, from those that func Needs lists
 	Start Start    `json:"start"`
 	Steps []Step   `json:"steps"`
 
@@ -40,8 +40,8 @@ type Step struct {
 	Lose    *Nothing        `json:"lose,omitempty"`
 	User    *Op             `json:"user,omitempty"`
 	Wait    *Nothing        `json:"wait,omitempty"`
-	Online  json.RawMessage `json:"online,omitempty"` // shorthand for three steps; see README.md
-	Seated  *Seated         `json:"seated,omitempty"` // shorthand for two steps
+	Online  json.RawMessage `json:"online,omitempty"` // shorthand for connect, Welcome and login; holds the LoginReply
+	Seated  *Seated         `json:"seated,omitempty"` // shorthand for the user sitting down and the reply to the attach
 
 	Old    bool `json:"old,omitempty"` // Receive and Lose apply to the previous connection
 	PassMS int  `json:"pass_ms,omitempty"`
@@ -58,10 +58,10 @@ type Nothing struct{}
 
 // Connect opens a connection, because the client has asked for one.
 type Connect struct {
-	NotBeforeMS int `json:"not_before_ms,omitempty"` // minimum time since the client lost the previous one
+	NotBeforeMS int `json:"not_before_ms,omitempty"` // minimum time since the client lost its previous connection
 }
 
-// Seated is a seat at a table whose attach is answered with Reply.
+// Seated is a shorthand step: the user sits at Table, and the client's attach is answered with Reply.
 type Seated struct {
 	Table uint64          `json:"table"`
 	Reply json.RawMessage `json:"reply"`
@@ -108,10 +108,10 @@ type Op struct {
 	As    string `json:"as,omitempty"`    // the label under which the client reports the answer
 	Table uint64 `json:"table,omitempty"` // the table of Sit, Move, Leave and Detach
 
-	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without number
-	Cancel json.RawMessage `json:"cancel,omitempty"` // CancelRequest without number
+	Join   json.RawMessage `json:"join,omitempty"`   // JoinRequest without its sequence number
+	Cancel json.RawMessage `json:"cancel,omitempty"` // CancelRequest without its sequence number
 	Sit    *Nothing        `json:"sit,omitempty"`
-	Move   json.RawMessage `json:"move,omitempty"` // MoveRequest without number
+	Move   json.RawMessage `json:"move,omitempty"` // MoveRequest without its sequence number
 	Leave  *Nothing        `json:"leave,omitempty"`
 	Detach *Nothing        `json:"detach,omitempty"`
 	Call   *Asked          `json:"call,omitempty"`
@@ -139,7 +139,7 @@ type Told struct {
 	Code string `json:"code,omitempty"` // the code that comes with Answer, Over or Ended; absent = OK
 }
 
-// Event is an event that the user has read: its number, or that of a snapshot.
+// Event identifies a table event or snapshot that the user has read, by its event number.
 type Event struct {
 	Number   uint64
 	Snapshot bool

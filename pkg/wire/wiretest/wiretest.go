@@ -19,8 +19,8 @@ import (
 
 var methods = sync.OnceValue(wire.NewMethods)
 
-// Answered fails the test if the protocol does not list code as a reply to method, either in the method's (terms)
-// or in the code's (where). It also allows the codes that a gateway never forwards, and SESSION_FORGOTTEN, which
+// Answered fails the test if the protocol does not list code as a reply to method, either in the method's protobuf option (terms)
+// or in the code's option (where). It also allows the codes that a gateway never forwards, and SESSION_FORGOTTEN, which
 // the gateway turns into a Bye. Calls between nodes are not checked.
 func Answered(t testing.TB, method string, code wirepb.Code) {
 	t.Helper()
