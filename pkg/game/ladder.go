@@ -9,10 +9,10 @@ type Rung struct {
 	Seed   [32]byte // seed of the current deal; secret
 	Hand   []byte   // the current hand, as Hand.Snapshot returns it
 	Leads  []int64  // for each of its latest deals, its points minus the strong bot's on the same deal; newest last
-	Deals  uint64   // total number of deals that it has completed
+	Deals  uint64   // total number of deals that the bot has completed
 	// Mean is its average lead per hundred deals, and Sure is the lower end of Mean's confidence interval.
 	Mean, Sure int64
-	Ranked     bool // it has played enough deals to be listed
+	Ranked     bool // the bot has played enough deals to be listed
 }
 
 // Ladder stores one Rung per bot, for as long as the bot's account exists.

@@ -49,9 +49,9 @@ type Changed struct {
 type Standings interface {
 	// Changed lists up to limit players whose standing has changed.
 	Changed(ctx context.Context, limit int) ([]Changed, error)
-	// Shown removes players from that list, unless their standing has changed again since.
+	// Shown removes players from the list that Changed returns, unless their standing has changed again since.
 	Shown(context.Context, []Changed) error
-	// Standings returns the standings of these players, with their gains from the day since on. Players without one are omitted.
+	// Standings returns these players' standings, omitting players that have none. Daily gains before day number since are left out.
 	Standings(ctx context.Context, players []PlayerID, since int) ([]Standing, error)
 	// Ranked lists up to limit players that have a standing and an id above after, in order of id.
 	Ranked(ctx context.Context, after PlayerID, limit int) ([]PlayerID, error)
@@ -95,7 +95,7 @@ var ErrMark = errors.New("game: the boards have another mark")
 type Boards interface {
 	// Mark returns the mark of the last write; "" = there are no leaderboards.
 	Mark(context.Context) (string, error)
-	// Write applies the updates and sets the mark if the current mark is was, and otherwise fails with ErrMark. After any other error
+	// Write applies the updates and sets the mark if the current mark equals was, and otherwise fails with ErrMark. After any other error
 	// the write may have taken effect.
 	Write(ctx context.Context, was, mark string, updates []BoardUpdate) error
 	// Clear removes all leaderboards and sets the mark.

@@ -21,7 +21,7 @@ type MatchExit struct {
 	Out       wirepb.Out
 }
 
-// MatchExits is a Checkpoints that keeps a match in the list of a player that has left it.
+// MatchExits is a Checkpoints that records departures from running matches, so that a match stays in the departed player's match list.
 type MatchExits interface {
 	// LeaveMatch stores a departure and its webhook, unless the match has finished. A repetition has no effect.
 	LeaveMatch(ctx context.Context, cluster string, e MatchExit) error

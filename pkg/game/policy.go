@@ -58,7 +58,7 @@ type Policy struct {
 	BotStrengths []Strength
 }
 
-// MostHands returns the longest round at a table whose seats do not change.
+// MostHands returns the maximum number of hands in a round at a table whose seats do not change.
 func (p *Policy) MostHands() int {
 	if p != nil && p.EndsRound {
 		return MaxRoundHands
@@ -169,7 +169,7 @@ type Timed interface {
 	Elapsed(time.Duration)
 }
 
-// Forfeiter is a Hand that a timeout can end against the late seats.
+// Forfeiter is a Hand that seats can lose by running out of time, so it handles simultaneous timeouts together.
 type Forfeiter interface {
 	// Timeouts replaces Hand.Timeout for all prompts that time out at the same log time. The result must not depend on
 	// the order of seats, which is random. After errors.ErrUnsupported, the table calls Timeout for each seat.

@@ -13,7 +13,8 @@ type Restore struct {
 	At         time.Time
 	// To is the time of the newest change that the database held.
 	To time.Time
-	// Of the previous generation's results, the database held those stored up to Until, and those whose webhook ids are in Later.
+	// Until and Later say which results from before the restore have survived it: all that were stored up to Until, and those whose
+	// webhook ids are in Later.
 	Until time.Time
 	Later []string `json:",omitempty"`
 }

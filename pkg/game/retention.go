@@ -14,7 +14,7 @@ const (
 	OldHands         = "hands"         // entries in players' histories, with their archives
 	OldDailies       = "dailies"       // attempts at the daily hand
 	OldDays          = "days"          // players' winnings per day, for the weekly and monthly leaderboards
-	OldLogins        = "logins"        // logins of accounts that began before the cutoff
+	OldLogins        = "logins"        // account logins that began before the cutoff
 	OldNames         = "names"         // names whose reservation for their former owner ended before the cutoff
 	OldDeeds         = "deeds"         // audit log entries
 	OldReports       = "reports"       // reports about players
@@ -35,7 +35,7 @@ type Expiry struct {
 	Before time.Time // the cutoff: older data is deleted
 	After  int64     // Expired.After of the previous batch; 0 = start at the beginning
 	Limit  int       // approximate number of rows to examine
-	Term   uint64    // the caller's term; see Retention
+	Term   uint64    // the caller's Raft term, which fences out former leaders
 	DryRun bool      // only count
 	// Known reports whether a guest is active or at a table, in which case the guest's data is kept. It must not block.
 	Known func(PlayerID) bool
@@ -51,7 +51,7 @@ type Expired struct {
 // ErrReplaced means that another writer has taken over, such as a process with a higher term.
 var ErrReplaced = errors.New("game: somebody else deletes now")
 
-// Retention deletes expired data. Terms ensure that only one process of the cluster does so at a time.
+// Retention deletes expired data. Callers pass their Raft term, so that only one process of the cluster deletes at a time.
 type Retention interface {
 	// Reign fences out all callers with a lower term. It fails with ErrReplaced if a higher term has already done so.
 	Reign(ctx context.Context, term uint64) error

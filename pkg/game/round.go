@@ -1,6 +1,6 @@
 package game
 
-// MaxRoundHands is the longest round of a game with Policy.EndsRound, and of an open table. Other rounds have up to 16 hands.
+// MaxRoundHands limits the hands in a round of a game with Policy.EndsRound, and of an open table. Other rounds have up to 16 hands.
 const MaxRoundHands = 10_000
 
 // Finisher is a Hand in which a seat can be out before the round ends, as after a knockout.

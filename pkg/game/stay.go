@@ -11,7 +11,7 @@ const (
 // The reasons for which a player leaves an open table.
 const (
 	LeftByChoice = "left"
-	LeftFinished = "finished" // see Finisher
+	LeftFinished = "finished" // the rules have put the seat out of the round, as after a knockout; see Finisher
 	LeftAbsent   = "absent"   // the player was disconnected or sat out for too long
 	LeftTimeout  = "timeout"  // the table's rule for a missed deadline is to resign
 	LeftRemoved  = "removed"  // removed by a host, a backend or a ban
@@ -43,7 +43,7 @@ type Stay struct {
 	Heir bool `json:",omitempty"`
 }
 
-// Stays is an outbox that also reports the players of open tables.
+// Stays is a webhook outbox that also reports arrivals and departures at open tables.
 type Stays interface {
 	// RecordStays writes the webhooks of the events, unless it has them already.
 	RecordStays(ctx context.Context, cluster string, events []StayEvent) error

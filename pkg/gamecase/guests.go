@@ -65,7 +65,8 @@ func (r *Round) closeStay(seat int) {
 	}
 }
 
-// Reseat gives newcomers the free chairs, and seats the guests that play in the order of their chairs. The dealer passes on by chair.
+// Reseat gives newcomers the free chairs, and seats the guests that play in the order of their chairs. If the dealer's chair is not in
+// play, the next chair that is gets the deal.
 func (r *Round) Reseat() error {
 	var taken [game.MaxSeats + 1]bool
 	present := r.Guests.those((*Guest).present)

@@ -24,14 +24,14 @@ type Round struct {
 	least, most  int // the game's minimum and maximum number of seats
 	seats        [game.MaxSeats]ending.Seat
 	resignations int
-	ranking      []int // as in ending.Round
+	ranking      []int // the places that the rules gave after the previous hand; nil = none
 	hand         handState
 }
 
 // handState is what a round knows of its current hand.
 type handState struct {
 	departed [game.MaxSeats]bool
-	resumes  bool // as in ending.Round
+	resumes  bool // a resignation may end this hand without ending the round
 	cause    ending.Cause
 	outcome  *ending.Outcome
 }
@@ -49,7 +49,7 @@ func NewRound(g game.Game, s game.Setup) *Round {
 	return r
 }
 
-// Round starts with the case's hand. The error is that of Setup.
+// Round returns a round that starts with the case's hand. It fails if Case.Setup does.
 func (c *Case) Round(g game.Game) (*Round, error) {
 	s, err := c.Setup(g)
 	if err != nil {
@@ -67,7 +67,7 @@ func (c *Case) Round(g game.Game) (*Round, error) {
 	return r, nil
 }
 
-// Out returns Case.Out for the hand that follows Close.
+// Out lists the seats that have finished or resigned, in the order in which they did so. After Close, it is the next hand's Case.Out.
 func (r *Round) Out() (all []Exit) {
 	for order := 1; order <= r.resignations+1; order++ {
 		for seat, s := range r.seats {
@@ -82,7 +82,7 @@ func (r *Round) Out() (all []Exit) {
 	return all
 }
 
-// Join puts a setup with Players at the first hand of a round, with the seating that the game declares.
+// Join makes s, which must have Players, the setup of a round's first hand. If the game declares open seats, it also assigns chairs.
 func Join(g game.Game, s *game.Setup) {
 	policy := game.TraitsOf(g).Policy
 	s.Hand, s.Endings, s.OpenSeats = 1, true, policy != nil && policy.OpenSeats

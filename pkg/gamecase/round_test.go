@@ -73,7 +73,7 @@ func TestResignationIsFinedOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for r, want := range map[*gamecase.Round]string{r: "[0 -6 0] [1 3 1]", saved: "[0 -6 0] [1 3 2]"} { // a case has no earlier places
+	for r, want := range map[*gamecase.Round]string{r: "[0 -6 0] [1 3 1]", saved: "[0 -6 0] [1 3 2]"} { // a round from a case lacks the previous hand's places
 		h, _ = r.Deal(g)
 		if o, err := r.End(h); !o.Over || fmt.Sprint(o.Totals, o.Places) != want {
 			t.Errorf("the second hand ends with %+v, %v; want %s", o, err, want)

@@ -93,7 +93,7 @@ func (t *Trial) Round(s game.Setup, most int) (hands int, ended bool, err error)
 	return t.playRound(s, most, func(hand int) (style, int) { return styles[hand%len(styles)], t.Rand.IntN(2 * s.Seats) })
 }
 
-// Endings interrupts hands in every way that a table of the game allows: first at once, then after some steps of a second hand.
+// Endings interrupts hands in every way that a table of the game allows, both at the deal and after a few steps of a later hand.
 func (t *Trial) Endings(s game.Setup) error {
 	styles, policy := []style{idle, quitting, deserting}, NewRound(t.Game, s).policy
 	if policy.DrawOffers && s.Seats > 1 {

@@ -102,7 +102,7 @@ func Serve(in io.Reader, out io.Writer, games []game.Game) error {
 	}
 }
 
-// answer reports a panic with its value, which a log would omit: the client is a tool of the game's author.
+// answer handles one request. A panic becomes an error that includes its value: logs omit that, but this client is the author's own tool.
 func answer(games []game.Game, req *request, r *response) (err error) {
 	defer func() {
 		if value := recover(); value != nil {

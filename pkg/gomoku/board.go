@@ -51,7 +51,7 @@ func (b *board) place(p int) {
 	b.placed = append(b.placed, p)
 }
 
-// directions of rows.
+// directions are the steps along a row of stones: horizontal, vertical and the two diagonals.
 var directions = [...][2]int{{1, 0}, {0, 1}, {1, 1}, {1, -1}}
 
 // row is the winning row through the last stone, in order, or nil.

@@ -167,7 +167,7 @@ func TestThink(t *testing.T) {
 	}
 }
 
-// TestAutoIsThink plays a game by auto-play, which plays what a bot would, to a full board or a row.
+// TestAutoIsThink plays a whole game by auto-play, and checks that each move is the one that Think chooses.
 func TestAutoIsThink(t *testing.T) {
 	h := deal(t, "", 0)
 	for i := 0; ; i++ {

@@ -67,7 +67,7 @@ func best(b *board) int {
 	return at
 }
 
-// line is the worth of one more stone on the five points starting at (x, y).
+// line returns the value, for own, of one more stone among the five points from (x, y) in direction d.
 func (b *board) line(x, y int, d [2]int, own stone) int {
 	if !b.inside(x, y) || !b.inside(x+(inRow-1)*d[0], y+(inRow-1)*d[1]) {
 		return 0

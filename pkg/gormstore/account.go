@@ -22,7 +22,7 @@ type account struct {
 	Password  string
 	CreatedMs int64
 	RenamedMs int64 // 0 = never
-	RevokedMs int64 // 0 = never
+	RevokedMs int64 // ID tokens issued until then no longer log in; 0 = none is revoked
 	Banned    bool
 	Owner     int64        // owner of a bot account; 0 = a person
 	Logins    []game.Login `gorm:"serializer:json"`
@@ -226,7 +226,7 @@ func (s *Store) Delete(ctx context.Context, id game.PlayerID, anonymous string) 
 			renamePlayer(tx, a.Player, anonymous),
 			renameInMatches(tx, a.Player, anonymous),
 			forget(tx, a.Player),
-			dropGuest(tx, a.Player), // a node of an earlier release may have registered the account
+			dropGuest(tx, a.Player), // an earlier release may have left the guest's row behind when it registered the account
 			endClips(tx, id),
 		)
 	})

@@ -41,8 +41,8 @@ func (s *Store) Unban(ctx context.Context, player game.PlayerID) error {
 	return s.changeBan(ctx, int64(player), -2, func(tx *gorm.DB) error { return tx.Where("player = ?", int64(player)).Delete(&ban{}).Error })
 }
 
-// changeBan marks the player and the player's bots as changed. mark stands for a settlement's ID, and differs between a ban
-// and its end so that an update in progress does not clear the later one.
+// changeBan runs change, and queues the player and the player's bots for a leaderboard update. mark is stored in place of a
+// settlement's ID. It differs between Ban and Unban, so that a running update for one does not dequeue the other.
 func (s *Store) changeBan(ctx context.Context, player, mark int64, change func(*gorm.DB) error) error {
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := change(tx); err != nil {

@@ -13,7 +13,7 @@ import (
 	"teahouse/pkg/game"
 )
 
-// In chat_reports, a negative value of other is a table's ID or a room's code. Table IDs start far above the codes.
+// maxRoomCode tells room codes from table IDs, which start far above it. The column chat_reports.other stores both negated.
 const maxRoomCode = 1 << 32
 
 // ComplainNearby stores the report of a message at a table or in a room. It returns game.ErrNotFound unless c.Lines has the message.
@@ -136,7 +136,7 @@ func (s *Store) Resolve(ctx context.Context, id, note string, at time.Time) erro
 	if !at.IsZero() {
 		values = map[string]any{"resolved": true, "resolved_ms": at.UnixMilli(), "resolution": note}
 	}
-	var found int64 // MySQL does not count a row that an update leaves unchanged
+	var found int64 // counted separately, because MySQL's affected rows exclude a row that an update leaves unchanged
 	err := s.write(ctx, func(tx *gorm.DB) error {
 		if err := tx.Model(row).Where(key, a, b, c).Count(&found).Error; err != nil {
 			return err

@@ -39,7 +39,7 @@ type checkpointPart struct {
 
 const (
 	partBytes = 1 << 20
-	// A statement ends at statementRows, or with the row that reaches statementBytes.
+	// A statement writes at most statementRows rows, and takes no more once their size has reached statementBytes.
 	statementRows, statementBytes = 256, 1 << 20
 )
 

@@ -200,7 +200,7 @@ func (c *copier) prepareSource(ctx context.Context) error {
 	return err
 }
 
-// prepareTarget marks the target as soon as the first migration has created the bootstrap record's table.
+// prepareTarget migrates the target. It marks it as an unfinished copy as soon as the first migration has created the table for the mark.
 func (c *copier) prepareTarget(ctx context.Context, repeated bool) error {
 	provider, version, err := c.target.migrator(ctx)
 	if err == nil && version == 0 {

@@ -10,7 +10,7 @@ import (
 // A copy marks its source and its target in the bootstrap record. Nodes can read that with the least privileges, and nodes of
 // earlier releases refuse a record that does not name their cluster.
 const (
-	// unfinishedCopy is the target's births.cluster until the copy is complete. births.voters then holds the attempt's ID.
+	// unfinishedCopy is the target's births.cluster until the copy is complete. Meanwhile births.voters holds the attempt's ID.
 	unfinishedCopy = "unfinished-copy"
 	// copiedPrefix starts the source's births.cluster after the copy: copied:ATTEMPT:CLUSTER. The backup unit also checks for it.
 	copiedPrefix = "copied:"
@@ -43,7 +43,7 @@ func targetAttempt(ctx context.Context, db *sql.DB) (attempt string, err error) 
 
 const mysqlNoSuchTable = 1146
 
-// markTarget fails if a node has bootstrapped a cluster in the database meanwhile.
+// markTarget marks a database as an unfinished copy. It fails if a node has bootstrapped a cluster in it meanwhile.
 func markTarget(ctx context.Context, db *sql.DB, attempt string, repeated bool) (err error) {
 	if repeated {
 		_, err = db.ExecContext(ctx, "UPDATE births SET voters = ? WHERE cluster = ?", attempt, unfinishedCopy)

@@ -180,7 +180,7 @@ func (t *tableCopy) keyOf(row []any) string {
 	return strings.Join(parts, " and ")
 }
 
-// rowsDigest does not depend on the order of the rows, in which the databases differ.
+// rowsDigest is a checksum of rows. It ignores their order, which differs between SQLite and MySQL.
 type rowsDigest struct {
 	rows int64
 	sum  [sha256.Size / 8]uint64

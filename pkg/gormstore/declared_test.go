@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The repair would replace a collation that it has overlooked in a migration.
+// The pattern declaration must match every collation that a migration declares, or repairCollations would replace it with the default.
 func TestEveryDeclaredCollationIsRecognized(t *testing.T) {
 	files := newMySQL("").migrations
 	names, err := fs.Glob(files, "*.sql")

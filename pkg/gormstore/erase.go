@@ -17,8 +17,8 @@ import (
 // Doing all of them could exceed the transaction's timeout.
 const eraseAtOnce = 1000
 
-// erasure is a deleted account whose name may remain in hands and messages, up to these keys. When both are
-// math.MinInt64 it is finished, and stays as a tombstone against late writes.
+// erasure tracks the anonymization of a deleted account. Its name may remain in hands up to SettlementID and in messages up to SayKey.
+// When both are math.MinInt64 the erasure is finished, and the row stays as a tombstone against late writes.
 type erasure struct {
 	Player       int64  `gorm:"primaryKey;autoIncrement:false"`
 	Name         string // the placeholder that replaces the name
@@ -77,7 +77,7 @@ func (s *Store) identify(tx *gorm.DB, players ...game.PlayerID) (identities, err
 	return who, err
 }
 
-// anyDeleted is identify for a write that has no purpose once one of its players is deleted.
+// anyDeleted reports whether one of the players' accounts has been deleted. Like identify, it locks the accounts against deletion.
 func (s *Store) anyDeleted(tx *gorm.DB, players ...game.PlayerID) (bool, error) {
 	who, err := s.identify(tx, players...)
 	return len(who.deleted) > 0, err
@@ -96,10 +96,10 @@ func erase(tx *gorm.DB, player int64, anonymous string) error {
 	return err
 }
 
-// reportsAtOnce is how many chat reports one transaction rewrites, per role of the player.
+// reportsAtOnce is how many chat reports by the player, and how many about the player, one transaction rewrites.
 const reportsAtOnce = 100
 
-// renameInReports replaces the name in chat reports by and about the player. No other report contains the name; see Complain.
+// renameInReports replaces the name in chat reports by and about the player. fileReport keeps the name out of all other reports.
 func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
 	name, err := json.Marshal(e.Name)
 	if err != nil {
@@ -126,7 +126,7 @@ func (e *erasure) renameInReports(tx *gorm.DB) (more bool, err error) {
 	return more, nil
 }
 
-// step renames about limit hands and limit messages, and moves the keys past them.
+// step replaces the name in about limit hands and limit messages, and moves the cursors SettlementID and SayKey down past them.
 func (e *erasure) step(tx *gorm.DB, limit int) (more bool, err error) {
 	for _, of := range []struct {
 		numbered

@@ -204,7 +204,7 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 			return out, err
 		}
 	}
-	// The coordinator has forgotten them too, so no late write needs their tombstones.
+	// The coordinator has forgotten these players too, so no late write can arrive, and their finished erasures (tombstones) can go.
 	done := int64(math.MinInt64)
 	if err := db.Where("player IN ? AND settlement_id = ? AND say_key = ?", gone, done, done).Delete(&erasure{}).Error; err != nil {
 		return out, err
@@ -212,7 +212,7 @@ func (s *Store) expireGuests(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, markChanged(db, gone, nil)
 }
 
-// expireDays deletes old daily scores. Day 0 holds the all-time scores and stays.
+// expireDays deletes the players' winnings on days before the cutoff. Day 0 holds the all-time totals and stays.
 func expireDays(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	ids, out, err := page(db, &player{}, e)
 	if err != nil || len(ids) == 0 {
@@ -255,7 +255,7 @@ func (s *Store) expireLogins(db *gorm.DB, e game.Expiry) (game.Expired, error) {
 	return out, nil
 }
 
-// expireTalks deletes both rows of a private conversation that has no messages left. The lobby's row stays.
+// expireTalks deletes old private conversations that have no messages left; each has one row per player. The lobby's row stays.
 func (s *Store) expireTalks(db *gorm.DB, e game.Expiry) (out game.Expired, err error) {
 	before := e.Before.UnixMilli()
 	var times []int64

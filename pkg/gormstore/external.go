@@ -35,14 +35,14 @@ func (s *Store) External(ctx context.Context, l game.ExternalLogin) (game.Accoun
 	return a.value(), accountError("look up", 0, err)
 }
 
-// RegisterExternal implements game.ExternalLogins. The user replaces the guest's anonymous one of the same issuer.
+// RegisterExternal implements game.ExternalLogins. l replaces any anonymous user of the same issuer that was mapped to the guest.
 func (s *Store) RegisterExternal(ctx context.Context, a game.Account, l game.ExternalLogin) error {
 	return accountError("register", a.Player, s.write(ctx, func(tx *gorm.DB) error {
 		var former []externalLogin // read first: deleting an empty range would lock its gap against other registrations
 		if err := tx.Where("player = ? AND issuer = ?", int64(a.Player), l.Issuer).Find(&former).Error; err != nil {
 			return err
 		}
-		for _, row := range former { // rolled back if the player has an account
+		for _, row := range former { // if the player already has an account, register fails and these deletions are rolled back
 			if err := tx.Where("login_key = ?", row.LoginKey).Delete(&externalLogin{}).Error; err != nil {
 				return err
 			}
@@ -69,7 +69,8 @@ func (s *Store) LinkGuest(ctx context.Context, player game.PlayerID, l game.Exte
 	return accountError("link", player, s.write(ctx, func(tx *gorm.DB) error { return linkExternal(tx, player, l) }))
 }
 
-// ExternalGuest returns the guest of a user, or game.ErrNotFound. It sets only Player, Banned and, if that is still stored, Name.
+// ExternalGuest returns the guest that an OIDC user is mapped to, or game.ErrNotFound. It sets only Player, Banned and, if that is
+// still stored, Name.
 func (s *Store) ExternalGuest(ctx context.Context, l game.ExternalLogin) (game.Account, error) {
 	var row externalLogin
 	err := s.read(ctx, func(db *gorm.DB) error {

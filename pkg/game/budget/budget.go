@@ -13,22 +13,22 @@ import (
 // Limits on a game, in encoded bytes.
 const (
 	State  = 256 << 10
-	View   = State    // also one event, and a hand's summary
+	View   = State    // also limits one event, and a hand's summary
 	Prompt = 24 << 10 // one seat's list of legal moves
 	Move   = 16 << 10
-	// Setup is the data of a table and of all its seats together.
+	// Setup limits the setup data of a table and of all its seats together.
 	Setup = 64 << 10
-	// Carry is the value that a hand passes to the next.
+	// Carry limits the value that a hand passes to the next.
 	Carry = 16 << 10
-	// Record is the archive of one hand. It must fit a MEDIUMBLOB and MariaDB's default packet, which have 16 MiB each.
+	// Record limits the archive of one hand. It must fit a MEDIUMBLOB and MariaDB's default packet, which have 16 MiB each.
 	Record = 15 << 20
 )
 
 // Limits on the length of one hand. A step is a move, a timeout or the end of a pause.
 const (
-	// Events counts the game's events, and at least one per step.
+	// Events limits the game's events. A step without events counts as one.
 	Events = 100_000
-	// IdleSteps counts the steps since a player last moved.
+	// IdleSteps limits the consecutive steps in which no player moves.
 	IdleSteps = 5000
 )
 
@@ -37,15 +37,15 @@ const (
 	// envelope is room for what accompanies a game's bytes, such as rules, seats and numbers.
 	envelope = 64 << 10
 
-	// RawPrompt is the payload of a game.Prompt in any encoding.
+	// RawPrompt limits the payload of a game.Prompt in any encoding.
 	RawPrompt = View / 4
-	// RawState is the result of game.Hand.Snapshot. A JSON escape takes up to six bytes for one.
+	// RawState limits the result of game.Hand.Snapshot. JSON escaping can turn one byte of the state into six.
 	RawState = 6*State + envelope
-	// Position is the views and prompts of all seats and the spectators.
+	// Position limits the views and prompts of all seats and the spectators together.
 	Position = (game.MaxSeats+1)*(View+Prompt) + 1<<10
-	// Command is one command in a shard's log, or a worker's reply without escapes.
+	// Command limits one command in a shard's log, or a worker's reply without JSON escapes.
 	Command = Position + State + Move + envelope
-	// Frame is one message to a client: a view with a prompt.
+	// Frame limits one message to a client: a view with a prompt.
 	Frame = View + RawPrompt + envelope
 )
 

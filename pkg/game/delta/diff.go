@@ -97,8 +97,8 @@ func (m *matcher) long(at int) *int32 {
 	return &m.index[hash>>m.shift]
 }
 
-// longest returns the distance and length of the best copy for an offset, and indexes the offset. The distance
-// aligned continues the last long copy, and tail lines up the ends of the two versions.
+// longest returns the distance and length of the best copy for the offset at, and indexes that offset. aligned and tail are candidate
+// distances: the first continues the last long copy, and the second lines up the ends of the old and new bytes.
 func (m *matcher) longest(at, aligned, tail int) (distance, n int) {
 	try := func(d int) {
 		if d <= 0 || d > at || at+n == len(m.all) || m.all[at+n] != m.all[at+n-d] {

@@ -21,8 +21,8 @@ type Round struct {
 	Scoring game.Scoring
 	Seats   []Seat
 	Dealer  int
-	Carried []byte // as in game.Setup
-	Penalty int64  // what a seat pays to each other for giving up a zero-sum hand; 0 = 1
+	Carried []byte // the value that the previous hand has passed on
+	Penalty int64  // what a seat that gives up a zero-sum hand pays to every other seat; default 1
 
 	// Ranking is the places that the rules gave after the previous hand; nil = none.
 	Ranking []int
@@ -35,7 +35,7 @@ type Round struct {
 // Seat is a seat's part in a round.
 type Seat struct {
 	Team  int   // from 1; 0 = none
-	Total int64 // earned in the earlier hands, before the stake
+	Total int64 // points earned in the earlier hands, not yet multiplied by the stake
 
 	// Resigned and Finished say when the player gave up and when the rules finished the seat, on a rising counter; 0 = never. With
 	// equal numbers, the finish came first.
@@ -56,12 +56,12 @@ type Cause struct {
 // Outcome is all that follows from the end of a hand.
 type Outcome struct {
 	game.Ending
-	Result game.Result // with the table's scores if the hand is Cut, and with the rules' conclusion
-	Earned []int64     // by seat, before the stake; nil if the hand does not count
+	Result game.Result // includes the rules' Carry and EndsRound; if the hand is Cut, the table has supplied its scores
+	Earned []int64     // points by seat, not yet multiplied by the stake; nil if the hand does not count
 	Cut    bool        // the hand was cut short: it has no result of its own, or its result would penalize a resignation twice
 
 	Carried []byte // the value that is passed to the next hand
-	Reused  bool   // after a draw or forfeit, Carried is by default the value from this deal, which players may have seen
+	Reused  bool   // the rules chose no new Carried after a draw or forfeit, so the next hand gets a value that players may have seen
 
 	Over     bool // the round ends, whatever its limit on hands
 	Conceded bool // the round ends because players have given it up

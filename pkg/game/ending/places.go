@@ -44,7 +44,7 @@ func (r Round) placesAfter(o *Outcome) []int {
 	return r.Places()
 }
 
-// standing orders the seats of a round: by their levels, and then by their own results.
+// standing is the sort key for a seat's place in a round: level decides, and the seat's own results break ties.
 type standing struct {
 	own                mean
 	level              level

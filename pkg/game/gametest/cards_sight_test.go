@@ -46,7 +46,7 @@ func (h *cardHand) View(seat int) []byte {
 	return encode(v)
 }
 
-// Think plays the middle card, and claims.
+// Think plays the middle card of its hand, and claims a card whenever it may.
 func (cards) Think(_, view, prompt []byte, _ game.Strength) ([]byte, error) {
 	var v cardView
 	if err := json.Unmarshal(view, &v); err != nil {

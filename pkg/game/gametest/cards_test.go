@@ -63,7 +63,7 @@ type cardState struct {
 	Rules  json.RawMessage `json:"rules"`
 	Deck   []int           `json:"deck"`
 	Dealer int             `json:"dealer"`
-	Acts   [][2]int        `json:"acts"` // seat and move; seat -1 = release
+	Acts   [][2]int        `json:"acts"` // seat and move; seat -1 = a call of Release
 }
 
 func (g cards) Deal(s game.Setup) (game.Hand, error) {

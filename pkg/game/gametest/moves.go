@@ -62,7 +62,7 @@ func checkAnswers(s *suite) error {
 	})
 }
 
-// describes reports whether a prompt is of this kind. A JSON game has one kind for its public and secret prompts.
+// describes reports whether l, an entry of Game.Limits, matches a prompt. In a JSON game one entry covers public and secret prompts.
 func (s *suite) describes(l game.Limit, p game.Prompt) bool {
 	return l.Limit == p.Limit && (l.Secret == p.Secret || game.TraitsOf(s.g).JSON)
 }

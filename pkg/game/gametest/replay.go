@@ -20,7 +20,7 @@ import (
 // resumedSteps is how many steps are replayed from each recorded snapshot. From the first one, the whole hand is replayed.
 const resumedSteps = 4
 
-// errFieldLost is a difference that no new version makes compatible.
+// errFieldLost marks a change that breaks running tables even if the game's version is raised.
 var errFieldLost = errors.New("the field is missing or has another type")
 
 // Replay checks that g plays the hands that Record wrote to dir as their versions did, both from the deal and from their

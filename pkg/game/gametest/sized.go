@@ -18,7 +18,7 @@ func (g sized) Seats() int { return g.seats }
 func (g sized) Traits() game.Traits {
 	t := game.TraitsOf(g.Game)
 	t.MinSeats = g.seats
-	if t.Policy != nil { // a smaller table ignores the seats that it lacks
+	if t.Policy != nil { // remove from the teams the seats that this table size lacks
 		policy := *t.Policy
 		policy.Teams = nil
 		for _, team := range t.Policy.Teams {

@@ -147,7 +147,7 @@ func results(change func(r *game.Result)) offender {
 	})
 }
 
-// deafFollower misses claims.
+// deafFollower never updates the scores in its view.
 type deafFollower struct{ *cardFollower }
 
 func (f deafFollower) Told(event []byte) error {

@@ -169,12 +169,12 @@ type Twins struct {
 	Steps [][2][]Act
 }
 
-// checkSecrets compares twins for their viewers.
+// checkSecrets checks that the Viewers of each Twins cannot tell its two hands apart.
 func checkSecrets(s *suite) error {
 	return s.twins(7, func(t *Twins) []int { return t.Viewers })
 }
 
-// checkPublic compares twins for the public, which must not learn what any one seat may not know.
+// checkPublic checks that spectators cannot tell the two hands of a Twins apart: what is hidden from any seat is hidden from them too.
 func checkPublic(s *suite) error {
 	err := s.each(iterations(8, 200), func(n int) error {
 		return s.play(n, 8, func(w *walk) error {

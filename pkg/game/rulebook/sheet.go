@@ -30,7 +30,7 @@ type Group struct {
 type Line struct {
 	Option  game.Option
 	Value   json.RawMessage
-	Default json.RawMessage // given the other options' values
+	Default json.RawMessage // the option's default, which may depend on the other options' values
 	Idle    bool            // the option has no effect, given the other options' values
 }
 

@@ -16,5 +16,5 @@ func (t *Task) StateDelta(state []byte) []byte { return diff(t.request.State, st
 
 // NextState is the inverse of Task.StateDelta, for a task of the hand's current revision.
 func (h *Hand) NextState(changes []byte) ([]byte, error) {
-	return delta.Patch(h.state, changes, budget.State+1+budget.Carry) // see withCarry
+	return delta.Patch(h.state, changes, budget.State+1+budget.Carry) // a hand's last state may include a newline and the carried value
 }

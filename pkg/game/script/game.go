@@ -32,7 +32,7 @@ type Game struct {
 	worker      Worker // nil in a Game from Decode, such as the copy that a table keeps
 }
 
-// New returns the game of a worker's current description, or says what is wrong with that.
+// New returns the game that a worker currently describes, or an error if the description is invalid.
 func New(w Worker) (*Game, error) {
 	g, err := build(*w.Describe())
 	if err != nil {
@@ -183,7 +183,8 @@ func (g *Game) OldEncoded() []byte {
 	return encoded
 }
 
-// EncodedWithoutRounds is Encoded for a table at cluster level 11, where a replica may drop the newer keys and store other bytes.
+// EncodedWithoutRounds is Encoded without the keys that cluster level 12 adds. A table at level 11 stores this form, because a replica
+// of an older release would drop those keys and so hold different bytes.
 func (g *Game) EncodedWithoutRounds() []byte {
 	d := g.description
 	d.Carries, d.EndsRound, d.OpenSeats, d.DrawOffers, d.PerfectInformation = false, false, false, false, false

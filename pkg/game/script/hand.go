@@ -45,14 +45,14 @@ type Action struct {
 	Seat int // the acting seat; unused for operations on the whole table, such as Setup, Expire and Conclude
 }
 
-// pending is an action that waits for a position.
+// pending is an action whose resulting position a worker has yet to compute.
 type pending struct {
 	Action
 	late  turns.Seats // for a Timeout: all seats that timed out, of which Seat is the lowest
 	early bool        // for a Timeout: auto-play has caused it before the deadline
 }
 
-// pendingOps numbers the pending actions in snapshots.
+// pendingOps lists the operations that can be pending. A snapshot stores each as its index here.
 var pendingOps = []Op{Setup, Timeout, Resign, Expire, Conclude}
 
 var errNoRules = errors.New("script: only a worker can run the rules")
@@ -80,13 +80,13 @@ func (h *Hand) resize(seats int) error {
 	return nil
 }
 
-// Think fails: a bot's move is a Task.
+// Think always fails: a worker computes a bot's move, through a Task with the operation Bot.
 func (g *Game) Think(_, _, _ []byte, _ game.Strength) ([]byte, error) { return nil, errNoRules }
 
 // Revision returns a number that rises with each installed position, and each time that Conclude has to ask the script.
 func (h *Hand) Revision() uint32 { return h.revision }
 
-// Pending returns the oldest action that waits for a position.
+// Pending returns the oldest action whose resulting position has not been installed yet.
 func (h *Hand) Pending() (a Action, ok bool) {
 	if len(h.pending) == 0 {
 		return a, false
@@ -149,7 +149,7 @@ func (h *Hand) find(a Action) pending {
 	return pending{Action: a}
 }
 
-// Move fails: see Task and Install.
+// Move always fails, because a Hand runs no rules. To make a move, run a Task and pass its result to Install.
 func (h *Hand) Move(int, []byte) (game.Step, error) { return game.Step{}, errNoRules }
 
 // Timeout is Timeouts for one seat.
@@ -158,7 +158,7 @@ func (h *Hand) Timeout(seat int) (game.Step, error) { return h.Timeouts([]int{se
 // Timeouts implements game.Forfeiter. It closes the seats' prompts and leaves their answers pending.
 func (h *Hand) Timeouts(seats []int) (game.Step, error) { return h.timeouts(seats, false) }
 
-// Auto is Timeout before the deadline.
+// Auto answers for a seat on auto-play. It acts like Timeout, but is called before the deadline.
 func (h *Hand) Auto(seat int) (game.Step, error) {
 	return h.timeouts([]int{seat}, h.lineup.Players != nil)
 }
@@ -199,7 +199,7 @@ func (h *Hand) Resign(seat int) (game.Step, error) {
 	return game.Step{}, nil
 }
 
-// Hold is 0: a pause is a phase.
+// Hold always returns 0, because a scripted game expresses a pause as a phase.
 func (h *Hand) Hold() time.Duration { return h.turn.Hold() }
 
 // Release fails, because there is no hold.

@@ -52,7 +52,7 @@ func (w release) Call(_ context.Context, r *Request) (*Reply, error) {
 	return reply, nil
 }
 
-// storedBy returns a hand that has been through a snapshot.
+// storedBy returns a hand that the script release w has set up, restored from its snapshot.
 func storedBy(t *testing.T, w release, keepRelease bool) *Hand {
 	g, _ := New(w)
 	dealt, _ := g.Deal(game.Setup{Rules: []byte(`{}`)})

@@ -106,8 +106,8 @@ func (h *Hand) installConclusion(encoded, carry []byte) error {
 	return nil
 }
 
-// conclude calls carry and roundOver for a frame with scores. The table's description decides what counts, because the table's
-// policy follows from it.
+// conclude calls the script's carry and roundOver functions for a frame with scores. It uses only the answers that the table's stored
+// description declares, even if the script now has more, because the table's policy was derived from that description.
 func (r *run) conclude(f *turns.Frame) error {
 	d := r.description
 	if asks := d.Carries || d.EndsRound; !asks || d.AfterHand {

@@ -42,13 +42,13 @@ type Supervised interface {
 
 var (
 	// ErrUnavailable means that the request is not at fault: no process is ready, or none plays the request's version.
-	// It never counts against the table.
+	// It never counts toward the failures that void a table.
 	ErrUnavailable = errors.New("no worker is available")
 	// ErrFailed means an exception in the rules, an exceeded limit, a malformed reply, or a process that exited on
-	// every attempt. It counts against the table.
+	// every attempt. It counts against the table, which is voided after several failures in a row.
 	ErrFailed = errors.New("the script failed")
-	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count against the table if a player caused
-	// it with a move that the prompt did not list.
+	// ErrException is the kind of ErrFailed that leaves the process usable. It does not count toward the failures that void a table if a
+	// player caused it with a move that the prompt did not list.
 	ErrException = fmt.Errorf("%w with an exception", ErrFailed)
 )
 
@@ -58,7 +58,7 @@ type Description struct {
 	Name         string   `json:"name"`
 	MinSeats     int      `json:"min_seats,omitempty"`
 	MaxSeats     int      `json:"max_seats,omitempty"`
-	Version      uint32   `json:"version,omitempty"` // 0 = 1
+	Version      uint32   `json:"version,omitempty"` // version of the rules; default 1
 	Scoring      string   `json:"scoring,omitempty"`
 	LimitMS      int64    `json:"limit_ms,omitempty"`
 	ReserveMS    int64    `json:"reserve_ms,omitempty"`
@@ -69,9 +69,10 @@ type Description struct {
 	Timeout      bool     `json:"timeout,omitempty"`
 	Resign       bool     `json:"resign,omitempty"`
 
-	// Checks says that the worker answers the check request. A table does not keep it.
+	// Checks says that the worker supports the operation "check", which Hand.Check needs. A table does not store this field.
 	Checks bool `json:"check,omitempty"`
-	// BotStrength names typed.Game.BotStrength. A table keeps it in its policy instead, because release 0.6.0 would drop the key.
+	// BotStrength is typed.Game.BotStrength as a name. A table stores it in its policy and not in its copy of the description, from
+	// which release 0.6.0 would drop the key.
 	BotStrength string `json:"bot_strength,omitempty"`
 
 	Declaration
@@ -97,7 +98,7 @@ type Declaration struct {
 	Validates    bool    `json:"validate,omitempty"`
 	BotTimeout   bool    `json:"bot_timeout,omitempty"` // as game.Traits.NoTimeout, for a script that has a timeout function
 
-	// A table keeps these from cluster level 12 on.
+	// A table stores the following fields in its copy of the description from cluster level 12 on.
 	Carries            bool `json:"carries,omitempty"`
 	EndsRound          bool `json:"ends_round,omitempty"`
 	OpenSeats          bool `json:"open_seats,omitempty"`
@@ -131,7 +132,7 @@ const (
 	Expire   Op = "expire"
 	Validate Op = "validate"
 	check    Op = "check"    // returns the position of a state, unchanged
-	Conclude Op = "conclude" // an action of its own, or part of the task that ends a hand
+	Conclude Op = "conclude" // asks what a finished hand means for the round; sent separately, or within the task that ends the hand
 )
 
 // Request is one call. Its raw values are valid JSON without a newline, or nil where Op has no such key. The Worker
@@ -139,12 +140,12 @@ const (
 type Request struct {
 	Table string `json:"-"` // names the table in log messages
 	Build string `json:"-"` // the Build of the table's description; a Worker without that build uses its current one
-	Trial bool   `json:"-"` // a test run: no player waits for it, and its failure does not count against a table
+	Trial bool   `json:"-"` // a test run: no player waits for it, and its failure does not count toward voiding a table
 
 	Op      Op              `json:"op"`
 	Seats   int             `json:"seats"`
 	Dealer  int             `json:"dealer"`
-	Version uint32          `json:"version"` // from 1
+	Version uint32          `json:"version"` // version of the rules, from 1
 	Options json.RawMessage `json:"options"`
 	Seed    string          `json:"seed"` // hex
 	Seat    int             `json:"seat"`
@@ -153,31 +154,32 @@ type Request struct {
 	View    json.RawMessage `json:"view,omitempty"`
 	Moves   json.RawMessage `json:"moves,omitempty"` // an array
 
-	Players   json.RawMessage `json:"players,omitempty"` // an array; never for Bot
-	Data      json.RawMessage `json:"data,omitempty"`    // never for Bot
-	Late      json.RawMessage `json:"late,omitempty"`    // an array of seats
+	Players   json.RawMessage `json:"players,omitempty"` // an array; omitted if Op is Bot
+	Data      json.RawMessage `json:"data,omitempty"`    // the table's setup data; omitted if Op is Bot
+	Late      json.RawMessage `json:"late,omitempty"`    // an array of the seats that have timed out together
 	Untimed   bool            `json:"untimed,omitempty"`
 	ElapsedMS int64           `json:"elapsed_ms,omitempty"`
 
 	Hand      int             `json:"hand,omitempty"`
 	Totals    json.RawMessage `json:"totals,omitempty"`  // an array
-	Carried   json.RawMessage `json:"carried,omitempty"` // never for Bot
+	Carried   json.RawMessage `json:"carried,omitempty"` // the value that the previous hand has passed on; omitted if Op is Bot
 	OpenSeats bool            `json:"open_seats,omitempty"`
 	CutShort  bool            `json:"cut_short,omitempty"` // when a hand is concluded: its state has no result
 	Ending    json.RawMessage `json:"ending,omitempty"`    // a game.Ending, if Conclude is an action of its own
 
-	endings bool // as in game.Setup
+	endings bool // the table was created at cluster level 13 or later; see game.Setup.Endings
 }
 
-// Reply is a position, or for Move a rejection, for Timeout a forfeit, or for Bot a move. For Validate it is a rejection or empty.
+// Reply is a worker's answer, usually a position. Move may give a rejection instead, and Timeout a forfeit. Bot gives a move, Validate
+// a rejection or nothing, and Conclude the last three fields.
 type Reply struct {
 	Position
 	Reject   *string         `json:"reject"`
 	Move     json.RawMessage `json:"move"`
 	Forfeit  bool            `json:"forfeit"`
-	Warnings []string        `json:"warnings"` // as in Description
+	Warnings []string        `json:"warnings"` // likely mistakes in the script, for its author
 
-	// These conclude a hand.
+	// The reply to Conclude: what the finished hand means for the round.
 	Carry     json.RawMessage `json:"carry"`
 	EndsRound bool            `json:"ends_round"`
 	Places    []int64         `json:"places"`

@@ -31,7 +31,7 @@ var ErrMoveFailed = game.Errorf(wirepb.Code_INTERNAL, "the game's script failed 
 
 // Task is an action together with the position that it starts from. It stays valid while its hand changes.
 type Task struct {
-	OldLimits bool          // as in game.Setup
+	OldLimits bool          // apply the size limits of release 0.3.0, as below cluster level 11
 	Elapsed   time.Duration // for Move and Bot: the time since the seat's prompt opened
 	// Rand makes Run reproducible, for tests. A node leaves it nil, so that no player can predict the seeds.
 	Rand *mathrand.Rand
@@ -56,11 +56,11 @@ type run struct {
 
 // Result is what a Task has computed, for Hand.Install.
 type Result struct {
-	Delta, State []byte // the last State of a hand includes the carried value; for Conclude, see answerEnding
+	Delta, State []byte // a hand's last State includes the carried value; for Conclude they are a verdict and the carried value
 	Move         []byte // the move that was made, such as the one that a bot chose
 }
 
-// Task returns the work for an action. move is a player's, for Move. Bot chooses a move and makes it.
+// Task returns the work for an action. move is the player's move if a.Op is Move. If it is Bot, the task chooses a move and makes it.
 func (h *Hand) Task(table string, a Action, move []byte) *Task {
 	d, seats := &h.g.description, len(h.prompts)
 	if h.players == nil {
@@ -129,7 +129,7 @@ func (t *Task) Run(ctx context.Context, w Worker) (Result, error) {
 	return Result{Delta: diff(t.raw, encodeFrame(&f, len(t.raw))), State: withCarry(r.request.State, f.Carry), Move: move}, nil
 }
 
-// downgrade removes from a frame what a table of release 0.3.0 does not know, unless the game depends on it.
+// downgrade removes from a frame what a table of release 0.3.0 does not know. It fails if the frame has a phase or a secret prompt.
 func downgrade(f *turns.Frame) error {
 	if f.Phase != (turns.Phase{}) || slices.ContainsFunc(f.Seats, func(s turns.Seat) bool { return s.Secret }) {
 		return errors.New("phases and secret prompts are not available")

@@ -48,7 +48,7 @@ func (g *Game) Checks() bool { return g.worker != nil && g.worker.Describe().Che
 // ErrFailed. Errors contain no values from the game's state.
 type Trial func(ctx context.Context, w Worker, tryMove bool) error
 
-// Check returns the trial of the current position, which stays valid while the hand changes. h may be nil.
+// Check returns a Trial of the current position. Later changes to the hand do not affect it. h may be nil.
 func (h *Hand) Check(table string) Trial {
 	if h == nil || h.raw == nil || h.turn.Frame.Scores != nil {
 		return func(context.Context, Worker, bool) error { return nil }
@@ -124,8 +124,8 @@ func varies(field string) error {
 	return fmt.Errorf("%w: its field %.64q varies", ErrViewVaries, field)
 }
 
-// judgeChange classifies views with a changed field. They fail the trial, unless all changes are differences in order or differences
-// between two processes of the script.
+// judgeChange returns the trial's error when a field of the recomputed views differs from the stored one. That fails the trial, unless
+// every changed field differs only in order, or also differs between two processes of the same script.
 func (r *run) judgeChange(now views, field string) error {
 	stored := viewsOf(&r.frame)
 	now = now.orderedLike(stored)
@@ -159,8 +159,8 @@ func (r *run) processFields() []string {
 	return viewsOf(&first).differing(viewsOf(&second))
 }
 
-// checkMoves checks that a seat can still move. Its table offers only the stored list, whatever the script lists now.
-// The release that wrote the position never fails this check: its list may vary, and no rollback could satisfy the check.
+// checkMoves checks that the script still accepts one of a seat's stored moves, since the table offers only those. If the same release
+// wrote the position, a failure is only ErrInconclusive: the script's list may vary, and rolling back could not help.
 func (r *run) checkMoves(now *turns.Frame, seat int, always bool) error {
 	stored := r.frame.Seats[seat].Moves
 	sameList := sameMoves(stored, now.Seats[seat].Moves)
@@ -213,5 +213,5 @@ func (r *run) tryMoves(seat int, list []byte) error {
 			return err
 		}
 	}
-	return try(moves[0], turns.MaxLimit) // the rules may reject only moves that come too early
+	return try(moves[0], turns.MaxLimit) // try again with a long thinking time, in case the moves were rejected for coming too early
 }

@@ -108,8 +108,8 @@ func decoded(text []byte) (value any) {
 	return value
 }
 
-// unordered returns a text that does not depend on the order of a value's members, items and characters. Characters count because
-// a string may be a joined set.
+// unordered returns a text that does not depend on the order of a value's members, items and characters. Characters are sorted too,
+// because a script may build a string by joining the items of an unordered set.
 func unordered(value any) string {
 	var parts []string
 	switch v := value.(type) {

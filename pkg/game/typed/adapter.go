@@ -116,7 +116,7 @@ func (g *adapter) Validate(s game.Setup) (err error) {
 	return g.validate(h.table(0))
 }
 
-// fits checks the table of a hand.
+// fits checks that the game supports a hand's number of seats, dealer and rules version.
 func (g *adapter) fits(seats, dealer int, version uint32) error {
 	switch {
 	case seats < g.minSeats || seats > g.maxSeats:

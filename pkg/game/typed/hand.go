@@ -26,8 +26,8 @@ type hand struct {
 	elapsed time.Duration // thinking time that Elapsed has set for the next Move
 }
 
-// table returns the arguments for a call of the rules in the next step. Each call has a random source of its own, so
-// none is saved, and a rejected move draws nothing from later steps.
+// table returns the Table argument for a call of the rules in the next step. Each call gets a random source derived from the seed, so
+// snapshots hold no generator state, and a rejected move does not change later random numbers.
 func (h *hand) table(call uint32) Table {
 	t := Table{
 		Seats: len(h.Serials), Dealer: h.Dealer, Version: h.Version, rules: h.Rules, Data: bytes.Clone(h.Data), Untimed: h.Untimed,
@@ -105,7 +105,7 @@ func (h *hand) advance(state json.RawMessage, forfeits turns.Forfeits, answered 
 	return h.adopt(state, h.referee().Settle(f, forfeits), answered, expired)
 }
 
-// adopt is advance with the state's settled frame. After an error the hand is unchanged.
+// adopt makes state the hand's current state. f is its frame, with forfeits applied. After an error the hand is unchanged.
 func (h *hand) adopt(state json.RawMessage, f turns.Frame, answered turns.Seats, expired bool) (game.Step, error) {
 	next := &hand{g: h.g, saved: h.saved, prompts: slices.Clone(h.prompts)}
 	next.State, next.Hand, next.Asked = state, h.Clone(), slices.Clone(h.Asked)

@@ -47,7 +47,7 @@ func (f functions[S, M, V]) compare(stored, computed json.RawMessage) turns.Diff
 		return turns.Difference{}
 	}
 	d := turns.Compare(stored, computed)
-	// Only the decoder can tell a missing field that was zero from one that is omitted.
+	// Compare ignores a missing field whose stored value was zero, since omitempty may drop it. A strict decode shows whether S has lost it.
 	strict := json.NewDecoder(bytes.NewReader(stored))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(new(S)); err != nil {
@@ -57,7 +57,7 @@ func (f functions[S, M, V]) compare(stored, computed json.RawMessage) turns.Diff
 		}
 		d.Lost = cmp.Or(d.Lost, strings.Trim(name, `"`))
 	}
-	if reflect.TypeFor[S]().Kind() != reflect.Struct { // the keys of a map may be secret
+	if reflect.TypeFor[S]().Kind() != reflect.Struct { // name no keys: those of a map may be secret
 		for _, name := range []*string{&d.Lost, &d.Gained, &d.Changed} {
 			if *name != "" {
 				*name = turns.Whole

@@ -99,7 +99,8 @@ type Game[S, M, V any] struct {
 	// Carry is Outcome.Carry for a game without AfterHand. It is called only when Result has ended a hand; otherwise the earlier
 	// value stays.
 	Carry func(t Table, s *S) any
-	// RoundOver is Outcome.RoundOver for a game without AfterHand, and makes Hands a limit too. After a forfeit or a draw, s has no result.
+	// RoundOver reports whether this hand is the round's last, in a game without AfterHand. With it, Hands is only an upper limit. After
+	// a forfeit or a draw, s has no result.
 	RoundOver func(t Table, s *S) bool
 	// Finished reports whether a seat has no part in the rest of the round, so that its player may leave. All seats learn it, and it
 	// must stay true in later hands. At an open table the player loses the chair instead.
@@ -124,7 +125,7 @@ type Prompt struct {
 }
 
 // Phase is a period with a fixed deadline, which moves do not extend. Its time starts when Key changes, and again after Expire.
-// Both give every active seat a new prompt, but see KeepPrompts. A phase without an active seat is a pause.
+// Both give every active seat a new prompt, except for a change of Key with KeepPrompts. A phase without an active seat is a pause.
 type Phase struct {
 	Key   string // such as "day 2"; up to 64 bytes, and never sent to a client
 	Limit time.Duration
@@ -171,7 +172,7 @@ type Table struct {
 	noIncrement *bool // nil outside Move
 }
 
-// NoIncrement, called in Move, makes the move earn no time, as suits an offer. Elsewhere it has no effect.
+// NoIncrement, called in Move, keeps the move from adding time to the seat's clock, as for a mere offer. Elsewhere it has no effect.
 func (t Table) NoIncrement() {
 	if t.noIncrement != nil {
 		*t.noIncrement = true

@@ -38,7 +38,7 @@ type Frame struct {
 	CutShort    bool // forfeits have ended the hand, so the rules have no result for its state
 	Conclusion
 
-	Release uint64 // as in script.Position
+	Release uint64 // checksum of the files of the script that computed the frame; 0 = unknown
 }
 
 // Seat is one seat's part of a frame. An inactive seat has only a view.
@@ -117,8 +117,8 @@ func (f *Frame) unchanged(before *Frame) (seats Seats) {
 	return seats
 }
 
-// Events returns the views that differ from those of before, which is empty at the deal. A seat whose view is the same
-// does not learn that anything has happened, unless spectators do.
+// Events returns at most one event, with the views that have changed since the frame before, which is empty at the deal. A seat whose
+// view is unchanged receives nothing, unless the spectators' view has changed.
 func (f *Frame) Events(before *Frame) []game.Event {
 	e := game.Event{Seats: make([][]byte, len(f.Seats))}
 	if !bytes.Equal(f.Public, before.Public) {

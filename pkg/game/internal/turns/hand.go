@@ -77,7 +77,7 @@ func (h *Hand) Prompt(seat int) game.Prompt {
 	return p
 }
 
-// Prompted returns an error unless there are seats, and each has an open prompt.
+// Prompted returns an error if seats is empty, or if one of them has no open prompt.
 func (h *Hand) Prompted(seats ...int) error {
 	if len(seats) == 0 {
 		return game.Errorf(wirepb.Code_PROMPT_GONE, "no seat is named")
@@ -101,7 +101,7 @@ func (h *Hand) Phase() game.Phase {
 	return game.Phase{Serial: h.Phases, Limit: h.Frame.Phase.Limit}
 }
 
-// Hold is 0: a pause is a phase.
+// Hold always returns 0, because typed and scripted games express a pause as a phase.
 func (h *Hand) Hold() time.Duration { return 0 }
 
 // Release fails, because there is no hold.

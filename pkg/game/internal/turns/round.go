@@ -11,13 +11,13 @@ import (
 	"teahouse/pkg/utf8json"
 )
 
-// Round is what a hand knows of its round. It is zero at a table from below cluster level 12.
+// Round is what a hand knows of its round. It is zero at a table that was created below cluster level 12.
 type Round struct {
 	Number    int             `json:"hand,omitempty"`
 	Totals    []int64         `json:"totals,omitempty"` // by seat, before the hand; nil = all 0
 	Carried   json.RawMessage `json:"carried,omitempty"`
 	OpenSeats bool            `json:"open_seats,omitempty"`
-	Endings   bool            `json:"endings,omitempty"` // as in game.Setup
+	Endings   bool            `json:"endings,omitempty"` // the table was created at cluster level 13 or later; see game.Setup.Endings
 }
 
 func newRound(s game.Setup, seats int) (Round, error) {
@@ -59,7 +59,8 @@ type Conclusion struct {
 	EndsRound bool
 }
 
-// Conclude completes a settled frame that has scores. ask gets the totals including them. If the frame is CutShort, its carry is ignored.
+// Conclude sets the Conclusion of a frame from Settle that has scores. It calls ask with the round's totals, including those scores. If
+// the frame is CutShort, the previous carried value stays, whatever ask returns.
 func (r Referee) Conclude(f *Frame, ask func(totals []int64) (Conclusion, error)) error {
 	if f.Scores == nil || !r.Lineup.Remembers() {
 		return nil
@@ -103,7 +104,8 @@ func CheckCarry(carry []byte) error {
 // Finished implements game.Finisher.
 func (h *Hand) Finished(seat int) bool { return seat >= 0 && h.Frame.Finished.Has(seat) }
 
-// FinishedInFrame is Finished. It runs no rules, so the node's guard calls it without a time limit after every step.
+// FinishedInFrame equals Finished. Its presence tells the node that the answer runs no game code, so the call after every step needs
+// no time limit.
 func (h *Hand) FinishedInFrame(seat int) bool { return h.Finished(seat) }
 
 // Clone returns a hand that Advance can change without affecting h.

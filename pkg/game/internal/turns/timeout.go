@@ -22,19 +22,19 @@ type Forfeits struct {
 	Exempt   Seats `json:"exempt,omitempty"`   // seats that had finished before the first forfeit, and so gain nothing from one
 }
 
-// AfterMove returns the record after a seat's move.
+// AfterMove returns f as it is after a seat's move, which lets auto-play spare that seat again.
 func (f Forfeits) AfterMove(seat int) Forfeits {
 	f.Spared &^= SeatsOf(seat)
 	return f.Later()
 }
 
-// Later returns the record after any step without a forfeit.
+// Later returns f as it is after a step in which no seat has forfeited.
 func (f Forfeits) Later() Forfeits {
 	f.Last = 0
 	return f
 }
 
-// AfterResigning returns the record after the rules have been told of a seat's resignation.
+// AfterResigning returns f as it is after the rules have been told of a seat's resignation.
 func (f Forfeits) AfterResigning(seat int) Forfeits {
 	f.Resigned |= SeatsOf(seat)
 	return f.Later()
@@ -56,8 +56,8 @@ type Referee struct {
 // there are no places, so the referee must neither end the hand early nor change its scores.
 func (r Referee) defers() bool { return r.Lineup.Endings && r.Lineup.OpenSeats && r.ResignFunc }
 
-// losesOnTime reports whether a seat forfeits at the deadline of a prompt without terms. If the table has given no rule, that is so
-// in a game that declares a chess clock and no timeout function.
+// losesOnTime reports whether a seat forfeits at the deadline of an ordinary prompt, one with zero Terms. Lineup.Late decides. If that
+// is empty, the seat forfeits in a game that declares a chess clock and no timeout function.
 func (r Referee) losesOnTime() bool {
 	if r.Lineup.Late != "" {
 		return r.Lineup.Late == game.LateForfeit
@@ -69,7 +69,7 @@ func (r Referee) losesOnTime() bool {
 // order of seats decides nothing. timeout may return ErrForfeit. resign is nil if the game has no such function.
 //
 // early is set for auto-play, which acts before the deadline. A seat that would forfeit, or lose the hand by the timeout
-// function, is then spared once; see Spares.
+// function, is then spared once: it stays in the hand and is recorded in Forfeits.Spared.
 func (r Referee) Timeouts(f Frame, late []int, early bool, timeout, resign Call) (Frame, error) {
 	forfeits, open := f.Forfeits, SeatsOf(late...)
 	declared := r.Lineup.Players != nil
@@ -117,7 +117,7 @@ func (r Referee) Timeouts(f Frame, late []int, early bool, timeout, resign Call)
 	return r.Settle(f, forfeits), nil
 }
 
-// Spares reports whether Timeouts has spared a seat in the step from before. The caller must then keep the earlier state.
+// Spares reports whether Timeouts has waived a seat's forfeit between the frames before and f. The caller must then keep the earlier state.
 func (f *Frame) Spares(before *Frame) bool { return f.Spared&^before.Spared != 0 }
 
 // loses reports whether there is a result, and it has another seat ahead of this one.
@@ -134,15 +134,15 @@ func (r Referee) all() Seats { return 1<<len(r.Lineup.Players) - 1 }
 // beaten returns the seats of the teams that have no seat left.
 func (r Referee) beaten(out Seats) Seats { return r.all() &^ r.Lineup.teammates(r.all()&^out) }
 
-// decided reports whether forfeits have left no contest. Below cluster level 11 the first forfeit ends the hand.
+// decided reports whether the forfeits of the seats in out have eliminated all teams, or all but one of several.
 func (r Referee) decided(out Seats) bool {
 	left := r.all() &^ r.beaten(out)
 	return left == 0 || left != r.all() && r.Lineup.teammates(left&-left) == left
 }
 
 // Settle applies the forfeits so far to a frame that the rules have returned. Seats that are out get no prompts and are
-// placed last. The hand ends early if no opponents are left, or if it cannot continue without those seats. See defers for an
-// exception.
+// placed last. The hand ends early if no opponents are left, or if it cannot continue without those seats. Where the game's resign
+// function handles forfeits (see defers), the rules' scores stand, and the hand ends early only if it cannot continue.
 func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	if !r.Lineup.Remembers() {
 		f.Finished, f.NoIncrement = 0, false
@@ -177,7 +177,7 @@ func (r Referee) Settle(f Frame, forfeits Forfeits) Frame {
 	return f
 }
 
-// end ends the hand against the seats in lost.
+// end cuts the hand short, and scores it as a forfeit by the seats in lost.
 func (r Referee) end(f *Frame, lost Seats) {
 	marks := make([]bool, len(f.Seats))
 	for seat, s := range f.Seats {

@@ -50,7 +50,8 @@ func Run(t *testing.T, g game.Game, examples ...any) {
 	}
 }
 
-// lacksMove reports whether an error comes from a prompt that neither a list nor a bot answers. gametest keeps only its text.
+// lacksMove reports whether an error comes from a prompt with neither listed moves nor a bot. It matches the error's text, because
+// gametest does not preserve the error value.
 func lacksMove(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "no bot for this prompt")
 }
@@ -58,7 +59,7 @@ func lacksMove(err error) bool {
 // Data is setup data for the hands of a test. Its values are encoded as JSON, and nil means none.
 type Data struct {
 	Table any
-	Seats []any // given to the seats in turn
+	Seats []any // by seat; the list repeats if there are more seats
 }
 
 // config describes a typed game to gametest.
