@@ -13,7 +13,7 @@ import (
 
 func TestForgotten(t *testing.T) { testForgotten(t, sqliteDSN(t)) }
 
-// testForgotten covers what the database keeps for the coordinator.
+// testForgotten covers the revocations and guests that the database stores so that the coordinator can forget them.
 func testForgotten(t *testing.T, dsn string) {
 	s := open(t, dsn)
 	must(t, s.Migrate(t.Context()))

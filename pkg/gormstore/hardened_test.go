@@ -182,7 +182,7 @@ func testTLS(t *testing.T, server *daemon.MySQL) {
 	}
 }
 
-// testLock holds the lock under the name that release 0.2.0 has the server compute.
+// testLock checks that Migrate waits for a migration lock that is held under the name that release 0.2.0 uses.
 func testLock(t *testing.T, server *daemon.MySQL) {
 	holder := look(t, server.DSN(longName))
 	holder.SetMaxOpenConns(1)

@@ -10,7 +10,7 @@ import (
 // firstReleased is the schema of the first release.
 const firstReleased = 18
 
-// laterTables lists the tables that each later migration creates.
+// laterTables lists, by schema version, the tables that the migrations after firstReleased create.
 func laterTables() map[int64][]string {
 	return map[int64][]string{
 		21: {"external_logins", "webhooks"},

@@ -24,7 +24,8 @@ func TestLaterTablesAreListed(t *testing.T) {
 	}
 }
 
-// testEarlierDumps does to the list of migrations what loading the dump of each release does.
+// testEarlierDumps simulates loading each earlier release's dump by cutting back the list of applied migrations. Migrate must then
+// empty the tables that the dump lacks.
 func testEarlierDumps(t *testing.T, dsn string) {
 	s, db := open(t, dsn), look(t, dsn)
 	must(t, s.Migrate(t.Context()))

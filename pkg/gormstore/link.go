@@ -238,7 +238,7 @@ func unneeded(db *gorm.DB, hands []int64) ([]int64, error) {
 	return unlinked(db, slices.DeleteFunc(hands, func(id int64) bool { return slices.Contains(reported, id) }))
 }
 
-// undailied is unlinked for attempts at daily hands.
+// undailied filters out the attempts at daily hands that have a share link.
 func undailied(db *gorm.DB, attempts []int64) ([]int64, error) {
 	for i := range attempts {
 		attempts[i] = -attempts[i]

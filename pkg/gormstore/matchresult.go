@@ -30,7 +30,7 @@ type matchSeat struct {
 	EndedMs int64
 
 	Departure    wirepb.Out
-	RatingChange *int64 // as in score
+	RatingChange *int64 // in the round's mode; nil = unrated, or not known
 }
 
 // swapNames returns a result whose seats have the given names, and their former names. Out and RatingChange come from own.

@@ -124,7 +124,7 @@ func testMatchChat(t *testing.T, dsn string) {
 	}
 
 	other := matchChat{t, s, c.id + 1, now}
-	other.say(other.line(2, 160), 1, 1, 3) // a key of the first match
+	other.say(other.line(2, 160), 1, 1, 3) // reuses an idempotency key from the first match
 	exported := make(map[string]bool)
 	for from, more := uint64(0), true; more; more = from != 0 {
 		lines, next, err := s.SaidInMatches(ctx, 2, from, 57)

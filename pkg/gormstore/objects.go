@@ -193,7 +193,8 @@ func (s *Store) OpenWithin(ctx context.Context, o game.Object, most game.Allowan
 			return game.ErrQuota
 		}
 		count, size := int64(1), o.Size
-		// Two queries, so that the index covers the names. Uploads come first, so that one published meanwhile is not missed.
+		// Query uploads and published objects separately, so that each query can use the index for the name prefix. Uploads come
+		// first, so that one published meanwhile is not missed.
 		for _, which := range []string{"upload > 0", "upload = 0"} {
 			var sizes []int64
 			if err := named(tx.Model(&object{}).Where("bucket = ?", row.Bucket).Where(which), most.Prefix, "").Pluck("size", &sizes).Error; err != nil {

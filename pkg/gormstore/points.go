@@ -60,7 +60,7 @@ func (s *Store) refill(ctx context.Context, id game.PlayerID, now time.Time) (po
 	return points, err
 }
 
-// offsetUnstaked keeps scores that were not won from other players out of the balance, which follows the total score.
+// offsetUnstaked subtracts the scores of unstaked hands from the players' refills, so that they cancel out of the balance.
 // The caller holds the locks of the players' rows.
 func offsetUnstaked(tx *gorm.DB, hands []*unsettled) error {
 	scores := make(map[int64]int64)

@@ -58,7 +58,8 @@ func (p *primary) retire(generation int64, demoted bool) {
 	}
 }
 
-// primaryConn needs no lock: database/sql lets one goroutine at a time use a connection.
+// primaryConn is a MySQL connection that checks whether its server is still the primary. It needs no lock: database/sql lets one
+// goroutine at a time use a connection.
 type primaryConn struct {
 	mysqlConn
 	of         *primary
@@ -122,7 +123,8 @@ func (c *primaryConn) ResetSession(ctx context.Context) error {
 	return c.check(ctx)
 }
 
-// writable checks the server on each call. A refused write is no reliable sign: read_only still lets administrators write.
+// writable fails unless the server is still the primary, and asks it each time. Waiting for a write to be refused would not do,
+// because read_only still lets administrators write.
 func (c *primaryConn) writable(ctx context.Context) error {
 	if c.readOnly {
 		return errReadOnly

@@ -33,7 +33,7 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 	for end := time.Now().Add(wait); time.Now().Before(end); {
 		retry.Sleep(ctx, rollCallPoll) // the read fails once ctx has ended
 		var open bool
-		// A transaction runs on the primary. A replica that lags would look like an answer.
+		// Use a transaction, which runs on the primary. A lagging replica might not have the mark yet, as if a node had reset it.
 		err := s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) (err error) {
 			open, err = rollCallOpen(tx)
 			return err
@@ -45,8 +45,8 @@ func (s *Store) RollCall(ctx context.Context, wait time.Duration) (answered bool
 	return false, nil
 }
 
-// Attend answers a roll call, if there is one, and returns the Log of the database's game.Birth. Like Stamp, it runs on the primary
-// and does not wait behind clients' queries.
+// Attend answers a pending RollCall, and returns the starting log time in the database's bootstrap record (game.Birth.Log). Like Stamp,
+// it runs on the primary and does not wait behind clients' queries.
 func (s *Store) Attend(ctx context.Context) (log uint64, err error) {
 	var row birth
 	err = s.transact(ctx, s.cfg.Pool.Wait, func(tx *gorm.DB) error {

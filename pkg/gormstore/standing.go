@@ -105,8 +105,8 @@ func merits(r game.HandResult) []int64 {
 	return all
 }
 
-// ratingsAfter rates a round once for the seats that have stayed, and once more for each that has resigned, with that seat last and
-// alone. The last place of a resigned seat therefore lifts no other.
+// ratingsAfter returns the seats' new ratings. Each seat that has resigned is rated in a separate calculation that puts it alone in
+// last place, so that this penalty raises no other seat's rating.
 func ratingsAfter(r game.HandResult, before []rating.Rating) []rating.Rating {
 	order := merits(r)
 	after := rating.TeamRound(before, order, r.Teams)

@@ -39,7 +39,8 @@ func (k keepingConnector) Connect(ctx context.Context) (driver.Conn, error) {
 	return &keepingConn{sqliteConn: c.(sqliteConn)}, nil
 }
 
-// keepingConn needs no lock: database/sql lets one goroutine at a time use a connection and its statements.
+// keepingConn is a SQLite connection with a cache of prepared statements. It needs no lock: database/sql lets one goroutine at a time
+// use a connection and its statements.
 type keepingConn struct {
 	sqliteConn
 	idle []*keptStmt // the least recently used first; one that is in use is not among them

@@ -40,7 +40,7 @@ func (s *Store) RecordStays(ctx context.Context, cluster string, events []game.S
 
 // enqueueStays writes the webhooks of arrivals and departures, unless they exist. Their ids sort before the round's last event.
 //
-// Unlike a result, a departure keeps its id after a restore, and supersedes itself. A receiver that only deduplicates by id then
+// Unlike a result, a departure keeps its id after a restore, and lists that id in Supersedes. A receiver that only deduplicates by id then
 // pays each stay once.
 func (s *Store) enqueueStays(tx *gorm.DB, cluster string, events []game.StayEvent) error {
 	var rows []webhook
@@ -84,7 +84,7 @@ func (s *Store) arrivals(tx *gorm.DB, table game.TableID) ([]game.WebhookResult,
 	const ofKind = "event_id BETWEEN ? AND ?"
 	prefix := eventPrefix(table)
 	query := tx.Where(ofKind, prefix+"dep", prefix+"dep~")
-	if s.dialect.rowLocks { // waits for a RecordStays that has not seen the void
+	if s.dialect.rowLocks { // lock the rows, to wait for a concurrent RecordStays that has not seen that the table is void
 		query = query.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 	}
 	var unpaired, sent []unpairedEvent

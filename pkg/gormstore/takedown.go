@@ -11,7 +11,8 @@ import (
 	"teahouse/pkg/game"
 )
 
-// replacedName keeps a round that began under a withdrawn name from publishing it again.
+// replacedName maps a name that a moderator has withdrawn to its replacement, so that a round which began under the old name
+// does not publish it again.
 type replacedName struct {
 	Player    int64 `gorm:"primaryKey;autoIncrement:false"`
 	Name      string

@@ -163,7 +163,7 @@ func (s *Store) keep(tx *gorm.DB, place chatLine, lines []game.Line) (fresh bool
 		return false, err
 	}
 	var before []chatLine
-	// With the conversation in the query, SQLite would read all its messages by the primary key.
+	// Filter by conversation afterwards: with that condition in the query, SQLite would scan the whole conversation by its primary key.
 	if err := tx.Where("player IN ? AND say_key IN ?", players, keys).Find(&before).Error; err != nil {
 		return false, err
 	}
@@ -372,7 +372,7 @@ func (s *Store) fileReport(tx *gorm.DB, report chatReport, rows []chatLine) erro
 	}
 	var around []game.Line
 	for _, r := range rows {
-		// A deletion finds reports only by their two parties, so other accounts appear by id alone.
+		// Deleting an account erases its name only from reports by or about it, so store other accounts' messages without names.
 		if r.Player != report.Player && r.Player != report.About && who.current[r.Player] != "" {
 			r.Name = ""
 		}

@@ -22,7 +22,8 @@ type unpairedEvent struct {
 // pairedMark names the mark that stores a restore generation: all stays and challenges of earlier generations have been ended.
 const pairedMark = "events_paired"
 
-// enqueuePaired writes beginnings and ends to the outbox, unless they exist. begun describes the beginnings among the events.
+// enqueuePaired writes the start and end events of stays and challenges to the outbox, unless they exist. begun has a row for each
+// start event.
 func enqueuePaired(tx *gorm.DB, events []webhook, begun []unpairedEvent) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(&events, statementRows).Error; err != nil {
 		return err
@@ -76,7 +77,7 @@ func (s *Store) EndInterrupted(ctx context.Context, cluster string) error {
 	}
 }
 
-// endUnpaired ends the challenges among rows, and all stays at the tables of the others. The rows are sorted.
+// endUnpaired writes end events: for each challenge in rows, and for all stays at each table that has a stay in rows. rows is sorted.
 func (s *Store) endUnpaired(ctx context.Context, cluster string, rows []unpairedEvent) error {
 	var challenges []game.ChallengeEvent
 	var tables []game.TableID

@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/rating"
 )
 
-// Points count as score but not as balance, and places decide the ratings.
+// The scores of unstaked hands add to a player's total score but not to the balance, and places decide the ratings.
 func TestUnstakedScores(t *testing.T) {
 	dsn := "sqlite:" + filepath.Join(t.TempDir(), "unstaked.db")
 	opener(t, dsn) // migrates

@@ -70,7 +70,7 @@ func eventID(cluster string, table game.TableID, which string) string {
 }
 
 // newResult makes the event of a hand or a round. A table that is older than the last restore may have had that result before, in a
-// generation that the database has lost. Its event therefore gets another id, and names the original ones.
+// generation that the database has lost. Its event therefore gets another id, and lists the original ids in Supersedes.
 func (s *Store) newResult(kind, cluster string, table game.TableID, which string, at time.Time, r game.WebhookResult) webhook {
 	data := webhookData{WebhookResult: r, StoredMs: time.Now().UnixMilli(), Generation: s.Restores().Last().Generation}
 	if table.Seq() < data.Generation {
@@ -133,7 +133,8 @@ func (s *Store) enqueueResults(tx *gorm.DB, hands []*unsettled) error {
 	return nil
 }
 
-// enqueueVoid writes the event of a table that tx voids or closes, unless its round has ended: a lost shard voids those too.
+// enqueueVoid writes the event of a table that tx voids or closes. It writes none if the round's last hand is already settled, which
+// can happen because the loss of a shard voids its finished tables too.
 func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	if !s.webhooks.Load() && r.BackendKey == "" {
 		return nil
@@ -152,8 +153,8 @@ func (s *Store) enqueueVoid(tx *gorm.DB, r game.VoidedRound) error {
 	return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error
 }
 
-// enqueueTurns writes the events of turns, unless they exist. An id begins with the match, sorts before the round's last event, and
-// hashes the table, whose prompt numbers may repeat after a restore.
+// enqueueTurns writes the events of turns, unless they exist. An event's id begins with the match's id and sorts before that of the
+// round's last event. It also includes a hash of the table's id, because prompt numbers may repeat at a restored match's new table.
 func (s *Store) enqueueTurns(tx *gorm.DB, cluster string, turns []game.Turn) error {
 	if !s.webhooks.Load() {
 		return nil
@@ -295,8 +296,8 @@ func isReminder(kind string) bool {
 	return kind == game.TurnStarted || kind == game.DrawOffered || kind == game.ChallengeCreated || kind == game.ChallengeEnded
 }
 
-// pendingTurns returns up to limit of the oldest pending reminders. No index has the type, so it reads a page at a time and
-// remembers how far it has found none. A turn that is redelivered behind that point is dropped by its age, like a result.
+// pendingTurns returns up to limit of the oldest pending reminders (see isReminder). No index has the type, so it scans in pages, and
+// s.turnsAfter skips the ids known to hold none. A reminder that is redelivered among those is missed, and dropped by age like a result.
 func (s *Store) pendingTurns(db *gorm.DB, limit int) (ids []int64, err error) {
 	for {
 		var rows []webhook
@@ -343,7 +344,7 @@ func (s *Store) ExpireWebhooks(ctx context.Context, before time.Time, keep int) 
 			if err := tx.Model(&birth{}).Where("one = 1 AND expired_ms < ?", finished).Update("expired_ms", finished).Error; err != nil {
 				return err
 			}
-			var ended []string // a node of release 0.5.0 writes an end and leaves its beginning unpaired
+			var ended []string // release 0.5.0 writes end events without deleting their rows in unpaired_events, so delete those here
 			if err := old().Where("type IN ?", []string{game.PlayerLeft, game.ChallengeEnded}).Pluck("event_id", &ended).Error; err != nil {
 				return err
 			}

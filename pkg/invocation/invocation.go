@@ -64,7 +64,7 @@ func (s start) command(dir string) string {
 			return quote(filepath.Join(installed, "teahouse-"+name))
 		}
 	} else if plain := filepath.Join(installed, name); s.exists(plain) && !s.exists(filepath.Join(plain, "main.go")) {
-		return quote(plain) // as "go install" names it; with its directory, because "local" is a shell builtin
+		return quote(plain) // "go install" omits the prefix teahouse-; give the full path, because "local" is a shell builtin
 	}
 	return "teahouse-" + name
 }

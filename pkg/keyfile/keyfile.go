@@ -81,7 +81,7 @@ func Folder(path string) error { return closed(path) }
 // which must be replaced once exposed. It changes nothing that is a link, belongs to another user or is writable by others.
 func Restrict(path string) bool { return restrict(path) }
 
-// checkFolder rejects the conditions that a chmod cannot make safe after the fact.
+// checkFolder rejects a directory that another user owns or can write to. A chmod would not help, as its contents may have been changed.
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
 	if owner != me {
 		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)

@@ -16,7 +16,7 @@ import (
 
 // Bucket limits double from 64 µs to 67 s. The last bucket has no limit.
 const (
-	first   = 6 // log2 of µs
+	first   = 6 // the first bucket's limit is 1<<first µs
 	Buckets = 22
 )
 

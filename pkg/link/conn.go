@@ -52,10 +52,10 @@ type Conn struct {
 	calls   *calls
 
 	received atomic.Uint64 // reads that returned data, plus writes that succeeded while reading was stalled
-	heard    atomic.Int64  // see Heard; nanoseconds since born, so that it is monotonic
+	heard    atomic.Int64  // when data last arrived, in nanoseconds since born, so that it is monotonic
 	ignored  atomic.Uint64
-	overdue  atomic.Bool          // see Overdue
-	stopping atomic.Bool          // see Stopping
+	overdue  atomic.Bool          // the peer has been silent for Config.DeadAfter
+	stopping atomic.Bool          // the peer has announced its graceful shutdown
 	level    atomic.Uint32        // the dialing peer's Config.Level, from its first ping
 	window   atomic.Int64         // Config.FlushWindow, or the value that the dialing end has sent
 	cpu      func() time.Duration // CPU time of this process
@@ -151,7 +151,7 @@ func (c *Conn) SendStopping() error { return c.out.add(kindPing, &linkpb.Ping{St
 // Stopping reports whether the peer has called SendStopping.
 func (c *Conn) Stopping() bool { return c.stopping.Load() }
 
-// Done is closed when the link has ended, its calls have failed and its Handler has been called.
+// Done is closed when the link has ended, its calls have failed and Handler.Down has been called.
 func (c *Conn) Done() <-chan struct{} { return c.done }
 
 // Err returns why the link ended, or nil while it is open.
@@ -316,7 +316,7 @@ func (c *Conn) keepAlive() {
 	}
 }
 
-// hear returns the count in received, and updates Heard if that differs from before.
+// hear returns the counter c.received. If that no longer equals before, it records now as the time of the last contact.
 func (c *Conn) hear(now time.Time, before uint64) uint64 {
 	received := c.received.Load()
 	if received != before {

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// gatewayTimeout limits the wait for a gateway's answer. An operator waits longer for the node.
+// gatewayTimeout limits a node's wait for a gateway's answer. It is shorter than the operator's timeout for the node's own answer.
 const gatewayTimeout = 1500 * time.Millisecond
 
 // ListConnections relays the payload of a MethodConnections call to every linked gateway process. It does not block, and calls done

@@ -37,7 +37,7 @@ type Contacts struct {
 // process identifies a peer. A gateway and a node may have the same name.
 type process struct{ role, name string }
 
-// contact is guarded by Contacts.mu.
+// contact holds one peer's open links and last contact. It is guarded by Contacts.mu.
 type contact struct {
 	links []*Conn   // open links
 	heard time.Time // last contact on links that have ended

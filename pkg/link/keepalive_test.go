@@ -91,7 +91,7 @@ func TestAnOperatorsLinkIsPatient(t *testing.T) {
 	}
 }
 
-// A link that falls idle must leave its peer two thirds of DeadAfter for delays.
+// An idle link must ping at least every third of DeadAfter, which leaves two thirds for delays.
 func TestLongestSilence(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, n := pipePair(t, plain, Handler{})

@@ -18,7 +18,7 @@ const (
 	MethodEnded    = "cluster.ended"    // TableEnded, to the coordinator's leader
 	MethodConfirm  = "cluster.confirm"  // Confirm, to a follower of the shard of Request.table
 	MethodYield    = "cluster.yield"    // Yield, to the leader of Request.group
-	MethodOffer    = "cluster.offer"    // Yield with the peers linked to the caller, to a replica of Request.group: could it serve at once?
+	MethodOffer    = "cluster.offer"    // Yield, to a node that is offered the leadership or a replica of Request.group
 	MethodJoin     = "cluster.join"     // Join, to the coordinator's leader
 	MethodAlign    = "cluster.align"    // Align, to the leader of Request.group
 	MethodReplicas = "cluster.replicas" // no body, to any node
@@ -232,7 +232,8 @@ type Method struct {
 	Mutates bool
 	// Frequent gives the method's audit entries a limit of their own, so that they do not displace the others.
 	Frequent bool
-	// Request and Reply, if set, publish an operator's method of the coordinator at POST /admin/api/v1/rpc/NAME. They are prototypes.
+	// Request and Reply, if set, publish an operator's method of the coordinator at POST /admin/api/v1/rpc/NAME. They are empty
+	// messages that give the method's types.
 	Request, Reply proto.Message
 
 	action func(payload []byte) string // see Action; nil = the method's name

@@ -153,7 +153,7 @@ func (p *Pool) Close() {
 	p.running.Wait()
 }
 
-// keep owns one target until ctx ends.
+// keep maintains the link to one target until ctx ends, redialing with backoff.
 func (p *Pool) keep(ctx context.Context, t *target) {
 	log := p.cfg.Link.Logger.With("peer", t.name, "addr", t.addr)
 	backoff := retry.Backoff{Min: p.cfg.BackoffMin, Max: p.cfg.BackoffMax}
@@ -184,7 +184,7 @@ func (p *Pool) keep(ctx context.Context, t *target) {
 	}
 }
 
-// hold waits until a link ends, or ends it with ctx. A broken link is replaced at once if possible.
+// hold waits until c breaks, reports the loss, and redials at once unless c was short-lived. If ctx ends first, it closes c.
 func (p *Pool) hold(ctx context.Context, t *target, c *Conn) (*Conn, error) {
 	born := time.Now()
 	select {
@@ -232,7 +232,7 @@ const (
 	redialPause = time.Millisecond // multiplied by the number of earlier tries
 )
 
-// dial makes a link that Conn and Conns return from its Up to its Down.
+// dial connects to a target. Pool.Conn and Pool.Conns return the link between its Handler.Up and Handler.Down.
 func (p *Pool) dial(ctx context.Context, t *target) (*Conn, error) {
 	h := p.cfg.Handler
 	up, down := h.Up, h.Down

@@ -83,7 +83,7 @@ func lost(events chan<- string) func(Loss) {
 	}
 }
 
-// impatient is a pool that considers every link to have lived long.
+// impatient configures a pool with minimal backoff, so that no link counts as short-lived and each is redialed at once.
 func impatient(events chan string) PoolConfig {
 	return PoolConfig{
 		Link: gatewayConfig(), Handler: watch(events), Lost: lost(events),

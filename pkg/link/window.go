@@ -5,7 +5,7 @@ import "time"
 const (
 	// busyWrites is how many writes in quick succession open the flush window.
 	busyWrites = 512
-	// Thresholds for the gap between two writes, as multiples of the window's length.
+	// A write is quick if it follows the previous one within quickGap window lengths. After idleGap lengths, the link counts as idle.
 	quickGap, idleGap = 2, 16
 	// batchFrames is the number of pending frames at which a write no longer waits for more.
 	batchFrames = 16

@@ -173,8 +173,8 @@ func (l *Log) settleLocked() {
 	l.level.Set(l.usual)
 }
 
-// Vary overrides the level for lasts, or until the next SetLevel if lasts is 0. An empty least changes nothing. It returns the
-// current level and the override's remaining time, if it expires. It fails for an unknown level or a nil Log.
+// Vary sets the minimum level to least for the duration lasts, or until the next SetLevel if lasts is 0. An empty least changes nothing.
+// It returns the current level and the override's remaining time, if it expires. It fails for an unknown level or a nil Log.
 func (l *Log) Vary(least string, lasts time.Duration) (now string, left time.Duration, err error) {
 	if l == nil {
 		return "", 0, errors.New("this process has no log")

@@ -25,7 +25,7 @@ type target interface {
 	close()
 }
 
-// queue is the io.Writer below a handler.
+// queue is the io.Writer of the slog handler. It buffers lines for one goroutine that writes them out.
 type queue struct {
 	// immutable
 	to     target

@@ -36,7 +36,7 @@ type repeats struct {
 	open   []*kind // all kinds, in order of expiry
 }
 
-// kind is one line within its window; guarded by repeats.mu.
+// kind tracks the duplicates of one distinct log line until its window ends; guarded by repeats.mu.
 type kind struct {
 	hash uint64
 	ends time.Time
@@ -158,7 +158,7 @@ type collapse struct {
 	next    slog.Handler // root with the bindings applied
 	root    slog.Handler
 	bound   []binding
-	key     []byte // comparison key of bound
+	key     []byte // the part of a line's comparison key that comes from the bindings
 	repeats *repeats
 }
 
