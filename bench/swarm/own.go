@@ -18,7 +18,7 @@ import (
 
 // Play says what a swarm plays, for commands that run one.
 type Play struct {
-	Queue, Mode, Binary string // as in Config
+	Queue, Mode, Binary string // the queue, its mode, and the node binary of a third-party game; Config has the defaults
 }
 
 // binaryTimeout bounds the wait for a binary's list of games.
@@ -106,7 +106,7 @@ func listedMove(r *rand.Rand, prompt []byte) []byte {
 	return p.Moves[r.IntN(len(p.Moves))]
 }
 
-// ownNotAudited names the checks that a third-party game rules out.
+// ownNotAudited names the audit checks that cannot be made because the game is not a built-in one.
 func (s *Swarm) ownNotAudited(scripted bool) (not []string) {
 	name := s.mode.GetGame()
 	if s.builtIn(name) != nil {

@@ -15,8 +15,8 @@ const (
 	parked
 )
 
-// park reports whether the caller must return; it must not touch the player afterwards. If wake has been called since the
-// last park, the caller looks for work again instead.
+// park tries to suspend the player. After true, the calling goroutine must return without touching the player. It returns false if
+// wake has been called since the last park, and the caller must then look for work again.
 func (p *parking) park() bool {
 	if p.state.CompareAndSwap(running, parked) {
 		return true

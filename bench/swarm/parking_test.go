@@ -10,7 +10,7 @@ func TestParkingLosesNoWakeUp(t *testing.T) {
 	const senders, each = 4, 2000
 	var p parking
 	var pending atomic.Int64
-	handled, done := int64(0), make(chan struct{}) // the race detector finds two goroutines in resume
+	handled, done := int64(0), make(chan struct{}) // handled has no lock, so the race detector reports concurrent calls of resume
 	p.resume = func() {
 		for {
 			handled += pending.Swap(0)

@@ -126,7 +126,7 @@ func TestSlowRampUp(t *testing.T) {
 	}
 }
 
-// With logins of 100 ms, a swarm reaches 320 a second.
+// With maxLogins logins in flight, each taking 100 ms, a swarm manages at most 320 a second. A higher ArrivalRate must cause a warning.
 func TestMissedArrivalRateWarns(t *testing.T) {
 	for rate, missed := range map[float64]bool{0: false, 300: false, 1000: true} {
 		synctest.Test(t, func(t *testing.T) {

@@ -124,7 +124,8 @@ func (s *Swarm) viewed(name string) game.Game {
 	return s.games(name)
 }
 
-// consume keeps most of mahjong's events from waking the player. The method received records them for the audit.
+// consume reports whether it has handled a push without waking the player, as it does for most mahjong events. player.received
+// still records them for the audit.
 func (p *player) consume(at int, push *wirepb.Push) bool {
 	s := p.seat.Load()
 	if s == nil || !s.mahjong {
@@ -227,7 +228,7 @@ func (p *player) received(e *wirepb.Envelope) {
 func (p *player) sent(e *wirepb.Envelope) {
 	now, call := time.Now(), e.GetCall()
 	if strings.HasPrefix(call.GetMethod(), "archive.") {
-		return // the audit's downloads are not a player's outage
+		return // a slow download for the audit must not count as an outage of the player
 	}
 	p.watch.do(func(k *outage.Keeper) { k.Sent(e, now) })
 	p.comeback.sent(e, now)
@@ -363,12 +364,13 @@ func (p *player) sit(id game.TableID) *sitting {
 	return p.sitting
 }
 
-// out returns how much of the time between two moments the player could not act, whether through the cluster or the generator.
+// out returns for how long between from and to the player could not act, because of a cluster outage or lag in the load generator.
 func (p *player) out(from, to time.Time) time.Duration {
 	return p.s.lag.out(from, to, p.watch.out)
 }
 
-// stand ends the sitting, and returns err. If ctx has ended it, the seat keeps recording pushes until cutOff.
+// stand ends the player's time at a table, and returns err. It passes the seat's record to the audit, unless ctx has interrupted the
+// round: the seat then keeps recording pushes until cutOff is called.
 func (p *player) stand(ctx context.Context, err error) error {
 	s := p.sitting
 	p.sitting = nil
@@ -383,7 +385,7 @@ func (p *player) stand(ctx context.Context, err error) error {
 	return err
 }
 
-// cutOff passes a sitting that the wind-down's limit has interrupted to the audit.
+// cutOff passes the player's last seat record to the audit, if the wind-down's time limit interrupted that round.
 func (p *player) cutOff() {
 	if p.cut != nil {
 		p.cut.rise()
@@ -425,7 +427,7 @@ func (p *player) think(ctx context.Context, limit time.Duration) (due time.Time)
 		return due
 	case p.s.rate == nil:
 		d = min(d, time.Duration(p.rand.ExpFloat64()*float64(p.s.cfg.Pace)))
-	case !p.s.over(): // afterwards the pacer keeps the rate
+	case !p.s.over(): // the schedule applies until steady play ends; in the wind-down, the pacer sets the rate
 		if turn := p.s.rate.Take(time.Now()); time.Until(turn) <= d {
 			d, due = time.Until(turn), turn
 		} else {

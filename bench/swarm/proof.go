@@ -11,8 +11,8 @@ import (
 // nonceLen is the size of a player's random contribution to a deal, in bytes.
 const nonceLen = 16
 
-// witnessed notes an event for the proofs, and answers a commitment with a nonce
-// if the deal waits for one.
+// witnessed records an event for the fair-deal proofs. If the event is the table's commitment to a deal that waits for the
+// players' random nonces, it sends one.
 func (s *sitting) witnessed(ctx context.Context, e client.Event) {
 	if s.witness == nil {
 		return

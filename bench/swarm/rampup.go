@@ -158,7 +158,7 @@ func whileGrowing(ctx context.Context, count *atomic.Int64, timeout time.Duratio
 	return ctx, cancel
 }
 
-// lastAttempt removes the cancellation from an error of client.Dial.
+// lastAttempt extracts the last connection attempt's error from the error of a cancelled client.Dial.
 func lastAttempt(err error) error {
 	if joined, is := err.(interface{ Unwrap() []error }); is {
 		all := joined.Unwrap()

@@ -12,7 +12,7 @@ type seating struct {
 	last  game.TableID // the player's latest table
 }
 
-// begin starts a wait, unless one is open.
+// begin starts timing a wait for a table, unless the player is already waiting.
 func (s *seating) begin() {
 	if s.since.IsZero() {
 		s.since = time.Now()
@@ -26,8 +26,8 @@ func (p *player) found(id game.TableID) game.TableID {
 	return id
 }
 
-// boundTo takes the table that has caused an AT_TABLE. The player's latest table does not end the wait, because its round may be
-// over; a prompt there does.
+// boundTo handles an AT_TABLE refusal, which says that the player is already seated at table id, and returns id. A new table ends the
+// timed wait for a table. The player's previous table does not, because its round may be over; only a prompt there ends the wait.
 func (p *player) boundTo(id game.TableID) game.TableID {
 	if id == 0 || id == p.seating.last {
 		return id
@@ -35,8 +35,8 @@ func (p *player) boundTo(id game.TableID) game.TableID {
 	return p.found(id)
 }
 
-// countOpenWaits records the waits for a table or a hand that were open at the end of play, and the unfinished returns. The players
-// have stopped.
+// countOpenWaits records the waits for a table or a hand that were open at the end of play, and the unfinished reconnects. Call it
+// after the players have stopped.
 func (s *Swarm) countOpenWaits(ended time.Time) {
 	open := func(since time.Time) bool { return !since.IsZero() && since.Before(ended) }
 	for _, p := range s.players {

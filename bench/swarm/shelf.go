@@ -18,17 +18,17 @@ const (
 	shelvePage  = 1000 // settlements per query
 )
 
-// shelf keeps the records of hands at open tables until the stays that have seen them are audited. A stay can outlast
-// --archive-after, and a record in the archive store cannot be downloaded while its table runs. The zero value is empty.
+// shelf keeps the hand records of open tables until every stay (a player's time at a table) that includes them is audited. A stay can
+// outlast --archive-after, and a record in the archive store cannot be downloaded while its table runs. The zero value is empty.
 type shelf struct {
 	mu     sync.Mutex
 	tables map[game.TableID]*shelved
 	joined []game.TableID // tables whose earlier settlements have not been read yet
 }
 
-// shelved holds the shelf's records of one table.
+// shelved holds the hand records that are kept for the audits at one open table.
 type shelved struct {
-	firstHands []uint32 // the first hand of each stay that is not audited yet; never empty
+	firstHands []uint32 // for each stay (a player's time at the table) that awaits its audit, its first hand; never empty
 	records    map[uint32][]byte
 }
 
@@ -60,7 +60,7 @@ func (s *shelf) hold(table game.TableID, first uint32) (release func()) {
 	}
 }
 
-// get returns a record, or nil, and whether any stay needs it.
+// get returns a hand's record, or nil if the shelf lacks it, and whether a pending audit needs that record.
 func (s *shelf) get(key game.HandKey) (record []byte, needed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +104,7 @@ func (l *ledger) follow(ctx context.Context) {
 	}
 }
 
-// shelveAfter shelves the settlements after an ID, and returns the last ID that it has read.
+// shelveAfter reads the settlements after an ID, and copies the needed hand records to the shelf. It returns the last ID that it has read.
 func (l *ledger) shelveAfter(ctx context.Context, id uint64) uint64 {
 	for {
 		page, _ := l.store.Settlements(ctx, l.cluster, id, shelvePage)

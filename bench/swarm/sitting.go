@@ -12,14 +12,14 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// sitting is a player at a table.
+// sitting is the state of a player while it is at one table.
 type sitting struct {
 	*player
 	seat       *seat
 	table      *client.Table
 	companions int            // number of this swarm's players at the table when it opened
-	opening    *wirepb.Opened // only the game and its encoding
-	probing    bool           // see sampled
+	opening    *wirepb.Opened // the table's Opened event, reduced to the game and its encoding
+	probing    bool           // this seat tests the download of hand records
 	witness    *proof.Witness // nil = Config.Proof is not set
 	turns      turns
 	departure  departure
@@ -35,7 +35,7 @@ var errLeaving = errors.New("swarm: leaving")
 // errVanishing means that the player disconnects from an open table without leaving it.
 var errVanishing = errors.New("swarm: vanishing")
 
-// attach starts the sitting.
+// attach attaches the player's client to the table, and sets up the seat's archive probe and proof witness if they are needed.
 func (s *sitting) attach(ctx context.Context) (err error) {
 	s.table, err = s.client.Attach(ctx, s.seat.table)
 	if err != nil {
@@ -159,9 +159,10 @@ func (s *sitting) opened(o *wirepb.Opened) {
 	}
 }
 
-// answer thinks, then answers a prompt that was issued at asked. The time since then counts against the player's half of the limit.
+// answer waits for a think time, then answers a prompt. It aims to send the move within half of the prompt's time limit,
+// counted from asked, when the prompt was issued.
 func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, asked time.Time) error {
-	s.seating.since = time.Time{} // see boundTo
+	s.seating.since = time.Time{} // a prompt proves that the player is seated, so any wait for a table is over
 	if s.seat.AutoPlay {
 		return nil
 	}
@@ -188,7 +189,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 		if _, err = s.table.AutoPlay(ctx, true); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK {
 			return err
 		}
-		return nil // counted by the meter; the prompts time out
+		return nil // auto-play was refused, which the meter counts; the seat's prompts will time out
 	}
 	sent := audit.Move{Prompt: number, Hash: audit.HashMove(move), Sent: time.Since(s.s.made)}
 	s.movedAt.Store(int64(sent.Sent))
@@ -212,7 +213,7 @@ func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, a
 	case wirepb.Code_OK, wirepb.Code_TABLE_GONE, wirepb.Code_NOT_SEATED, wirepb.Code_SUPERSEDED:
 		return err
 	}
-	return nil // counted by the meter; the table goes on
+	return nil // the meter has counted the refusal, and the round continues
 }
 
 func (s *sitting) decide(prompt []byte) ([]byte, error) {
@@ -225,7 +226,7 @@ func (s *sitting) decide(prompt []byte) ([]byte, error) {
 	return decideMahjong(s.rand, hand, prompt)
 }
 
-// sampled chooses one seat of the first table and of every 16th, to ask for archives as players do.
+// sampled reports whether this seat should test the download of hand records. It picks seat 0 at one table in 16, starting with the first.
 func (s *sitting) sampled() bool {
 	return s.table.Seat() == 0 && s.s.sittings.Add(1)%16 == 1
 }

@@ -58,13 +58,13 @@ func (s *Swarm) keptOutages(path string, now time.Time, longestOf reading) repor
 	return r
 }
 
-// endTimeline adds the longest outage since the timeline's last point to that point, at the end of steady play.
+// endTimeline runs at the end of steady play. It adds the longest outage that has not been sampled yet to the timeline's last point.
 func (s *Swarm) endTimeline(now time.Time) {
 	outages, _ := s.outages(now, (*outage.Keeper).Recent)
 	s.cfg.Timeline.PlayedOut(fromMillis(outages.LongestMS))
 }
 
-// windDownOutages returns the outages since endTimeline.
+// windDownOutages returns the outages since the end of steady play.
 func (s *Swarm) windDownOutages(now time.Time) report.Outages {
 	return s.keptOutages("phases.wind_down.", now, (*outage.Keeper).Recent)
 }

@@ -62,7 +62,7 @@ type Swarm struct {
 	lag  lagMeter
 	lap  struct {
 		sync.Mutex
-		longest time.Duration // longest outage that standing has seen in this lap
+		longest time.Duration // longest outage that Swarm.standing has found in the current lap (see Swarm.Lap)
 	}
 	endOnce     sync.Once
 	meter       meter
@@ -206,7 +206,7 @@ func (s *Swarm) prepare(ctx context.Context, first *player) (release func(), err
 		return func() {}, err
 	}
 	stopProbe := func() {}
-	if s.cfg.Dial == nil { // a simulation has no real time
+	if s.cfg.Dial == nil { // a simulation (Dial is set) runs on fake time, in which lag cannot be measured
 		if stopProbe, err = s.lag.start(); err != nil {
 			return stopGame, err
 		}
@@ -220,7 +220,8 @@ func (s *Swarm) prepare(ctx context.Context, first *player) (release func(), err
 	}, nil
 }
 
-// play runs steady play and the wind-down, and records their durations and outages. crew.abort cancels graced.
+// play runs steady play and the wind-down, and records their durations and outages. graced is the context of the wind-down,
+// which crew.abort cancels.
 func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Phases) {
 	if s.cfg.Profile != nil {
 		if err := pprof.StartCPUProfile(s.cfg.Profile); err != nil {
@@ -237,7 +238,7 @@ func (s *Swarm) play(ctx, graced context.Context, crew *crew, phases *report.Pha
 	s.Stop()
 	crew.stopQueueing()
 	if s.churns() {
-		s.wakeAll() // a table that waits for players sends no event
+		s.wakeAll() // parked players must leave now, and a table that waits for players sends no event to wake them
 	}
 	phases.Steady.DurationS, phases.Steady.Outages = ended.Sub(began).Seconds(), s.keptOutages("phases.steady.", ended, inSteadyPlay)
 	phases.Steady.LagMS = s.lag.endPhase()
@@ -350,11 +351,11 @@ type Config struct {
 
 	Players     int           // default 200
 	Duration    time.Duration // length of steady play, from when all are logged in; default 30 s
-	UntilStop   bool          // steady play lasts until Stop, and Duration serves only Progress
+	UntilStop   bool          // steady play lasts until Stop is called; Duration is then used only for progress reports
 	Queue       string        // default "bench"
 	Mode        string        // mode of the queue; "" = its first
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
-	Hands       uint32        // hands per round; default 1
+	Hands       uint32        // hands per round; default 1, which in an open-ended mode selects the mode's own number
 	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
 	Vanish      float64       // share of departures from open tables in which the player disconnects and keeps the chair, from 0 to 1
 	Pace        time.Duration // mean thinking time, exponential; 0 = at once
@@ -369,7 +370,7 @@ type Config struct {
 
 	LoginTimeout time.Duration // the ramp-up fails when no login succeeds for this long; default 60 s
 	Memory       int           // bytes of received messages that wait for their audit; default 256 MiB
-	Auditors     int           // workers; default 2
+	Auditors     int           // number of audit workers; default 2
 
 	// Acknowledged is called, from any goroutine, for each acknowledged move, once its
 	// player has left the table. May be nil.

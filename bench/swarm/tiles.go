@@ -15,15 +15,15 @@ type tiles [mahjong.NumKinds]uint8
 
 // Field numbers of the messages that are read without decoding them.
 const (
-	eventGame, eventSeatChanged, eventTurn = 3, 12, 15 // wirepb.TableEvent
-	turnPhase                              = 5         // wirepb.Turn
+	eventGame, eventSeatChanged, eventTurn = 3, 12, 15 // fields of wirepb.TableEvent
+	turnPhase                              = 5         // field of wirepb.Turn
 
-	gameDeal, gameSwapped, gameDraw, gameDiscard = 1, 3, 5, 6 // mahjongpb.Event
+	gameDeal, gameSwapped, gameDraw, gameDiscard = 1, 3, 5, 6 // fields of mahjongpb.Event
 	gamePeng, gameDeclared, gameGang, gameWin    = 7, 8, 9, 10
 	actionSeat, actionTile                       = 1, 2 // the seat's field in the six events from Draw to Win; the tile's field in Draw, Discard and BuGangDeclared
 )
 
-// follow applies a push, and reports whether the player needs nothing else of it.
+// follow updates the tile counts from a push, and reports whether that handles it fully, so that the player need not be woken.
 func (t *tiles) follow(seat int, p *wirepb.Push) (done bool) {
 	if p.Kind == wirepb.Push_SNAPSHOT {
 		var table wirepb.TableView
@@ -39,7 +39,7 @@ func (t *tiles) follow(seat int, p *wirepb.Push) (done bool) {
 		case eventGame:
 			t.apply(uint64(seat), body)
 		case eventSeatChanged:
-		case eventTurn: // only a timed phase matters, see turns
+		case eventTurn: // the player needs to see a Turn only if it has a timed phase
 			eachField(body, func(field protowire.Number, _ uint64, _ []byte) { done = done && field != turnPhase })
 		default:
 			done = false
@@ -48,7 +48,7 @@ func (t *tiles) follow(seat int, p *wirepb.Push) (done bool) {
 	return done && whole
 }
 
-// apply takes a mahjongpb.Event.
+// apply updates the seat's tile counts from an encoded mahjongpb.Event.
 func (t *tiles) apply(seat uint64, event []byte) {
 	eachField(event, func(field protowire.Number, _ uint64, body []byte) {
 		switch field {
@@ -84,7 +84,7 @@ func action(message []byte) (seat uint64, tile uint32) {
 // meldTiles is how many concealed tiles a meld takes. The tile of a BU_GANG leaves when that is declared, because it can be robbed.
 var meldTiles = map[mahjongpb.Meld_Type]int{mahjongpb.Meld_PENG: 2, mahjongpb.Meld_ZHI_GANG: 3, mahjongpb.Meld_AN_GANG: 4}
 
-// decode applies one of the seat's own rare events.
+// decode fully decodes and applies one of the seat's less frequent events: a deal, a swap, a meld or a win.
 func (t *tiles) decode(event []byte) {
 	var e mahjongpb.Event
 	if proto.Unmarshal(event, &e) != nil {
@@ -130,7 +130,7 @@ func (t *tiles) list() []uint32 {
 	return hand
 }
 
-// eachField calls visit with each number or bytes field of a message, and reports whether that was all of it.
+// eachField calls visit with each varint or bytes field of an encoded message. It returns false at another wire type or malformed input.
 func eachField(b []byte, visit func(field protowire.Number, v uint64, body []byte)) bool {
 	for len(b) > 0 {
 		field, kind, tag := protowire.ConsumeTag(b)

@@ -15,7 +15,7 @@ func encoded(m proto.Message) []byte {
 	return b
 }
 
-// The tiles of whole hands are compared with the views in TestDecisionsAreLegal.
+// This test covers single events. TestDecisionsAreLegal compares the tracked tiles with the game's views over whole hands.
 func TestWhichEventsWakeThePlayer(t *testing.T) {
 	draw := &wirepb.TableEvent_Game{Game: encoded(&mahjongpb.Event{Body: &mahjongpb.Event_Draw{Draw: &mahjongpb.Draw{Seat: 2, Tile: new(uint32(5))}}})}
 	var hand tiles

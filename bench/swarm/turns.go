@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// optionalLimit stands in for the limit of an optional prompt, because a required one may be waiting behind it.
+	// optionalLimit is the time limit that a player assumes for an optional prompt. It is short because a required one may follow.
 	optionalLimit = time.Second
 	// phaseSlack is how far the end of one phase may seem to move, because the client only estimates the time of an event.
 	phaseSlack = 500 * time.Millisecond
@@ -20,8 +20,8 @@ const (
 // turns follows a seat's events and says which prompts to answer. A game may reopen an optional prompt after each move,
 // so the seat answers only one until the hand, the phase or the set of awaited seats changes.
 type turns struct {
-	open     *wirepb.OpenPrompt // not answered yet
-	spent    bool               // an optional prompt has been answered since the last change
+	open     *wirepb.OpenPrompt // the prompt that is not answered yet
+	spent    bool               // an optional prompt has been answered since the hand, the phase or the awaited seats last changed
 	awaited  []uint32
 	phaseMS  uint32    // the phase's remaining time in the last Turn
 	phaseEnd time.Time // zero = no timed phase

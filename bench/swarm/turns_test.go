@@ -18,7 +18,7 @@ func TestOneOptionalMovePerPhase(t *testing.T) {
 		1:  prompt(true, &wirepb.Turn{PhaseMs: 6000}),
 		2:  prompt(true, nil),
 		3:  prompt(true, &wirepb.Turn{PhaseMs: 4020}), // the same phase
-		4:  {Turn: &wirepb.Turn{PhaseMs: 6000}},       // a new one, in which prompt 3 is still open
+		4:  {Turn: &wirepb.Turn{PhaseMs: 6000}},       // a new phase, in which prompt 3 is still open
 		5:  prompt(true, nil),
 		6:  closed,
 		7:  {Turn: &wirepb.Turn{Seats: []uint32{1}}},

@@ -96,7 +96,7 @@ func playAgainst(t *testing.T, m methods, rate float64) (sum report.Summary) {
 			return ours, nil
 		}
 		sum, _ = unconnected(t, Config{Players: 1, Duration: time.Minute, Grace: 10 * time.Second, Rate: rate, Dial: dial}).Run(t.Context()) // the audit has no records
-		time.Sleep(time.Minute)                                                                                                              // until the gateway has answered
+		time.Sleep(time.Minute)                                                                                                              // let the fake gateway's handlers finish
 	})
 	return sum
 }
@@ -150,7 +150,7 @@ func TestRefusedJoinsAndUnansweredMovesCount(t *testing.T) {
 	}
 }
 
-// The connection ends at the player's move. The resume takes 2 s, and the attach 1 s or for ever.
+// The connection closes at the player's move. The resume takes 2 s, and the attach takes 1 s or is never answered.
 func TestReturnOfASeatedPlayer(t *testing.T) {
 	for attach, answered := range map[float64]bool{1: true, 68: false} {
 		resumed := false
@@ -204,7 +204,7 @@ func TestReturnAfterARejection(t *testing.T) {
 	}
 }
 
-// AT_TABLE for a round that the player has finished is one more refusal.
+// An AT_TABLE refusal that names the table of the player's finished round does not end the timed wait for a new table.
 func TestFinishedTableDoesNotEndAWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := unconnected(t, Config{Players: 1})

@@ -29,7 +29,7 @@ func (t *throttle) adjust(moves, slow int64, limiting bool) {
 	switch {
 	case slow*5 > moves:
 		t.rate, t.backedOff = max(t.floor, t.rate/2), true
-	case !limiting: // the present rate is untested
+	case !limiting: // no player waited for the throttle, so nothing shows that the current rate is safe
 	case t.backedOff:
 		t.rate += 10
 	default:
@@ -47,7 +47,7 @@ type pacer struct {
 	answered, slow atomic.Int64 // moves since the last adjustment
 }
 
-// wait waits for d, or for a permit, and reports whether all of d has passed.
+// wait sleeps for the think time d, unless a permit to move early arrives first. It reports whether all of d has passed.
 func (p *pacer) wait(ctx context.Context, d time.Duration) bool {
 	p.thinking.Add(1)
 	defer p.thinking.Add(-1)
@@ -70,7 +70,7 @@ func (p *pacer) observe(took time.Duration) {
 	}
 }
 
-// release issues permits until n are unused, so that they cannot add up to a burst.
+// release tops the unused permits up to n. It does not add n, because unused permits would then build up into a burst.
 func (p *pacer) release(n int) {
 	for range min(n, cap(p.permits)) - len(p.permits) {
 		p.permits <- struct{}{}

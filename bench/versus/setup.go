@@ -28,7 +28,7 @@ type setup struct {
 // way is one client transport of a setup.
 type way struct {
 	name      string // suffix for the setup's name
-	transport string // gateway transport; "" = echo.Config.Plain
+	transport string // gateway transport; "" = plain length-prefixed frames instead of the gateway protocol
 }
 
 // standing is a running setup.

@@ -29,7 +29,7 @@ type Row struct {
 	P99MS       *report.Spread `json:"p99_ms"`
 	// CPU time ratios within a round, of the whole system and of the proxy alone; null if the other setup did not run.
 	ToDirect       *report.Spread `json:"to_direct"`
-	ToHAProxy      *report.Spread `json:"to_haproxy"` // to the HAProxy setup with the lower median
+	ToHAProxy      *report.Spread `json:"to_haproxy"` // ratio to the HAProxy setup with the lower median CPU time
 	ProxyToHAProxy *report.Spread `json:"proxy_to_haproxy"`
 }
 

@@ -196,7 +196,7 @@ func (r *Runner) measure(ctx context.Context, s setup, dir string) (runs []Run, 
 	return runs, nil
 }
 
-// through measures one load.
+// through sends one load through a running setup over one transport, and measures the CPU time per round trip.
 func (r *Runner) through(ctx context.Context, s *standing, w way, load Load) (run Run, err error) {
 	crowd, err := echo.Open(ctx, echo.Config{Addr: s.addr(w.transport), Plain: w.transport == "", Connections: load.Connections, Payload: r.cfg.Payload})
 	if err != nil {

@@ -79,7 +79,7 @@ func closed(c <-chan struct{}) bool {
 // run is one process of a child, from its start to its end.
 type run struct {
 	cmd      *exec.Cmd
-	notice   func(string)  // gets readiness.Notice
+	notice   func(string)  // receives the child's messages for the author of a scripted game
 	stdin    io.Closer     // closing it makes the process exit
 	reported chan struct{} // closed once it has reported its addresses or an error, or has exited
 	ready    chan struct{} // closed once the supervisor has recorded the report
@@ -205,7 +205,8 @@ func (r *run) readReadiness(name string, stdout *bufio.Reader, log string) (addr
 	return said.Addresses, nil
 }
 
-// awaitReady waits until the supervisor has recorded the process's report: for readyTimeout, and as long as the process migrates.
+// awaitReady waits until the supervisor has recorded that the process serves or has failed. It gives up after a period of readyTimeout
+// in which the process has reported no schema migration.
 func (r *run) awaitReady(ctx context.Context) error {
 	for {
 		reports := r.migrating.Load()
@@ -309,8 +310,8 @@ func (c *child) signal(signal syscall.Signal) error {
 	err := c.run.signal(signal)
 	switch {
 	case ends(signal) && (err == nil || errors.Is(err, os.ErrProcessDone)):
-		// Also if the process has ended by itself just before: that cannot be distinguished, and the
-		// caller wants it to stay down.
+		// Record the signal even if the process has just exited by itself: the caller wants it to stay down, and endSignal
+		// prevents a respawn.
 		c.run.endSignal = signal
 		return nil
 	case errors.Is(err, os.ErrProcessDone):

@@ -109,7 +109,7 @@ func newFake(t *testing.T, cfg Config) fake {
 	return fake{t, s}
 }
 
-// pipe makes one of the pipes that block a child; open unblocks it.
+// pipe creates a named pipe on which a fake child blocks (see pretend). Calling open unblocks the child.
 func (f fake) pipe(name string) (open func()) {
 	f.Helper()
 	file := filepath.Join(f.data, name)
@@ -318,7 +318,7 @@ func TestStartUnderWay(t *testing.T) {
 	}
 	open()
 	for range cap(started) {
-		if err := <-started; err != nil && !errors.Is(err, ErrRunning) { // the second Start may have come too late to join
+		if err := <-started; err != nil && !errors.Is(err, ErrRunning) { // ErrRunning: a later Start began only after the child was up
 			t.Error(err)
 		}
 	}

@@ -53,10 +53,10 @@ type Config struct {
 	Database string
 	// Pool configures each node's database connections.
 	Pool gormstore.Pool
-	// Archive and ArchiveAfter are as in host.Config.
+	// Archive is the store to which hand records move from the database after ArchiveAfter; see host.Config.
 	Archive      string
 	ArchiveAfter time.Duration
-	// Keep and PasswordCost are as in host.Config.
+	// Keep is the retention in days by kind of data, and PasswordCost the cost of password hashing; see host.Config.
 	Keep         map[string]int
 	PasswordCost login.Cost
 
@@ -68,11 +68,12 @@ type Config struct {
 	// RedisAccess holds the TLS and ACL settings for the Redis at that URL.
 	RedisAccess redisstore.Access
 
-	Queues    string        // as in host.Config
-	BotsAfter time.Duration // as in host.Config; default 10 s
-	// BotStrength and BotPace are as in host.Config, which has the defaults.
+	Queues    string        // path of a queues.json, used when the cluster is bootstrapped; empty = the default queues
+	BotsAfter time.Duration // wait after which bots fill a table in the default queues; default 10 s
+	// BotStrength and BotPace set how well and how fast bots play. host.Config has the values and defaults.
 	BotStrength, BotPace string
-	// Holds, DesertedAfter and WatchDelay are as in host.Config.
+	// Holds selects the timing padding for secret prompts. DesertedAfter is how long a table may be without players before its round
+	// is played out at once. WatchDelay is how far spectators lag behind. host.Config has the values and defaults.
 	Holds         string
 	DesertedAfter time.Duration
 	WatchDelay    time.Duration
@@ -81,7 +82,7 @@ type Config struct {
 	// tables and dealing hands; default 256.
 	Unsettled int
 
-	MaxTables, MaxShardTables int // as in host.Config
+	MaxTables, MaxShardTables int // limits on the tables of the cluster and of each shard; host.Config has the defaults
 	MatchLimits               host.MatchLimits
 
 	Commit host.Commit
@@ -90,15 +91,16 @@ type Config struct {
 	// tables; default host.DefaultMinFree.
 	MinFree int64
 
-	Disable []string // as in host.Config
-	// GiveUpAfter, HiddenWords and TimeZone are as in host.Config; 0 = its default.
+	Disable []string // names of the features to switch off; host.Config lists them
+	// GiveUpAfter is how long a node may be unreachable before it is evicted. HiddenWords is the blocklist file for chat and names.
+	// TimeZone is the zone in which the days of leaderboards begin. host.Config has the defaults.
 	GiveUpAfter           time.Duration
 	HiddenWords, TimeZone string
 
-	// Backend is as in host.Config.
+	// Backend connects the nodes to the operator's other systems, such as a webhook receiver.
 	Backend backend.Config
 
-	// Scripts is as in host.Config. With Watch, its notices go to Output.
+	// Scripts are the games whose rules run in worker processes. With Scripts.Watch, the notices for their author go to Output.
 	Scripts host.Scripts
 
 	// InsecurePeers leaves out certificates and encryption between the processes, to measure what they cost.

@@ -164,7 +164,7 @@ func (r refusal) Unwrap() error { return r.kind }
 
 // Client controls a running supervisor.
 type Client struct {
-	// Insist is operator.Links.Insist for requests to the nodes. Set it before the first call.
+	// Insist is how long to retry a request while the coordinator has no leader (see operator.Links). Set it before the first call.
 	Insist time.Duration
 
 	file           string // the state file

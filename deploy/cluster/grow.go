@@ -17,7 +17,7 @@ import (
 )
 
 // Add starts n more nodes, each with its own name, certificate and directory, and waits until they serve. zone may be empty.
-// Nodes that fail to start are removed again.
+// A node that fails to start is removed again, unless it has already joined the cluster.
 func (s *Supervisor) Add(ctx context.Context, n int, zone string) (names []string, err error) {
 	added, err := s.enter(n, zone)
 	if err != nil {

@@ -82,7 +82,7 @@ func defect(name string, status host.Status) string {
 		if g.Halted != "" {
 			return fmt.Sprintf("group %d on %s is halted: %s", g.Group, name, g.Halted) + needsOtherBuild
 		}
-		if g.Incompatible > 0 && !g.CatchingUp { // the rest of the log may end these tables
+		if g.Incompatible > 0 && !g.CatchingUp { // a replica that is catching up may yet apply entries that end these tables
 			return fmt.Sprintf("shard %d on %s cannot continue %d of its tables of %s with this build; roll back, or deploy a corrected release. "+
 				"If this build is the right one, void the tables that a wrong one started with admin end-table (the node's log names them, and admin games once they pause), and upgrade again",
 				g.Group, name, g.Incompatible, g.IncompatibleGames)
@@ -91,7 +91,7 @@ func defect(name string, status host.Status) string {
 	return ""
 }
 
-// unhealthy is Unhealthy for the statuses of all nodes.
+// unhealthy returns the first problem that the nodes' statuses show, or "". It is the part of State.Unhealthy that checks the groups.
 func unhealthy(statuses map[string]host.Status) string {
 	for _, name := range slices.Sorted(maps.Keys(statuses)) {
 		if what := defect(name, statuses[name]); what != "" {

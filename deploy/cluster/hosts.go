@@ -12,7 +12,7 @@ import (
 type Hosts interface {
 	// Addr returns the address of a process's host. If there is none, Start reports why.
 	Addr(name string) string
-	// Start starts a program there.
+	// Start starts cmd on the host of the named process.
 	Start(name string, cmd *exec.Cmd) error
 }
 

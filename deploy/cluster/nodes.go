@@ -63,7 +63,7 @@ func (c *Client) Drain(ctx context.Context, change *linkpb.Nodes) (operator.Node
 }
 
 // Scale adds nodes, or drains the newest ones one at a time, until n remain. With fewer than three nodes, shards lose replicas.
-// It returns the added and the leaving nodes once the last drain has started. say is as in operator.Await.
+// It returns the added and the leaving nodes once the last drain has started. say, if not nil, receives progress messages.
 func (c *Client) Scale(ctx context.Context, n int, zone string, say func(string)) (came, leave []string, err error) {
 	now, err := c.Nodes(ctx, nil)
 	if err != nil {
@@ -95,7 +95,7 @@ func (c *Client) Scale(ctx context.Context, n int, zone string, say func(string)
 // replicas is the number of replicas per shard, given enough nodes.
 const replicas = 3
 
-// AwaitGone waits until a drained node has left the cluster and its process has exited. say is as in operator.Await.
+// AwaitGone waits until a drained node has left the cluster and its process has exited. say, if not nil, receives progress messages.
 func (c *Client) AwaitGone(ctx context.Context, name string, say func(string)) error {
 	return c.await(ctx, say, func(state State, now operator.Nodes) (missing string, err error) {
 		if missing, err = now.Gone(name); missing != "" || err != nil {
@@ -108,7 +108,7 @@ func (c *Client) AwaitGone(ctx context.Context, name string, say func(string)) e
 	})
 }
 
-// AwaitRest waits until the cluster is balanced. say is as in operator.Await.
+// AwaitRest waits until the cluster is balanced. say, if not nil, receives progress messages.
 func (c *Client) AwaitRest(ctx context.Context, say func(string)) error {
 	return c.await(ctx, say, func(_ State, now operator.Nodes) (missing string, err error) { return now.Missing(), nil })
 }

@@ -61,7 +61,7 @@ const (
 // maxSpec limits the line that a child reads, in bytes.
 const maxSpec = 64 << 10
 
-// roleSpec is the line that a child gets on its standard input.
+// roleSpec is a child's configuration, which it reads from its standard input as one line of JSON.
 type roleSpec struct {
 	Name                      string
 	Role                      string
@@ -75,9 +75,9 @@ type roleSpec struct {
 	Admin                     string         `json:",omitempty"` // a gateway's previous admin address
 	State                     string         `json:",omitempty"` // the state file, for a gateway whose dashboard may kill nodes as a demo
 	Flags                     []string       // more flags of a gateway
-	Drain                     time.Duration  // a gateway's Config.Drain
-	Engine                    string         // see Config.Engine
-	Trust                     []netip.Prefix // see Config.Trust
+	Drain                     time.Duration  // how long a stopping gateway keeps serving its clients
+	Engine                    string         // a gateway's I/O engine: epoll or std
+	Trust                     []netip.Prefix // client networks that are exempt from a gateway's limits
 	TLS                       string         `json:",omitempty"` // directory with a gateway's certificate for clients
 	Expect                    int            // number of nodes that start the cluster; 0 = the node joins one
 	Zone                      string         `json:",omitempty"` // a node's failure domain
@@ -86,32 +86,32 @@ type roleSpec struct {
 	Database                  string
 	Pool                      gormstore.Pool
 	Archive                   string
-	After                     time.Duration     // see Config.ArchiveAfter
+	After                     time.Duration     // how long hand records stay in the database before they move to Archive
 	Keep                      map[string]int    `json:",omitempty"`
 	Cost                      login.Cost        // cost of password hashing
-	Watch                     time.Duration     `json:",omitempty"` // see Config.WatchDelay
+	Watch                     time.Duration     `json:",omitempty"` // how far spectators lag behind a table
 	Disable                   []string          `json:",omitempty"`
-	Hidden                    string            `json:",omitempty"` // see Config.HiddenWords
+	Hidden                    string            `json:",omitempty"` // blocklist file for chat and player names
 	TimeZone                  string            `json:",omitempty"`
 	Redis                     string            `json:",omitempty"` // URL of the Redis server
 	Password                  string            `json:",omitempty"` // file with the Redis password
 	Access                    redisstore.Access `json:",omitzero"`  // TLS and ACL settings for Redis
 	RealRedis                 bool              `json:",omitempty"` // run a real Redis server instead of the in-memory one
-	Queues                    string            // a queues.json
+	Queues                    string            // path of a queues.json
 	Bots                      time.Duration     // wait after which bots fill a table
-	Strength                  string            // see Config.BotStrength
-	Pace                      string            // see Config.BotPace
-	Holds                     string            // see Config.Holds
-	Deserted                  time.Duration     // see Config.DesertedAfter
-	Unsettled                 int               // see Config.Unsettled
+	Strength                  string            // name of the bots' game.Strength
+	Pace                      string            // name of the bots' shard.Pace
+	Holds                     string            // timing padding for secret prompts: conceal or short
+	Deserted                  time.Duration     // how long a table may be without players before its round is played out at once
+	Unsettled                 int               // limit on a shard's finished hands that are not in the database yet
 	MaxTables, MaxShardTables int
 	MatchLimits               host.MatchLimits
 	Commit                    host.Commit   `json:",omitzero"`
-	GiveUp                    time.Duration // see Config.GiveUpAfter
-	MinFree                   int64         // see Config.MinFree
-	MaxLevel                  uint32        `json:",omitempty"` // see Config.MaxLevels
-	Insecure                  bool          `json:",omitempty"` // see Config.InsecurePeers
-	Echo                      bool          // see Config.Echo
+	GiveUp                    time.Duration // how long a node may be unreachable before it is evicted
+	MinFree                   int64         // free disk space, in bytes, below which a node accepts no new tables
+	MaxLevel                  uint32        `json:",omitempty"` // highest cluster level that the node can run at; 0 = the build's maximum
+	Insecure                  bool          `json:",omitempty"` // no mutual TLS between the processes
+	Echo                      bool          // the node answers bench.echo
 	Profile                   string        `json:",omitempty"` // directory for a CPU profile
 	Reap                      *reapSpec     `json:",omitempty"`
 	Log                       logging.Config

@@ -27,7 +27,7 @@ type State struct {
 	Data        string `json:"data"`       // directory
 	Sync        bool   `json:"sync"`
 	Services    string `json:"services"`       // prefix of the names in the registry
-	Insecure    bool   `json:"insecure_peers"` // see Config.InsecurePeers
+	Insecure    bool   `json:"insecure_peers"` // the processes use no mutual TLS
 	// Authority is the CA file that TLS clients must trust; "" = TLS is off.
 	Authority string `json:"tls_authority,omitempty"`
 	// Binary is the executable of the processes, from which a load test gets the rules of third-party games.

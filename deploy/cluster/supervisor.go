@@ -331,7 +331,7 @@ func (s *Supervisor) exited(c *child, r *run) {
 	} else if !s.ended {
 		s.writeStateLocked()
 		switch {
-		case r.err != nil && again: // otherwise the caller that has started it gets the error
+		case r.err != nil && again: // without a respawn, the caller that started the child reports the error
 			fmt.Fprintln(s.cfg.Output, r.err)
 		case r.err == nil && r.endSignal == 0:
 			fmt.Fprintf(s.cfg.Output, "%s exited (%v): %s\n", c.name, r.cmd.ProcessState, lastLine(filepath.Join(s.logs(), c.name+".log")))

@@ -84,7 +84,7 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 	}
 	before := state.pausedGames(ctx)
 	if err := c.upgradeNodes(ctx, state, nodes, say); err != nil {
-		// The error advises voiding paused matches, so admin games must no longer list those that this release resumes.
+		// The error tells the operator to void the paused matches that `admin games` lists, so first let this release resume those that it can.
 		_ = c.awaitResumed(ctx)
 		return err
 	}
@@ -115,10 +115,11 @@ func (s State) pausedGames(ctx context.Context) *linkpb.ListGamesReply {
 	return games
 }
 
-// gamesWithin limits the wait for the paused matches before a rollout.
+// gamesWithin is the timeout for listing the paused matches before a rollout.
 const gamesWithin = 15 * time.Second
 
-// awaitMatches is operator.AwaitMatches, unless the cluster has no match, as under a release that lacks them.
+// awaitMatches fails if the upgrade has paused a correspondence match (see operator.AwaitMatches). It skips the check if the cluster
+// has no matches, for example because its release does not support them.
 func (c *Client) awaitMatches(ctx context.Context, before *linkpb.ListGamesReply, say func(string)) error {
 	state, err := c.State(ctx)
 	if err != nil || state.withoutMatches(ctx) {
@@ -144,7 +145,7 @@ func (s State) withoutMatches(ctx context.Context) bool {
 	return true
 }
 
-// resumeWithin is how long a release that plays the paused matches may take to resume the next one.
+// resumeWithin is how long to wait for one more paused match to resume, before concluding that the rest stay paused.
 const resumeWithin = 5 * time.Second
 
 // awaitResumed waits while paused matches resume, so that Warnings counts only those that remain paused.
@@ -240,7 +241,7 @@ func (c *Client) restartNode(ctx context.Context, name string, check bool, say f
 	return nil
 }
 
-// awaitStep is operator.Await for one step of a rollout.
+// awaitStep polls missing until it returns "". After recoverWithin, it fails with an error that says that the rollout has stopped.
 func (c *Client) awaitStep(ctx context.Context, say func(string), missing func(context.Context, State) (string, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, recoverWithin)
 	defer cancel()

@@ -82,7 +82,7 @@ func (g *gambler) buyIn(s *stay) (seated bool, err error) {
 	return false, err
 }
 
-// play stays for some prompts, so that the player leaves during a hand, or for some hands. It may sit out once.
+// play plays for a random number of prompts or of hands, whichever runs out first, so the player may leave mid-hand. It may sit out once.
 func (g *gambler) play(s *stay) error {
 	if _, err := g.client.WaitMatched(g.ctx); err != nil {
 		return err
@@ -141,7 +141,7 @@ func (g *gambler) play(s *stay) error {
 	return table.Leave(g.ctx)
 }
 
-// answer mostly folds, checks or calls, which are the first moves.
+// answer makes a random move. It usually picks one of the first two listed, which favours fold, check and call.
 func (g *gambler) answer(table *client.Table, prompt *wirepb.OpenPrompt) error {
 	var listed struct{ Moves []json.RawMessage }
 	if err := json.Unmarshal(prompt.GetPrompt().GetGame(), &listed); err != nil {

@@ -20,7 +20,7 @@ func shareStateFlag(cmd *cobra.Command, file *string) {
 	}
 }
 
-// eitherState is the state of webhook events or the path of a state file.
+// eitherState is a --state flag that takes either a state of webhook events or the path of the cluster's state file.
 type eitherState struct {
 	pflag.Value
 	file *string

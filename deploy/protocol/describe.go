@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// shortName is like short, but takes a full name.
+// shortName returns the name that the reference uses for the type with this full protobuf name.
 func (p *protocol) shortName(full string) string {
 	d, err := p.files.FindDescriptorByName(protoreflect.FullName(full))
 	if err != nil {

@@ -101,7 +101,7 @@ func (d *document) methods() {
 	}
 }
 
-// errors lists a method's own refusals.
+// errors returns a method's own error codes as Markdown, followed by a link to the common ones.
 func (d *document) errors(m method) string {
 	var names []string
 	for _, code := range m.Errors {

@@ -175,7 +175,8 @@ func (a *apiWriter) ref(m protoreflect.MessageDescriptor, answer bool) object {
 	return ref
 }
 
-// field returns field i of a linked message from the descriptor set, which has the comments.
+// field returns field i of m as defined in the loaded descriptor set. That has the .proto comments, which the descriptors
+// compiled into this program, such as m, lack.
 func (a *apiWriter) field(m protoreflect.MessageDescriptor, i int) protoreflect.FieldDescriptor {
 	linked := m.Fields().Get(i)
 	d, err := a.p.files.FindDescriptorByName(linked.FullName())

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 
-	// What the set's options mean, and the messages that examples are made of.
+	// These packages define the custom options in the descriptor set, and the messages that the examples use.
 	"teahouse/pkg/gomoku/gomokupb"
 	"teahouse/pkg/mahjong/tablegame/mahjongpb"
 	"teahouse/pkg/wire/wirepb"

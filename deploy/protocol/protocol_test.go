@@ -97,7 +97,7 @@ func TestReferenceIsComplete(t *testing.T) {
 	}
 }
 
-// setOf is a descriptor set of all that this program links, without comments.
+// setOf returns a descriptor set of all .proto files compiled into this program. It has no comments.
 func setOf(t *testing.T) *descriptorpb.FileDescriptorSet {
 	t.Helper()
 	set := &descriptorpb.FileDescriptorSet{}

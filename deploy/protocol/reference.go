@@ -25,7 +25,7 @@ const (
 	referenceDir = "protocol"
 )
 
-// document is the reference while it is written. After an error it does nothing.
+// document is the reference while it is written. Its methods record a failure in err, and the pages are then discarded.
 type document struct {
 	p         *protocol
 	pages     map[string]*bytes.Buffer // by path, relative to pkg/wire
@@ -162,7 +162,7 @@ func (d *document) complete() {
 	}
 }
 
-// example shows a frame of the vectors.
+// example prints the named frame of the test vectors, as text and in hexadecimal.
 func (d *document) example(name string) {
 	f, ok := d.frames[name]
 	if !ok {

@@ -48,7 +48,7 @@ func (p *protocol) samples() (*vectors.Messages, error) {
 	return out, nil
 }
 
-// sampleAll adds one vector for each filling that differs, and for each choice of a oneof.
+// sampleAll adds a message's test vectors: small, extreme and zero values, and each member of a oneof. It skips duplicate encodings.
 func sampleAll(out *vectors.Messages, d protoreflect.MessageDescriptor) error {
 	var before []string
 	add := func(f filling, choose protoreflect.FieldDescriptor) error {
@@ -89,7 +89,7 @@ func sampleAll(out *vectors.Messages, d protoreflect.MessageDescriptor) error {
 	return nil
 }
 
-// sample fills in a message; of a oneof it sets choose, or the first member.
+// sample returns a message of type d with its fields filled. In each oneof it sets the field choose if that is a member, or else the first.
 func sample(d protoreflect.MessageDescriptor, f filling, choose protoreflect.FieldDescriptor) (proto.Message, error) {
 	t, err := protoregistry.GlobalTypes.FindMessageByName(d.FullName())
 	if err != nil {

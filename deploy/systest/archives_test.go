@@ -19,7 +19,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// playHand plays one hand of four people, and checks their histories.
+// playHand plays one hand with four clients, and returns a function that checks their histories.
 func playHand(t *testing.T, ctx context.Context, addr string) (check func(*testing.T)) {
 	t.Helper()
 	var answers atomic.Int64
@@ -68,8 +68,8 @@ func archives(t *testing.T, c *cluster.Client) (found packs.Stats) {
 	return found
 }
 
-// TestOldArchivesMove begins with what the first and the last release left in the database, and kills the node that moves it. Every hand
-// must then be in the nodes' own store, and replay. TestFixturesRead reads the databases of the releases between them.
+// TestOldArchivesMove starts on the databases of the first and the last release, and kills the node that is moving their hand records
+// to the nodes' own store. Every hand must still arrive there, and replay. TestFixturesRead reads the other releases' databases.
 func TestOldArchivesMove(t *testing.T) {
 	slow(t)
 	t.Parallel()

@@ -78,8 +78,8 @@ func testRedisOutage(t *testing.T, redis string) {
 	eventually(t, "boards that an operator has had made anew", even)
 }
 
-// watchBoard logs in a client. shown fetches the points leaderboard, and even reports whether it agrees with the database for every
-// player.
+// watchBoard logs in a client and returns two functions. The first fetches the points leaderboard, and the second reports whether
+// that agrees with the database for every player.
 func watchBoard(t *testing.T, now cluster.State) (shown func() (*wirepb.BoardReply, error), even func() bool) {
 	store, err := gormstore.Open(t.Context(), gormstore.Config{DSN: now.Database})
 	if err != nil {

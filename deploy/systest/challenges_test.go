@@ -20,8 +20,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// A link outlasts a restart and starts its match while the challenger is offline. The match has a rematch after its result was
-// dismissed. Then accounts challenge each other by name, rated and despite a block.
+// A challenge link survives a restart and starts its match while the challenger is offline. The match has a rematch after its result
+// was dismissed. Then accounts challenge each other by name, also for a rated match and when one has blocked the other.
 func TestChallenges(t *testing.T) {
 	t.Parallel()
 	var events sync.Map // webhook bodies, by type and challenge

@@ -142,7 +142,7 @@ func checkSignatures(t *testing.T, s *shell) {
 				r, s, err := ecdsa.Sign(rand.Reader, key, hash)
 				must(t, err)
 				add(hash, r, s)
-				add(hash, new(big.Int).Sub(r, new(big.Int).Lsh(big.NewInt(1), uint(n.BitLen()))), s) // often r without its leading zero
+				add(hash, new(big.Int).Sub(r, new(big.Int).Lsh(big.NewInt(1), uint(n.BitLen()))), s) // negative; often encodes as r without its leading zero byte
 				add(append([]byte{1}, hash[1:]...), r, s)
 				add(hash, new(big.Int).Add(r, n), s)
 				add(hash, r, new(big.Int).Add(s, n))

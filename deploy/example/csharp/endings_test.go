@@ -53,7 +53,7 @@ var endingGame = typed.New(typed.Game[endingState, string, map[string]any]{
 type ending struct {
 	queue, how, limit string
 	act               string // a move, "resign", "cancel" for an operator's command, or "" to wait
-	want, wantCSharp  string // the ending and the final view's field moved; wantCSharp is set where it differs
+	want, wantCSharp  string // the expected ending, and the "moved" field of the final view; wantCSharp is set where it differs
 }
 
 // playEndings lets the Go, npm and C# clients see every kind of ending, over TLS with the cluster's own CA.
@@ -118,7 +118,7 @@ func playEndingsAt(t *testing.T, s *shell, levels map[string]uint32, endings []e
 	}
 }
 
-// writeCases stores the input of ClusterDrivenTests, and returns the command that names it.
+// writeCases writes the input of the C# ClusterDrivenTests to a file, and returns a shell prefix that exports its path.
 func writeCases(t *testing.T, cases any) string {
 	text, err := json.Marshal(cases)
 	must(t, err)

@@ -61,7 +61,7 @@ func (r *relay) forward(client io.Writer, server *bufio.Reader) {
 		io.WriteString(client, line)
 	}
 	for {
-		head, err := server.Peek(4) // no message is shorter than 2 bytes
+		head, err := server.Peek(4) // cannot read past the frame: the header and the message each have at least 2 bytes
 		if err != nil {
 			return
 		}

@@ -13,7 +13,7 @@ type View struct {
 	Own   []int   `json:"own,omitempty"`
 	Turn  int     `json:"turn"` // after a call: the loser
 	Bids  []Bid   `json:"bids,omitempty"`
-	Shown [][]int `json:"shown,omitempty"` // at the end, by seat
+	Shown [][]int `json:"shown,omitempty"` // all dice by seat, once the hand has ended
 }
 
 func (h *hand) View(seat int) []byte { return encode(h.view(seat)) }

@@ -29,7 +29,7 @@ func (s *state) count(counts func(player) bool) (n int) {
 	return n
 }
 
-// after returns the next matching seat to the left of a seat, which itself comes last, or nobody.
+// after searches clockwise from the seat's left neighbour round to the seat itself. It returns the first match, or nobody.
 func (s *state) after(seat int, matches func(player) bool) int {
 	for step := 1; step <= len(s.Players); step++ {
 		if next := (seat + step) % len(s.Players); matches(s.Players[next]) {
@@ -65,7 +65,7 @@ func (s *state) mustAct(p player) bool {
 	return !p.Acted || p.Bet < s.Level
 }
 
-// advance passes the turn on from a seat. It opens cards while there is nothing to decide, and may end the hand.
+// advance passes the turn on from a seat. While no player has to act, it turns up the next community cards, and may end the hand.
 func (s *state) advance(from int) {
 	for s.count(player.inHand) > 1 {
 		s.Turn = s.after(from, s.mustAct)
@@ -152,5 +152,5 @@ func leave(_ typed.Table, s *state, seat int) {
 		return
 	}
 	s.Players[seat].Folded = true
-	s.advance(s.Turn - 1 + len(s.Players)) // the seat on turn comes first
+	s.advance(s.Turn - 1 + len(s.Players)) // start one seat back, so that the seat on turn keeps the turn if it must still act
 }

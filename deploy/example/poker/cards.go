@@ -7,7 +7,7 @@ import (
 
 const (
 	deckSize = 52
-	five     = 3 // ranks count from the two
+	five     = 3 // rank 0 is the two
 	ten      = 8
 	ace      = 12
 )
@@ -100,7 +100,7 @@ func ofAKind(ranks []int, counts [len(rankNames)]int) strength {
 	if len(groups) > 1 {
 		second = counts[groups[1]]
 	}
-	// made is the strength of the largest groups with the highest other cards.
+	// made builds a strength from the category, the ranks of the `used` largest groups, and the highest other cards as kickers.
 	made := func(category, used, kickers int) strength {
 		others := slices.DeleteFunc(slices.Clone(ranks), func(rank int) bool { return slices.Contains(groups[:used], rank) })
 		return slices.Concat([]int{category}, groups[:used], others[:min(kickers, len(others))])

@@ -121,7 +121,7 @@ func TestPeculiarServices(t *testing.T) {
 	refused("fay", anonymous, wirepb.Code_BANNED, "")
 	refused("fay", nil, wirepb.Code_BANNED, "")
 
-	// The backend seats players by oid and by an anonymous subject, and fetches the view of a table that is not its own.
+	// The backend seats one player by the oid claim and one by an anonymous subject, and fetches the view of a table that is not its own.
 	enter("gil", "", anonymous)
 	opened, err := s.operator.OpenTable(s.ctx, operator.TableOrder{Key: "k", Game: "gomoku", Players: []string{"sub:ann", "sub:gil"}})
 	s.must(err)

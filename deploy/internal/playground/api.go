@@ -106,7 +106,7 @@ func (s *session) overview() overview {
 		o.Table, o.Position, o.Over = s.tables, r.played, r.table.Over()
 		o.State, o.Before = string(gamecase.State(r.hand.Hand)), string(r.before)
 		ended := r.hand.outcome != nil && r.hand.outcome.Over
-		declared := r.hands() == r.hand.round.Hands() // otherwise a room may have more hands
+		declared := r.hands() == r.hand.round.Hands() // if the game declares no round length, the author may play further hands, as a room can
 		o.Last = r.roundOver() && (ended || declared)
 		o.Ending = describe(r.hand.outcome, o.Last)
 	}
@@ -169,7 +169,7 @@ func statusOf(r *run, seat int) string {
 	return text
 }
 
-// command is a request of the page. Do selects the fields that count.
+// command is a request from the playground's page. Do names the operation, which determines the other fields that are read.
 type command struct {
 	Do       string          `json:"do"`
 	Setup    gamecase.Case   `json:"setup"`

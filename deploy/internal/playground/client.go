@@ -30,7 +30,7 @@ const (
 	idleTimeout  = 3 * time.Minute // browsers delay the timers of a hidden tab by up to a minute
 	// anyTable stands for the current table in a spectator's calls, so that its frame needs no reload.
 	anyTable = 1
-	// spectator is the id in the spectator's frame, as in page/playground.js.
+	// spectator is the player id that the spectator's iframe uses. It must match page/playground.js.
 	spectator = 1 << 40
 )
 
@@ -190,8 +190,8 @@ var (
 	errMalformed = game.Errorf(wirepb.Code_BAD_REQUEST, "the payload is not the method's request")
 )
 
-// moveLocked ignores the number of a move, because bots and several tabs share a seat. The prompt keeps a move from
-// being applied twice.
+// moveLocked handles a seat's MoveRequest. It ignores the move's sequence number, because bots and several tabs share a seat.
+// Checking the prompt's number keeps a move from being applied twice.
 func (s *session) moveLocked(ctx context.Context, seat int, payload []byte) (*wirepb.MoveReply, error) {
 	m := new(wirepb.MoveRequest)
 	if proto.Unmarshal(payload, m) != nil {
@@ -217,13 +217,13 @@ func (s *session) moveLocked(ctx context.Context, seat int, payload []byte) (*wi
 		return nil, game.Errorf(wirepb.Code_PROMPT_GONE, "prompt %d is closed", m.GetPrompt())
 	}
 	err := s.playLocked(ctx, a, false)
-	if errors.Is(err, errFault) { // the page shows it, and the frame is already on its way to a new table
+	if errors.Is(err, errFault) { // the move list shows the fault, and the seat's client is already being sent to a new table
 		err = game.Errorf(wirepb.Code_PROMPT_GONE, "%v", err)
 	}
 	return &wirepb.MoveReply{NextNumber: m.GetNumber() + 1}, err
 }
 
-// queuesLocked lists one queue, from which the built-in table takes the game's help.
+// queuesLocked returns a list of one queue, because the built-in web client reads the game's help text from the queue list.
 func (s *session) queuesLocked() *wirepb.ListReply {
 	if s.run == nil {
 		return &wirepb.ListReply{}
@@ -240,8 +240,8 @@ func (c *client) seated(r *run) bool {
 	return r != nil && c.seat != game.Public && c.seat < len(r.setup.Players)
 }
 
-// binding returns the table to which the client should go; 0 = none. A page that queues again after each round waits
-// for the next table.
+// binding returns the table to which the client should go, or 0 if it has no seat or has left the current table. A client that
+// queues again after each round therefore waits for the next table.
 func (c *client) binding(r *run) uint64 {
 	if !c.seated(r) || c.left {
 		return 0
@@ -273,7 +273,7 @@ func (c *client) attach(r *run, call *wirepb.Call) {
 	c.push(r, out.Pushes)
 }
 
-// update passes on a change of the table.
+// update sends a change of the table to the client: the pushes if it plays, and the public view if it watches.
 func (c *client) update(r *run, revision int, pushes []table.Push) {
 	if r != nil && c.attached {
 		c.push(r, pushes)
@@ -283,7 +283,8 @@ func (c *client) update(r *run, revision int, pushes []table.Push) {
 	}
 }
 
-// spectated returns the whole public view. It has a new hand number with each revision, so that it replaces the last one.
+// spectated returns a spectator's update with the whole public view. It uses the revision as the hand number, so that the client
+// replaces its previous view.
 func (c *client) spectated(r *run, revision int) *wirepb.Watched {
 	return &wirepb.Watched{
 		Table: c.watched, Hand: uint32(revision), Over: r.roundOver(),

@@ -73,8 +73,8 @@ func (c *console) since(mark int) []line {
 	return slices.DeleteFunc(append([]line{}, c.lines...), func(l line) bool { return l.Number <= mark })
 }
 
-// explain returns the details of a call that has failed since mark, and makes sure that the console shows them. A script's
-// worker logs its exception and returns a general error.
+// explain returns the details of a failed call into the rules, and makes sure that the console shows them. It prefers a failure logged
+// after the console line mark to err, because a script's worker logs its exception and returns only a general error.
 func (c *console) explain(mark int, err error) string {
 	for _, l := range c.since(mark) {
 		if l.Kind == failure {

@@ -37,7 +37,8 @@ func (r *run) totals() []int64 {
 	return totals
 }
 
-// inRound corrects the hand's number, the round's length and the totals in a message of the table and in its parts.
+// inRound rewrites the hand number, round length and totals in a table's message, and in nested ones, to those of the whole round.
+// The table itself plays only one hand.
 func (r *run) inRound(message proto.Message) {
 	if !message.ProtoReflect().IsValid() {
 		return
@@ -73,7 +74,7 @@ func (r *run) inRound(message proto.Message) {
 	}
 }
 
-// pushInRound is inRound for a push.
+// pushInRound rewrites an encoded event or snapshot with the whole round's hand number, length and totals.
 func (r *run) pushInRound(p *table.Push) {
 	var m proto.Message
 	switch p.Kind {

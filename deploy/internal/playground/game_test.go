@@ -34,7 +34,7 @@ type bids struct {
 	Pause   bool
 	Elapsed time.Duration
 	Data    string
-	Earlier []int64 // the totals of the round
+	Earlier []int64 // the totals of the round's earlier hands
 	Carried string
 }
 

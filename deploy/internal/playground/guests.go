@@ -27,7 +27,7 @@ type guestInfo struct {
 
 var errNotOpen = errors.New("only an open table lets players come and go; the game needs openSeats")
 
-// guestsLocked returns nil unless the table is open.
+// guestsLocked lists the players at an open table. It returns nil for a table with fixed seats.
 func (s *session) guestsLocked() []guestInfo {
 	r := s.run
 	if r == nil || !r.setup.OpenSeats {

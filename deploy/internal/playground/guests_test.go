@@ -138,13 +138,13 @@ func TestEndingsAtAFixedTable(t *testing.T) {
 	a.refuses(command{Do: "arrive"}, "only an open table")
 	a.do(command{Do: "new", Setup: gamecase.Case{Game: "duel", Seats: 2, Data: []byte(`"dealt"`)}})
 	a.sees("Ending: deal.")
-	ready, _ := proto.Marshal(&wirepb.MoveRequest{Ready: 2}) // the frame's own button for the next hand
+	ready, _ := proto.Marshal(&wirepb.MoveRequest{Ready: 2}) // what a seat's web client sends to ask for the next hand
 	if _, err := a.s.moveLocked(t.Context(), 0, ready); err != nil {
 		t.Fatal(err)
 	}
 	a.sees(`deal[0 0]`)
 
-	// The first to resign stays so in later hands, and a finalist stays ahead of the seat that was knocked out.
+	// A seat that resigns stays resigned in later hands, and a finalist ranks ahead of the seat that was knocked out.
 	a.do(command{Do: "new", Setup: gamecase.Case{Game: "duel", Seats: 4}})
 	resign(3)
 	a.score(2, -1)

@@ -15,7 +15,7 @@ import (
 	"teahouse/gateway/web"
 )
 
-// prefix is the path of the playground's own routes. The frames' pages have all others, as they do on a gateway.
+// prefix is the path of the playground's own routes. All other paths serve the web client in the seats' iframes, as on a gateway.
 const prefix = "/_playground/"
 
 //go:embed page
@@ -42,7 +42,7 @@ func (p *Playground) handler(ctx context.Context, webDir string) (http.Handler, 
 	mux.Handle("POST "+prefix+"command", p.private(func(w http.ResponseWriter, r *http.Request) { p.session.execute(ctx, w, r) }))
 	mux.Handle("GET "+prefix+"ws", p.private(func(w http.ResponseWriter, r *http.Request) { p.session.socket(ctx, w, r) }))
 	mux.Handle("GET "+prefix+"table", framed(builtIn))
-	mux.Handle("GET /assets/", framed(builtIn, own)) // the built-in names contain a hash
+	mux.Handle("GET /assets/", framed(builtIn, own)) // built-in names contain a hash, so they hide none of the author's files
 	mux.Handle("GET /", framed(own, builtIn))
 	return sameOrigin(mux), nil
 }
@@ -83,7 +83,7 @@ func (p *Playground) private(next http.HandlerFunc) http.Handler {
 // framed serves a file of the first site that has it, and adds page/seat.js to HTML pages.
 func framed(sites ...http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.Contains(r.Header.Get("Accept"), "text/html") { // the script needs the whole, plain page
+		if strings.Contains(r.Header.Get("Accept"), "text/html") { // injecting the script needs the whole page, uncompressed
 			for _, header := range []string{"Accept-Encoding", "Range", "If-None-Match", "If-Modified-Since"} {
 				r.Header.Del(header)
 			}

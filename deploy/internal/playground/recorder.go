@@ -67,7 +67,7 @@ func (h *recorder) Prompt(seat int) game.Prompt {
 	return h.Hand.Prompt(seat)
 }
 
-// Conclude gives the table the places in the round.
+// Conclude returns the seats' final ranks in the round, which the table cannot compute from its single hand.
 func (h *recorder) Conclude(game.Ending) (c game.Conclusion, _ error) {
 	if h.outcome != nil {
 		for _, place := range h.outcome.Places {

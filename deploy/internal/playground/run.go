@@ -30,8 +30,8 @@ type action struct {
 	waitMS uint64 // time since the previous action, capped just before the next deadline
 }
 
-// run is a node's table that plays one hand. Its time passes only with actions, and it has no shard or database to
-// which it could report a result.
+// run plays one hand on the table state machine that nodes use. Its clock advances only with actions, and it has no shard or
+// database to which it could report a result.
 type run struct {
 	table *table.Table
 	setup game.Setup
@@ -59,7 +59,7 @@ func startRun(g game.Game, c *gamecase.Case, id game.TableID) (*run, error) {
 	spec := &linkpb.CreateTable{
 		Table: uint64(id), Game: g.Name(), GameVersion: g.Version(), Queue: g.Name(), Rules: setup.Rules, Hands: 1, Secret: make([]byte, 32),
 	}
-	_, _ = rand.Read(spec.Secret) // never fails; the hand has the case's seed
+	_, _ = rand.Read(spec.Secret) // never fails; the secret does not affect the hand, which was dealt from the case's seed
 	placeholders := seatPlayers(spec, setup)
 	r.table, err = table.New(dealt{g, r.hand}, &tablepb.Create{Spec: spec, Timing: timing(g, setup)}, r.nowMS)
 	if err != nil {
@@ -102,7 +102,7 @@ func seatPlayers(spec *linkpb.CreateTable, setup game.Setup) (placeholders []uin
 func timing(g game.Game, setup game.Setup) *tablepb.Timing {
 	traits := game.TraitsOf(g)
 	clock := &tablepb.Clock{Declared: true, NoAuto: true}
-	rounds := &tablepb.Rounds{Endings: true} // without draw offers and aborts, which a case cannot hold
+	rounds := &tablepb.Rounds{Endings: true} // without draw offers and aborts, which a saved test case cannot record
 	if setup.OpenSeats {
 		rounds.Open = &linkpb.OpenSeats{Chairs: uint32(g.Seats()), MinSeats: uint32(setup.Seats), CloseAfterMs: math.MaxUint32}
 	}
@@ -126,7 +126,7 @@ func (r *run) command(atMS uint64, c *tablepb.Command) table.Output {
 
 func (r *run) player(seat int) uint64 { return uint64(r.setup.Players[seat].ID) }
 
-// playerAt describes a seat, which the run may lack. r may be nil.
+// playerAt returns the player in a seat, or a placeholder if r is nil or has no such seat.
 func (r *run) playerAt(seat int) game.Player {
 	if r == nil || seat >= len(r.setup.Players) {
 		return game.Player{ID: game.PlayerID(seat + 1), Name: fmt.Sprint("Player ", seat)}
@@ -162,7 +162,7 @@ func (r *run) publicView() *wirepb.TableView {
 // waited returns the real time since the last action.
 func (r *run) waited() uint64 { return uint64(time.Since(r.since).Milliseconds()) }
 
-// after returns the table's time after a wait. It stands still just before the next deadline.
+// after returns the table's time after a wait, capped just before the next deadline.
 func (r *run) after(waitMS uint64) uint64 {
 	if deadline, timed := r.table.NextDeadline(); timed {
 		return max(r.nowMS, min(r.nowMS+waitMS, deadline-1))
@@ -181,7 +181,7 @@ func (r *run) due() *tablepb.Deadline {
 // resigned reports whether a seat's player has resigned or left.
 func (r *run) resigned(seat int) bool { return r.hand.round.Gone(seat) }
 
-// moveCommand completes a seat's move, resignation or table action.
+// moveCommand wraps a seat's move, resignation or table action in a command, filling in the player and the move number.
 func (r *run) moveCommand(seat int, m *tablepb.Move) *tablepb.Command {
 	m.Player, m.Number = r.player(seat), r.numbers[seat]+1
 	return &tablepb.Command{Body: &tablepb.Command_Move{Move: m}}
@@ -221,7 +221,7 @@ func (r *run) apply(a action) (steps []gamecase.Step, pushes []table.Push, err e
 	out := r.command(atMS, c)
 	switch {
 	case out.Void != "" && r.hand.err != nil:
-		return r.hand.steps, nil, fmt.Errorf("a table would be voided: %v", r.hand.err) // even if the error has a code
+		return r.hand.steps, nil, fmt.Errorf("a table would be voided: %v", r.hand.err) // %v drops any error code, so this never counts as a rejected move
 	case out.Void != "":
 		return r.hand.steps, nil, fmt.Errorf("a table would be voided: %s", out.Void)
 	case r.hand.err != nil:
@@ -237,7 +237,8 @@ func (r *run) apply(a action) (steps []gamecase.Step, pushes []table.Push, err e
 	return r.hand.steps, append(out.Pushes, r.finish()...), nil
 }
 
-// finish discards the result of the round's last hand. The table waits for these commands before it ends the round.
+// finish lets the table end its round after the last hand. It sends the confirmations that the table waits for (Settled, Reported
+// and Freed), although nothing has been stored.
 func (r *run) finish() []table.Push {
 	if !r.roundOver() {
 		return nil
@@ -262,7 +263,7 @@ func rejected(err error) bool {
 	return game.CodeOf(err, wirepb.Code_INTERNAL) != wirepb.Code_INTERNAL
 }
 
-// dealt is a game whose only hand has been dealt.
+// dealt wraps a game so that the table gets a hand that the playground has already dealt.
 type dealt struct {
 	game.Game
 	hand game.Hand

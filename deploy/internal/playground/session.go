@@ -27,9 +27,9 @@ const (
 type entry struct {
 	action
 	bot     bool
-	steps   []gamecase.Step // the calls of the rules when the entry was last applied
+	steps   []gamecase.Step // the calls into the game's rules that the entry caused when it was last applied
 	failure string          // why the current rules cannot play it; empty = they can, or have not tried
-	faulty  bool            // the failure is not a rejection
+	faulty  bool            // the failure is a bug in the rules, not the rejection of an illegal move
 }
 
 // offer is a game that the playground can play.
@@ -39,26 +39,26 @@ type offer struct {
 	defaults []byte // default options, as JSON
 }
 
-// session is the playground's one table, with the moves that lead to it. Going back and reloading the rules both replace
-// the run by a new one that replays the moves. While there are moves after the position, neither bots nor deadlines act.
+// session is the playground's one table, with its list of moves. Going back to a move and reloading the rules both replace the table
+// (a run) by a new one that replays the moves. While the author is at an earlier position in the list, neither bots nor deadlines act.
 type session struct {
 	sources []Source
 	log     *console
-	cases   string // as in Config
+	cases   string // directory for saved test cases (Config.Cases)
 
 	mu       sync.Mutex
-	builds   []string // by source, as last loaded
+	builds   []string // Source.Build of each source, when its games were last loaded
 	offers   []offer
 	setup    gamecase.Case   // the hand's initial settings; Steps is empty
 	guests   gamecase.Guests // players at an open table
 	history  []entry
-	target   int    // how many entries the author wants played
+	target   int    // how many entries of history to play: the position that the author has selected
 	run      *run   // nil = no hand could be dealt
 	failure  string // why run is nil
 	tables   uint64 // runs so far
 	bots     [game.MaxSeats]bool
 	resting  [game.MaxSeats]bool // bots that wait for another seat's action
-	enforced bool                // deadlines do not wait for the author
+	enforced bool                // deadlines also expire for the seats that the author plays
 	clients  map[*client]bool
 	closed   bool
 
@@ -91,7 +91,7 @@ func (s *session) close() error {
 	return closeAll(s.sources)
 }
 
-// loadLocked gets the newest rules of all games. After an error the games of the other sources are loaded.
+// loadLocked gets the newest rules of all games. If one source fails, it still loads the games of the others.
 func (s *session) loadLocked(ctx context.Context) (err error) {
 	if s.closed {
 		return errors.New("the playground has stopped")
@@ -103,7 +103,7 @@ func (s *session) loadLocked(ctx context.Context) (err error) {
 		err = errors.Join(err, failed)
 		for _, g := range games {
 			if game.TraitsOf(g).JSON {
-				defaults, _ := g.Rules(nil) // startRun reports an error
+				defaults, _ := g.Rules(nil) // if this fails, so does startRun, which reports the error
 				s.offers = append(s.offers, offer{g, from, defaults})
 			}
 		}
@@ -358,7 +358,7 @@ func (s *session) nextHandLocked(ctx context.Context) error {
 	return err
 }
 
-// following returns the case of a later hand.
+// following returns c with the setup of the round's current hand, including what carries over from the earlier hands.
 func following(c gamecase.Case, round *gamecase.Round) gamecase.Case {
 	next := round.Setup
 	c.Seats, c.Hand, c.Totals, c.Carried, c.Dealer, c.Seed = next.Seats, next.Hand, next.Totals, next.Carried, next.Dealer, ""
@@ -376,14 +376,14 @@ func following(c gamecase.Case, round *gamecase.Round) gamecase.Case {
 	return c
 }
 
-// saveLocked writes the position as a case. If the rules fail on the next entry, the case ends with that and expects
-// no state, so that it fails until the fault is fixed.
+// saveLocked saves the moves up to the current position as a test case. If the next move hits a bug in the rules, the case ends
+// with that move and expects no state, so that it fails until the bug is fixed.
 func (s *session) saveLocked(name string) (path string, err error) {
 	if s.run == nil {
 		return "", errors.New("there is no position to save")
 	}
 	c, entries := s.setup, s.history[:s.run.played]
-	c.Options = s.run.setup.Rules // complete, so that the case survives a new default
+	c.Options = s.run.setup.Rules // save every option, so that a changed default does not alter the case
 	if next := s.run.played; next < len(s.history) && s.history[next].faulty {
 		entries = s.history[:next+1]
 	} else {

@@ -132,7 +132,7 @@ func TestGoingBackAndSavedRules(t *testing.T) {
 	}
 	a.do(command{Do: "bot", Seat: 1, On: true})
 	a.wait(3 * time.Hour)
-	a.expect(1, 3, 1, 0) // neither has dropped the later moves
+	a.expect(1, 3, 1, 0) // neither the illegal move nor the bot has dropped the later moves
 	a.do(command{Do: "go", Position: 3})
 	a.expect(3, 3, 3, 3)
 

@@ -31,7 +31,7 @@ type Source interface {
 	// Games returns the games with the newest rules. Their hands run the rules during each call. Games that an earlier
 	// call has returned may stop working.
 	Games(ctx context.Context) ([]game.Game, error)
-	// Build changes when there are new rules.
+	// Build returns an identifier of the current rules, which changes when there are new ones.
 	Build() string
 	Close() error
 }
@@ -48,7 +48,7 @@ type program struct {
 	binary   string
 	argument string
 	dir      string // directory of the main package; empty = the author builds the binary
-	root     string // module root; empty if dir is
+	root     string // root of the module that contains dir; empty if dir is empty
 	log      *console
 	timeout  time.Duration // time limit for one call of the game
 
@@ -220,7 +220,7 @@ func startProcess(cmd *exec.Cmd, timeout time.Duration, log *console) (*process,
 	return p, nil
 }
 
-// Write starts the timeout of a call.
+// Write sends a request to the process, and sets the deadline for both the request and its reply.
 func (p *process) Write(b []byte) (int, error) {
 	deadline := time.Now().Add(p.timeout)
 	if err := errors.Join(p.requests.SetDeadline(deadline), p.replies.SetDeadline(deadline)); err != nil {

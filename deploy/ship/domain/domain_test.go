@@ -239,7 +239,7 @@ func TestDomain(t *testing.T) {
 	for range 10 { // the kernel spreads the connections over both gateways
 		a.another(t, address, "www.play.test", nil, func() {})
 	}
-	a.another(t, address, "play.test", nil, func() {}) // an order of its own, which may take longer
+	a.another(t, address, "play.test", nil, func() {}) // this domain is ordered separately, so its certificate may come later
 	if got := a.www.Load(); got != 1 {
 		t.Errorf("%d orders for a new domain of two gateways with one folder", got)
 	}
@@ -254,8 +254,8 @@ func TestDomain(t *testing.T) {
 	checkModes(t, p.in("acme"))
 }
 
-// another waits until the gateway serves a valid certificate for name that differs from old. It calls the function again after each
-// handshake that gave none.
+// another waits until the gateway serves a valid certificate for name that differs from old. It calls again() after each completed
+// handshake that gave an invalid certificate or the old one.
 func (a *authority) another(t *testing.T, address, name string, old *x509.Certificate, again func()) (*tls.Conn, *x509.Certificate) {
 	t.Helper()
 	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(200 * time.Millisecond) {

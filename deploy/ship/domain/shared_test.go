@@ -105,7 +105,8 @@ func answerForEachOther(t *testing.T, challenge string) {
 	first, second, third := gateways[0], gateways[1], gateways[2]
 	strangers(t, first.address)
 
-	// The registry is down, and a gateway freezes while its challenge is pending. Another renews without a record of its own.
+	// The registry is down, and a gateway freezes while its challenge is pending. Another must still renew, although the domain
+	// resolves only to the remaining gateway.
 	end(p.registry)
 	var pending atomic.Bool
 	a.beforeValidation.Store(func() {

@@ -82,7 +82,7 @@ func checkTypeErrorIsReported(t *testing.T, project, command string) {
 	if err := os.WriteFile(rules, []byte(strings.Replace(contents(t, rules), "table.seats", "table.chairs", 1)), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	// With no gateway, the command ends even if it does not check the types.
+	// --gateways 0 is invalid, so the command exits instead of running a cluster even if it misses the type error.
 	out, err := exec.Command("bash", "-c", command+" --gateways 0").CombinedOutput()
 	if err == nil || !regexp.MustCompile(`rules\.ts.*chairs`).Match(out) {
 		t.Errorf("with a type error in the rules: %v\n%s", err, out)

@@ -12,7 +12,7 @@ import (
 
 // program describes how this process was built and started.
 type program struct {
-	local, bench string // the commands of package invocation, which are valid in workDir
+	local, bench string // shell commands that run the two tools from workDir; see package invocation
 	workDir      string
 	executable   string
 	module       debug.Module
@@ -31,7 +31,7 @@ func thisProgram() (p program, err error) {
 	return p, err
 }
 
-// commands are shell text. The exported ones are valid in the project's directory.
+// commands holds a project's shell commands. The exported fields are valid in the project's directory.
 type commands struct {
 	Local, Bench string
 	Here         string // the project's directory, as an argument of Local

@@ -12,7 +12,8 @@ import (
 	"strings"
 )
 
-// teahouseModule is derived from an import path, so that it follows deploy/tools/rehome.sh.
+// teahouseModule is Teahouse's module path. It is derived from an import path, so that it changes when deploy/tools/rehome.sh
+// renames the module.
 var teahouseModule, _, _ = strings.Cut(templateModule, "/deploy/local/")
 
 // source is how a project's go.mod requires Teahouse.
