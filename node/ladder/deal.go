@@ -82,8 +82,8 @@ func (s *Service) par(ctx context.Context, r game.Rung) (int64, error) {
 	}
 }
 
-// count adds a deal's lead over par to the statistics. Bots are ranked by Sure, the lower end of the 95% confidence interval, so that
-// a few lucky deals take no bot to the top.
+// count adds lead, a deal's score minus the strong bot's on the same deal, to the statistics. Bots are ranked by Sure, the lower end of
+// the 95% confidence interval, so that a few lucky deals take no bot to the top.
 func count(r *game.Rung, lead int64) {
 	r.Deals++
 	r.Leads = append(r.Leads[max(0, len(r.Leads)+1-lastDeals):], lead)

@@ -55,7 +55,7 @@ type Service struct {
 	playing map[game.PlayerID]bool
 }
 
-// New checks cfg.
+// New validates cfg and returns a Service.
 func New(cfg Config) (s *Service, err error) {
 	if cfg.Ladder == nil || cfg.Account == nil || cfg.Thinkers == nil {
 		return nil, errors.New("ladder: store, accounts and thinkers are required")
@@ -104,7 +104,7 @@ func (s *Service) Play(_ string, req *linkpb.Request, reply func(*linkpb.Respons
 		defer s.leave(player)
 		r, err := s.rung(ctx, player)
 		if err != nil {
-			return nil, err // not padded, so that callers other than bots do not occupy a slot
+			return nil, err // skip the timing padding below, so that a caller that is not a bot frees its slot at once
 		}
 		defer func() { time.Sleep(beat - time.Since(began)%beat) }()
 		return s.play(ctx, r, want)

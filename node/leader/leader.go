@@ -57,7 +57,7 @@ type Runtime[R any] struct {
 	announced uint64 // the term for which this replica has announced its leadership; 0 = none
 	closed    bool   // Run has ended
 	waiting   []R
-	wakeAt    int // see WakeAt
+	wakeAt    int // number of waiting requests from which PutLazy wakes the loop
 	busy      uint64
 }
 
@@ -121,7 +121,7 @@ func (rt *Runtime[R]) withdrawLocked(term uint64) {
 // Put queues a request. The code is OK, NOT_LEADER or BUSY.
 func (rt *Runtime[R]) Put(r R) game.Code { return rt.put(r, true, true) }
 
-// PutLazy is Put for a request that need not wake the loop for a turn of its own; see WakeAt.
+// PutLazy is Put for a request that can wait: it wakes the loop only once as many requests are waiting as WakeAt has set.
 func (rt *Runtime[R]) PutLazy(r R) game.Code { return rt.put(r, true, false) }
 
 // WakeAt makes PutLazy cause a turn only once n requests are waiting, until the next call or the end of the Work. A Work that sets

@@ -52,7 +52,7 @@ type Reign struct {
 
 	now    time.Time
 	passed time.Duration
-	asleep time.Duration // see Sleep
+	asleep time.Duration // log time that the next turn may add beyond maxTick; set by Sleep
 	flying *flight
 	wake   func()
 
@@ -66,7 +66,7 @@ func (r *Reign) Now() time.Time { return r.now }
 // Passed returns the log time that has passed but is not recorded in an entry yet.
 func (r *Reign) Passed() time.Duration { return r.passed }
 
-// Advance takes the whole milliseconds of Passed, for the next entry.
+// Advance subtracts the whole milliseconds from Passed and returns them, for the next entry to record.
 func (r *Reign) Advance() (ms uint64) {
 	whole := r.passed.Truncate(time.Millisecond)
 	r.passed -= whole

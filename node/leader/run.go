@@ -43,7 +43,7 @@ type Step func(ctx context.Context) time.Duration
 // Steps replaces Run in simulations that control all timing: the returned Step runs each turn on the caller's goroutine.
 func (rt *Runtime[R]) Steps(propose Propose) Step { return (&loop[R]{rt: rt, propose: propose}).turn }
 
-// loop runs the turns. It starts no goroutine and never blocks.
+// loop runs the iterations (turns) of a Runtime's leader loop. It starts no goroutine and never blocks.
 type loop[R any] struct {
 	rt      *Runtime[R]
 	propose Propose
@@ -55,7 +55,7 @@ type loop[R any] struct {
 	resume  time.Time // until then, no reign begins and nothing is proposed
 }
 
-// flight is an entry without an outcome.
+// flight is a proposed entry whose outcome has not been handled yet.
 type flight struct {
 	*Entry
 	future Future // nil = the log was busy: the entry must be proposed again

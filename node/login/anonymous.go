@@ -43,11 +43,12 @@ func (s *Service) guestOf(ctx context.Context, v visit, user externalUser) (game
 	}
 }
 
-// anonymous logs an anonymous user in as its own guest. At the first login, that is the request's guest or a new one.
+// anonymous logs in an identity provider's anonymous user as own, the guest that is linked to that user. At the first login, own is
+// zero, and the request's guest or a new one is linked.
 func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own game.Account) (*wirepb.LoginReply, error) {
 	guests := s.anonymousGuests()
 	player, name := cmp.Or(own.Player, game.PlayerID(v.Player)), own.Name
-	if own.Player == 0 && player != 0 { // linked before the login, which would supersede the guest's session
+	if own.Player == 0 && player != 0 { // link first: that may fail, and the login would already have replaced the guest's session
 		if err := guests.LinkGuest(ctx, player, user.ExternalLogin); err != nil {
 			return nil, err
 		}

@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// anonymousUsers adds the guests of anonymous users.
+// anonymousUsers extends the fake database with the guests that are linked to anonymous users of an identity provider.
 type anonymousUsers struct {
 	*users
 	guests map[game.ExternalLogin]game.PlayerID

@@ -89,7 +89,7 @@ func (a attempts) take(ctx context.Context, w limitKey, now time.Time) (ok bool)
 		ok, err := shared.Take(ctx, w.name(), free, every)
 		return err != nil || ok
 	}
-	n, err := a.all.Try(ctx, w.name(), every) // the window is one refill interval: a longer one would outlast the wait that the refusal names
+	n, err := a.all.Try(ctx, w.name(), every) // count per refill interval: a longer window would outlast the wait that a refused client is told
 	return err != nil || n <= int64(free)
 }
 

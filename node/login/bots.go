@@ -92,7 +92,7 @@ func (s *Service) makeBot(ctx context.Context, req *linkpb.Request, want *wirepb
 	case !errors.Is(err, game.ErrNotFound):
 		return nil, err
 	}
-	if _, _, err := s.unblocked(name, key, nil); err != nil { // an existing bot keeps its name
+	if _, _, err := s.unblocked(name, key, nil); err != nil { // only a new bot's name is checked against the blocklist
 		return nil, err
 	}
 	full := game.Errorf(wirepb.Code_BOTS_FULL, "an account can have at most %d bots; delete one first", game.MaxBots)

@@ -33,12 +33,12 @@ type Ways struct {
 	// is no identity provider.
 	Verify    func(ctx context.Context, idToken string) (user game.ExternalLogin, name string, err error)
 	Users     game.ExternalLogins // required with Verify
-	Label     string              // see wirepb.AuthOptionsReply
+	Label     string              // the first identity provider's name, for a login button
 	LoginURL  string
 	Providers []*wirepb.OidcProvider
 	// Times returns the issue and authentication times of a token that Verify has accepted. nil = every token counts as new.
 	Times func(idToken string) game.TokenTimes
-	// Traits describes the user of such a token. nil = only the subject is used.
+	// Traits describes the user of an ID token that Verify has accepted. nil = only the token's subject is used.
 	Traits func(idToken string) idp.Traits
 }
 
@@ -167,7 +167,7 @@ func (s *Service) newExternal(ctx context.Context, v visit, user externalUser) (
 	if a, err = s.registerExternal(ctx, a, user); err != nil || a.Name == in.Name {
 		return in, err // on an error, the coordinator forgets the unused player like a guest who left
 	}
-	// The name was taken meanwhile, and a token carries the name.
+	// The name was taken meanwhile, so the account got another. The token carries the first name: replace the login.
 	if err := s.end(ctx, a.Player, a.Logins...); err != nil {
 		return nil, err
 	}

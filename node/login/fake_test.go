@@ -124,7 +124,7 @@ type world struct {
 	down     bool
 }
 
-// pool runs tasks at once.
+// pool runs tasks immediately.
 type pool struct{}
 
 func (pool) Submit(task func()) error { task(); return nil }

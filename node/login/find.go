@@ -34,8 +34,8 @@ func typed(name string) string {
 	return name
 }
 
-// named returns the account with a normalized name. Accounts from before names had two keys are stored under the second key. That
-// is looked up whatever the first key has found, so that timing reveals nothing.
+// named returns the account with a normalized name. An account is stored under keyOf(name), or under lookOf(name) if an earlier release
+// made it. The second key is looked up even if the first has matched, so that timing reveals nothing.
 func (s *Service) named(ctx context.Context, name string) (game.Account, error) {
 	key, look := keyOf(name), lookOf(name)
 	a, err := s.cfg.Accounts.Named(ctx, key)

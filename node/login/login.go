@@ -40,7 +40,8 @@ type Config struct {
 	Ended func(player, family uint64) bool
 	// Blocked reports whether a name contains a word from the blocklist. Default: none does. It must not block.
 	Blocked func(name string) bool
-	// Names returns the names that the coordinator has for players. nil = a guest who links an external login gets a new name.
+	// Names returns the names that the coordinator has for players, so that a guest who links an external login can keep the name. It may be
+	// nil.
 	Names   func(context.Context, ...game.PlayerID) map[game.PlayerID]string
 	Level   func() uint32    // the cluster level; default 0
 	Ways    Ways             // the enabled login methods
@@ -59,7 +60,7 @@ type Service struct {
 	attempts attempts
 }
 
-// New checks cfg.
+// New validates cfg and returns a Service.
 func New(cfg Config) (*Service, error) {
 	if cfg.Accounts == nil || cfg.Coordinator == nil {
 		return nil, errors.New("login: accounts and coordinator are required")
@@ -299,7 +300,7 @@ func wrong() error {
 
 // from returns the rate-limit key of an attempt: the logged-in player, an address that the account knows, or any other client.
 func from(v visit, key string, a game.Account) limitKey {
-	key = cmp.Or(a.Key, key) // an older account can be found by several keys
+	key = cmp.Or(a.Key, key) // prefer the stored key: several name keys can find an older account, and must share one limit
 	if v.Player != 0 && game.PlayerID(v.Player) == a.Player {
 		return limitKey{key, v.Player}
 	}
@@ -393,7 +394,7 @@ func (s *Service) admit(ctx context.Context, v visit, a game.Account) (*wirepb.L
 		s.begin(now, v, in)
 		return v.checkRevoked(*now)
 	})
-	if errors.Is(err, game.ErrNotFound) { // deleted meanwhile, and enter has given the coordinator its name again
+	if errors.Is(err, game.ErrNotFound) { // the account was deleted meanwhile, but s.enter has put its name back into the coordinator
 		err = errors.Join(wrong(), s.setName(ctx, a.Player, deleted))
 	}
 	if err != nil { // revoke the new login, or the owner could neither see nor revoke it

@@ -352,7 +352,7 @@ func BenchmarkLogin(b *testing.B) {
 	}
 }
 
-// overtaken is a database that calls the function by once, right after an account lookup.
+// overtaken simulates a concurrent request: it is a database that runs the hook `by` once, right after an account lookup.
 type overtaken struct {
 	*memory
 	by func()

@@ -15,7 +15,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// registeredWithin is how long before the newest change in a dump a registration may have begun without being in it.
+// registeredWithin is a margin: a registration that began up to this long before a database dump's newest change may be missing from the
+// dump.
 const registeredWithin = time.Minute
 
 // history is a game.Accounts that knows its restores; see gormstore.Store.

@@ -11,8 +11,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// Close bans an account and its bots, or lifts the ban. It ends the sessions and correspondence matches of the bots only. The error
-// is game.ErrNotFound for a guest.
+// Close bans an account and its bots, or lifts the ban. A ban ends the bots' sessions and correspondence matches, but not those of the
+// account itself. The error is game.ErrNotFound for a guest.
 func (s *Service) Close(ctx context.Context, player game.PlayerID, closed bool) error {
 	return s.setClosed(ctx, player, closed, s.resign)
 }
@@ -47,7 +47,7 @@ func (s *Service) setClosed(ctx context.Context, player game.PlayerID, closed bo
 	return err
 }
 
-// resetLasts is short, because such a code is sent by mail or chat, where it remains readable.
+// resetLasts is how long a code from Reset is valid. It is short, because the code is sent by mail or chat, where it remains readable.
 const resetLasts = 24 * time.Hour
 
 // Reset creates a recovery code for a player who has lost the password and all codes. It works once, within a day, and only until

@@ -23,7 +23,7 @@ func (s *Service) RevokeIDTokens(ctx context.Context, player game.PlayerID) erro
 func (s *Service) cutOff(ctx context.Context, player game.PlayerID) error {
 	_, err := s.change(ctx, player, func(a *game.Account) error {
 		a.Revoked = later(a.Revoked, s.cfg.Now())
-		for _, l := range a.Logins { // the provider's clock may be ahead
+		for _, l := range a.Logins { // cover their ID tokens too: the identity provider's clock may be ahead of this node's
 			a.Revoked = later(a.Revoked, l.Issued)
 		}
 		return nil

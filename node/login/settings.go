@@ -254,7 +254,7 @@ func (s *Service) resign(ctx context.Context, player game.PlayerID, name string)
 	return s.ask(ctx, &linkpb.Request{Method: link.MethodRename, Player: uint64(player)}, &linkpb.Rename{Name: name, Resign: true}, nil)
 }
 
-// remove deletes an account after its logins and matches, so that the player can retry if one of those steps fails.
+// remove revokes an account's logins, resigns its matches, and deletes the account last, so that the player can retry after a failure.
 func (s *Service) remove(ctx context.Context, a game.Account) error {
 	if err := s.end(ctx, a.Player, a.Logins...); err != nil {
 		return err
@@ -265,6 +265,6 @@ func (s *Service) remove(ctx context.Context, a game.Account) error {
 	if err := s.cfg.Accounts.Delete(ctx, a.Player, deleted); err != nil {
 		return err
 	}
-	s.cfg.Logger.Info("account deleted", "player", uint64(a.Player)) // the only record that outlasts a restore
+	s.cfg.Logger.Info("account deleted", "player", uint64(a.Player)) // the only trace of the deletion if an older backup is restored
 	return s.resign(ctx, a.Player, deleted)                          // resign again: a backend may have created a match meanwhile
 }

@@ -6,8 +6,7 @@ type Company struct {
 	People int // players that could share a table within the ticket's rating window, including its own: 1 to Settings.Seats
 }
 
-// Companies returns the company of each waiting ticket as of nowMs, oldest ticket first; none without seats. It
-// takes O(n log n) time.
+// Companies returns a Company for each waiting ticket as of nowMs, oldest ticket first, or nil if s.Seats < 1. It takes O(n log n) time.
 func Companies(waiting []Ticket, nowMs uint64, s Settings) []Company {
 	if s.Seats < 1 || len(waiting) == 0 {
 		return nil

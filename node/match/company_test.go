@@ -34,7 +34,7 @@ func TestCompanies(t *testing.T) {
 	})
 }
 
-// most is the size of the largest group of at most seats that holds a ticket and fits a window.
+// most returns the size, capped at seats, of the largest group that includes the ticket with and whose ratings span at most window.
 func most(tickets []Ticket, with Ticket, seats int, window uint64) int {
 	best := 1
 	for _, lowest := range tickets {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// candidate is a ticket that could share a table with the ticket that is choosing.
+// candidate is a ticket that could join the one for which a table is sought.
 type candidate struct {
 	pick
 	rating int64
@@ -57,8 +57,8 @@ func (p *pool) chooseParties(ticket, people int) (group, bool) {
 	return best, found
 }
 
-// around adds the n tickets of a shelf that are nearest to a rating on each side; own is the class that the choosing ticket is
-// taken from.
+// around appends to near the shelf's n tickets that are nearest to rating on each side. own is the class of the ticket for which a table
+// is sought; that ticket is left out.
 func (s shelf) around(near []candidate, size int, rating int64, n int, own pick) []candidate {
 	at, _ := slices.BinarySearchFunc(s, rating, func(c class, r int64) int { return cmp.Compare(c.rating, r) })
 	side := func(c int, step func(class) int) {

@@ -99,7 +99,7 @@ func checkTable(t *rapid.T, table Table, tickets []Ticket, now uint64, s Setting
 	}
 }
 
-// TestNobodyWaitsInVain tries all groups of the remaining tickets.
+// No table can be formed from the tickets that a plan leaves waiting. The test tries all groups of them.
 func TestNobodyWaitsInVain(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := settingsGen.Draw(t, "settings")
@@ -111,7 +111,7 @@ func TestNobodyWaitsInVain(t *testing.T) {
 		if fits(left, now, s) {
 			t.Fatalf("a table is possible among %+v", left)
 		}
-		// Time alone makes the next table exactly when the plan says so.
+		// Without new tickets, the widening rating windows allow the next table exactly at plan.NextMs, or never if that is 0.
 		if plan.NextMs == 0 {
 			if fits(left, now+maxWidenMs, s) {
 				t.Fatalf("a table will be possible among %+v", left)

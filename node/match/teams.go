@@ -9,7 +9,7 @@ import (
 // Party holds the ratings of players that queue together.
 type Party []int64
 
-// searchSteps bounds the search for even teams. The first division that it tries is already the greedy one.
+// searchSteps limits the search for evenly rated teams. The search tries the greedy division first, so it can stop early.
 const searchSteps = 20_000
 
 // Divide assigns parties to teams with the given numbers of seats, so that the teams' mean ratings are close. The result is the
@@ -32,10 +32,11 @@ func Divide(parties []Party, seats []int) (teams [][]int, ok bool) {
 	return teams, true
 }
 
-// fits reports whether the tickets of a table of so many people can be divided into its teams.
+// fits reports whether the picked tickets can be divided into the teams of a table for this many people and their bots.
 func (s Settings) fits(picks []pick, people int) bool { return s.fitsAt(picks, people+s.bots(people)) }
 
-// fitsAt is fits for a table with so many seats. It must not split a party that a team of the full table would hold.
+// fitsAt is fits for a table with the given number of seats. It is false if a party is too large for this table's teams, but would fit
+// into a team of a full-size table.
 func (s Settings) fitsAt(picks []pick, seats int) bool {
 	if s.Teams[0] == 0 {
 		return true

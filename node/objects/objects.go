@@ -86,7 +86,7 @@ type Stats struct {
 
 var _ blobstore.Store = (*Store)(nil)
 
-// New checks cfg.
+// New validates cfg and returns a Store.
 func New(cfg Config) (*Store, error) {
 	if cfg.Ask == nil || cfg.Disk != nil && cfg.Self == "" {
 		return nil, errors.New("objects: Ask and the node's name are required")

@@ -131,7 +131,7 @@ func (s *Store) repair(ctx context.Context) error {
 			case !here && slices.Contains(acting, s.cfg.Self):
 				todo = fetch
 			case slices.Contains(l.draining, s.cfg.Self) && len(acting) >= l.enough():
-				// A dead member must not hold up a drain. The acting holders keep their copies until all real ones have theirs.
+				// A dead holder must not hold up a drain, so count its substitute, which keeps its copy until all real holders have one.
 				todo = decide(s.cfg.Self, acting, has)
 			}
 		}

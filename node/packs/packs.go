@@ -95,7 +95,7 @@ type Stats struct {
 	Compare time.Time `json:"compared,omitzero"`
 }
 
-// New checks cfg.
+// New validates cfg and returns a Keeper.
 func New(cfg Config) (*Keeper, error) {
 	if cfg.Packs == nil || cfg.Objects == nil || cfg.Leads == nil {
 		return nil, errors.New("packs: packs, objects and leads are required")

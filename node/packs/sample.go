@@ -2,7 +2,8 @@ package packs
 
 import "context"
 
-// sampled is how many packs, and how many other objects, a new leader looks for at once. Their IDs are hashes, so the first are a fair sample.
+// sampled is how many packs, and how many other objects, a new leader checks for in the object store. Their IDs are hashes, so the
+// lowest are a fair sample.
 const sampled = 8
 
 // sample logs an error if the store lacks objects, as after a change of --archive or an incomplete restore. It runs long before the first

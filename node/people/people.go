@@ -1,7 +1,7 @@
 // Package people implements friends with their presence, invitations, public profiles and operators' announcements: the methods
 // friend.*, player.profile and news.list.
 //
-//	s, err := people.New(people.Config{People: store, News: store, Results: store, Standings: store, Names: names, Pool: pool, Tell: tell, Logger: log})
+//	s, err := people.New(people.Config{People: store, News: store, Results: store, Find: find, Names: names, Pool: pool, Tell: tell})
 //	handler := s.Handlers()["friend.list"]
 //	s.Moved(player, wirepb.Friend_PLAYING) // notifies the player's friends
 //
@@ -89,7 +89,7 @@ type Service struct {
 	read time.Time
 }
 
-// New checks cfg.
+// New validates cfg and returns a Service.
 func New(cfg Config) (*Service, error) {
 	if cfg.People == nil || cfg.News == nil || cfg.Results == nil || cfg.Names.Remembered == nil || cfg.Names.Stored == nil || cfg.Find == nil {
 		return nil, errors.New("people: people, news, results, names and find are required")

@@ -21,7 +21,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// pool runs tasks at once.
+// pool runs tasks immediately.
 type pool struct{}
 
 func (pool) Submit(task func()) error {

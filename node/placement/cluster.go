@@ -21,14 +21,14 @@ type Member struct {
 	Failed   bool   // unfit for longer than the grace period
 	Halted   bool   // unfit because a replica has halted
 
-	Probation Cause // why it is on probation; "" = it is not. It then gets replicas only as a last resort, and its own move elsewhere
+	Probation Cause // why it is on probation; "" = it is not. Its replicas then move away, and it gets new ones only as a last resort
 }
 
 // Shard is a Raft group of tables, with the nodes that are assigned to host it.
 type Shard struct {
 	ID       uint32   // 1 and above
 	Replicas []string // names of members; the first is the preferred leader
-	Filling  []string // those among them that are not members of the group yet
+	Filling  []string // the members in Replicas that are not in the Raft group yet
 	Moving   bool     // its group does not have exactly these replicas yet
 	Retiring bool     // gets no new tables
 	Ending   bool     // gets no new tables, permanently
@@ -37,7 +37,7 @@ type Shard struct {
 
 	Leaderless bool     // has had no leader for longer than an election takes, so its members cannot change
 	Broken     []string // replicas that have failed, although their nodes respond
-	Barred     []string // nodes on which that has happened recently: they get it only as a last resort
+	Barred     []string // nodes whose replica was Broken recently: they get this shard only as a last resort
 	Problem    string   // why one of its replicas is not in sync; "" = all are
 }
 
@@ -57,7 +57,7 @@ type Cluster struct {
 
 // Replicas assigns a group to nodes.
 type Replicas struct {
-	Group uint32   // 0 = the coordinator's, of which these are the voters; one above Cluster.Last = a new shard
+	Group uint32   // 0 = the coordinator, and Nodes are its voters; Cluster.Last+1 = a new shard
 	Nodes []string // the first is the preferred leader
 }
 
@@ -110,8 +110,8 @@ type planner struct {
 	Cluster
 	members map[string]Member
 	stay    []string        // members that are not draining, by name
-	active  []string        // the fit ones among them that are not on probation
-	reserve []string        // the fit ones on probation
+	active  []string        // the members in stay that are fit and not on probation
+	reserve []string        // the members in stay that are fit, but on probation
 	keeps   map[string]load // by member: its replicas
 	leads   map[string]load // by member: its preferred leaderships
 	filling map[string]bool // members that are receiving a replica

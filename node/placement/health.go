@@ -175,7 +175,8 @@ func (h *Health) Records() (records []Record) {
 	return records
 }
 
-// since returns the time from which a state has held, not counting missed, or zero if it does not hold.
+// since updates before, the time since which a condition has held: zero if it does not hold, and now if it has just begun. Otherwise it
+// adds missed, the time that the leader did not observe, so that this does not count.
 func since(before, now time.Time, missed time.Duration, holds bool) time.Time {
 	switch {
 	case !holds:

@@ -101,7 +101,7 @@ func gatewaySupports(reported, level uint32) bool {
 	return level <= cmp.Or(reported, versions.LevelBudgets)
 }
 
-// gatewayBlocks says which gateways prevent a level, and what to do.
+// gatewayBlocks returns a message, with advice, for each gateway that does not support a cluster level and is not listed in without.
 func gatewayBlocks(gateways map[string]uint32, level uint32, without []string) (blocks []string) {
 	for _, name := range slices.Sorted(maps.Keys(gateways)) {
 		if gatewaySupports(gateways[name], level) || slices.Contains(without, name) {

@@ -132,7 +132,7 @@ func (n *Node) abandonStep(ctx context.Context, v coordinator.View, s coordinato
 	return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arrange(placement.Step{Close: uint32(s.ID)}, members, done) })
 }
 
-// logged waits for the outcome of a command; an error means that it is not in the log, or was refused there.
+// logged proposes a command through put and waits for its outcome. After an error, such as the end of ctx, it may still be applied.
 func logged(ctx context.Context, put func(done func(*linkpb.Response))) error {
 	outcome := make(chan *linkpb.Response, 1)
 	put(func(r *linkpb.Response) { outcome <- r })

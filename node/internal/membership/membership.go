@@ -99,7 +99,7 @@ type Node struct {
 	fence        func(context.Context, string, game.TableID, bool) error
 	restorer     *restore.Restorer
 
-	keeping    sync.Mutex // held while a replica of a shard is started or deleted
+	keeping    sync.Mutex // held while a replica of a shard or of the coordinator is started or deleted
 	asking     sync.Map   // ids of groups whose leadership is being requested, see handleLeaderless
 	dialing    sync.Mutex // held while the directory changes and the links follow it
 	directory  *directory
@@ -135,7 +135,7 @@ func New(cfg Config) *Node {
 	}
 }
 
-// Attach supplies the parts.
+// Attach supplies the dependencies that are built after New. Call it before Serve.
 func (n *Node) Attach(p Parts) {
 	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
 	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void

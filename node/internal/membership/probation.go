@@ -25,7 +25,7 @@ type records struct {
 	newest atomic.Pointer[linkpb.Records]
 }
 
-// message returns the copy, which must not be modified; nil = there is none.
+// message returns this node's copy of the health records, which must not be modified; nil = there is none.
 func (r *records) message() *linkpb.Records { return r.newest.Load() }
 
 func (r *records) receive(m *linkpb.Records) { r.newest.Store(m) }
@@ -68,7 +68,7 @@ func (r *records) probation(name string) placement.Cause {
 
 func (n *Node) onProbation(name string) bool { return n.health.records.probation(name) != "" }
 
-// wantsLeadership reports whether this node should ask for the shards that it leads by preference.
+// wantsLeadership reports whether this node should request the leadership of the shards whose preferred leader it is.
 func (n *Node) wantsLeadership() bool {
 	return !n.leaving.Load() && !n.contact.cutOff.Load() && !n.slow() && !n.onProbation(n.name)
 }

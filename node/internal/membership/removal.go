@@ -19,7 +19,7 @@ const (
 	rejoinedFor = 5 * time.Minute
 )
 
-// The reasons why a node's disk is no longer a member's.
+// The errors that stop a node because its data directory no longer belongs to a member of the cluster.
 var (
 	// ErrLetGo stops a node that is decommissioned while it runs.
 	ErrLetGo = errors.New("the node was decommissioned and hosts no replicas; to add it again, start it with an empty data directory")

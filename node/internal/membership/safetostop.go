@@ -37,8 +37,8 @@ func (n *Node) safeToStop(c service.Call[linkpb.Spare]) {
 	}
 }
 
-// wrongRelease says why a rollout must not continue with a server, or returns "": another voter's build cannot continue its tables.
-// A server with such a build may always be replaced.
+// wrongRelease returns why a rollout must not stop the server `without`, or "". It objects if another voter runs a build that cannot
+// continue the group's tables. A server that has such a build itself may always stop.
 func wrongRelease(voters []target, without raftgroup.ServerID) string {
 	i := slices.IndexFunc(voters, func(t target) bool { return t.incompatible })
 	repairs := slices.ContainsFunc(voters, func(t target) bool { return t.incompatible && t.server == without })

@@ -32,7 +32,8 @@ type Replica struct {
 	aligning atomic.Bool // its members are being changed
 }
 
-// Serve runs the groups until asked ends, and then shuts down gracefully, or until one part fails. See also RestartsEmpty.
+// Serve runs the node's Raft groups until a part fails, or until the context asked ends, which starts a graceful shutdown. RestartsEmpty
+// says whether the error calls for a restart.
 func (n *Node) Serve(asked context.Context, reg registry.Registry, self registry.Instance, tasks Tasks) error {
 	return n.discard(n.serve(asked, reg, self, tasks))
 }
@@ -66,7 +67,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	n.gate.start(newDisk, !newDisk && !n.used)
 	restarted := self.Boot > 1 // also true for a copy of another node's data directory; see admission.go
 	if restarted {
-		run(n.port.Run) // answers probes: two nodes may have swapped addresses
+		run(n.port.Run) // answer probes already: two restarting nodes that have swapped addresses probe each other
 		s, err := n.awaitSole(starting, nodes, self.LinkAddr)
 		if err != nil {
 			return abort(err)
@@ -288,7 +289,8 @@ func (n *Node) Call(ctx context.Context, group game.GroupID, method string, tabl
 	return n.CallInOrder(ctx, group, method, table, req, resp, func() {})
 }
 
-// CallInOrder is Call with the hook of remote.Peers.CallInOrder.
+// CallInOrder is Call for pipelined requests. It calls sent each time the request has been handed to a leader; see
+// remote.Peers.CallInOrder.
 func (n *Node) CallInOrder(ctx context.Context, group game.GroupID, method string, table uint64, req, resp proto.Message, sent func()) error {
 	payload, err := proto.Marshal(req)
 	if err != nil {

@@ -53,7 +53,8 @@ func (n *Node) watchDisk(ctx context.Context) error {
 	}
 }
 
-// slow reports whether the log has stalled in the last seconds, or does so now, which may block watchDisk.
+// slow reports whether a write to the Raft log has stalled in the last seconds, or is stalled now. It checks the latter itself, because
+// the stall may be blocking watchDisk.
 func (n *Node) slow() bool {
 	return n.slowDisk.recent() || n.disk.StalledFor() > raftgroup.DefaultTimings().Stall
 }

@@ -15,8 +15,8 @@ import (
 
 const (
 	stallCheckEvery = 250 * time.Millisecond
-	// stalledAfter is how many checks in a row must find a shard leaderless: 2 s, which is longer than an election. Counting
-	// them ignores a pause of this process.
+	// stalledAfter is how many checks in a row must find a shard leaderless: 2 s, which is longer than an election. It counts checks instead
+	// of time, so that a pause of this process does not make a shard look stalled.
 	stalledAfter = 8
 	// fenceWithin bounds one write to the database.
 	fenceWithin = 5 * time.Second
@@ -25,7 +25,8 @@ const (
 // leaderless counts, by shard, the consecutive checks that have found no leader.
 type leaderless map[game.GroupID]int
 
-// check returns the next counts, and the stalled shards in order. A shard stays stalled under a new leader of the coordinator.
+// check returns the updated counts of leaderless checks, and the stalled shards in order. A leaderless shard that the member list marks
+// as stalled stays so, even though a new leader of the coordinator counts from 0.
 func (before leaderless) check(v coordinator.View, leader func(game.GroupID) string) (now leaderless, stalled []uint32) {
 	now = make(leaderless)
 	for _, s := range v.Shards {
@@ -60,8 +61,8 @@ func (n *Node) declareStalls(ctx context.Context) error {
 	return duty.Poll{Every: stallCheckEvery, Leads: n.ServesCoordinator, Step: step, Idle: func() { counts = nil }}.Run(ctx)
 }
 
-// fenceWithdrawn marks the withdrawn tables of stalled shards as void in the database. A shard may recover while the coordinator
-// is down, and would then play such a table without its players.
+// fenceWithdrawn voids, in the database, the tables whose creation the coordinator has withdrawn from a stalled shard. The shard may
+// recover while the coordinator is down, and would then play such a table without its players.
 func (n *Node) fenceWithdrawn(ctx context.Context) error {
 	fenced := make(map[uint64]bool)
 	step := func(ctx context.Context) error {

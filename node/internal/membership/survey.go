@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// surveyEvery is the pause between two surveys.
+	// surveyEvery is the pause between two surveys, in which a node asks all members for the state of their replicas.
 	surveyEvery = 300 * time.Millisecond
 	// surveyTimeout limits the wait for one node's report.
 	surveyTimeout = 1500 * time.Millisecond

@@ -16,7 +16,7 @@ import (
 // CreationsAtOnce is how many table creations may be in flight to one shard, and so share a log entry.
 const CreationsAtOnce = 64
 
-// OrderedCall is membership.Node.CallInOrder.
+// OrderedCall calls a group's leader, and calls sent once the request is on its way. membership.Node.CallInOrder implements it.
 type OrderedCall func(ctx context.Context, group game.GroupID, method string, table uint64, req, resp proto.Message, sent func()) error
 
 // Sender pipelines the coordinator's outboxes. A shard accepts creations only in order, so each is sent after the one before it.

@@ -21,8 +21,8 @@ const (
 type Scope uint8
 
 const (
-	PublicPrompts   Scope = iota // public prompts without a limit of their own; this spares the short claims of a game such as mahjong
-	OrdinaryPrompts              // also secret prompts, because a JSON game has one default for both
+	PublicPrompts   Scope = iota // public prompts without a limit of their own; secret ones, such as mahjong's claims, stay short
+	OrdinaryPrompts              // also secret prompts, because a JSON game has one default limit for public and secret ones
 	AllPrompts                   // all prompts, and phases that start with a prompt
 )
 
@@ -31,8 +31,8 @@ type Banks uint8
 
 const (
 	NoBanks     Banks = iota
-	PlayerBanks       // players only; the bank runs after a prompt's limit, and the first MaxGrace is free
-	ChessBanks        // bots have one too; it may run without a limit, and is then charged exactly
+	PlayerBanks       // players only; the bank starts to run MaxGrace after a prompt's limit
+	ChessBanks        // bots too; with an increment or without a turn limit, the bank runs without that grace
 )
 
 // Grace says whose round-trip time delays a deadline.
@@ -80,24 +80,24 @@ type Behaviour struct {
 	AutoPlay AutoPlay
 	Takeover Takeover
 
-	BankOnly      bool // public prompts in Scope have no limit
+	BankOnly      bool // public prompts in Scope have no turn limit: only the time bank runs
 	Untimed       bool // no prompt shows a limit
 	Unrated       bool // the hands change no standing
 	BarsLeavers   bool // a player who leaves the round to others counts as abandoning it
 	AutoPlayWaits bool // a timeout forfeits, so auto-play does not answer before the deadline
 
-	Announces     bool // seats learn of turns, reasons for auto-play and the age of events, and can be ready
+	Announces     bool // clients get turn events, reasons for auto-play and the age of events, and can report ready for the next hand
 	ShowsPresence bool
 	ShowsClocks   bool // opponents see a seat's real time, instead of the most that the rules allow
 	HidesPrompts  bool // a secret prompt leaves no trace in a seat's auto-play or grace
-	HidesPauses   bool // a phase lasts one turn also without a prompt, because its length would reveal a secret one
-	WholeViews    bool // events are views, so the end of a wait is announced, and the game may reopen a prompt
+	HidesPauses   bool // a phase without a prompt also lasts a full turn, or a phase's length would reveal a secret prompt
+	WholeViews    bool // each event is a whole view, so the table announces the end of a turn, and the game may reopen a prompt
 
 	// FullContract means that the game has phases, optional and forfeiting prompts, limits per prompt, elapsed time, players and
 	// setup data, and that the round has an ending and a final view.
 	FullContract bool
-	// Sleeps means that the table rests for days between moves. It records no visit and no answer time, keeps no events for a
-	// detached seat, and does not count toward the shard's unsettled hands.
+	// Sleeps marks a correspondence match, which may rest for days between moves. It records no attach, detach or answer time, keeps no
+	// events for a detached seat, and does not count toward the shard's unsettled hands.
 	Sleeps bool
 
 	// Remembers means that a hand gets its number and the carried value, that the rules can finish seats, end the round and withhold
@@ -109,13 +109,15 @@ type Behaviour struct {
 	Open       *linkpb.OpenSeats // nil = the seats never change
 	// NoStandIn means that no bot ever moves for a player of a correspondence match, and that the match keeps what absent players miss.
 	NoStandIn bool
-	// Endings is game.Setup.Endings. It also means that the rules can give places, and that a resignation lifts no finished seat.
+	// Endings marks a table from cluster level 13 on, and is passed to the game as game.Setup.Endings. The rules can then assign places, and
+	// the scores of a hand that a resignation cuts short do not affect the places.
 	Endings bool
-	// TracksPresence means that a return ends the auto-play of an absence, and that a draw offer ends with any move that the clock makes.
-	// An open table counts idle time from a player's last hand, gives the reason of a release, and reports its attendance.
+	// TracksPresence means that auto-play started by an absence ends when the player returns, and that a public move by a timeout or by
+	// auto-play cancels a draw offer. An open table also counts idle time from a player's last hand, says why a player has lost the chair,
+	// and reports its attendance.
 	TracksPresence bool
-	// FairResults means that the players who stay are rated apart from those who resign, that a round without a contest is unrated,
-	// that a resignation is fined once, and that the result names the losses on time.
+	// FairResults means that the players who stay are rated apart from those who resign, that a round without a contest is unrated, that
+	// only one hand penalizes a resignation, and that the result lists the seats that have lost on time.
 	FairResults bool
 	// UnratedBots means that the game declares no strength for its bots, so a round with one changes no rating.
 	UnratedBots bool
@@ -153,13 +155,13 @@ func Of(t *tablepb.Timing, traits game.Traits) *Behaviour {
 		b.FairResults, b.UnratedBots = r.FairResults, r.UnratedBots
 		b.TimeoutDecides = r.FairResults && traits.JSON && !traits.NoTimeout
 	}
-	if b.Open != nil { // absent players are sat out instead
+	if b.Open != nil { // an open table sits absent players out, so it neither bars them nor counts as deserted
 		b.Unrated, b.BarsLeavers, b.DesertAfter = true, false, 0
 	}
 	return b
 }
 
-// declare adds the behaviour of versions.Policies.
+// declare adds the behaviour of tables that were created at cluster level versions.Policies or above.
 func (b *Behaviour) declare(c *tablepb.Clock, traits game.Traits) {
 	b.Banks, b.Grace, b.Takeover = ChessBanks, SharedGrace, ShortGrace
 	b.FullContract, b.HidesPrompts = true, true
@@ -175,7 +177,7 @@ func (b *Behaviour) declare(c *tablepb.Clock, traits game.Traits) {
 	}
 }
 
-// correspond adds the behaviour of versions.Matches.
+// correspond adds the behaviour of a correspondence match (cluster level versions.Matches).
 func (b *Behaviour) correspond(c *tablepb.Clock, traits game.Traits) {
 	b.Scope, b.AutoPlay, b.Takeover = AllPrompts, Never, NothingBack
 	b.Sleeps, b.ShowsPresence, b.BarsLeavers, b.HidesPauses = true, false, false, c.GetHiddenClocks()
@@ -185,7 +187,7 @@ func (b *Behaviour) correspond(c *tablepb.Clock, traits game.Traits) {
 	}
 }
 
-// GameRule returns game.Setup.Late.
+// GameRule returns what a missed deadline does, as the value for game.Setup.Late.
 func (b *Behaviour) GameRule() game.Late {
 	switch b.Late {
 	case tablepb.Clock_LATE_TIMEOUT:
@@ -215,7 +217,7 @@ func (b *Behaviour) HasBank(bot bool) bool {
 	return b.Banks != NoBanks
 }
 
-// Admit removes from a game's prompt the terms that the table does not know.
+// Admit clears the fields of a game's prompt that a table without FullContract does not support.
 func (b *Behaviour) Admit(p *game.Prompt) {
 	if !b.FullContract {
 		p.OwnLimit, p.Optional, p.Forfeits = false, false, false

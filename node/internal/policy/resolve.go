@@ -11,7 +11,7 @@ import (
 	"teahouse/pkg/versions"
 )
 
-// narrowSeats is the size of the largest table without versions.OpenGames.
+// narrowSeats is the most seats that a table can have below cluster level versions.OpenGames.
 const narrowSeats = 8
 
 // DefaultCloseAfter is how long an open table stays without any player, unless it has a time of its own.
@@ -138,7 +138,7 @@ func waits(g Game, declared game.Absence, over *linkpb.Timers, increment uint32)
 	switch {
 	case over.NoAuto:
 		return true
-	case asked && !g.NoBots: // without a bot, auto-play would forfeit before the deadline
+	case asked && !g.NoBots: // the overrides ask for auto-play; in a game without bots it would forfeit before the deadline
 		return false
 	case declared != "":
 		return declared == game.AbsenceWait
@@ -165,8 +165,8 @@ func MatchTurn(over *linkpb.Timers) uint32 {
 	return cmp.Or(over.GetTurnMs(), ms(game.DefaultCorrespondenceTurn))
 }
 
-// late decides what a missed deadline does. A timeout that is a rule of the game always applies. A bot answers in its place only
-// after a turn limit: on a chess clock or in a correspondence match, it would let a player win without moving.
+// late decides what a missed deadline does. The game's own timeout rule always applies. Without one, a bot moves for the player, but
+// only under a plain turn limit: on a chess clock or in a correspondence match, that would let a player win without moving.
 func late(c *tablepb.Clock, g Game) tablepb.Clock_Late {
 	plainTurns := c.TurnMs != 0 && min(c.ReserveMs, c.IncrementMs) == 0 // overrides have replaced the game's chess clock
 	chessClock := c.NoTurnLimit || g.ChessClock && !plainTurns

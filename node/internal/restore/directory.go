@@ -16,7 +16,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkpointWithin is how long before a dump a match may have started without being in it.
+// checkpointWithin is a margin: a match that started up to this long before a database dump may have no checkpoint in it.
 const checkpointWithin = time.Hour
 
 // History is what the database knows about its restores; see gormstore.Store.
@@ -29,7 +29,7 @@ type History interface {
 type Directory struct {
 	Restorer   *Restorer
 	History    History
-	MatchTable func(game.TableID) (table game.TableID, open bool) // see coordinator.Coordinator
+	MatchTable func(game.TableID) (table game.TableID, open bool) // the table of an open match; 0 = it waits for a restore
 	Successor  func(game.TableID) game.TableID                    // the current table of a transferred match, or 0
 	Notify     func(game.PlayerID, *wirepb.MatchChanged)
 	Pool       home.Pool
@@ -69,7 +69,7 @@ func (d Directory) locate(c service.Call[linkpb.Locate]) {
 			return
 		}
 	}
-	searching := d.Restorer.cfg.Coordinator.Searching() // read before MatchTable: the search may find the match and end in between
+	searching := d.Restorer.cfg.Coordinator.Searching() // read first: the search for checkpoints may add the match and end right after MatchTable
 	table, open := d.MatchTable(id)
 	restore, older := d.History.Restores().After(id)
 	switch {

@@ -39,7 +39,8 @@ const (
 	fullPause = 50 * time.Millisecond
 	page      = 500 // checkpoints in one query
 	atOnce    = 32  // matches that are given tables concurrently
-	// boundAtOnce is how many matches the search binds concurrently. No player can list matches during the search.
+	// boundAtOnce is how many matches the search for checkpoints registers with the coordinator concurrently. No player can list matches
+	// during the search.
 	boundAtOnce = 256
 	// attemptPage is the most matches whose attempts share their queries. GiveUp waits for them.
 	attemptPage = 128
@@ -57,7 +58,7 @@ type Store interface {
 	Departed(ctx context.Context, players []game.PlayerID) ([]game.PlayerID, error)
 }
 
-// Coordinator is this node's replica; see coordinator.Coordinator.
+// Coordinator is this node's replica of the coordinator. coordinator.Coordinator documents the methods.
 type Coordinator interface {
 	Searching() bool
 	Unrestored() (waiting, ordered []game.TableID)
@@ -120,7 +121,7 @@ func (r *Restorer) pass(ctx context.Context) error {
 // matches within moments.
 func (r *Restorer) search(ctx context.Context) error {
 	err := r.list(ctx, func(ctx context.Context, found []game.Checkpoint) error {
-		bound := func(c game.Checkpoint) bool { // true if an earlier, unfinished search has bound the match
+		bound := func(c game.Checkpoint) bool { // true if the coordinator knows the match already, as after an unfinished search
 			_, open := r.cfg.Coordinator.MatchTable(c.Match)
 			return open
 		}

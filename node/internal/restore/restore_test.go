@@ -37,7 +37,7 @@ type world struct {
 	departed  []game.PlayerID
 	fail      map[string]error                       // the error to return, by method name
 	waiting   map[game.TableID]bool                  // matches that the coordinator knows, but that have no table
-	ordered   map[game.TableID]*coordpb.RestoreMatch // a shard has been asked for a table
+	ordered   map[game.TableID]*coordpb.RestoreMatch // matches for which a shard has been asked to create a table
 	voided    []game.VoidedRound
 }
 
@@ -187,7 +187,7 @@ func (w *world) RestoreMatch(_ context.Context, step *coordpb.RestoreMatch) erro
 		w.searching = !step.Finished
 	case step.Finished:
 		delete(w.waiting, match)
-	case step.Spec == nil || w.fail["RestoreMatch"] != nil: // the match is bound even if no table can be ordered
+	case step.Spec == nil || w.fail["RestoreMatch"] != nil: // the coordinator registers the match even if it cannot request a table
 		w.waiting[match] = true
 		return w.fail["RestoreMatch"]
 	default:
@@ -202,7 +202,8 @@ func (w *world) MatchTable(match game.TableID) (table game.TableID, open bool) {
 	return 0, w.waiting[match] || w.ordered[match] != nil
 }
 
-// A search that starts again, after an error or with a new leader, logs nothing for the matches that are bound.
+// A search for checkpoints that starts again, after an error or with a new leader, proposes nothing for the matches that the coordinator
+// already knows.
 func TestSearchSkipsBoundMatches(t *testing.T) {
 	run(t, func(t *testing.T, w *world) {
 		w.save(1, encode(specOf(1)))
@@ -248,7 +249,7 @@ func TestOutageHoldsTheRestoreUp(t *testing.T) {
 				w.searching, w.fail[method] = searching, errors.New("down \xff")
 				w.wait(time.Minute)
 				w.wantOrdered()
-				stillSearching := searching && method != "RestoreMatch" // the search needs no step for a match that is bound
+				stillSearching := searching && method != "RestoreMatch" // the search skips RestoreMatch for a match that the coordinator knows
 				if s := w.restorer.Status(); s.GetProblem() != "down \ufffd" || s.GetSearching() != stillSearching || w.voided != nil {
 					t.Errorf("without %s, the status is %v and %v are voided", method, s, w.voided)
 				}
@@ -280,7 +281,7 @@ func TestFullShardsDoNotStopTheSearch(t *testing.T) {
 func TestMatchWithoutACheckpointIsVoided(t *testing.T) {
 	for _, method := range []string{"VoidRound", "FinishMatch"} {
 		run(t, func(t *testing.T, w *world) {
-			w.save(2, encode(specOf(2))) // the next one in the database
+			w.save(2, encode(specOf(2))) // the query for match 1 finds this checkpoint instead
 			w.waiting[1], w.fail[method] = true, errors.New("down")
 			w.wait(time.Minute)
 			if !w.waiting[1] {

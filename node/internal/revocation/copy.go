@@ -61,7 +61,7 @@ func (c *Copy) Last() uint64 { return c.look(0, 0).last }
 // Filled reports whether the copy has been up to date at least once.
 func (c *Copy) Filled() bool { return c.look(0, 0).filled }
 
-// Reason is token.Revocations.Reason.
+// Reason returns the text for refusing a token of the family; "" = the copy has no revocation for it.
 func (c *Copy) Reason(player, family uint64) string { return c.look(player, family).reason }
 
 // memory is what a Copy says about one login at one moment.

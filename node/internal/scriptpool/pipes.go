@@ -17,7 +17,7 @@ type timedPipes struct {
 	left              int // intervals after the current one
 }
 
-// allow starts an exchange. The worker gets one interval more than the limit, which makes up for a pause.
+// allow starts the time limit of an exchange. The worker gets one extra interval, because a pause of the node costs it one.
 func (p *timedPipes) allow(limit time.Duration) {
 	p.interval, p.left = limit/intervals, intervals
 	p.startInterval()

@@ -46,7 +46,7 @@ func checksumOf(c Command) uint64 {
 		if err != nil {
 			return 0
 		}
-		relative, _ := filepath.Rel(root, name) // on an error, the file is one that the arguments name, and those are hashed
+		relative, _ := filepath.Rel(root, name) // fails only for a file that an argument names, and the arguments are hashed above
 		fmt.Fprintln(sum, relative, size)
 	}
 	return sum.Sum64()

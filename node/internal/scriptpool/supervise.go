@@ -74,7 +74,7 @@ func (p *Pool) startWithSeed(ctx context.Context, seed int) (*worker, error) {
 		p.discard(w)
 		return nil, err
 	}
-	if checksum != 0 { // the version also covers code that the checksum does not
+	if checksum != 0 { // add the declared version, which an author can raise for changes outside the checksummed files
 		w.release = checksum + uint64(w.description.Version)
 	}
 	return w, nil

@@ -10,7 +10,8 @@ import (
 	"teahouse/pkg/retry"
 )
 
-// twinsLast is how long one pair of processes answers CallTwins. Two hash seeds may agree by chance, so the next pair gets others.
+// twinsLast is how long one pair of processes answers CallTwins. Two hash seeds may order a set alike by chance, so the next pair gets
+// other seeds.
 const twinsLast = 30 * time.Second
 
 // twins are two extra processes with different hash seeds. They start together, because the script on disk may no longer be the one

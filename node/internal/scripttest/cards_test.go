@@ -98,7 +98,7 @@ func dealCards(t typed.Table) cards {
 	return s
 }
 
-// cardsGame returns the game with AfterHand, which calls see, or with Carry and RoundOver.
+// cardsGame returns the Go version of cards. In the style "carry" it has Carry and RoundOver; otherwise AfterHand, which calls see.
 func cardsGame(style string, see func(game.Ending)) game.Game {
 	def := typed.Game[cards, string, cardsView]{
 		Name: "cards", MinSeats: 2, MaxSeats: 4, Scoring: game.ZeroSum, DrawOffers: true,

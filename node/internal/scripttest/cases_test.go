@@ -6,7 +6,7 @@ import "strings"
 type variant struct {
 	settings  string // in the format of a worker's description
 	functions []string
-	traits    string // see describe
+	traits    string // the game's expected traits, as func describe formats them
 	cases     map[string]story
 }
 

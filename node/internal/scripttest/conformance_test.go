@@ -210,7 +210,7 @@ func (tb *table) start(verb string, seats int, data string) string {
 			tb.setup.Players[seat] = game.Player{ID: game.PlayerID(1<<53 + seat), Name: fmt.Sprint("茶", seat), Data: fmt.Appendf(nil, "{\"deck\":\n%d}", seat)}
 		}
 	}
-	switch verb { // "deal" is for a table of release 0.4.0
+	switch verb { // "deal" has no case: it sets only what a table of release 0.4.0 does
 	case "first":
 		tb.setup.Hand = 1
 		tb.setup.Totals = make([]int64, seats)

@@ -37,7 +37,8 @@ var shapes = []shape{
 	{mode: "knockout"}, {mode: "knockout", teams: true}, {mode: "knockout", match: true}, {mode: "race"}, {mode: "golf"}, {mode: "golf", open: true},
 }
 
-// Random rounds at real tables combine every ending with every shape, in each language and with both ways to write a round.
+// Random rounds at real tables combine every way to end a hand with every kind of round (shapes). They run in each language, once with
+// an afterHand function and once with a carry function.
 func TestEveryEnding(t *testing.T) {
 	for language, start := range map[string]func(*testing.T, string, func(game.Ending)) game.Game{
 		"Go":         func(_ *testing.T, style string, see func(game.Ending)) game.Game { return cardsGame(style, see) },
@@ -317,8 +318,8 @@ func (r *round) see(e *wirepb.TableEvent) {
 	}
 }
 
-// checkView checks that no seen card returns. A carry function is not asked if the table has cut a hand short, which at an open table
-// only a draw does.
+// checkView checks that no card is dealt again in a later hand. A game with a carry function is excused if the table has cut the earlier
+// hand short, because carry is not called then. At an open table, only a draw cuts a hand short.
 func (r *round) checkView(v cardsView) {
 	if v.Card == 0 {
 		return
@@ -443,7 +444,8 @@ func (r *round) outlasts(seat, other uint32) bool {
 	return resigned(seat) > resigned(other) && max(left(seat), left(partner(seat))) > resigned(other)
 }
 
-// heldBack reports whether a resigned seat must be behind a third one that is not ahead of the other.
+// heldBack reports whether a resigned seat cannot be placed ahead of other, because it must be behind a seat that has outlasted it and
+// that is not ahead of other.
 func (r *round) heldBack(seat, other uint32) bool {
 	for third, place := range r.end.Places {
 		if r.outlasts(uint32(third), seat) && place >= r.end.Places[other] {

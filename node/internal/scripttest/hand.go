@@ -15,7 +15,7 @@ import (
 // workerWait is the longest that a call waits for a worker to restart.
 const workerWait = 20 * time.Second
 
-// direct is a scripted game that deals hands of this package.
+// direct wraps a scripted game so that its hands call the worker synchronously; see type hand.
 type direct struct {
 	*script.Game
 	ctx context.Context

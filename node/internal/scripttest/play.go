@@ -26,7 +26,7 @@ type player struct {
 	cfg Config
 
 	second      script.Worker // another process of the script
-	checked     int           // positions that have had a node's check
+	checked     int           // positions checked so far, in the way that a node checks a stored match
 	viewFinding error         // the first error from such a check
 }
 

@@ -21,7 +21,7 @@ func Watch(ctx context.Context, cfg scriptpool.Config) (*Watched, error) {
 	return &Watched{pool}, nil
 }
 
-// Games returns the script's game as it was last loaded. Its hands call the worker at once, until ctx ends.
+// Games returns the script's game as it was last loaded. Its hands call the worker synchronously, and work until ctx ends.
 func (w *Watched) Games(ctx context.Context) ([]game.Game, error) {
 	g, err := script.New(w.pool)
 	if err != nil {

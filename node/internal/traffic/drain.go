@@ -62,7 +62,7 @@ func (f fleet) find(name string) *linkpb.GatewayLoad {
 type headroom struct {
 	free, waiting int64    // totals over the gateways that take new clients
 	drains        int64    // drained gateways that still have clients
-	reserved      int64    // the clients of those drained gateways
+	reserved      int64    // the clients of the gateways that drains counts
 	excluded      []string // the gateways that take no new clients, each with the reason
 }
 
@@ -114,7 +114,7 @@ func (f fleet) decide(m *linkpb.DrainGateway) *linkpb.Response {
 	return service.OK(reply)
 }
 
-// advice answers a gateway's report. Concurrent drains share the room equally, rounded up.
+// advice answers a gateway's load report. Draining gateways each get an equal share, rounded up, of the others' free capacity.
 func (f fleet) advice(name string) *linkpb.LoadReply {
 	if !f.find(name).GetDrained() {
 		return &linkpb.LoadReply{}

@@ -90,7 +90,7 @@ func (s *Service) recent() map[string]*linkpb.Load {
 	return loads
 }
 
-// gateways lists those that are linked or drained, by name.
+// gateways lists the gateways that are linked to this node or drained, sorted by name.
 func (s *Service) gateways(members *linkpb.Members) (sorted fleet) {
 	loads := s.recent()
 	all := make(map[string]*linkpb.GatewayLoad)

@@ -32,9 +32,9 @@ import (
 const (
 	fileName   = "database.json"
 	stampEvery = 2 * time.Second
-	// lastWithin limits the stamp at shutdown.
+	// lastWithin is the timeout for the last stamp, which is written at shutdown.
 	lastWithin = 500 * time.Millisecond
-	// AnswersWithin is how long a running node may take to answer a roll call.
+	// AnswersWithin is how long a running node may take to answer the roll call by which `database renew` detects running nodes.
 	AnswersWithin = 2*stampEvery + time.Second
 
 	renewedProblem = "the database was renewed while this node was running; stop all old nodes, and start new ones with empty data directories"
@@ -75,7 +75,8 @@ type Watermark struct {
 	behind  atomic.Pointer[string]
 }
 
-// Open reads the node's record. It refuses a SQLite file that the node has left for MySQL: no failover leads to such a file.
+// Open reads the node's last stamp. It fails if the node last used MySQL and now has a SQLite file that is behind: no failover leads to
+// such a file, so the configuration is wrong.
 func Open(ctx context.Context, cfg Config) (*Watermark, error) {
 	w := &Watermark{cfg: cfg}
 	text, err := os.ReadFile(w.file())
@@ -125,7 +126,7 @@ func (w *Watermark) Run(ctx context.Context) error {
 	}
 }
 
-// check updates Behind. An outage changes nothing, and the store reports it.
+// check updates the result of Behind. It ignores a database error, which the store itself reports.
 func (w *Watermark) check(ctx context.Context) {
 	problem, err := w.inspect(ctx)
 	if err != nil || problem == w.Behind() {
@@ -142,7 +143,7 @@ func (w *Watermark) check(ctx context.Context) {
 	}
 }
 
-// inspect answers a roll call, and stamps the database if it belongs to the same bootstrap as the node.
+// inspect answers any roll call of `database renew`, and stamps the database if it has the same bootstrap record as the node.
 func (w *Watermark) inspect(ctx context.Context) (problem string, err error) {
 	log, err := w.cfg.Store.Attend(ctx)
 	switch {
@@ -156,7 +157,8 @@ func (w *Watermark) inspect(ctx context.Context) (problem string, err error) {
 	return w.stamp(ctx)
 }
 
-// stamp stamps the database and saves the record, unless the database is behind.
+// stamp writes a timestamp to the database and copies it to the node's file. If the database lacks the previous stamp, it returns that
+// problem instead.
 func (w *Watermark) stamp(ctx context.Context) (problem string, err error) {
 	held, err := w.cfg.Store.Stamp(ctx, "stamp:"+w.cfg.Disk, w.last.StampMs, time.Now())
 	switch {

@@ -34,7 +34,8 @@ type Result struct {
 	Supersedes  []string        `json:"supersedes,omitempty"`
 }
 
-// lineage places the event of a stay or a challenge among the cluster's restores, like the same fields of a Result.
+// lineage tells a backend how an event relates to the cluster's restores from backups. It is for player.* and challenge.* events; Result
+// has the same fields.
 type lineage struct {
 	Stored     time.Time `json:"stored_at,omitzero"`
 	Generation uint64    `json:"generation,omitempty"`
@@ -155,7 +156,7 @@ type restored struct {
 	Kept       []kept    `json:"kept"`
 }
 
-// kept says which results of an earlier generation the cluster still has.
+// kept says which results of an earlier generation (the time between two restores) the cluster still has.
 type kept struct {
 	Generation uint64    `json:"generation"`
 	Until      time.Time `json:"until"`

@@ -62,7 +62,7 @@ type queuedJob struct {
 func (w *Pool) Submit(job func()) error {
 	start, err := w.admit(job)
 	if start {
-		// This waits at most for a worker that has just found the queue empty.
+		// admit has reserved a worker, so this blocks only until one that has just found the queue empty has ended.
 		if w.pool.Submit(func() { w.work(job) }) != nil {
 			go w.work(job) // the pool was closed meanwhile, and others may have queued behind this job
 		}

@@ -104,7 +104,7 @@ func TestPoolPanics(t *testing.T) {
 	<-done
 }
 
-// A request gets one answer, whenever its job panics.
+// A request gets exactly one answer, whether its job panics before or after it replies.
 func TestAnswer(t *testing.T) {
 	said := make(lines, 1)
 	all, err := New(nil, slog.New(slog.NewTextHandler(said, nil)))
@@ -134,7 +134,7 @@ func TestAnswer(t *testing.T) {
 	}
 }
 
-// A job that must send a reply may be submitted only if it also handles its own panic.
+// This test scans the source: a job that sends a reply must use Pool.Answer instead of Submit, unless it handles its own panic.
 func TestJobsOweNoReply(t *testing.T) {
 	files, _ := filepath.Glob("../*/*.go")
 	host, _ := filepath.Glob("../../host/*.go")
