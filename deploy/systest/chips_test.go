@@ -27,7 +27,7 @@ import (
 // buyIn is the number of chips that the webhook receiver debits when a player arrives.
 const buyIn = 100
 
-// TestEveryChipIsAccountedFor loses a shard and then restores a dump under open tables, while the gateway keeps running.
+// TestEveryChipIsAccountedFor loses a shard and then restores a database dump, both with open tables in play and the gateway running.
 func TestEveryChipIsAccountedFor(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -109,7 +109,7 @@ func TestEveryChipIsAccountedFor(t *testing.T) {
 	r.wantChips(want)
 	eventually(t, "the end of the challenge", func() bool { return len(r.distinct(game.ChallengeEnded)) == 1 })
 	eventually(t, "the end of a ban that the dump lacks", logsIn)
-	// A receiver that knows nothing of restores, and only deduplicates, has paid each stay once.
+	// A webhook receiver that ignores restores, and only deduplicates by id, must see one arrival and one departure per player.
 	if arrived, left := r.distinct(game.PlayerArrived), r.distinct(game.PlayerLeft); len(arrived) != len(want) || len(left) != len(want) {
 		t.Errorf("%d stays have the arrivals %v and the departures %v", len(want), arrived, left)
 	}
@@ -183,7 +183,7 @@ func (r *dumping) playHand(c *cashTable) (won int64) {
 	return won
 }
 
-// wantChips waits until the manual's receiver has these net changes.
+// wantChips waits until the manual's example webhook receiver shows these net changes of chips, by player.
 func (r *dumping) wantChips(want map[string]int64) {
 	r.Helper()
 	script := fmt.Sprintf("print(json.dumps(dict(stays(events, lambda arrival: %d).values())))", buyIn)

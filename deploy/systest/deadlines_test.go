@@ -22,7 +22,7 @@ import (
 // timeout function that ends the hand in a draw.
 var sprintVariants = []string{"plain", "chess", "ruled"}
 
-// withSprints is the name under which the test binary has the sprints in Go.
+// withSprints is the executable name under which the test binary includes the Go versions of the test game (see sprintVariants).
 const withSprints = "sprints"
 
 func sprints() (all []game.Game) {
@@ -79,7 +79,7 @@ serve({
 });
 `
 
-// sprintClock is a sprint's variant with overrides, and what follows when seat 0 never moves.
+// sprintClock is a test case: a variant of the test game, its clock overrides, and the expected ending if seat 0 never moves.
 type sprintClock struct {
 	name, variant            string
 	turn, reserve, increment *uint32 // milliseconds
@@ -185,7 +185,7 @@ func (p *venue) startSprint(t *testing.T, way, language string, c sprintClock, a
 	}
 }
 
-// waitIdle returns the end of a player's only correspondence match.
+// waitIdle waits, without moving, until the player's only correspondence match has finished, and describes how it ended.
 func (p *venue) waitIdle(t *testing.T, one player) (outcome string) {
 	eventually(t, "the end of the match", func() bool {
 		list, err := one.Matches(p.ctx)

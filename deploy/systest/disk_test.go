@@ -159,7 +159,7 @@ func TestDiskNearlyFull(t *testing.T) {
 	}
 }
 
-// served counts, over the shards that a node serves, the tables and the refused ones.
+// served counts the tables of the shards that a node leads, and the new tables that those shards have refused.
 func served(s host.Status) (tables int, refused uint64) {
 	for _, g := range s.Replicas {
 		if g.Serving {

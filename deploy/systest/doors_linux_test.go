@@ -78,7 +78,7 @@ var frontDoors = []frontDoor{
 	{
 		name: "reuseport", schemes: []string{"tls", "wss"}, flags: []string{"--reuseport"}, inCI: "killed",
 		impossible: []string{"unplugged"}, coinToss: []string{"frozen"},
-		evicts: []string{"drained"}, // a player may meet the drained gateway at every attempt to move
+		evicts: []string{"drained"}, // the kernel may route each of a player's attempts to migrate back to the drained gateway
 		open:   func(s *site) { s.addr = s.victim.addr },
 		extend: func(s *site) { s.survivor.machine, s.survivor.status = s.victim.machine, "127.0.0.1:7781" },
 	},
@@ -169,7 +169,7 @@ var gatewayFaults = []gatewayFault{
 	},
 }
 
-// drain repeats the request until the second gateway has reported its spare capacity.
+// drain retries a request to drain a gateway, which is refused until the second gateway has reported its spare capacity.
 func (s *site) drain(req *linkpb.DrainGateway) {
 	links := operate(s.T, s.state())
 	eventually(s.T, req.String(), func() bool {
@@ -260,7 +260,7 @@ func runInNamespaces(t *testing.T, program string) string {
 	return string(result[1])
 }
 
-// survive runs one case.
+// survive injects one fault into a gateway behind this front door, and checks what happens to connected and new players.
 func (door frontDoor) survive(s *site, fault gatewayFault) {
 	among := func(faults []string) bool { return slices.Contains(faults, fault.name) }
 	s.victim.flags, s.survivor.flags = slices.Concat(door.flags, fault.flags), door.flags

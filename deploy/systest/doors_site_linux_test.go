@@ -56,7 +56,8 @@ type siteGateway struct {
 	cmd                         *exec.Cmd
 }
 
-// siteHosts places the supervisor's processes. Its gateways only provide keys: the site runs its own, with individual flags.
+// siteHosts assigns hosts to the supervisor's processes. The supervisor's gateways exist only so that it creates their keys: the
+// site runs its own gateways, with individual flags.
 type siteHosts struct{ loopbackHosts }
 
 func (h siteHosts) Addr(name string) string {

@@ -234,7 +234,7 @@ func (r *dumping) restore(d dump) {
 	eventually(r.T, "the restored matches", func() bool { return !strings.Contains(r.admin("members"), "restor") })
 }
 
-// receive passes all deliveries to the manual's receiver, and returns the output of a script that can use its events.
+// receive passes all webhook deliveries to the manual's example receiver, and returns the output of a script that can use its events.
 func (r *dumping) receive(script string) []byte {
 	r.Helper()
 	page, err := os.ReadFile("../docs/en/guides/backend-restores.md")
@@ -258,7 +258,7 @@ func (r *dumping) value(query string) string {
 	return v
 }
 
-// agree waits until the outbox is empty, and compares the manual's results with the database.
+// agree waits until all webhooks are delivered, and checks that the manual's example receiver has the same results as the database.
 func (r *dumping) agree() {
 	r.Helper()
 	const script = `

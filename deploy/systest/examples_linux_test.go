@@ -269,7 +269,7 @@ func villagerEvents(t *testing.T, p *venue, all []player, ids []string, wolf, se
 		case *wirepb.TableEvent_HandStarted:
 			body.HandStarted.Dealer = 0
 		}
-		if e.GetSeatChanged() == nil || e.Turn != nil { // the arrivals race with the deal
+		if e.GetSeatChanged() == nil || e.Turn != nil { // skip players' arrivals, whose order relative to the deal varies
 			events = append(events, e.String())
 		}
 		return isPrompt(e)

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// judgeAPI runs the check of the Go API on a report of apidiff, and returns the lines that it asks for.
+// judgeAPI runs the Go API compatibility check (go-api.sh) on an apidiff report, and returns the allow-list lines that it asks for.
 func judgeAPI(t *testing.T, allow, report string) (asked []string, passed bool) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "allow")

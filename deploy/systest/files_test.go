@@ -21,7 +21,7 @@ var writers = []string{"node", "gateway", "registry", "pkg/raftgroup", "pkg/toke
 // writing lists the functions of package os that create or replace a file. keyfile.OpenPrivate counts too.
 var writing = []string{"WriteFile", "Create", "OpenFile", "Rename", "Link", "Symlink", "Truncate"}
 
-// inPlace lists the allowed direct uses of those functions: it maps "file function" to the reason.
+// inPlace lists the allowed direct calls of the functions in writing: it maps "file function" to the reason.
 var inPlace = map[string]string{
 	"deploy/cluster/child.go OpenFile":               "logs are appended to",
 	"deploy/cluster/keys.go OpenFile":                "a lock without content",

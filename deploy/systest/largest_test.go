@@ -88,7 +88,7 @@ func ownGames() []game.Game {
 	return nil
 }
 
-// largestGame returns version 1 for a state that contains a mapState.
+// largestGame returns version 1 of the test game for the state type S. core returns the mapState within an S.
 func largestGame[S any](core func(*S) *mapState) typed.Game[S, string, mapView] {
 	return typed.Game[S, string, mapView]{
 		Name: "compiled", MinSeats: game.MaxSeats,
@@ -131,7 +131,7 @@ type largeTable struct {
 	seats []*largeSeat
 
 	moves     atomic.Int64 // acknowledged moves
-	allowed   atomic.Int64 // the seats wait before this turn
+	allowed   atomic.Int64 // number of the first turn that the seats may not play yet
 	pause     atomic.Int64 // pause before each move, as a time.Duration
 	ending    atomic.Bool  // the move at turn number allowed ends the hand
 	abandoned atomic.Bool  // no seat moves again

@@ -94,7 +94,7 @@ func TestTwoBuilds(t *testing.T) {
 	if l.pid("node-3") == pid || l.pid("node-1") != other {
 		t.Error("the rollout must restart the halted node, and no other")
 	}
-	// The node may run only its coordinator replica, from which it would learn of its other groups.
+	// The node might start only its coordinator replica, which halts before the node learns of its other groups from it.
 	eventually(t, "the halt of all that it runs", func() bool { return halted(l.status("node-3")) })
 	crowd.plays(t)
 	l.kill("node-3")

@@ -180,7 +180,7 @@ func (m *longMatches) released(tables []*largeTable) {
 	m.drain(tables, func(lt *largeTable) int64 { return lt.playing.Load() })
 }
 
-// drain waits until nothing is left at any table. It fails as soon as one of them stalls.
+// drain waits until left, the work that remains at a table, has reached 0 for every table. It fails if one of them stalls.
 func (m *longMatches) drain(tables []*largeTable, left func(*largeTable) int64) {
 	m.Helper()
 	for _, lt := range tables {

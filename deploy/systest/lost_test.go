@@ -143,7 +143,7 @@ func loseShards(t *testing.T, wiped bool) {
 // doomed chooses two of four nodes whose loss leaves the coordinator its quorum, and returns the shards that lose theirs.
 func doomed(t *testing.T, now operator.Nodes) (dead []string, lost []uint32) {
 	t.Helper()
-	coordinator := now.Shards[0].Replicas // two of these three stay
+	coordinator := now.Shards[0].Replicas // two of these three nodes must survive
 	dead = []string{coordinator[2]}
 	for _, n := range now.Nodes {
 		if !slices.Contains(coordinator, n.Name) {

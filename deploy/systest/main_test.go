@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 	case len(os.Args) == 5 && os.Args[1] == chaosArgument:
 		err = breakNetwork(ctx, os.Args[2], os.Args[3], os.Args[4])
 	default:
-		stop() // so that the signal ends the tests
+		stop() // restore the default signal handling, so that Ctrl-C ends the tests
 		// Dummy credentials for nodes that archive to an S3 server. They are set here because t.Setenv rules out parallel tests.
 		os.Setenv("AWS_ACCESS_KEY_ID", "key")
 		os.Setenv("AWS_SECRET_ACCESS_KEY", "secret")

@@ -38,7 +38,7 @@ var (
 
 const (
 	playedMatches = 6  // matches that have moves and are checked after each step
-	matchesEach   = 20 // matches of each of the other players
+	matchesEach   = 20 // matches per guest player, for the bulk of matches, which have no moves
 	livePlayers   = 200
 	kills         = 5
 )
@@ -75,7 +75,7 @@ type many struct {
 	db        *daemon.MySQL
 	dir       string
 	stateFile string
-	ada, gus  *correspondent // the players of the played matches
+	ada, gus  *correspondent // the players of the few matches that have moves
 }
 
 // boot starts the cluster whose data directory and database have this name.
@@ -90,7 +90,7 @@ func (m *many) boot(name string) {
 	m.ctx = m.Context()
 }
 
-// limitsFor keeps the default limits for as many matches as they allow.
+// limitsFor returns limits that allow this many matches: the defaults (the zero value) if they suffice.
 func limitsFor(matches int) (l host.MatchLimits) {
 	if matches > 200_000 {
 		l.Cluster, l.Shard = matches, matches/2
@@ -130,7 +130,7 @@ func (m *many) create() {
 	m.reportMemory()
 	if _, err := os.Stat(filepath.Join(m.dir, "positions.json")); err == nil {
 		m.logIn(false)
-		time.Sleep(10 * time.Second) // for the matches in the coordinator's outboxes
+		time.Sleep(10 * time.Second) // let the coordinator deliver the interrupted run's pending matches to the shards
 	} else {
 		m.playFirstMatches()
 	}
@@ -145,7 +145,7 @@ func (m *many) create() {
 		return err
 	})
 	began, links := time.Now(), operate(m.T, m.state)
-	defer links.Share()() // as a gateway does for a backend
+	defer links.Share()() // reuse one link per node, as a gateway does for a backend's requests
 	m.inParallel(missing, func(ctx context.Context, i int) error {
 		n := len(players)
 		order := operator.TableOrder{Key: fmt.Sprint("match-", missing, "-", i), Game: "gomoku", Correspondence: true, Players: []string{players[i%n], players[(i+1+i/n)%n]}}
@@ -160,7 +160,7 @@ func (m *many) create() {
 	m.reportMemory()
 }
 
-// playFirstMatches opens the played matches, and records their positions.
+// playFirstMatches opens playedMatches matches, makes three moves in each, and saves their positions for later checks.
 func (m *many) playFirstMatches() {
 	m.logIn(true)
 	positions := make(map[uint64][]string)
@@ -187,7 +187,7 @@ func (m *many) inParallel(n int, f func(context.Context, int) error) {
 	m.must(running.Wait())
 }
 
-// reportMemory has each node collect its garbage twice, and logs the second time.
+// reportMemory forces two garbage collections on each node, and logs the heap size and the CPU time of the second.
 func (m *many) reportMemory() {
 	m.Helper()
 	for _, p := range m.state.Processes {
@@ -209,7 +209,7 @@ func (m *many) reportMemory() {
 	}
 }
 
-// kill compares the pauses of live players with those in a cluster without matches.
+// kill measures how long live players wait when a shard leader is killed, and compares that with a cluster without matches.
 func (m *many) kill() {
 	m.resume()
 	m.check(3)
@@ -352,7 +352,7 @@ func (m *many) shardMatches() []int {
 	return slices.Collect(maps.Values(counts))
 }
 
-// awaitZero waits for as long as what is left keeps changing.
+// awaitZero polls until left returns 0. It fails the test if the value stays the same for longer than patience.
 func (m *many) awaitZero(what string, left func() int) {
 	m.Helper()
 	said := time.Now()
@@ -376,8 +376,8 @@ func (m *many) savedPositions() (positions map[uint64][]string) {
 	return positions
 }
 
-// check expects every match once on so many shards, on all their replicas and in the database, and the played ones as they were left.
-// It returns the matches of each shard.
+// check verifies that every match exists once, with three replicas and a database row, that the given number of shards hold them,
+// and that the matches with moves have their saved positions. It returns the number of matches on each shard.
 func (m *many) check(shards int) (counts []int) {
 	m.Helper()
 	m.awaitZero("missing, surplus or unsaved copies", func() (wrong int) {

@@ -18,7 +18,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Correspondence matches start in each of the three ways, keep a guest's login alive, and end with a ban, a deletion or a logout.
+// Correspondence matches start from a backend's order, a room or a queue. They keep a guest's login alive, and end with a ban, an
+// account deletion or a logout.
 func TestMatchSeats(t *testing.T) {
 	t.Parallel()
 	ctx, now := ready(t, start(t, cluster.Config{Nodes: 1, MatchLimits: host.MatchLimits{Cluster: 4}}))

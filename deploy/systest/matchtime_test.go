@@ -58,7 +58,7 @@ func TestOutagesCostMatchesNoTime(t *testing.T) {
 			for _, name := range names {
 				r.must(r.Kill(r.ctx, name, syscall.SIGKILL))
 			}
-			time.Sleep(2 * outage) // an idle leader checks every six seconds
+			time.Sleep(2 * outage) // long enough to be noticed: an idle leader checks for outages every six seconds
 			for _, name := range names {
 				r.must(r.Start(r.ctx, name))
 			}

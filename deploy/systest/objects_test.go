@@ -163,7 +163,7 @@ func (k *keeper) put(ctx context.Context) error {
 	return nil
 }
 
-// putting runs step while two goroutines call put, each times apiece, starting before the step. The count is fixed so that a slow machine
+// putting runs step while two goroutines, started before it, call put `each` times. The count is fixed so that a slow machine
 // does not get more objects to audit.
 func putting(t *testing.T, each int, put func(context.Context) error, step func()) {
 	var begun, ended sync.WaitGroup

@@ -189,7 +189,7 @@ func TestWaysToAnOpenTable(t *testing.T) {
 	})
 }
 
-// buyInScript is open by its declaration, and wants a buy-in within the table's limit.
+// buyInScript is a game that declares open seats, and rejects a player whose buy-in (seat data) is outside the table's limit.
 const buyInScript = `
 from teahouse_worker import Game, Reject, serve
 class Cash(Game):

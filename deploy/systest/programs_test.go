@@ -23,7 +23,7 @@ var recordTrace = flag.String("record-trace", "", "write the trace of release `N
 
 const (
 	programsDir = "testdata/programs"
-	// firstTraced is the oldest release with recorded traces. It has neither afterHand nor moves between open tables.
+	// firstTraced is the oldest release with recorded traces. It lacks afterHand, and does not move players between open tables.
 	firstTraced = "0.5.0"
 )
 
@@ -54,7 +54,7 @@ func TestReleasedPrograms(t *testing.T) {
 	}
 }
 
-// releasedPrograms are the files of programsDir beside the libraries of a release.
+// releasedPrograms is a directory with the test programs from programsDir and a release's client and worker libraries.
 type releasedPrograms struct {
 	release
 	dir, log, queues string
@@ -102,7 +102,7 @@ func (p releasedPrograms) playOnThisBuild(t *testing.T) map[string][]string {
 }
 
 func (p releasedPrograms) playOnRelease(t *testing.T) map[string][]string {
-	source, dir := t.TempDir(), t.TempDir() // local reloads the scripts after a change in p.dir
+	source, dir := t.TempDir(), t.TempDir() // build outside p.dir, because any change there makes the cluster reload the scripts
 	unpackCommit(t, p.commit, source)
 	compile(t, source, dir, "./deploy/local")
 	flags := []string{"--nodes", "1", "--bot-pace", "none", "--queues", p.queues, "--game-workers", "1", "--game-timeout", "30s"}
@@ -113,7 +113,7 @@ func (p releasedPrograms) playOnRelease(t *testing.T) map[string][]string {
 	return p.play(t, c, p.name != firstTraced)
 }
 
-// play returns a trace for each language of the rules.
+// play runs scenarios.mjs against the cluster, and returns its traces, by the language of the game's script.
 func (p releasedPrograms) play(t *testing.T, c *cluster.Client, clusterMovesPlayers bool) (traces map[string][]string) {
 	ctx, state := ready(t, c)
 	links := operate(t, state)

@@ -10,9 +10,8 @@ import (
 	"teahouse/deploy/cluster"
 )
 
-// TestQueuesUnderFaults: whatever happens to queue commands on their way and to the
-// coordinator's leader, every ticket ends in exactly one way, and some order of the commands
-// explains every answer.
+// TestQueuesUnderFaults repeats queue commands, cuts connections and kills the coordinator's leader. Every ticket must end in
+// exactly one way, and some order of the commands must explain every answer.
 func TestQueuesUnderFaults(t *testing.T) {
 	t.Parallel()
 	cfg := queue.Config{Players: 100, Cancel: 0.5, Duration: time.Second, Queues: 3, Kill: true, Faults: true, Seed: 1}

@@ -89,7 +89,7 @@ func (r redises) cluster() (url string) {
 	return "redis-cluster://" + strings.Join(all, ",")
 }
 
-// holder waits for a master or slave that has the boards.
+// holder waits for a Redis server in the role ("master" or "slave") that has the leaderboards, and returns its address.
 func (r redises) holder(role string) (found string) {
 	eventually(r.t, "a "+role+" with the boards", func() bool {
 		for found = range r.running {

@@ -121,7 +121,8 @@ func TestRenewed(t *testing.T) {
 	}
 }
 
-// TestARestoreKeepsTheSafeguards restores onto nodes that support a higher level, twice. Renewing is refused while a node runs.
+// TestARestoreKeepsTheSafeguards restores the cluster from its database twice, onto nodes that support a higher cluster level. The
+// level, the admission mode and revoked certificates must carry over. `database renew` is refused while a node runs.
 func TestARestoreKeepsTheSafeguards(t *testing.T) {
 	slow(t)
 	t.Parallel()
@@ -149,7 +150,7 @@ func TestARestoreKeepsTheSafeguards(t *testing.T) {
 		if manual {
 			r.must(r.Stop(r.ctx))
 			r.node(renew...)
-		} else { // as if the node had missed the roll call
+		} else { // renew under a running node, as if the check for running nodes had missed it
 			_, err := store.Renew(r.ctx, time.Now())
 			r.must(err)
 			eventually(t, "the node's alarm", func() bool {

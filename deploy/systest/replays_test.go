@@ -110,7 +110,8 @@ func TestReplays(t *testing.T) {
 	}
 }
 
-// again has the strong bot judge the hand, and plays it on from the first turn as that bot would.
+// again has the strong bot judge the hand's moves. It then branches from the player's third decision (or the last, if there are
+// fewer), and plays to the end by following the hints.
 func (p player) again(ctx context.Context, t *testing.T, table uint64) {
 	var judged wirepb.AnalyseReply
 	began := time.Now()

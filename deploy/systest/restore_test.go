@@ -29,7 +29,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Under these names the test binary is the node's program, and a cluster process that has the quiz.
+// Started as nodeProgram, the test binary acts as the node command. Started as withQuiz, it is a cluster process with the quiz game.
 const nodeProgram, withQuiz = "teahouse-node", "with-quiz"
 
 // TestMatchesSurviveRenewal backs up, plays on, destroys all node disks, and restores by the manual on fewer nodes, which at first
@@ -150,7 +150,7 @@ func TestMatchesSurviveALostShard(t *testing.T) {
 	r.wantRestored(kept, saved, began)
 	eventually(t, "the notice of the new table", func() bool {
 		table, _ := gus.started.Load(kept.id)
-		return table != kept.id // the listed one may differ already, after a transfer
+		return table != kept.id // accept any new table: the match may have moved to yet another since the notice
 	})
 	r.finish(kept)
 	r.wantSettledOnce(ada, kept)
@@ -369,7 +369,7 @@ func (r *restoring) play(m *pairing, moves int64) {
 				if prompt == 0 || begun.Add(1) > moves {
 					continue
 				}
-				for i := range uint32(3 * 15) { // auto-play may have taken points at a live table
+				for i := range uint32(3 * 15) { // try board points until one is free; at a live table, auto-play may have taken some
 					move := fmt.Append(nil, 1+table.Seat())
 					if m.game == "gomoku" {
 						move, _ = proto.Marshal(&gomokupb.Move{Answer: &gomokupb.Move_Place{Place: &gomokupb.Point{X: i % 15, Y: 2*uint32(table.Seat()) + i/15*4}}})
@@ -379,7 +379,7 @@ func (r *restoring) play(m *pairing, moves int64) {
 						break
 					}
 				}
-				if m.live && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_PROMPT_GONE { // its stream repeats the answered prompts
+				if m.live && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_PROMPT_GONE { // a live table's stream repeats prompts that are already answered
 					continue
 				}
 				if err != nil || made.Add(1) == moves {

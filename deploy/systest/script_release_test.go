@@ -38,7 +38,7 @@ func TestScriptReleases(t *testing.T) {
 	slow(t)
 	t.Parallel()
 	const varying = `def extra(self): return [list(set("abcdefgh")), os.getpid()]`
-	const nodeClock = `def extra(self): return os.getppid()` // like a date, it is equal in all workers and changes later
+	const nodeClock = `def extra(self): return os.getppid()` // stands in for a date: equal in a node's workers, different after a restart
 	for name, c := range map[string]struct {
 		nodes       int
 		first, next string

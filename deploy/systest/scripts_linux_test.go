@@ -100,7 +100,7 @@ func scriptExamples(t *testing.T, interpreter string) string {
 	return dir
 }
 
-// killWorkers kills all workers of a node whenever they are complete again and have had some requests, until ctx ends.
+// killWorkers kills all script workers of a node each time that its pool is full again and has had 20 more requests, until ctx ends.
 func killWorkers(ctx context.Context, stateFile string, workers int) {
 	last := make(map[int]uint64) // requests at the previous kill, by the node's pid
 	for ; ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {

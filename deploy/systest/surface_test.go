@@ -196,7 +196,8 @@ func allowedMethods(t *testing.T, url, token, path string) (methods []string) {
 			methods = append(methods, method)
 		}
 	}
-	// A catch-all handler, such as the web client's, allows GET at any path, and the probes refuse without Allow.
+	// Confirm with a real GET: a catch-all handler, such as the web client's, allows GET at any path, and the health checks send
+	// no Allow header.
 	if (methods == nil || slices.Equal(methods, []string{http.MethodGet})) && !pathVariable.MatchString(path) {
 		if r := ask(http.MethodGet); r.StatusCode == http.StatusNotFound || strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") {
 			return nil

@@ -172,7 +172,7 @@ func testLateSeats(t *testing.T, p *venue) {
 	}
 }
 
-// move waits for a player's turn in a relay, and moves.
+// move waits for the player's turn in a match of the test game (pythonRelay), and moves.
 func (p *venue) move(t *testing.T, in *inbox, id uint64) {
 	t.Helper()
 	eventually(t, "the turn", func() bool { return p.row(t, in, id, wirepb.Match_OPEN).YourTurn })
@@ -229,7 +229,7 @@ func testTimedBans(t *testing.T, p *venue) {
 	all, ids := p.inboxes(t, 2)
 	var matches []uint64
 	for _, turn := range []string{"2h", "14d"} {
-		for _, players := range [][]string{ids, {ids[1], ids[0]}} { // in the player's turn and in the opponent's
+		for _, players := range [][]string{ids, {ids[1], ids[0]}} { // both seat orders, so that the ban comes in the player's turn and in the opponent's
 			id := p.openMatch(t, operator.TableOrder{Game: "plain", Hands: 1, Players: players, TurnLimit: turn})
 			eventually(t, "the first turn", func() bool { return len(p.row(t, all[1], id, wirepb.Match_OPEN).Turn) > 0 })
 			matches = append(matches, id)

@@ -30,7 +30,7 @@ type venue struct {
 	ctx                   context.Context
 	state                 cluster.State
 	operator, shop, rival admin.Client
-	events                sync.Map // the data of a round's last webhook, by table and by type and table
+	events                sync.Map // the data of each round's last webhook, under two keys: the table id, and the type with the table id
 }
 
 func startVenue(t *testing.T, cfg cluster.Config) *venue {
@@ -101,7 +101,7 @@ func (p *venue) sit(t *testing.T, players ...player) (tables []*client.Table, op
 	return tables, opened
 }
 
-// result returns the last webhook of a table, which must be what its backend reads.
+// result waits for the webhook that ends a table's round, checks that a backend's query returns the same data, and returns that.
 func (p *venue) result(t *testing.T, table game.TableID) map[string]any {
 	var event any
 	eventually(t, "the webhook arrives", func() (ok bool) { event, ok = p.events.Load(fmt.Sprint(uint64(table))); return ok })

@@ -20,7 +20,7 @@ func TestLostDisks(t *testing.T) {
 	t.Parallel()
 	l := lossy{T: t, data: t.TempDir()}
 	state := filepath.Join(t.TempDir(), "state.json")
-	// Without syncing, so that a node that died with its machine has lost its disk too.
+	// Sync is off, so a node whose machine has rebooted may have lost writes, and is treated as having lost its disk.
 	l.Client = start(t, cluster.Config{Nodes: 3, Data: l.data, State: state})
 	crowd := startCrowd(t, state)
 
@@ -249,7 +249,7 @@ func (l lossy) leads(group uint32) (name string) {
 	return name
 }
 
-// served waits until the nodes lead all groups between them.
+// served waits until every group has one of the named nodes as its serving leader.
 func (l lossy) served(names ...string) {
 	l.Helper()
 	eventually(l.T, "leaders of all groups", func() bool {

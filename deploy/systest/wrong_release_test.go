@@ -52,7 +52,8 @@ func TestWrongReleases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// A node knows its executable by a checksum, so only the release with another version can be a link.
+	// Nodes tell builds apart by the executable's checksum. The release that keeps the game's version must therefore be a modified
+	// copy of the test binary; the others can be links to it.
 	first, renamed, added := alias(t, raceFirst), alias(t, raceRenamed), filepath.Join(t.TempDir(), raceAdded)
 	if err := os.WriteFile(added, []byte(contents(self)+raceAdded), 0o700); err != nil {
 		t.Fatal(err)

@@ -68,7 +68,7 @@ type orders struct {
 	issuer  *certmagic.ACMEIssuer
 	// answers responds to challenge requests. It does not log, because any client can send one.
 	answers *certmagic.Config
-	quiet   *certmagic.ACMEIssuer // answers HTTP-01 challenges, also without logging
+	quiet   *certmagic.ACMEIssuer // answers HTTP-01 challenges without logging
 
 	now chan struct{} // signals run to check for due renewals; see lookNow
 
@@ -188,7 +188,7 @@ func (o *orders) run(ctx context.Context) {
 			ordering.Go(func() { o.order(ctx, name) })
 		}
 	}
-	for ctx.Err() == nil { // the cache also renews periodically
+	for ctx.Err() == nil { // check at startup and on request; certmagic's cache makes the periodic checks itself
 		if err := o.cache.RenewManagedCertificates(ctx); err != nil {
 			o.cfg.Logger.Error("certificate renewal failed", "err", err)
 		}

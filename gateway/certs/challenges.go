@@ -28,7 +28,7 @@ func (k *Keeper) Share(cluster *acmeshare.Client) {
 	}
 }
 
-// storage is the ACME directory. It also publishes the challenges that certmagic stores there, and nothing else.
+// storage is certmagic's file storage. It also shares the challenges stored there with the cluster's other gateways, and nothing else.
 type storage struct {
 	*certmagic.FileStorage
 	cluster     *acmeshare.Client // nil = challenges are not shared

@@ -40,7 +40,7 @@ func AddTicketKey(file string) error {
 	return durable.Replace(file, text, 0o600)
 }
 
-// readTickets returns the newest key first.
+// readTickets reads the session ticket keys from a file, and returns them newest first.
 func readTickets(file string) (keys [][32]byte, err error) {
 	text, err := read(file, keyfile.ReadPrivate)
 	if err == nil {

@@ -116,7 +116,7 @@ type Sample struct {
 	AtMS      int64  `json:"at_ms"` // Unix time
 	Clients   int    `json:"clients"`
 	Calls     uint64 `json:"calls"`  // this and the next four fields cover only this gateway's clients
-	P50US     int64  `json:"p50_us"` // over the answered calls; 0 = there were none
+	P50US     int64  `json:"p50_us"` // median latency of the answered calls; 0 = there were none
 	P99US     int64  `json:"p99_us"`
 	Resent    uint64 `json:"resent"`  // calls retried because their node was lost
 	Unknown   uint64 `json:"unknown"` // calls that timed out
@@ -168,7 +168,7 @@ func (b *Board) sample() {
 	b.last, b.at = own, now
 	b.number++
 	took := own.Took.Since(was.Took)
-	if own.Calls == was.Calls { // without client calls, the latency would show only the board's own requests
+	if own.Calls == was.Calls { // without client calls, the latency would show only the dashboard's own requests
 		took = latency.Snapshot{}
 	}
 	s := Sample{

@@ -20,7 +20,7 @@ const (
 	settled   = "settled"   // every group has a leader again
 )
 
-// removalLag is how much later than the end of its link the gateway may learn that a drained node has left.
+// removalLag is how long after losing its link to a drained node the gateway may take to learn that the node has left the cluster.
 const removalLag = 2 * time.Second
 
 // Happening is one entry of the dashboard's event list.
@@ -169,12 +169,12 @@ func (s *story) exit(node, kind string) {
 func (s *story) left(t upstream.Turn) {
 	s.exit(t.Node, upstream.Left)
 	s.lines = slices.DeleteFunc(s.lines, func(h Happening) bool {
-		harmless := h.Groups == 0 && h.TookUS == 0 // TookUS is set after a kill
+		harmless := h.Groups == 0 && h.TookUS == 0 // no group lost its leader, and no operator killed the node (which sets TookUS)
 		return h.Kind == upstream.LinkLost && h.Node == t.Node && harmless && t.At.UnixMilli()-h.AtMS <= removalLag.Milliseconds()
 	})
 }
 
-// settle adds the settled event, with the duration and call counts of the fault that t ends.
+// settle adds the event that says that every group has a leader again, with the duration and call counts of the fault that t ends.
 func (s *story) settle(t upstream.Turn) {
 	took := s.longest
 	if !s.began.killed.IsZero() { // players have waited since the kill, not since the gateway noticed it

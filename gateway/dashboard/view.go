@@ -71,7 +71,7 @@ type Node struct {
 	// DatabaseProblem and RedisProblem say why the node cannot use a store, such as "unreachable"; "" = it can.
 	DatabaseProblem string `json:"database_problem"`
 	RedisProblem    string `json:"redis_problem"`
-	// The recent calls of all gateways to the node, as in operator.Calls. All are zero while no leader of the coordinator answers.
+	// Statistics of all gateways' calls to the node in the last 15 to 30 s. All are zero while no leader of the coordinator answers.
 	Calls    uint64 `json:"calls"`
 	MeanUS   uint64 `json:"mean_us"`
 	P99US    uint64 `json:"p99_us"`

@@ -56,7 +56,8 @@ func (e *Edge) listConnections(req *linkpb.Request) *linkpb.Response {
 	return &linkpb.Response{Payload: payload}
 }
 
-// adopt serves a connection that a hot restart has taken out of a process, or closes it and reports false.
+// adopt resumes serving a connection from its descriptor and serialized session, in a hot restart. If that fails, it closes the
+// connection and returns false.
 func (e *Edge) adopt(fd int, visit *front.Visit, image *imagepb.Session) bool {
 	err := e.hub.Adopt(fd, visit, image)
 	if err == nil {

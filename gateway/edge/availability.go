@@ -16,7 +16,7 @@ import (
 // Keys of a gateway's registry entry. Release 0.6.0 writes neither.
 const (
 	metaAccepting   = "accepting"   // whether it accepts new clients; see the function accepting. Package reach reads it too
-	metaCertificate = "certificate" // when the first public certificate expires, in Unix seconds
+	metaCertificate = "certificate" // earliest expiry among the certificates for clients, in Unix seconds
 )
 
 // conditions returns the conditions that impair this gateway, except those that front.Door.Availability adds.
@@ -57,16 +57,18 @@ func (e *Edge) probes() map[string]http.HandlerFunc {
 	return probes
 }
 
-// divert implements reach.Config.Divert.
+// divert moves the clients of the given groups to another gateway and, if newcomers is set, refuses new clients.
+// It implements reach.Config.Divert.
 func (e *Edge) divert(groups []game.GroupID, newcomers bool) {
 	e.readiness.setSurpassed(newcomers)
 	e.hub.Divert(groups, newcomers)
 }
 
-// advertise implements reach.Config.Meta. Each call also runs the readiness check, so a gateway leaves the Starting state even
-// if no load balancer probes it.
+// advertise returns the metadata for this gateway's registry entry (reach.Config.Meta). Each call also runs the readiness check, so a
+// gateway leaves the Starting state even if no load balancer probes it.
 func (e *Edge) advertise() map[string]string {
-	// An election must not cause a write to the registry. Package reach reports the groups that stay unreachable.
+	// Leave out the conditions that an election can toggle, because each change is a write to the registry. Package reach
+	// separately reports the groups that stay unreachable.
 	lasting := e.door.Availability() &^ (availability.Starting | availability.Isolated)
 	meta := map[string]string{metaAccepting: accepting(lasting, e.drain.Order().GetForced())}
 	if until := e.certificateExpiry(); !until.IsZero() {
@@ -75,7 +77,8 @@ func (e *Edge) advertise() map[string]string {
 	return meta
 }
 
-// accepting returns "true", "false", or "standby" for a gateway that suspends its drain if the others refuse clients.
+// accepting returns the registry value that says whether the gateway accepts new clients: "true", "false" or "standby". Standby
+// means that it is drained, but would suspend the drain if the other gateways refused clients.
 func accepting(state availability.State, forcedDrain bool) string {
 	failures := availability.Accepting.Failures(state)
 	if failures == availability.Drained && !forcedDrain {
@@ -84,7 +87,8 @@ func accepting(state availability.State, forcedDrain bool) string {
 	return strconv.FormatBool(failures == 0)
 }
 
-// compare implements reach.Config.Peers.
+// compare derives two conditions from the other gateways' registry entries: whether one of them accepts clients, and whether this
+// gateway's certificate has expired while another's has not. It implements reach.Config.Peers.
 func (e *Edge) compare(peers []registry.Instance) {
 	e.roomElsewhere.Store(slices.ContainsFunc(peers, func(p registry.Instance) bool { return p.Meta[metaAccepting] == "true" }))
 	expired := e.cfg.TLS != nil && expiredAlone(e.certificateExpiry(), peers, time.Now())
@@ -102,7 +106,7 @@ func expiredAlone(until time.Time, peers []registry.Instance, now time.Time) boo
 	})
 }
 
-// certificateExpiry returns when the first public certificate expires, or the zero time if there is none.
+// certificateExpiry returns the earliest expiry among the certificates for clients, or the zero time if there are none.
 func (e *Edge) certificateExpiry() time.Time {
 	if e.cfg.TLS == nil {
 		return time.Time{}

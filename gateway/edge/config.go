@@ -45,7 +45,8 @@ type Config struct {
 	Proxies []netip.Prefix
 	// TrustedProxies are the networks of HTTP proxies whose forwarding headers name each request's client and scheme.
 	TrustedProxies []netip.Prefix
-	// ForwardedHeader is as in httpapi.Config.
+	// ForwardedHeader is the header that TrustedProxies write: httpapi.HeaderXForwardedFor or httpapi.HeaderForwarded.
+	// Default: the former if a request has it.
 	ForwardedHeader string
 	// HTTPIdleTimeout is how long an HTTP connection may wait for its next request. Default 15 s.
 	HTTPIdleTimeout time.Duration
@@ -70,8 +71,8 @@ type Config struct {
 	Web string
 	// MaxUnread limits the bytes buffered for incomplete messages of all clients. Default 64 MiB.
 	MaxUnread int
-	// Limits, Calls and Frames are the limits of one client, as in session.Config. The defaults are the same, except that
-	// a frame can hold the largest view (budget.Frame).
+	// Limits are the protocol limits of one client, and Calls and Frames its rate limits. The defaults are those of session.Config,
+	// except that a frame can hold the largest view (budget.Frame).
 	Limits        wire.Limits
 	Calls, Frames limit.Rate
 	// MaxOutbound bounds the bytes pending for a slow client; beyond it the client gets Bye
@@ -80,7 +81,7 @@ type Config struct {
 	// MaxParked bounds the calls that wait for a leader; beyond it a call is answered with
 	// NOT_SENT. Default 10,000.
 	MaxParked int
-	// FlushWindow applies to the links to the nodes; see link.Config.
+	// FlushWindow is how long a write on a busy link to a node may wait to batch more frames; link.Config has the default.
 	FlushWindow time.Duration
 	// CallTimeout is how long a call may take, including waiting. After that it is answered with
 	// NOT_SENT if no node has seen it, else with OUTCOME_UNKNOWN. Default 10 s.
@@ -104,7 +105,7 @@ type Config struct {
 	Before *handover.Before
 	// Program returns the path of the next process's executable. Default, or if it returns "": the path of this one's.
 	Program func() string
-	// Args and Setup are passed to the next process. Args defaults to this process's arguments.
+	// Args are the arguments of the new process in a hot restart; default: this one's. Setup passes it any further startup settings.
 	Args  []string
 	Setup []byte
 	// Succeeded is called with the PID of the gateway's new main process after a hot restart, for a supervisor. May be nil.
@@ -140,7 +141,8 @@ type Bounds struct {
 	Calls, Frames limit.Rate
 }
 
-// Admin says how operators reach the cluster through a gateway. Listen, TokenFile and Names are as in admin.Config.
+// Admin configures the admin API, through which operators reach the cluster. Listen is its address, TokenFile holds the operators'
+// tokens, and Names are further allowed Host names; see admin.Config.
 type Admin struct {
 	Listen, TokenFile string
 	Names             []string

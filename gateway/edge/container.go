@@ -19,7 +19,8 @@ func (e *Edge) checkSurvivable() error {
 	return survivable(os.Getpid(), initArgs)
 }
 
-// survivable is checkSurvivable for a given PID and, if PID 1 is the parent, the command line of PID 1.
+// survivable returns an error if the exit of process pid would stop its container, and so kill a hot-restart successor. initArgs
+// is the command line of PID 1 if that is the process's parent.
 func survivable(pid int, initArgs []string) error {
 	const advice = "so its exit would stop the container and the new process; start a new container and stop this one with SIGTERM instead"
 	if pid == 1 {

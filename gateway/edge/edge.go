@@ -187,7 +187,7 @@ func New(ctx context.Context, cfg Config) (_ *Edge, err error) {
 	if e.loop, err = loops(cfg.Engine); err != nil {
 		return nil, err
 	}
-	who := e.name // a successor's name must differ, because clients that are told to leave look for another name
+	who := e.name // a hot-restart successor adds a suffix, because clients that get GoingAway look for a gateway with another name
 	if cfg.Before != nil {
 		who = fmt.Sprintf("%s/%x", e.name, cfg.Transport.Run())
 	}

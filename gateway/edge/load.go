@@ -29,7 +29,8 @@ func (e *Edge) newDrain() *load.Drain {
 
 func (e *Edge) drained() bool { return e.drain.InEffect() }
 
-// refusesClients implements session.Config.Drained.
+// refusesClients reports whether new clients are refused, because the gateway is drained or answers only health checks.
+// It implements session.Config.Drained.
 func (e *Edge) refusesClients() bool { return e.checksOnly.Load() || e.drained() }
 
 func (e *Edge) advise(advice *linkpb.LoadReply) { e.drain.Advise(advice, e.door.Stats().Conns) }
@@ -44,8 +45,8 @@ func (e *Edge) currentLoad() *linkpb.Load {
 	}
 }
 
-// publish keeps the client address in Consul, with a check that follows /readyz, until ctx ends. It then withdraws the address,
-// unless the cause is errSucceeded.
+// publish lists the address for clients in Consul, with a check that follows /readyz, until ctx ends. It then withdraws the address,
+// unless a hot-restart successor has taken over (the cause is errSucceeded). With any other registry it does nothing.
 func (e *Edge) publish(ctx context.Context) {
 	backend := e.cfg.Registry
 	if wrapper, ok := backend.(*signed.Registry); ok {

@@ -23,8 +23,8 @@ type readiness struct {
 	surpassed     bool      // another gateway reaches more groups
 }
 
-// coverage returns the groups whose leader the gateway reaches, and the other groups that need a leader, except those that
-// the coordinator has declared leaderless.
+// coverage splits the groups that need a leader into those whose leader the gateway reaches and those whose leader it does not.
+// The second list omits the groups that the coordinator has declared leaderless.
 func coverage(routes *route.Snapshot) (reached, lacking []uint32) {
 	if routes.Members() == 0 {
 		return nil, nil
@@ -74,8 +74,9 @@ func (r *readiness) setSurpassed(surpassed bool) {
 	r.surpassed = surpassed
 }
 
-// succeeds reports whether this process can take over from one that reached the groups in before, and if so leaves the Starting
-// state. If before is empty, as from releases up to 0.4.0, this process must pass the usual readiness check.
+// succeeds reports whether this process can take over in a hot restart, and if so leaves the Starting state. It must reach the
+// groups that the previous process reached (before), unless they need no leader or are declared leaderless. If before is empty, as from
+// releases up to 0.4.0, it must pass the usual readiness check.
 func (r *readiness) succeeds(before []uint32, routes *route.Snapshot, now time.Time) bool {
 	if len(before) == 0 {
 		return r.check(routes, now) == 0

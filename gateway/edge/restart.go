@@ -177,7 +177,8 @@ func (e *Edge) restartNow(ctx context.Context) (pid int, err error) {
 // errClosed means that the new process failed after this one had closed its listener.
 var errClosed = errors.New("edge: the listener is closed and the new process has failed")
 
-// errEnding means that shutdown began when the new process already had clients, so it must shut down gracefully too.
+// errEnding means that shutdown began during a hot restart, when the new process already had clients. The new process must then
+// shut down gracefully too.
 var errEnding = errors.New("edge: the gateway is shutting down")
 
 func (e *Edge) restart(ctx context.Context) (_ *handover.Next, err error) {

@@ -46,7 +46,7 @@ type layer struct {
 	// owned by the loop
 	mayRead bool  // the socket has not been read in this turn
 	behind  bool  // the TLS layer (top) may still have input buffered from the last Read
-	failed  error // top's read error, kept because top does not repeat every error
+	failed  error // read error of the TLS layer (top), kept because that does not repeat every error
 
 	mu     sync.Mutex
 	unsent []byte // output of the TLS layer (top) that the socket has not accepted yet
@@ -69,8 +69,8 @@ func (l *layer) Output(Conn) {
 	}
 }
 
-// Read drains top, because epoll does not report input that top has buffered. If p is too small, it schedules another turn,
-// which does not read the socket. So a client that sends continuously gets no more than its share.
+// Read drains the TLS layer (top), because epoll does not report input that is buffered there. If p is too small, it schedules another
+// call of Input, which does not read the socket. So a client that sends continuously cannot starve the others.
 func (l *layer) Read(p []byte) (n int, err error) {
 	l.mayRead, err = !l.behind, l.failed
 	for n < len(p) && err == nil {
@@ -102,7 +102,8 @@ func (l *layer) Write(p []byte) (int, error) {
 	return l.top.Write(p[:min(len(p), maxRecord)])
 }
 
-// CloseWrite must be called again by the next Output if unsent data remains, like a short Write.
+// CloseWrite sends the TLS close_notify, and closes the socket's sending side if all output has been written. Otherwise, as after
+// a short Write, the client's next Output must call it again.
 func (l *layer) CloseWrite() {
 	_ = l.top.CloseWrite() // if close_notify cannot be sent, the client still sees the socket's EOF
 	if l.flush() {

@@ -51,8 +51,8 @@ func New(n int) (*Loops, error) {
 	return l, nil
 }
 
-// Around makes each loop call before and after around a batch of several connections, so that their calls can be forwarded
-// together. Call it before Run.
+// Around sets two hooks that each loop calls before and after it handles a batch of several connections, so that the clients'
+// calls can be forwarded together. Call it before Run.
 func (l *Loops) Around(before, after func()) {
 	for _, one := range l.all {
 		one.before, one.after = before, after
@@ -167,7 +167,7 @@ type loop struct {
 	mu    sync.Mutex // only a conn's lock may be taken under it
 	table []*conn    // by conn.place; nil = free
 	free  []uint32   // free indexes of table
-	tag   uint32     // the tag of the newest connection
+	tag   uint32     // the last tag assigned; tags tell a connection's events from stale ones for the same table slot
 	open  int
 	woken []*conn // connections with output, for the flusher
 	turns []*conn // connections that have called Turn

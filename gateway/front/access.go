@@ -11,7 +11,7 @@ import (
 // Access returns the connection's record, which Leave passes to Config.Access.
 func (v *Visit) Access() *access.Conn { return &v.record }
 
-// endpointOf returns the zero value for an address that is not TCP.
+// endpointOf returns the IP address and port of a TCP address, or the zero value for any other.
 func endpointOf(from net.Addr) netip.AddrPort {
 	tcp, _ := from.(*net.TCPAddr)
 	return netip.AddrPortFrom(addressOf(from), tcp.AddrPort().Port())

@@ -84,8 +84,8 @@ func finish(conn net.Conn, words []byte) {
 	io.CopyN(io.Discard, conn, 64<<10)
 }
 
-// answerClearText reads a request that reached a TLS-only listener in clear text. It answers health checks and ACME challenges, and
-// redirects other reads to HTTPS.
+// answerClearText reads a request that reached a TLS-only listener in clear text, and returns the response. It answers health checks
+// and ACME challenges, redirects other GET and HEAD requests to HTTPS, and refuses the rest.
 func (d *Door) answerClearText(conn net.Conn, visit *Visit) []byte {
 	conn.SetDeadline(time.Now().Add(refusalTimeout))
 	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(conn, 8<<10)))

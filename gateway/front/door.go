@@ -194,7 +194,7 @@ func (d *Door) Run(ctx context.Context) {
 			if !retry.Sleep(ctx, acceptPause) {
 				return
 			}
-			for d.dropOldestRefusal() { // pending refusals had the pause to finish; free their descriptors for health checks
+			for d.dropOldestRefusal() { // refused connections have had acceptPause to finish; free their descriptors for health checks
 			}
 			continue
 		case err != nil:
@@ -275,7 +275,7 @@ type Visit struct {
 	proxy   bool // the peer is one of Config.Proxies, and its header has not been read yet
 	secure  bool
 
-	refusing bool // Door.refuse, not Leave, records the connection, because it stays open after Leave
+	refusing bool // Door.refuse, not Leave, writes the access record, because a refused connection stays open after Leave
 	record   access.Conn
 }
 
@@ -337,18 +337,18 @@ func (v *Visit) LoginsChosen() bool {
 	return v.door.chosenLogins
 }
 
-// Resume is like Login, for a resume whose token has not been verified yet.
+// Resume reports whether the address may try to resume a session now, and if so counts the attempt. Call it before verifying the token.
 func (v *Visit) Resume() bool {
 	v.noteLogin()
 	return v.take((*limit.Visit).Resume, func(s *Stats) *uint64 { return &s.ResumesRefused })
 }
 
-// Request is like Login, for any HTTP request.
+// Request reports whether the address may make an HTTP request now, and if so counts it.
 func (v *Visit) Request() bool {
 	return v.take((*limit.Visit).Request, func(s *Stats) *uint64 { return &s.RequestsRefused })
 }
 
-// Known refunds the last Request, because it was signed with a valid S3 key.
+// Known refunds what Request last charged to the address's rate limit. Call it for a request that is signed with a valid S3 key.
 func (v *Visit) Known() {
 	v.door.mu.Lock()
 	defer v.door.mu.Unlock()
@@ -368,8 +368,8 @@ func (v *Visit) take(from func(*limit.Visit, time.Time) bool, refused func(*Stat
 	return false
 }
 
-// Resumed reports whether the token of a resume was valid. A valid one refunds the connection to the address's rate of new
-// connections. An invalid one counts as a login.
+// Resumed records the outcome of verifying a resume's token. A valid token refunds the connection to the address's rate limit on
+// new connections. An invalid one counts as a login.
 func (v *Visit) Resumed(good bool) {
 	now := v.door.cfg.Now()
 	v.door.mu.Lock()

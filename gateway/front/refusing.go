@@ -24,7 +24,7 @@ type pendingRefusal struct {
 	done   chan struct{}
 }
 
-// add returns nil if there is no room.
+// add appends a refused connection, or returns nil if maxRefusals are already open.
 func (r *refusals) add(p *pendingRefusal) *list.Element {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -40,7 +40,7 @@ func (r *refusals) remove(e *list.Element) {
 	r.open.Remove(e)
 }
 
-// takeOldest returns nil if there is none.
+// takeOldest removes and returns the oldest refused connection, or nil if there is none.
 func (r *refusals) takeOldest() *pendingRefusal {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -8,8 +8,8 @@ import (
 	"teahouse/node/host"
 )
 
-// Under group commit each shard defers one follower. Every node leads one shard and follows the two others, so cutting the power of
-// each node, and of each pair, hits leaders, fast followers, and both at once.
+// Under group commit, each shard's leader delays its appends to one of its two followers. Every node leads one shard and follows the two
+// others, so cutting the power of each node, and of each pair, hits leaders, undelayed followers, and both at once.
 func TestPowerCutsUnderGroupCommit(t *testing.T) {
 	slow(t)
 	simulate(t, 1, 3, 1, nil, func(w *world) {

@@ -12,7 +12,8 @@ import (
 	"teahouse/registry/connect"
 )
 
-// node-2 works but cannot register. The others restart twice, so that they read a cache that was written without its entry.
+// node-2 works but cannot register. node-1 and the gateway restart twice, so that they read a cache that was written while the
+// registry did not list node-2. They must still find it.
 func TestRestartFindsUnlistedMember(t *testing.T) {
 	slow(t)
 	simulate(t, 1, 3, 1, nil, func(w *world) {

@@ -50,7 +50,7 @@ func TestTakedownsReachEveryNode(t *testing.T) {
 		w.must(err)
 		allSee := func(want ...string) {
 			t.Helper()
-			time.Sleep(10 * time.Millisecond) // for the notifications; every cache lasts longer
+			time.Sleep(10 * time.Millisecond) // long enough for the nodes to be notified, but too short for any cache to expire
 			for _, c := range readers {
 				lobby, list := new(wirepb.EnterChatReply), new(wirepb.NewsReply)
 				w.must(c.Call(ctx, "chat.enter", 0, new(wirepb.EnterChatRequest), lobby))
