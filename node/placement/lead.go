@@ -74,8 +74,8 @@ func Move(c Cluster, shard uint32, from, to string) Step {
 	return step
 }
 
-// evened returns the step that applies first, together with the changes to other shards that the rules then ask for. stays is false
-// if the rules would undo first.
+// evened returns a step with the assignment `first`, plus the changes to other shards that the balancing rules then ask for. stays is
+// false if the rules would undo that assignment.
 func evened(c Cluster, first Replicas, rules ...func(*planner) Step) (step Step, stays bool) {
 	next := func() []Replicas {
 		for _, rule := range rules {

@@ -159,7 +159,7 @@ func (p *planner) close() Step {
 	return Step{}
 }
 
-// count opens shards until there are Led for each fit member, and retires those above Led for each member that stays.
+// count opens shards until there are Cluster.Led per fit member, and retires those beyond Cluster.Led per member that is not draining.
 func (p *planner) count() Step {
 	var open []Shard
 	var retiring uint32

@@ -190,7 +190,7 @@ func (k *Keeper) repair(ctx context.Context, term uint64, players []game.PlayerI
 	if len(players) == 0 {
 		return nil
 	}
-	// A hand that was settled a moment ago is no fault: the next look writes it.
+	// Skip players whose standing has just changed: their entries are only late, and the next update writes them.
 	pending, err := k.standings.Changed(ctx, 10*batch)
 	if err != nil {
 		return err

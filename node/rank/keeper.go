@@ -41,7 +41,7 @@ type Keeper struct {
 	// owned by Run
 	at, tried mark          // the marks of the last successful and the last attempted write; zero = unknown
 	filled    game.PlayerID // the last player that a rebuild has written
-	yielded   int           // consecutive looks that found a higher term
+	yielded   int           // consecutive updates (looks) that found the boards written in a higher term
 	audit     audit
 }
 

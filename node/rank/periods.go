@@ -56,7 +56,8 @@ func seasonsWithin(days int) seasons {
 	if days == 0 {
 		return seasons{maxSeasons, maxSeasons}
 	}
-	// Consecutive months exceed 30.5 days each by less than three days in total. The current month counts too.
+	// Any n consecutive months have fewer than 30.5*n + 3 days, so (days-3)/30.5 months fit. One is subtracted for the current week or
+	// month, which is not closed.
 	return seasons{min(days/7-1, maxSeasons), min((days-3)*2/61-1, maxSeasons)}
 }
 

@@ -76,7 +76,7 @@ type Service struct {
 	shown, busy, failed atomic.Uint64
 }
 
-// New checks cfg.
+// New validates cfg and returns a Service.
 func New(cfg Config) (*Service, error) {
 	if cfg.Standings == nil || cfg.Pool == nil || cfg.Leads == nil {
 		return nil, errors.New("rank: standings, pool and leads are required")

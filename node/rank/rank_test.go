@@ -14,7 +14,7 @@ import (
 	"teahouse/pkg/wire/wiretest"
 )
 
-// pool runs tasks at once, or refuses them all.
+// pool runs tasks immediately, or refuses them all.
 type pool struct{ full bool }
 
 func (p pool) Submit(task func()) error {

@@ -43,7 +43,7 @@ type kind struct {
 func kinds() []kind {
 	return []kind{
 		{what: game.OldArchives, usual: 90, least: 1},
-		{what: game.OldHands, usual: 400, least: 30},                     // a shard that comes back must find what it has settled
+		{what: game.OldHands, usual: 400, least: 30},                     // a shard that returns repeats its settlements, and must find them stored
 		{what: game.OldDailies, usual: 90, least: 2},                     // today's hand may be finished tomorrow, and carries the streak
 		{what: game.OldDays, usual: 400, least: 70},                      // leaderboards show at least the last month
 		{what: game.OldVisits, lasts: token.GuestAbsence + 48*time.Hour}, // with a margin, because a visit is saved only once a day
@@ -106,7 +106,7 @@ type Stats struct {
 	Last   time.Time        `json:"last,omitzero"` // end of the last completed pass; zero = there was none
 }
 
-// New checks cfg.
+// New validates cfg and returns a Keeper.
 func New(cfg Config) (*Keeper, error) {
 	if cfg.Store == nil || cfg.Leads == nil || cfg.Known == nil {
 		return nil, errors.New("retention: store, leads and known are required")

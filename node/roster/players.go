@@ -41,7 +41,7 @@ func (r *Roster) Ended(player, family uint64) bool {
 	return r.revoked.Reason(player, family) != "" || r.cfg.Replica.Ended(player, family)
 }
 
-// RevocationReason is token.Revocations.Reason for the revocations that this node has fetched.
+// RevocationReason returns the text for refusing a token of the family; "" = this node has fetched no revocation for it.
 func (r *Roster) RevocationReason(player, family uint64) string {
 	return r.revoked.Reason(player, family)
 }
@@ -95,7 +95,8 @@ func (r *Roster) Names(ctx context.Context, players ...game.PlayerID) map[game.P
 	return names
 }
 
-// Tables returns the tables at which players can be watched. It omits a player who is at no such table, and all players while the coordinator is unreachable.
+// Tables returns the tables at which players can be watched. It omits a player who is at no such table. While the coordinator's leader
+// is unreachable, it knows only the players in this node's replica, if there is one.
 func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.PlayerID]game.TableID {
 	tables := make(map[game.PlayerID]game.TableID)
 	for p, who := range r.who(ctx, players) {
@@ -106,7 +107,8 @@ func (r *Roster) Tables(ctx context.Context, players ...game.PlayerID) map[game.
 	return tables
 }
 
-// Seated reports whether a player has a seat at a live table. It reports false while the coordinator is unreachable.
+// Seated reports whether a player has a seat at a live table. It reports false if no local replica knows the player and the
+// coordinator's leader is unreachable.
 func (r *Roster) Seated(ctx context.Context, player game.PlayerID) bool {
 	return r.who(ctx, []game.PlayerID{player})[player].Table != 0
 }

@@ -42,7 +42,7 @@ func (r *Roll) Note(term uint64, server raftgroup.ServerID, follows, told uint64
 		return
 	}
 	before := r.calls[server]
-	if follows < before.told && now.Sub(before.at) < fetchEvery/2 { // too soon for the member to have applied it
+	if follows < before.told && now.Sub(before.at) < fetchEvery/2 { // the member has had no time to apply the view from its last fetch
 		return
 	}
 	r.calls[server] = call{at: now, told: told, behind: follows < before.told}

@@ -57,7 +57,7 @@ type Replica interface {
 // Config describes a Roster. All of it is required.
 type Config struct {
 	Node, Server string // this node's name, and its Raft server id
-	File         string // in the data directory
+	File         string // path of the file in the data directory that stores the view
 	Level        uint32 // the cluster's level at bootstrap
 	Levels       versions.Range
 	Replica      Replica
@@ -70,7 +70,7 @@ type Config struct {
 type Roster struct {
 	cfg     Config
 	revoked revocation.Copy
-	changed chan struct{} // capacity 1, like due
+	changed chan struct{} // changed and due both have capacity 1
 	due     chan struct{}
 
 	mu       sync.Mutex

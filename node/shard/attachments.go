@@ -28,7 +28,7 @@ func (s *Shard) SessionClosed(c *linkpb.SessionClosed) {
 
 // GatewayDown handles the loss of the link to a gateway, as SessionClosed for all of its sessions.
 func (s *Shard) GatewayDown(gateway string) {
-	// A barrier, because attaches on the gateway's next link must not match.
+	// A barrier, so that attaches that arrive later, on the gateway's next link, are not scheduled for detaching.
 	_ = s.put(item{barrier: true, after: func(l *leadership) {
 		l.seats.breaks++
 		l.awaitReturn(append(l.tableIDs(), l.awakeMatches()...), l.seats.breaks, func(a table.Attachment) bool { return a.Gateway == gateway })
@@ -62,11 +62,11 @@ type seatNotes struct {
 }
 
 type seatNote struct {
-	kept     uint64 // 1 + breaks when a gateway last confirmed the attachment; 0 = never
+	kept     uint64 // 1 + seatNotes.breaks at the time that a gateway last confirmed the attachment; 0 = never
 	detached uint64 // the attachment for which a Detach has been queued
 }
 
-// closed, as the argument breaks of awaitReturn, detaches an attachment even if a gateway confirms it.
+// closed is a value for awaitReturn's parameter breaks. With it, an attachment is detached even if a gateway confirms it.
 const closed = math.MaxUint64
 
 // of returns a seat's note, which is valid until the next call.
@@ -82,7 +82,8 @@ func (n *seatNotes) of(id game.TableID, seat int) *seatNote {
 	return &notes[seat]
 }
 
-// keep confirms the sessions' attachments and returns ReattachReply.next_events.
+// keep confirms the sessions' attachments. For each session it returns the number of the next event that will be pushed, or 0 if the
+// session must attach again.
 func (l *leadership) keep(gateway string, sessions []*linkpb.Reattach_Session) []uint64 {
 	next := make([]uint64, len(sessions))
 	l.s.mu.Lock()
@@ -124,8 +125,8 @@ func (l *leadership) awakeMatches() []game.TableID {
 	return l.s.state.Awake()
 }
 
-// awaitReturn detaches the matching attachments of some tables after DetachAfter. It spares those that have been replaced by then, and those
-// confirmed after the given number of link breaks.
+// awaitReturn detaches the matching attachments of some tables after DetachAfter. It spares those that have been replaced by then, and
+// those that a gateway has confirmed since the count of lost gateway links (seatNotes.breaks) reached breaks.
 func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(table.Attachment) bool) {
 	var list []watched
 	l.s.mu.Lock()

@@ -19,7 +19,7 @@ type item struct {
 	source  uint64             // the table of a command that may wait for the commit tick; 0 = urgent
 	answer  func(*table.Reply) // nil = no caller waits; called at most once
 	after   func(*leadership)  // called on the loop
-	barrier bool               // only without a command: after must also run before any later command is applied
+	barrier bool               // for an item without a command: later commands wait until the func after has run
 	span    *tracing.Span      // the current tracing step; nil = not traced
 }
 
@@ -173,7 +173,7 @@ type proposed struct {
 	batches map[uint64][]item // by number
 }
 
-// add returns the batch's number.
+// add stores a batch, and returns its number.
 func (p *proposed) add(batch []item) uint64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()

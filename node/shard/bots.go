@@ -25,7 +25,7 @@ type botTurn struct {
 	pause       time.Duration
 }
 
-// think lets a bot answer its prompt. If the bot fails, the prompt's deadline answers.
+// think lets a bot answer its prompt. If the bot fails, the prompt times out at its deadline.
 func (l *leadership) think(th botTurn) {
 	if _, is := th.game.(*script.Game); is {
 		l.thinkScripted(th)

@@ -275,7 +275,7 @@ func TestTableBeyondALimitEndsWithAReason(t *testing.T) {
 	})
 }
 
-// Replicas of release 0.3.0 would refuse these moves.
+// Below level 11 the old size limits of moves and views apply, because replicas of release 0.3.0 would refuse anything larger.
 func TestOldLimitsHoldBelowTheLevel(t *testing.T) {
 	bulky{view: typed.MaxView - 5, moves: 99}.run(t, "typed scripted", versions.LevelOpen, 2, func(t *testing.T, c *bulkyTable) {
 		c.want(c.call("table.move", tableID(1), 1, 1, c.scriptedMove(1, 1, `"`+strings.Repeat("m", typed.MaxMove)+`"`)), wirepb.Code_MOVE_MALFORMED)

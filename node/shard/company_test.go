@@ -22,7 +22,7 @@ import (
 type watchedWindow struct {
 	ms           uint64  // time until the next event
 	claimed      bool    // the tile was claimed, which is public
-	may          [4]bool // by seat: public information allows that it was prompted
+	may          [4]bool // by seat: judging by public information, the seat may have been prompted
 	people, bots int     // how many of each were prompted, which is hidden
 }
 

@@ -44,7 +44,7 @@ func People() QueueConfig {
 	}
 }
 
-// Config describes a Shard. Fields without a default are required.
+// Config describes a Shard. A field is required unless it has a default or is marked optional.
 type Config struct {
 	Group   game.GroupID // not 0
 	Cluster string       // cluster id, part of the key of settled hands
@@ -63,8 +63,7 @@ type Config struct {
 	Tell func(game.PlayerID, *wirepb.Notice)
 	// Reports stores players' reports about each other; called in Pool.
 	Reports game.Reports
-	// Ended tells the coordinator that it can remove a table's bindings. Called in Pool, and
-	// retried until it returns nil.
+	// Ended tells the coordinator that it can free a table's players. Called in Pool, and retried until it returns nil.
 	Ended func(context.Context, *linkpb.TableEnded) error
 	// Push sends to the session on a gateway. Called in order, while the state is locked: it
 	// must neither block nor call the Shard.
@@ -75,15 +74,15 @@ type Config struct {
 	// Level returns the cluster's level, which bounds what may be written into the log. It must not
 	// block. Default: the highest that this binary knows.
 	Level func() uint32
-	// Build identifies this executable, or returns "". With it, snapshots are compact from versions.Growth on, so that replicas with
-	// equal states may write different bytes. Optional.
+	// Build identifies this executable, or returns "". With it, snapshots are compact from cluster level versions.Growth on; replicas with
+	// equal states may then write different bytes. Optional.
 	Build func() string
 	// Voters returns the shard's other voting replicas, which confirm the results of third-party games. Called in Pool. Default: none.
 	Voters func() []Voter
 	// Refuse returns a reason to accept no new tables now, or "". It must not block. Optional.
 	Refuse func() string
-	// Site reports whether players can reach the cluster, and the operators' orders for correspondence matches, which may be nil.
-	// Their clocks stop while players cannot. It must not block. Optional.
+	// Site reports whether players can reach the cluster; while they cannot, the clocks of correspondence matches stop. It also returns the
+	// operators' orders to pause or extend those clocks, which may be nil. It must not block. Optional.
 	Site func() (reachable bool, orders *linkpb.MatchClocks)
 	// Line returns a player's chat message as others will see it, or why it is rejected. It must not block. Default: chat is disabled.
 	Line func(player game.PlayerID, text string, emote wirepb.ChatLine_Emote) (*wirepb.ChatLine, error)
@@ -113,7 +112,7 @@ type Config struct {
 	Retention    time.Duration // how long a released table stays readable; default 2 min
 	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
 	MaxDoze      time.Duration // the longest sleep of a leader with only matches (see dozeShare); below state.MaxAdvanceMS; default 10 s
-	Unsettled    int           // with this many unsettled hands, no table is created and no hand dealt; default 256
+	Unsettled    int           // with this many unsettled hands, no live table is created or deals a hand; default 256
 	MaxTables    int           // live tables; more are refused; default 4096
 	Mailbox      int           // requests waiting for a batch; more get BUSY; default 8192
 	BatchItems   int           // commands in one entry; default 1024
@@ -121,7 +120,7 @@ type Config struct {
 	TakeAtOnce   int           // tables that a new leader takes over in one entry; default 64
 	SettleAtOnce int           // settlements and outbox calls running at a time; default 8
 	JobTimeout   time.Duration // limit for one settlement or outbox call; default 5 s
-	RetryMin     time.Duration // pause after such a job's first failure, doubled up to RetryMax; default 100 ms
+	RetryMin     time.Duration // pause after a settlement or outbox call first fails, doubled up to RetryMax; default 100 ms
 	RetryMax     time.Duration // default 5 s
 	// ConflictPause is the pause between tries to settle a hand for which the database holds a
 	// different result; default 30 s.

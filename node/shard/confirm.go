@@ -96,7 +96,8 @@ func (s *Shard) confirm(ctx context.Context, key jobKey) error {
 	return nil
 }
 
-// askVoter returns nil if a voter confirms a hand, errDisputed or errAbstained if it does not, and another error if ctx ends first.
+// askVoter returns nil if a voter confirms a hand, and errDisputed or errAbstained if it does not. If ctx ends first, it returns
+// errDisputed if the voter has reported a differing checksum, and otherwise another error.
 func askVoter(ctx context.Context, ask Voter, key jobKey) error {
 	payload, err := proto.Marshal(&linkpb.Confirm{Hand: key.hand})
 	if err != nil {

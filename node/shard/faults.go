@@ -13,7 +13,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// checkEvery is the longest that a change to a checked table waits for its checksum. A finished hand gets one at once.
+// checkEvery is the longest that a change waits for its checksum, at a table whose replicas compare checksums. A finished hand gets one
+// at once.
 const checkEvery = 200 * time.Millisecond
 
 // inspectLocked runs f, which calls the game of t outside a command. The caller holds mu.
@@ -54,7 +55,8 @@ type faultLog struct {
 	held  []state.Fault // matches that this build cannot continue; see holdFaultsFor
 }
 
-// holdFaultsFor delays the log entry about a match that this build cannot continue, because the rest of a replayed log may end the match.
+// holdFaultsFor delays the log message about a match that this build cannot continue: the replica may be replaying its Raft log, and a
+// later entry may end the match.
 const holdFaultsFor = 2 * time.Second
 
 func (s *Shard) holdsFaults() bool {

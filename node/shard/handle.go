@@ -146,7 +146,7 @@ func (s *Shard) create(spec *linkpb.CreateTable, req *linkpb.Request, reply func
 		create.Permanent = true
 	} else if what := s.cfg.prepare(g, create); what != "" {
 		create.Refuse = "not known here: " + what
-		// Another leader may know the game or its version, but not other rules for the same version.
+		// The refusal is permanent if this leader has the game's version: another leader would reject the same rules too.
 		create.Permanent = g != nil && spec.GetGameVersion() <= g.Version() && s.cfg.allows(versions.OpenGames)
 	} else {
 		create.Refuse = s.refusal(!live)

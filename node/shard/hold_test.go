@@ -20,7 +20,7 @@ func TestGroupCommit(t *testing.T) {
 		for seq := range uint64(tables) {
 			create(seq + 1)
 		}
-		// move sends a move at each of n tables. Only the log can decide them, whatever their outcome.
+		// move sends a move at each of n tables. The moves are invalid, but each still needs a log entry to be refused.
 		move := func(n uint64) {
 			var answers []<-chan *linkpb.Response
 			for seq := range n {

@@ -47,14 +47,14 @@ type job struct {
 	key    jobKey
 	result game.HandResult
 	ended  *linkpb.TableEnded
-	voided *game.VoidedRound // not nil if the round of the ended table had no last hand
+	voided *game.VoidedRound // not nil if the ended table was voided, or is an open table that has closed
 	// finished is not nil if the ended table is a correspondence match.
 	finished *game.MatchResult
 	// exit is not nil if key.player leaves a correspondence match.
 	exit *game.MatchExit
 	// results are for the players that have left a finished seat of the ended table.
 	results map[game.PlayerID]*wirepb.RoundResult
-	// stays are arrivals and departures, and news is their number for tablepb.Reported.
+	// stays are an open table's arrivals and departures. news is the sequence number up to which the Reported command marks them as stored.
 	stays []game.StayEvent
 	news  uint64
 	// unconfirmed: a majority of the replicas has yet to confirm the result.

@@ -28,7 +28,7 @@ type known struct {
 
 	// Indexes over tables. A writer holds Shard.mu too.
 	lacking      int                   // number of tables that this node could not play as leader
-	incompatible map[string]int        // by game; see Shard.Incompatible
+	incompatible map[string]int        // by game: open tables of an earlier build that this build has failed to continue
 	stranded     map[string]int        // by game, the paused matches that this node cannot play; without zeros
 	paused       int                   // number of paused matches
 	unpaused     map[game.TableID]bool // the matches that this node cannot play, and that are not paused
@@ -163,7 +163,7 @@ func (k *known) isScripted(id game.TableID) bool {
 	return k.facts(id).Scripted
 }
 
-// outdated reports whether a queue's open table plays a script that the author has saved again since.
+// outdated reports whether a queue's open table runs an earlier build of its script than this node's, as after a reload.
 func (s *Shard) outdated(id game.TableID) bool {
 	s.known.mu.RLock()
 	f := s.known.facts(id)

@@ -42,7 +42,7 @@ type leadership struct {
 	ordering  ordering
 	seats     seatNotes
 
-	tookOver bool   // TookOver is applied
+	tookOver bool   // the term's first command, TookOver, has been applied
 	budgeted bool   // budgetOldTables has run
 	base     uint64 // log time once all proposals are applied
 
@@ -61,7 +61,7 @@ type leadership struct {
 
 	scripts  *scripts
 	tending  tending
-	deferred bool // a deadline that is due waits for a scripted move
+	deferred bool // a due deadline waits for a scripted move or a script check
 
 	leaves []heldLeave
 
@@ -281,8 +281,8 @@ func (s *Shard) failBatch(number uint64, code game.Code) {
 	}
 }
 
-// findWork looks through the touched tables for work of the leader: prompts for bots, matches to save,
-// hands to settle, bindings to free.
+// findWork looks through the tables in Shard.touched for the leader's work: prompts for bots, matches to save, hands to settle, and
+// players for the coordinator to free.
 func (l *leadership) findWork() {
 	if !l.tookOver {
 		return

@@ -16,7 +16,7 @@ import (
 // of its loop, and a turn that begins or ends in such a period does not count. So no deadline falls into such a period.
 
 const (
-	// lookEvery is the minimum time between two checks, so that a busy leader does not check on every turn.
+	// lookEvery is the minimum time between two calls of lookAtCluster, so that a busy leader does not call it on every turn.
 	lookEvery = leader.TickEvery / 2
 	// noticeable is the length of an outage after which attached players are told their remaining times.
 	noticeable = time.Second
@@ -28,10 +28,11 @@ type matchTime struct {
 	stopped bool          // match time was stopped at the last check
 	outage  time.Duration // how long players have been unable to reach the cluster
 	pending time.Duration // stopped time that is in no entry yet
-	ordered uint64        // the newest revision of the orders that this leader has proposed
+	ordered uint64        // the newest revision of the operators' clock orders that this leader has proposed
 }
 
-// take returns the stopped part of an entry's advance.
+// take returns for how many of the advanceMS that an entry adds to log time the match clocks were stopped, and deducts them from
+// pending.
 func (m *matchTime) take(advanceMS uint64) uint64 {
 	ms := min(uint64(m.pending.Milliseconds()), advanceMS)
 	m.pending -= time.Duration(ms) * time.Millisecond
@@ -49,7 +50,9 @@ func (l *leadership) keepMatchTime(passed time.Duration) {
 	}
 }
 
-// lookAtCluster reports whether match time is to stand still. It proposes orders that the shard has missed, and ends an outage.
+// lookAtCluster reports whether the clocks of correspondence matches must stop, because players cannot reach the cluster or an operator
+// has paused them. It also proposes any operators' clock orders that the shard has not applied, and calls endOutage once the cluster is
+// reachable again.
 func (l *leadership) lookAtCluster(passed time.Duration) (stop bool) {
 	cfg, m := &l.s.cfg, &l.matchTime
 	if cfg.Site == nil || !cfg.allows(versions.MatchTime) {
@@ -102,14 +105,14 @@ func (l *leadership) behind(t *table.Table) uint64 {
 	return l.matchesBehind()
 }
 
-// matchesBehind is behind for any correspondence match.
+// matchesBehind returns how far match time is behind the leader's log time, in ms.
 func (l *leadership) matchesBehind() uint64 {
 	logged, _ := l.s.state.MatchClocks()
 	return min(logged+uint64(l.matchTime.pending.Milliseconds()), l.now())
 }
 
-// handleAdoptClocks logs the operators' orders without waiting for the leader's next turn. It answers after the entry that passes
-// them to the first matches.
+// handleAdoptClocks proposes the operators' orders to pause or extend the match clocks, without waiting for the leader's next turn. It
+// answers after the entry that passes them to the first matches.
 func (s *Shard) handleAdoptClocks(req *linkpb.Request, reply func(*linkpb.Response)) error {
 	orders := new(linkpb.MatchClocks)
 	if err := decode(req, orders); err != nil {

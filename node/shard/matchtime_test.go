@@ -105,7 +105,7 @@ func TestOutageStopsTheClocksOfMatches(t *testing.T) {
 	})
 }
 
-// Replicas of release 0.4.0 would not know that time has stopped.
+// Below level versions.MatchTime, an outage does not stop the match clocks, because replicas of release 0.4.0 would not stop theirs.
 func TestOutageBelowItsLevel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newSite(t, versions.MatchTime.Level()-1)
@@ -143,7 +143,7 @@ func TestOperatorPausesMatchesAndAddsTime(t *testing.T) {
 		}
 		s.wantLeft(1, 1, true, 110*time.Minute, dozed)
 
-		s.orders.Store(&linkpb.MatchClocks{Revision: 3, AddedMs: more.AddedMs}) // the shard has missed the call
+		s.orders.Store(&linkpb.MatchClocks{Revision: 3, AddedMs: more.AddedMs}) // end the pause without calling the shard, which must notice by itself
 		time.Sleep(maxDoze + time.Second)
 		if told := s.lastEvents(1, 2); !told[0].GetPaused().GetOver() || told[1].GetProlonged() == nil {
 			t.Errorf("at the end of the pause, a player is told %v", told)
@@ -154,7 +154,7 @@ func TestOperatorPausesMatchesAndAddsTime(t *testing.T) {
 	})
 }
 
-// The events of a pause take numbers, so later moves replay only if the archive has the orders.
+// An archive includes the operators' clock orders: a pause's events use up event numbers, so later moves would not replay without them.
 func TestOrdersReplay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newSite(t, versions.MatchTime.Level())

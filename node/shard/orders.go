@@ -14,12 +14,13 @@ const (
 	// One step of the sweep passes the orders to ordersAtOnce matches, and ordersPause separates the steps.
 	ordersAtOnce = 32
 	ordersPause  = 10 * time.Millisecond
-	// ordersUnsaved is the number of unsaved matches at which the sweep decodes no more, because those stay decoded.
+	// ordersUnsaved is the number of unsaved matches at which the sweep wakes no more, because a match stays decoded until it is saved.
 	ordersUnsaved = 2048
 )
 
-// ordering passes the operators' orders from the shard to its matches, in entries whose size does not depend on the shard's. A match
-// gets them right before its next command, or from a sweep. None of this is replicated: the next leader lists what is left.
+// ordering passes the operators' clock orders (pause, added time) to the shard's correspondence matches, a limited number per entry. A
+// match gets them right before its next command, or from a sweep over all matches. None of this is replicated: the next leader lists
+// what is left.
 type ordering struct {
 	orders  *linkpb.MatchClocks // the orders for which rest was listed
 	rest    []game.TableID      // matches that the sweep has yet to visit

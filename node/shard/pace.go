@@ -45,9 +45,9 @@ func ParsePace(name string) (Pace, error) {
 // some seat was prompted, but not which.
 const secretPause = 600 * time.Millisecond
 
-// pause returns how long a bot takes to answer a prompt that opened at log time now, in milliseconds.
+// pause returns how long a bot takes to answer a prompt. now is the log time, in ms, at which the prompt opened.
 //
-// The answer to a secret prompt comes well within the hold, so it never reveals whether a bot was prompted at all. The random
+// A secret prompt is answered well within the hold (timing padding), so the time does not reveal that a bot was prompted. The random
 // draw does not use the prompt's number, because that counts the secret prompts that the seat has had.
 func (p Pace) pause(id game.TableID, prompt table.BotPrompt, now uint64) time.Duration {
 	if p == PaceNone {

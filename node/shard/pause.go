@@ -179,8 +179,9 @@ func (sc *scripts) try(task *script.Task, w script.Worker) error {
 	return err
 }
 
-// failing reports whether a task's error shows that a match's script is broken. An exception on an unlisted move does so only if a
-// control fails too: otherwise a losing player could stop the clock with a malformed move.
+// failing reports whether a task's error shows that a match's script is broken. An exception on a move that the script has not listed
+// counts only if a call that should work (table.Table.Control) fails too. Otherwise a losing player could stop the clock with a
+// malformed move.
 func (sc *scripts) failing(id game.TableID, task *script.Task, w script.Worker, err error) bool {
 	if errors.Is(err, script.ErrMoveFailed) {
 		control := sc.task(id, func(t *table.Table) *script.Task { return t.Control(task.Seat()) })

@@ -250,7 +250,7 @@ func floatRace(step float64) release {
 	return afterMove(def, func(_ typed.Table, s *state) { s.Pile += step })
 }
 
-// The moves lead to the same turns, so only the state shows the change.
+// A build that doubles a state value fails both check-matches and the replicas' own check, although its moves lead to the same turns.
 func TestDoubledValuesFailBothChecks(t *testing.T) {
 	deployments(t, "doubled", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
 		const reason = `another value for the state field "Pile"`
@@ -266,7 +266,8 @@ func TestDoubledValuesFailBothChecks(t *testing.T) {
 	})
 }
 
-// The added field has counted only the later moves, so no replay gives its value.
+// check-matches cannot verify a hand that several builds have played: a field added midway has counted only the later moves, so no
+// replay gives its value.
 func TestHandOfSeveralBuildsIsUnchecked(t *testing.T) {
 	deployments(t, "added", versions.Stalls, 1, inLog, func(t *testing.T, d *deploying) {
 		d.everywhere("next", addedRace()(2))
@@ -437,7 +438,7 @@ func TestRollbackToAnOmittedField(t *testing.T) {
 	})
 }
 
-// No seat is prompted in either build, but only one of them has ended the hand.
+// A checkpoint fails the check of a build in which its hand would be over, although neither build prompts a seat.
 func TestCheckpointOfAHandThatWouldBeOver(t *testing.T) {
 	resting := func(goal int) game.Game {
 		return changedRace(func(g *raceGame) {

@@ -126,7 +126,7 @@ func (s *Shard) load(create *tablepb.Create, arrived time.Time) error {
 	defer cancel()
 	match := game.TableID(spec.GetRestores())
 	stored, err := s.cfg.Checkpoints.Checkpoint(ctx, s.cfg.Cluster, match)
-	if errors.Is(err, game.ErrNotFound) { // ErrNotFound ends the match, so rule out that only its state is missing
+	if errors.Is(err, game.ErrNotFound) { // the caller takes ErrNotFound for a finished match, so check that it is not listed as open
 		if open, failed := s.cfg.Checkpoints.OpenMatches(ctx, s.cfg.Cluster, match-1, 1); failed != nil || len(open) > 0 && open[0].Match == match {
 			err = failed
 		}
@@ -145,7 +145,7 @@ func (s *Shard) load(create *tablepb.Create, arrived time.Time) error {
 	case g.Version() < m.GetGameVersion():
 		return fmt.Errorf("%s has version %d of %s, and the match needs %d", s.cfg.Node, g.Version(), g.Name(), m.GetGameVersion())
 	}
-	// The replicas check these, as for a new table.
+	// Copy these fields into the command, because the replicas check them as they do for a new table.
 	spec.Game, spec.GameVersion, spec.Rules, create.Timing, create.Script = m.GetGame(), m.GetGameVersion(), m.GetRules(), m.GetTiming(), m.GetScript()
 	create.Checkpoint, create.CheckpointUnixMs = stored.State, stored.Saved.UnixMilli()
 	var t *table.Table

@@ -135,7 +135,8 @@ func TestRestoreInParts(t *testing.T) {
 	})
 }
 
-// The lost table has stored its last hand, but not learned of that.
+// A table is lost after it has settled its last hand, but before the match's result is stored. The restored match settles that hand with
+// the same hash, and ends once.
 func TestRestoredMatchSettlesOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db, g := storetest.NewMatches(), scriptOf(t, newTally(1))

@@ -39,7 +39,7 @@ type saving struct {
 	queued     bool   // true from when it is queued until its Saved command is applied
 	announced  uint64 // the players have had notices of the turns up to this change
 	storedHand uint32 // the last pending hand that a stored checkpoint holds
-	superseded bool   // the database has the match from another table
+	superseded bool   // the database has a checkpoint of this match from another table, as after a restore
 }
 
 func (l *leadership) newSaver() saver {

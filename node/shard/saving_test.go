@@ -194,7 +194,7 @@ func TestMatchIsSavedBeforeItIsSettled(t *testing.T) {
 	})
 }
 
-// After a restore from the earlier checkpoint, the later hand could end differently from its settlement.
+// A hand is not settled before a checkpoint includes it: after a restore from an earlier checkpoint, it could end differently.
 func TestEarlierCheckpointDoesNotSettleALaterHand(t *testing.T) {
 	inMailroom(t, firstRelease(), func(t *testing.T, m *mailroom) {
 		m.begin(1, 3)

@@ -30,7 +30,7 @@ const (
 	abandonAfter = time.Minute
 	// deadlineGraceMS is the longest that a table's deadlines wait for moves that have reached the leader.
 	deadlineGraceMS = 3000
-	// deferredPollMS is how often such deferred deadlines are checked.
+	// deferredPollMS is how often the leader rechecks a due deadline that waits for a scripted move or a script check.
 	deferredPollMS = 10
 )
 
@@ -99,7 +99,7 @@ func (sc *scripts) synchronize(at time.Time, logMS uint64) {
 	sc.logBase.Store(int64(logMS) - at.Sub(sc.began).Milliseconds())
 }
 
-// timeOf is logTime, or match time for a correspondence match.
+// timeOf converts a local time to the table's time: log time, or match time for a correspondence match.
 func (sc *scripts) timeOf(t *table.Table, at time.Time) uint64 {
 	ms := sc.logTime(at)
 	if behind, _ := sc.s.state.MatchClocks(); t.Correspondence() {
@@ -119,7 +119,7 @@ func (sc *scripts) logTime(at time.Time) uint64 {
 	return uint64(max(sc.logBase.Load()+at.Sub(sc.began).Milliseconds(), 0))
 }
 
-// poke notes that a table needs a Step.
+// poke notes that a table needs a Step command, which carries out its script's pending action.
 func (sc *scripts) poke(id game.TableID) {
 	sc.mu.Lock()
 	defer sc.mu.Unlock()
@@ -240,7 +240,8 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	if task != nil {
 		task.KeepRelease = m.match && sc.s.cfg.allows(versions.Resilience)
 		outcome, err := sc.outcome(l, m, task, w)
-		// Without a worker, the client retries its move until the leadership has moved or the leader has paused the match.
+		// A move that has found no worker does not pause the match. The client retries it until the leadership has moved, or tend has paused the
+		// match.
 		failing := m.match && (outcome != nil || m.paused || m.command.GetStep() != nil) && sc.failing(id, task, w, err)
 		switch {
 		case (outcome == nil || failing) && sc.ctx.Err() != nil:
@@ -273,8 +274,8 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	}
 }
 
-// outcome asks a worker. It returns nil if none is available for a move, or the leadership has ended. A Step of a live table
-// waits for one. The error is that of the last call.
+// outcome has a worker compute a command. It returns nil if no worker is available for a move, or the leadership has ended. A Step
+// command of a live table waits for a worker. The error is that of the last call.
 func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.Worker) (*tablepb.Outcome, error) {
 	c, id := m.command, game.TableID(m.command.GetTable())
 	for last, waited := sc.s.cfg.Now(), time.Duration(0); sc.ctx.Err() == nil; {
@@ -322,7 +323,7 @@ func (sc *scripts) outcome(l *lane, m scriptedMove, task *script.Task, w script.
 	return nil, sc.ctx.Err()
 }
 
-// thinkScripted queues a bot's move. If the script fails, the prompt's deadline answers.
+// thinkScripted queues a bot's move. If the script fails, a live table's prompt times out, and a correspondence match is paused.
 func (l *leadership) thinkScripted(th botTurn) {
 	retry := func() { l.after(workerRetry, func() { l.thinkScripted(th) }) }
 	c := &tablepb.Command{Table: uint64(th.table), Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(th.Seat), Prompt: th.Number}}}

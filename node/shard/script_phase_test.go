@@ -77,7 +77,8 @@ func TestScriptedPhaseAndForfeit(t *testing.T) {
 	})
 }
 
-// A replica of release 0.3.0 would drop the unknown keys, and then hold another table.
+// Below level 11, a table does not store the newer keys of its script's description. A replica of release 0.3.0 would drop them, and its
+// state would then differ.
 func TestScriptedTableBelowLevel11HasNoDeclaration(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var level atomic.Uint32

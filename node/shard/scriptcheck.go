@@ -36,7 +36,7 @@ const (
 	uncheckable                // the worker does not support checks, or the result is script.Unchecked
 	failed
 	queued
-	urgent // queued again, because a deadline waits
+	urgent // queued again at the front, because a deadline waits for the check
 	running
 )
 

@@ -121,13 +121,13 @@ func TestWrongScriptStandsAside(t *testing.T) {
 		time.Sleep(2 * tendEvery)
 		d.wantLeft(1, 2, false, raceTurn, 15*time.Second)
 		d.race(1, 3, 4)
-		d.everywhere("", d.script(&racer{field: "pile"})) // the view loses its field again
+		d.everywhere("", d.script(&racer{field: "pile"})) // roll back to the script without the extra view field
 		d.race(1, 4, raceGoal)
 		d.wantFinished(raceGoal)
 	})
 }
 
-// The first position fits both scripts, and the old leader computes the next.
+// A follower's new script accepts a match's first position. It must also check the next one, which the leader's old script computes.
 func TestScriptChecksLaterPositions(t *testing.T) {
 	scriptDeployments(t, "renamed", 1, func(t *testing.T, d *deploying) {
 		d.race(1, 2, raceGoal)

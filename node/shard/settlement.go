@@ -30,7 +30,7 @@ func (s *Shard) settle(ctx context.Context, r game.HandResult, transcribed []byt
 	return err
 }
 
-// voidedRound describes a table's round for the database, or returns nil if that had a last hand.
+// voidedRound describes, for the database, a voided round or an open table that has closed. For any other table it returns nil.
 func voidedRound(cluster string, t *table.Table) *game.VoidedRound {
 	closed := t.Closing()
 	if !t.Voided() && closed == nil {

@@ -24,7 +24,7 @@ import (
 type Shard struct {
 	cfg    Config
 	origin uint64 // distinguishes this process's batches from those of others
-	// executable is tablepb.Batch.executable; 0 = the node has no third-party Go game.
+	// executable identifies this binary in the entries that it proposes; 0 = the node has no third-party Go game.
 	executable uint64
 	started    time.Time
 
@@ -118,7 +118,7 @@ type Status struct {
 	Unchecked    int           // scripted matches that this replica's script has not checked
 	ClocksPaused bool          // an operator has paused all matches
 	Unsettled    int           // finished hands not known to be in the database
-	Delayed      bool          // Unsettled is at its bound: no table is created and no hand dealt
+	Delayed      bool          // the limit on unsettled hands is reached: no live table is created or deals a hand
 	Applied      uint64        // index of the last entry
 	Now          time.Duration // log time
 	Waiting      int           // requests without an answer

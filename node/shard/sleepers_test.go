@@ -66,8 +66,8 @@ func liveHeap() float64 {
 	return float64(m.HeapAlloc)
 }
 
-// BenchmarkSleepingShard restores a shard of 16,384 such matches from a snapshot, in the build that has written it and in another one.
-// It also reports their memory, and what they add to a garbage collection.
+// BenchmarkSleepingShard restores a shard of 16,384 sleeping gomoku matches from a snapshot, in the build that has written it and in
+// another one. It also reports their memory, and what they add to a garbage collection.
 func BenchmarkSleepingShard(b *testing.B) {
 	const matches = 16_384
 	s := sleepers(b, 1)

@@ -41,7 +41,7 @@ func (l *leadership) pauseUnplayable() (commands []*tablepb.Command) {
 	}
 	for _, id := range l.some(l.s.known.unpaused, func(t *table.Table) bool { return t.Stalled() || t.Pausable() }) {
 		commands = append(commands, pausing(id, &tablepb.Pause{}))
-		if t := l.s.state.Table(id); t.Stalled() && len(t.Attachments()) > 0 { // their gateways attach again, and get the paused view
+		if t := l.s.state.Table(id); t.Stalled() && len(t.Attachments()) > 0 { // make the players' gateways attach again, so that they get the paused view
 			l.after(tendPause, func() { l.challenge(id, anyAttachment) })
 		}
 	}
@@ -79,7 +79,7 @@ func (s *Shard) handleStalled(gateway string, req *linkpb.Request, reply func(*l
 	}
 	show := func(r *linkpb.Response, v *wirepb.TableView) {
 		reply(r)
-		// The number 0 makes the next attach start over, whatever this replica has missed.
+		// The push has event number 0, so that the client's next attach starts over, whichever events this replica has missed.
 		payload, _ := proto.Marshal(v) // cannot fail: the table has encoded the same strings before
 		s.cfg.Push(gateway, &linkpb.Push{Session: req.GetSession(), Epoch: req.GetEpoch(), Kind: wirepb.Push_SNAPSHOT, Table: req.GetTable(), Payload: payload})
 	}
@@ -108,7 +108,7 @@ func (s *Shard) suspendedView(req *linkpb.Request) (*wirepb.TableView, error) {
 	return t.StalledView(game.PlayerID(req.GetPlayer()), req.GetEpoch())
 }
 
-// attachedStalled answers an attach that gets v as its snapshot.
+// attachedStalled builds the reply to an attach at a stalled match whose view is v. An attempt to resume gets RESUME_INVALID.
 func attachedStalled(v *wirepb.TableView, lastEvent uint64) *linkpb.Response {
 	r := new(linkpb.Response)
 	r.Payload, _ = proto.Marshal(&wirepb.AttachReply{Seat: v.GetSeat(), NextNumber: v.GetNextNumber(), Match: v.GetOpened().GetMatch()}) // cannot fail: it has no strings

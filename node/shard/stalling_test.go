@@ -41,7 +41,8 @@ func TestRepeatedMoveStopsNoClock(t *testing.T) {
 	})
 }
 
-// A restore from an older checkpoint would otherwise seat a player whom the coordinator no longer binds, or no longer resigns.
+// A player who resigns is freed only once a checkpoint has the resignation. Otherwise a restore from an older checkpoint would seat the
+// player again, after the coordinator has freed them.
 func TestResignationIsSavedBeforeTheRelease(t *testing.T) {
 	g, err := script.New(newTally(1))
 	if err != nil {

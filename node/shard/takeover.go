@@ -96,7 +96,7 @@ func (l *leadership) takeTablesOver(batch []item, deadlines [][]byte) []item {
 	items := make([]item, len(ids), len(ids)+len(batch))
 	body := &tablepb.Command_TookOver{TookOver: &tablepb.TookOver{Node: l.s.cfg.Node}}
 	for i, id := range ids {
-		items[i].command, _ = proto.Marshal(&tablepb.Command{Table: uint64(id), Body: body}) // cannot fail: the term's first command had the same string
+		items[i].command, _ = proto.Marshal(&tablepb.Command{Table: uint64(id), Body: body}) // cannot fail: the term's first command has encoded the same node name
 	}
 	return append(items, batch...)
 }

@@ -170,7 +170,8 @@ func TestTheSweepFindsTheLeadersWork(t *testing.T) {
 	})
 }
 
-// No command or deadline comes for these tables, and their TookOver changes nothing.
+// A new leader's sweep over all tables voids a quarantined one and detaches absent players, although no command or deadline comes for
+// those tables.
 func TestTheSweepFindsQuarantinedTablesAndAbsentPlayers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var hangs atomic.Bool

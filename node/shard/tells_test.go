@@ -129,7 +129,8 @@ func TestTimeTellsNothingOfBots(t *testing.T) {
 	}
 }
 
-// BenchmarkTimeTells measures the curve that usual was chosen from: how much timing reveals, and how much longer hands last. Run:
+// BenchmarkTimeTells measures, for several paddings, how much timing reveals and how much longer hands last. The parameters in func usual
+// were chosen from its results. Run:
 //
 //	go test ./node/shard -run '^$' -bench TimeTells -benchtime 1x
 func BenchmarkTimeTells(b *testing.B) {

@@ -22,7 +22,7 @@ import (
 const (
 	// cargoBytes is the size of one part of a transfer's cargo. The cargo ends with the match that fills the first part.
 	cargoBytes = 512 << 10
-	// probeEvery limits how often attachments must be renewed while they keep matches from moving.
+	// probeEvery limits how often the leader asks gateways to renew their attachments, while those keep matches from being transferred.
 	probeEvery = time.Minute
 )
 
@@ -93,7 +93,7 @@ func (s *Shard) handleTransfer(req *linkpb.Request, reply func(*linkpb.Response)
 	return game.Errorf(wirepb.Code_BAD_REQUEST, "a transfer without a step")
 }
 
-// reserve proposes the creation that opens a transfer at its target.
+// reserve proposes, at the target shard of a transfer, the Create command that reserves table numbers for the arriving matches.
 func (s *Shard) reserve(spec *linkpb.CreateTable, req *linkpb.Request, reply func(*linkpb.Response)) error {
 	create := &tablepb.Create{Spec: spec, Refuse: s.refusal(true)}
 	return s.propose(&tablepb.Command{Table: spec.GetTable(), Body: &tablepb.Command_Create{Create: create}}, req, reply)

@@ -55,7 +55,7 @@ func (u *unsettledHands) restore(st *state.State, now func() time.Time) {
 	}
 }
 
-// oldest returns the greatest age, or 0.
+// oldest returns the age of the oldest unsettled hand, or 0 if there is none.
 func (u *unsettledHands) oldest(now time.Time) (age time.Duration) {
 	u.mu.Lock()
 	defer u.mu.Unlock()

@@ -243,7 +243,7 @@ func TestPlainGameUpgradesAndRollsBack(t *testing.T) {
 	})
 }
 
-// The states differ, but no turn or score does.
+// Replicas whose states differ are detected, even if all turns and scores are equal.
 func TestHiddenNondeterminismIsCaught(t *testing.T) {
 	var global atomic.Int32
 	v2 := secondRelease(func(s *secondState) {

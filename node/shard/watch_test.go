@@ -115,7 +115,7 @@ func TestWatchUntilTheEnd(t *testing.T) {
 	})
 }
 
-// A show ends after a while without requests, and the table then drops its recordings.
+// A show (a table's delayed replay for spectators) ends after a while without requests.
 func TestNobodyWatches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, 1, func(cfg *Config) { cfg.WatchDelay = time.Millisecond })

@@ -11,8 +11,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// An arrival at an open table is numbered like a creation, so the log confirms or refuses it exactly once. A replica that has
-// quarantined the table cannot decide, and confirms: as leader it ends the round, which frees every player.
+// An arrival (players who join an open table) takes a number from the same sequence as table creations, so the log confirms or refuses
+// it exactly once. A replica that has quarantined the table cannot decide, and confirms: as leader it ends the round, which frees every
+// player.
 
 // arrive applies a Create command that adds players to an existing open table.
 func (st *State) arrive(term uint64, id game.TableID, c *tablepb.Create) (*table.Table, table.Output) {

@@ -43,7 +43,7 @@ func (st *State) identity() string {
 		return ""
 	}
 	for _, name := range slices.Sorted(maps.Keys(st.games)) {
-		if _, scripted := st.games[name].(*script.Game); !scripted { // a scripted table carries its game
+		if _, scripted := st.games[name].(*script.Game); !scripted { // a scripted table stores its own description of the game
 			identity += fmt.Sprintf(" %q:%d", name, st.games[name].Version())
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// Tables that become deserted together take turns, so that they do not delay other tables, and all of them finish.
+// When many tables lose their players at once, only a few advance at a time, so that they do not delay other tables. All of them finish.
 func TestDesertedTablesTakeTurns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := newReplica()

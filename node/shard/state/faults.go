@@ -19,7 +19,8 @@ func (st *State) Faults() []Fault {
 	return faults
 }
 
-// Inspect is table.Table.Inspect for a table of this state, or one that has left it.
+// Inspect runs f, which may call t's game. If the game panics or hangs, it quarantines t, records the fault and returns false. t may
+// have been removed from the state.
 func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 	if t.Inspect(f) {
 		return true
@@ -32,7 +33,7 @@ func (st *State) Inspect(t *table.Table, f func()) (ok bool) {
 	return false
 }
 
-// Dispute is table.Table.Dispute for a table of this state.
+// Dispute quarantines a table because the followers have not confirmed a hand, and records the fault.
 func (st *State) Dispute(t *table.Table, hand uint32) {
 	t.Dispute(hand)
 	st.index(t)

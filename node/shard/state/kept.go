@@ -69,7 +69,7 @@ func (st *State) keepCommand(t *table.Table, e table.Entry, executable uint64) {
 	k.commands = append(k.commands, &tablepb.Applied{NowMs: e.NowMS, Term: e.Term, Others: uint32(e.Others), Command: raw, Executable: executable})
 }
 
-// keptMessage returns what a snapshot stores beside a table, or nil.
+// keptMessage returns a stalled match's last agreed state and later commands, for a snapshot. It is nil unless Keeps is true.
 func (st *State) keptMessage(t *table.Table) *tablepb.Kept {
 	if !st.Keeps(t.ID()) {
 		return nil

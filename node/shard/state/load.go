@@ -5,12 +5,12 @@ import (
 	"teahouse/node/table/tablepb"
 )
 
-// The numbers of unsettled hands and deserted tables affect every table of the shard. A replica cannot count them at a table that
-// it has quarantined, so each entry carries the leader's counts for the pinned tables.
+// The numbers of unsettled hands and deserted tables affect every table of the shard. A replica cannot count them at a table that it has
+// quarantined. So each entry carries the leader's counts for the pinned tables: those that a replica may follow without their game.
 
 // load counts the unsettled hands and the deserted tables in a set of tables.
 type load struct {
-	unsettled int // see table.Table.Backlog
+	unsettled int // unsettled hands; a large record counts as several
 	deserted  int
 }
 
@@ -35,7 +35,7 @@ func (st *State) shared() load {
 	return load{st.unsettled - st.pinned.unsettled + st.declared.unsettled, st.deserted - st.pinned.deserted + st.declared.deserted}
 }
 
-// Declare writes the leader's counts into its next entry.
+// Declare writes into the leader's next entry how many unsettled hands the pinned tables have, and how many of them are deserted.
 func (st *State) Declare(b *tablepb.Batch) {
 	b.PinnedUnsettled, b.PinnedDeserted = uint32(st.pinned.unsettled), uint32(st.pinned.deserted)
 }

@@ -13,7 +13,8 @@ import (
 // Correspondence matches run on match time: log time without the periods in which their players could not reach the cluster, or an
 // operator had paused them. Stopping it costs nothing per match.
 
-// MatchClocks returns how far match time is behind log time, in milliseconds, and the operators' newest orders, which may be nil.
+// MatchClocks returns how far match time is behind log time, in milliseconds, and the operators' newest orders to pause or extend the
+// match clocks, which may be nil.
 func (st *State) MatchClocks() (behind uint64, orders *linkpb.MatchClocks) {
 	return st.stopped, st.orders
 }

@@ -28,9 +28,9 @@ type sleeper struct {
 type Facts struct {
 	Game    string
 	Version uint32
-	// QueueBuild is table.Table.QueueBuild.
+	// QueueBuild is the script's build at an open table that a queue fills, and "" at any other table.
 	QueueBuild string
-	// Failure is table.Table.Failure.
+	// Failure tells an operator how the game has failed at a stalled or paused match; "" = no failure is recorded.
 	Failure string
 
 	Match, Scripted, Over, Paused         bool
@@ -49,7 +49,8 @@ func FactsOf(t *table.Table) Facts {
 	}
 }
 
-// pausedInLog reports whether the log has paused a match. A stalled copy's own pause may be out of date.
+// pausedInLog reports whether the Raft log has paused a match. Table.Paused may be out of date if this replica has quarantined the
+// match.
 func pausedInLog(t *table.Table) bool {
 	if t.Stalled() {
 		return t.Suspended()
@@ -57,8 +58,8 @@ func pausedInLog(t *table.Table) bool {
 	return t.Paused()
 }
 
-// ScriptCheck returns a function that gives table.Table.ScriptCheck as of now. That function may run while the state changes, so
-// decoding a sleeping match holds up no other table.
+// ScriptCheck returns a function that builds the check of whether a script can continue the match's current position. That function may
+// run while the state changes, so decoding a sleeping match holds up no other table.
 func (st *State) ScriptCheck(id game.TableID) func() script.Trial {
 	if s := st.sleepers[id]; s != nil {
 		return func() script.Trial { return s.Wake(st.games.find).ScriptCheck() }
@@ -67,7 +68,8 @@ func (st *State) ScriptCheck(id game.TableID) func() script.Trial {
 	return func() script.Trial { return trial }
 }
 
-// Describe returns a table's facts and table.Table.Guests, without decoding it. The caller must not modify the players.
+// Describe returns a table's facts and the players whose requests it answers, without decoding it. The caller must not modify the
+// players.
 func (st *State) Describe(id game.TableID) (f Facts, players []game.PlayerID, ok bool) {
 	if t := st.tables[id]; t != nil {
 		return FactsOf(t), t.Guests(), true
@@ -107,7 +109,7 @@ func (st *State) MatchBytes() int64 { return st.matchBytes }
 // Rest puts idle matches to sleep. It considers the named ones, and those accessed since the last call.
 func (st *State) Rest(named ...game.TableID) {
 	for _, id := range append(st.stirred, named...) {
-		if t := st.tables[id]; t != nil && !t.Changed() { // otherwise a Check is about to follow
+		if t := st.tables[id]; t != nil && !t.Changed() { // a changed table is about to get a checksum (Check), which would wake it again
 			st.sleep(t, true)
 		}
 	}

@@ -26,9 +26,9 @@ type snapshot struct {
 	head  *tablepb.Shard
 
 	sleepers map[game.TableID]*sleeper // never modified, so they need no guard
-	compact  bool                      // see CompactSnapshot
+	compact  bool                      // write sleeping matches compressed, as they are in memory
 
-	guard    func(func()) // see Snapshot
+	guard    func(func()) // runs its argument while no other method of the state runs
 	uncopied map[game.TableID]*table.Table
 	copies   map[game.TableID]*tablepb.Table // not written yet
 	err      error

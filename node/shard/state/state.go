@@ -39,7 +39,7 @@ const (
 type State struct {
 	group game.GroupID
 	games Games
-	build func() string // see SetBuild; may be nil
+	build func() string // identifies this executable; may be nil
 
 	executable  uint64   // see Executable; 0 = not computed yet
 	leader      uint64   // the executable that proposed the current entry; 0 = the entry names none
@@ -54,8 +54,8 @@ type State struct {
 	bound    int                           // limit on unsettled hands, from the last TookOver
 	tables   map[game.TableID]*table.Table // all tables except the sleeping matches
 	load                                   // the load of all tables
-	pinned   load                          // the load of the pinned tables (see table.Table.Pinned)
-	declared load                          // the load of the pinned tables, according to the current entry
+	pinned   load                          // the load of the pinned tables, which a replica may follow without their game
+	declared load                          // the leader's value of pinned, as the current entry states it
 	hands    int                           // number of unsettled hands, not weighted by size
 	refusals uint64                        // creations refused since the process started; not in snapshots
 
@@ -64,17 +64,17 @@ type State struct {
 	kept  map[game.TableID]*kept
 
 	sleepers   map[game.TableID]*sleeper
-	revisions  map[uint64]int       // counts the sleepers by their revision; no entry is 0
+	revisions  map[uint64]int       // number of sleeping matches by the revision of their clock orders; no entry is 0
 	sizes      map[game.TableID]int // sizes of the decoded matches, in bytes
-	matchBytes int64                // see MatchBytes
-	stirred    []game.TableID       // see Rest
+	matchBytes int64                // estimated memory of all correspondence matches
+	stirred    []game.TableID       // matches that the next call of Rest may put to sleep
 
 	transfers Transfers
 
 	snapshot  *snapshot      // the newest snapshot; nil = none was taken
 	deadlines deadlines      // index over the live tables
 	turns     deadlines      // index over the matches, in match time
-	came      []game.TableID // see Came
+	came      []game.TableID // the added, removed and changed tables that Came will return
 	faults    []Fault        // found since the last call of Faults
 }
 
@@ -90,7 +90,7 @@ func New(group game.GroupID, games Games) *State {
 // Now is the log time, in milliseconds.
 func (st *State) Now() uint64 { return st.now }
 
-// Created is the sequence number of the last creation.
+// Created returns the sequence number of the last table creation that the shard has applied, even if it was refused.
 func (st *State) Created() uint64 { return st.created }
 
 // IDs lists all tables in order, including the sleeping matches, which may be very many.
@@ -140,8 +140,8 @@ func (st *State) Counts() Counts {
 // Advance moves log time forward by ms, at most MaxAdvanceMS.
 func (st *State) Advance(ms uint64) { st.now += min(ms, MaxAdvanceMS) }
 
-// Apply applies one command, to a single table or to all live ones, and calls done for each table. For unheard, see
-// table.Entry.Unheard.
+// Apply applies one command, to a single table or to all live ones, and calls done for each table. unheard omits the reply and the
+// pushes from the output, for a replica that will not send them.
 func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool, done func(*table.Table, table.Output)) {
 	switch b := c.GetBody().(type) {
 	case *tablepb.Command_TookOver:
@@ -152,7 +152,7 @@ func (st *State) Apply(term uint64, c *tablepb.Command, raw []byte, unheard bool
 		if b.TookOver.GetDeferred() {
 			return
 		}
-		// In a fixed order, because the tables share how many more hands may be dealt.
+		// In a fixed order, because the tables share one limit on how many more hands may be dealt.
 		for _, id := range st.Live() {
 			st.applyTable(st.tables[id], term, c, raw, unheard, done)
 		}
@@ -280,7 +280,7 @@ func (st *State) create(id game.TableID, c *tablepb.Create) (*table.Table, table
 	if why == "" {
 		var err error
 		if t, err = newTable(st.games.forTable(c.GetSpec().GetGame(), c.GetScript())[c.GetSpec().GetGame()], c, now); err != nil {
-			why, permanent = err.Error(), kind != creation.Restore // another leader may be able to read the checkpoint
+			why, permanent = err.Error(), kind != creation.Restore // a restore may succeed later: another leader may be able to read the checkpoint
 		}
 	}
 	if why != "" {
