@@ -60,11 +60,11 @@ func (s *secured) Close() error {
 // below is the connection under TLS.
 type below struct {
 	net.Conn
-	loop   io.ReadWriter // replaces Conn, which is then closed; nil = not on an event loop
+	loop   io.ReadWriter // the event loop's connection, used instead of Conn, which is then closed; nil = not on an event loop
 	ending atomic.Bool
 
 	records records // owned by the reader
-	flooded func()  // counts a connection that exceeds the limit of records
+	flooded func()  // counts a connection that sends too many TLS records
 
 	// These belong to the handshake. It holds a CPU slot only while it computes, so a client that stalls delays
 	// no other. places is nil once the handshake is over.
@@ -146,7 +146,7 @@ func (d *Door) shake(ctx context.Context, conn net.Conn, visit *Visit) (*secured
 	if !d.mayShake(visit) {
 		return nil, &refusal{bye: refused(limit.Full)}
 	}
-	// Give up on a handshake that is not signed within four fifths of the remaining time. It would cost CPU and still time out.
+	// Give up if the server cannot sign the handshake within four fifths of the remaining time. It would cost CPU and still time out.
 	deadline, _ := ctx.Deadline()
 	signBy, cancel := context.WithTimeout(ctx, time.Until(deadline)/5*4)
 	defer cancel()

@@ -121,7 +121,7 @@ func (s *Server) serve(a *ask) {
 	switch {
 	case !a.from.from.Request():
 		a.from.record.End(access.Cause{Reason: access.RateLimited, Detail: "too many requests from this address"})
-		a.last() // the client must reconnect, which costs it more than the gateway
+		a.last() // close the connection; reconnecting costs the client more than it costs the gateway
 		a.w.Header().Set("Retry-After", "1")
 		a.refuse(wirepb.Code_TOO_OFTEN, "too many requests from this address: wait a moment")
 		return

@@ -30,7 +30,7 @@ func (a *ask) addressApp(req *linkpb.Request, call *wirepb.AppRequest) error {
 		req.Method = method
 	}
 	for _, key := range a.r.Header.Values("Idempotency-Key") {
-		if bare, err := strconv.Unquote(key); err == nil && key[0] == '"' { // a structured field's string (RFC 8941)
+		if bare, err := strconv.Unquote(key); err == nil && key[0] == '"' { // the key may be quoted, as a structured field (RFC 8941)
 			key = bare
 		}
 		if call.IdempotencyKey != "" && call.IdempotencyKey != key {

@@ -15,7 +15,7 @@ import (
 func (s *Server) clip(a *ask) {
 	a.sandbox()
 	refuse := func(code wirepb.Code, detail string) {
-		a.last() // the client may still be uploading a video
+		a.last() // close the connection, because the client may still be uploading a video
 		a.refuse(code, detail)
 	}
 	verify := s.cfg.Verifier.Verify

@@ -65,7 +65,8 @@ func (a *ask) cookie() string {
 	return plainCookie
 }
 
-// guestCookieS is the lifetime of a guest's cookie, the longest that browsers allow. A correspondence match can outlast token.GuestAbsence.
+// guestCookieS is the lifetime of a guest's cookie in seconds, the longest that browsers allow. It exceeds token.GuestAbsence, because
+// a guest with a correspondence match may return even later.
 const guestCookieS = 400 * 24 * 3600
 
 // keep stores a token in the session cookie, or deletes the cookie if text is empty. It reports whether the token is a guest's.
@@ -92,7 +93,7 @@ func (s *Server) keep(a *ask, text string) (guest bool) {
 // verifyToken verifies the request's token and returns its claims, or a refusal.
 func (s *Server) verifyToken(a *ask, verify func(string, time.Time) (token.Claims, error)) (token.Claims, *linkpb.Response) {
 	text := a.shown()
-	if text == "" && !a.fromPage() { // pages use the cookie, so any other bearer token is a proxy's
+	if text == "" && !a.fromPage() { // browsers use the cookie, so an unrecognized bearer token in their requests belongs to a proxy
 		text = a.bearer("") // verify it anyway, so that the error is TOKEN_INVALID rather than NOT_LOGGED_IN
 	}
 	if text == "" {

@@ -20,7 +20,8 @@ func (a *ask) sandbox() {
 	a.w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox")
 }
 
-// signed reports whether a request comes from an S3 client, which may use any path if its endpoint setting cannot hold one.
+// signed reports whether a request comes from an S3 client. The path does not show that, because some clients cannot be configured
+// with the prefix forObjects.
 func signed(r *http.Request) bool { return sigV4(r) || otherSignature(r) || s3Preflight(r) }
 
 func sigV4(r *http.Request) bool {
@@ -106,7 +107,7 @@ func (s *Server) object(a *ask) {
 			if chunked {
 				h.Set("Connection", "close") // a proxy in front of the gateway may disagree about where the body ends
 			}
-			// Nodes answer a preflight without checking a key.
+			// Refund the request to the rate limit if the node has accepted its signature. Nodes answer a preflight without checking one.
 			if a.r.Method != http.MethodOptions && status != http.StatusForbidden && status != http.StatusBadRequest && status < http.StatusInternalServerError {
 				a.from.from.Known()
 			}

@@ -10,7 +10,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// nameCookie carries ExchangeReply.name to auth.oidc, so that a page need only pass the ID token on.
+// nameCookie carries the player's name from the reply of auth.exchange to auth.oidc, so that a page need only pass the ID token on.
 const (
 	nameCookie  = "teahouse-name"
 	nameCookieS = 600

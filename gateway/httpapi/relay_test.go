@@ -55,7 +55,7 @@ func TestClientHop(t *testing.T) {
 	}
 }
 
-// Whatever a client sends, the address that the proxy appends decides.
+// Whatever forwarding headers a client forges, its address is the one that the proxy appends.
 func FuzzForgedHops(f *testing.F) {
 	f.Add(`for="[::1`)
 	f.Add("10.0.0.1,,")

@@ -229,7 +229,7 @@ type clientKey struct{}
 // longHeaderRoom is what a header beyond usualHeader costs in addition to connRoom.
 const longHeaderRoom = maxHeader - usualHeader
 
-// Read accounts for the memory of long headers.
+// Read reserves more memory once a request's header exceeds usualHeader, and fails if none is available.
 func (c *client) Read(p []byte) (int, error) {
 	if !c.answering.Load() && c.header.Load() > usualHeader && !c.grown.Load() {
 		if !c.from.Hold(longHeaderRoom) {
@@ -289,7 +289,7 @@ func (s *Server) Serve(conn net.Conn, from Visitor) {
 		from.Hold(-longHeaderRoom)
 	}
 	if c.then != nil {
-		c.then() // run it on this goroutine, whose stack is smaller than that of net/http's
+		c.then() // serve the WebSocket on this goroutine, whose stack is smaller than that of net/http's
 		return
 	}
 	c.record.End(s.cause(c))

@@ -12,7 +12,7 @@ type Limits struct {
 	Conns  int  // concurrent connections; default 1,024
 	New    Rate // new connections; default 50 per second, burst 500
 	Logins Rate // default 20 per second, burst 200
-	// Resumes limits logins by token. A valid token also refunds its connection to New, so that all clients of a failed
+	// Resumes limits logins by token. A connection with a valid token is not counted against New, so that all clients of a failed
 	// gateway can reconnect at once. Default 50 per second, burst 1,024.
 	Resumes Rate
 	// Requests limits HTTP requests. Default 100 per second, burst 1,000.
@@ -91,7 +91,7 @@ type Visit struct {
 	held int
 }
 
-// prefix is a prefix to which limits apply: one address, or a network that gets the limits of times addresses.
+// prefix is an IP prefix to which limits apply: one address, or a network whose limits are those of an address multiplied by times.
 type prefix struct {
 	name  netip.Prefix
 	times int
@@ -210,8 +210,8 @@ func (a *Addresses) judge(all []prefix, isNew bool, seatsLeft int, now time.Time
 	return Welcome
 }
 
-// share returns the most that f may hold of a resource of which left is still free. That comes to half of what other
-// addresses leave for a single address, and four fifths for a network.
+// share returns the most that f may hold of a resource, given the amount left that is still free. In effect, a single address may
+// take half of what the others do not use, and a network four fifths.
 func (f *address) share(left int) int {
 	if f.times > 1 {
 		left *= 4

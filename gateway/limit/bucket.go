@@ -97,5 +97,5 @@ func (b *Bucket) rested(now time.Time) bool { return !b.until.After(now) }
 // Left returns the time until the bucket is full again. Left and Used carry a Bucket to another process.
 func (b Bucket) Left(now time.Time) time.Duration { return max(0, b.until.Sub(now)) }
 
-// Used returns a Bucket that will be full again after left.
+// Used returns a Bucket that will be full again at now plus left.
 func Used(left time.Duration, now time.Time) Bucket { return Bucket{now.Add(left)} }

@@ -24,9 +24,9 @@ import (
 // Delays are counted in checks (looks) rather than in wall time, so a pause of this process does not count.
 const (
 	lookEvery = 500 * time.Millisecond
-	// tellAfter is the number of looks before a group is published as unreachable, so that ordinary elections cause no write.
+	// tellAfter is how many checks a group must fail before it is published as unreachable, so that elections cause no registry write.
 	tellAfter = 3
-	// divertAfter is the number of looks before clients are diverted. It leaves time for leadership to move to a node that
+	// divertAfter is how many checks a group must fail before clients are diverted. It leaves time for leadership to move to a node that
 	// this gateway reaches, and for other gateways to publish that they cannot reach the group either.
 	divertAfter = 10
 )
@@ -67,7 +67,7 @@ func Register(ctx context.Context, cfg Config) (registry.Registration, error) {
 	e := &entry{cfg: cfg, stop: stop, done: make(chan struct{}), lacks: streaks{}}
 	snapshots, err := cfg.Registry.Watch(life, registry.RoleGateway)
 	if err == nil {
-		for _, g := range cfg.Unreached() { // publish these at once: they were never reached, so no election explains it
+		for _, g := range cfg.Unreached() { // publish these at once: they were unreachable from the start, not lost briefly in an election
 			e.lacks[g] = tellAfter
 		}
 		err = e.tell(ctx, e.lacks.atLeast(tellAfter))
@@ -148,8 +148,8 @@ func (e *entry) look(ctx context.Context) {
 	_ = e.tell(first, e.lacks.atLeast(tellAfter)) // on an error, either the registry is closed or the next look retries
 }
 
-// surpassedBy reports whether the gateway with this entry reaches a diverted group, and every group that this gateway reaches.
-// Two gateways never surpass each other, so at least one accepts new clients.
+// surpassedBy reports whether another gateway, whose unreachable groups word lists, reaches a diverted group and every group that
+// this gateway reaches. Two gateways never surpass each other, so at least one accepts new clients.
 func (e *entry) surpassedBy(word string, diverted []game.GroupID) bool {
 	if !slices.ContainsFunc(diverted, func(g game.GroupID) bool { return reaches(word, g) }) {
 		return false
@@ -197,7 +197,7 @@ func reaches(word string, g game.GroupID) bool {
 	return word != "" && word != all && !slices.Contains(strings.Split(word, ","), strconv.Itoa(int(g)))
 }
 
-// streaks counts, for each group, the consecutive looks at which a condition held.
+// streaks counts, for each group, the consecutive checks at which a condition held.
 type streaks map[game.GroupID]int
 
 func (s streaks) next(groups []game.GroupID) streaks {

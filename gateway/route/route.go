@@ -32,9 +32,9 @@ type Snapshot struct {
 	drained []*linkpb.DrainedGateway
 }
 
-// Lookup returns the node that executes a call of the scope; ok is false while it is unknown. Scope TABLE uses table. Scope
-// SESSION uses player and reachable: an unreachable member is skipped at once, because the state of its services is in the
-// database.
+// Lookup returns the node that executes a call of the scope; ok is false while it is unknown. Scope TABLE goes to the leader of
+// the table's shard. Scope SESSION goes to the player's first reachable node on the hash ring: any node can take over at once,
+// because the state of those services is in the database.
 func (s *Snapshot) Lookup(
 	scope wirepb.Scope, table game.TableID, player game.PlayerID, reachable func(node string) bool,
 ) (node string, ok bool) {
@@ -66,7 +66,7 @@ func (s *Snapshot) Over(table game.TableID) bool {
 // Leader returns what is known about the group's leader.
 func (s *Snapshot) Leader(group game.GroupID) link.Route { return s.leaders.Of(uint32(group)) }
 
-// Missing lists the reasons why some calls cannot be routed. It is empty if every group's leader is known and reachable.
+// Missing lists the reasons why some calls cannot be routed. It is empty if every group that needs a leader has a known, reachable one.
 func (s *Snapshot) Missing(reachable func(node string) bool) (reasons []string) {
 	if s.members == nil {
 		return []string{"no member list yet"}

@@ -34,7 +34,7 @@ func (s *session) describeLocked(now time.Time) access.Session {
 	return d
 }
 
-// pingLocked sends a Ping. Only a client that reads can answer it.
+// pingLocked sends a Ping, and records the time unless an earlier Ping is still unanswered.
 func (s *session) pingLocked(nonce uint64, now time.Time) {
 	if s.pinged == 0 {
 		s.pinged = s.hub.moment(now)

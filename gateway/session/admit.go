@@ -69,7 +69,7 @@ func (s *session) exceedsLocked(rate wirepb.Handling_Rate, now time.Time) (what 
 	return ""
 }
 
-// completeLocked adds the player, the epoch and the method's attached fields to a request.
+// completeLocked adds to a request the player, the epoch, and the session fields that the method's declaration asks for.
 func (s *session) completeLocked(req *linkpb.Request, fields []wirepb.Handling_Field) {
 	req.Player, req.Epoch = uint64(s.player), s.epoch.Load()
 	for _, field := range fields {

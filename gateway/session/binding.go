@@ -19,10 +19,10 @@ type binding struct {
 	told   game.TableID // the last table announced to the client
 	asking bool         // a presence report or a read of the binding is in flight
 	news   bool         // the client logged in with the ticket and has not received its Progress yet
-	next   time.Time    // when the next presence report or read is due
+	next   time.Time    // when the next presence report or read of the binding is due
 }
 
-// holds records the client's ticket and the table that it knows of. Either may be 0 for none.
+// holds records the client's ticket (0 = none), and the table that it has been told of (0 = keep the previous one).
 func (b *binding) holds(ticket uint64, table game.TableID, now time.Time) {
 	b.ticket = ticket
 	b.sees(ticket)
@@ -59,7 +59,7 @@ func (b *binding) due(now time.Time, other bool) bool {
 	return true
 }
 
-// soon makes the next read due at once.
+// soon makes the next presence report or read of the binding due at once.
 func (b *binding) soon() { b.next = time.Time{} }
 
 // waits reports whether the client holds this ticket.
@@ -67,7 +67,7 @@ func (b *binding) waits(ticket uint64) bool { return ticket != 0 && ticket == b.
 
 // read applies the result of a binding read; asked is the ticket that the client held when the read was sent. It returns
 // true if the client must be notified: of its table or, if table is 0, that the ticket is gone (its round is already over
-// and the hint was lost).
+// and the Matched notice was lost).
 func (b *binding) read(asked, ticket uint64, table game.TableID) (news bool) {
 	if asked == 0 || asked != b.ticket {
 		return false // the client has joined or cancelled since
@@ -79,8 +79,8 @@ func (b *binding) read(asked, ticket uint64, table game.TableID) (news bool) {
 	return b.matched(asked, table)
 }
 
-// matched records a match. It returns false if the client already knows the table, or if the hint is for an older ticket,
-// which happens when a paused node delivers it late.
+// matched records that a ticket got a table. It returns false if the client already knows the table, or if the ticket is not the
+// newest, which happens when a paused node delivers the Matched notice late.
 func (b *binding) matched(ticket uint64, table game.TableID) (news bool) {
 	if ticket < b.newest {
 		return false

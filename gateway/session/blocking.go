@@ -14,7 +14,7 @@ import (
 type blocking struct {
 	s       *session
 	conn    net.Conn
-	raw     syscall.RawConn // nil = conn cannot wait without a buffer
+	raw     syscall.RawConn // nil = conn cannot be polled, so waiting for input takes a read
 	start   func(func())
 	writing bool // the writer goroutine is running; guarded by the session's lock
 }

@@ -23,8 +23,8 @@ const forgotten = "the cluster no longer has this session: resume"
 // unsettled reports whether a call that was answered with code may be retried.
 func unsettled(code wirepb.Code) bool { return !wire.Definite(code) }
 
-// call forwards or answers a client's call. The method's declaration says how it is admitted and what is attached to it. Only methods
-// that involve the session's own state are named in this package.
+// call forwards or answers a client's call. The method's declaration (wirepb.Handling) says how it is admitted and which session
+// fields are added. This package has special cases only for methods that involve the session's own state.
 func (s *session) call(c *wirepb.Call, now time.Time) {
 	req := &linkpb.Request{Method: c.Method, Session: s.id, Payload: c.Payload}
 	method, known := s.hub.methods.Lookup(c.Method)
@@ -44,7 +44,7 @@ func (s *session) call(c *wirepb.Call, now time.Time) {
 		from, refusal = attachFrom(c.Payload)
 	}
 	if refusal == nil {
-		if method.Scope == wirepb.Scope_TABLE && !method.Handling.Local { // a spectator's call is handled in this gateway, and uses no alias (see locate.go)
+		if method.Scope == wirepb.Scope_TABLE && !method.Handling.Local { // a spectator's call is handled locally and keeps the client's table id
 			c.Table = uint64(s.tableOf(name))
 			req.Table = c.Table
 		}
@@ -147,7 +147,7 @@ func (s *session) answered(c *wirepb.Call, from uint64, r *linkpb.Response) {
 		// No reply: the client resumes and resends whatever is unanswered.
 		s.byeLocked(r.Code, forgotten, now)
 	case r.Code == wirepb.Code_SERVER_FULL && login:
-		// No reply: only a Bye can tell the client when to return.
+		// Send no reply: only a Bye can tell the client when to reconnect.
 		s.byeLocked(r.Code, r.Detail, now)
 	case r.Code == wirepb.Code_LOGGED_OUT && !login:
 		s.byeLocked(r.Code, loggedOut, now)
@@ -243,7 +243,7 @@ func (s *session) learnLocked(c *wirepb.Call, reply protoreflect.MessageDescript
 		case wirepb.Code_OK:
 			s.binding.holds(0, 0, now)
 		case wirepb.Code_AT_TABLE:
-			// Keep the ticket: the shard may still refuse that table, and then the ticket returns to the queue.
+			// Keep the ticket: the shard may still refuse to create the table, and then the ticket returns to the queue.
 			s.binding.holds(s.binding.ticket, game.TableID(m.Table), now)
 		}
 	}

@@ -34,7 +34,8 @@ type deferral struct {
 // of reports whether d, which may be nil, belongs to a table's stream.
 func (d *deferral) of(table game.TableID) bool { return d != nil && d.push.Table == uint64(table) }
 
-// over checks the ticket if a check is due, and reports whether to send the push now. queued means that the client has a ticket.
+// over reports whether to send the deferred push now: the client had no ticket at this check or the previous one, or the time
+// limit has passed. It returns false until a check is due. queued means that the client has a ticket now.
 func (d *deferral) over(queued bool, now time.Time) bool {
 	if now.Before(d.check) {
 		return false

@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Warn sends GoingAway to all current and future clients, announcing a disconnect after in. They are served until Drain.
+// Warn sends GoingAway to all current and future clients, announcing a disconnect after the given time. They are served until Drain.
 func (h *Hub) Warn(in time.Duration) {
 	h.mu.Lock()
 	h.leaving = h.cfg.Now().Add(in)

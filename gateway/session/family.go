@@ -41,8 +41,8 @@ func FamilyOf(c token.Claims) *linkpb.Family {
 	return f
 }
 
-// LapsedFamily is FamilyOf for a genuine token whose family has expired, or nil if that is final. The coordinator readmits a guest
-// who has a correspondence match, because a guest has no other way to log in.
+// LapsedFamily is FamilyOf for a guest's genuine token whose family has expired. It returns nil for an account, or a token without
+// a family. The coordinator readmits a guest who has a correspondence match, because a guest has no other way to log in.
 func LapsedFamily(c token.Claims) *linkpb.Family {
 	if !c.Guest || c.Family == 0 {
 		return nil
@@ -137,7 +137,7 @@ func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RUnlock()
 	v := &h.revoked
 	v.mu.Lock()
-	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // with no players, poll only while a cached revocation or maintenance could be undone
+	idle := nobody && v.list.Len() == 0 && h.Maintenance() == 0 // even without players, cached entries need polls: the coordinator may withdraw them
 	if idle || v.asking || now.Before(v.next) {
 		v.mu.Unlock()
 		return

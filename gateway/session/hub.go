@@ -55,8 +55,8 @@ type Config struct {
 	Verifier Verifier
 	// VerifyWorkers is the number of goroutines of Run that verify tokens. Default: none, the goroutine that reads a login verifies it.
 	VerifyWorkers int
-	// Keys returns the ids of the signing keys that Verifier accepts. They are reported to the nodes; see token.Signer.Once.
-	// Default: none are reported.
+	// Keys returns the ids of the signing keys that Verifier accepts. They are reported to the nodes, which switch to a new key only
+	// once all gateways accept it. Default: none are reported.
 	Keys func() []string
 	// Limits of one client.
 	Limits wire.Limits

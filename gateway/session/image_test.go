@@ -443,7 +443,8 @@ func TestWhoStays(t *testing.T) {
 	}
 }
 
-// Every build must read version 1 session images. The file holds the session of talk.run, in the middle of a message.
+// Every build must read version 1 session images. The file holds the session that the test script in talk.run builds up,
+// serialized in the middle of a client message.
 func TestImagesOfOldBuilds(t *testing.T) {
 	text, err := os.ReadFile("testdata/image-1.txtpb")
 	if err != nil {

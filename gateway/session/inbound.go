@@ -24,7 +24,7 @@ type inbound struct {
 	buf    []byte  // buf[r:w] is read but not handled; nil while empty
 	r, w   int
 	need   int  // minimum length that buf[r:w] must reach; 0 = unknown
-	kept   bool // the incomplete frame has been reported to owner
+	kept   bool // owner has been asked to reserve memory for the incomplete frame
 }
 
 // keeper accounts for the memory of an incomplete frame. keep sets the total in bytes, and returns false if that is too much.
@@ -45,7 +45,7 @@ func (in *inbound) next(framer wire.Framer, longest int) (wire.Frame, error) {
 }
 
 // room returns the space for the next read. The buffer is a pooled one, or grows to at most twice the bytes received of the
-// current frame. Pass the number of bytes read to read.
+// current frame. The caller then reports the byte count with inbound.read.
 func (in *inbound) room() []byte {
 	if in.r == in.w && in.pooled != nil {
 		in.r, in.w = 0, 0

@@ -32,7 +32,7 @@ type Leavers struct {
 	hub   *Hub
 	queue []*session // not yet asked to leave; owned by the caller of Next
 	tried []*session // sessions that were busy and will be retried; owned by the caller of Next
-	again time.Time  // when to retry them; they are served until then
+	again time.Time  // when to retry the sessions in tried; they are served until then
 
 	mu    sync.Mutex             // nothing else is locked under it
 	asked map[*session]time.Time // when each was asked to leave
@@ -78,7 +78,7 @@ func (l *Leavers) Next(ctx context.Context, most int) []Departure {
 		case len(left) > 0:
 			return left
 		case waits > 0:
-		case len(l.queue) > 0: // all sessions asked so far had closed
+		case len(l.queue) > 0: // no session that was asked to leave is still awaited, so ask more
 			l.ask(most)
 			continue
 		case len(l.tried) == 0:

@@ -33,8 +33,8 @@ func positionLost() *linkpb.Response {
 	return refuse(wirepb.Code_TABLE_GONE, "the match continues at another table: open it again, without last_event")
 }
 
-// notLocated returns an error that makes the client repeat its call. After TABLE_UNAVAILABLE, the client would give up a table
-// that match.list no longer names.
+// notLocated returns an error that makes the client repeat its call. TABLE_UNAVAILABLE would not do: the client would then give up
+// the table if match.list no longer names it.
 func notLocated() *linkpb.Response {
 	return refuse(wirepb.Code_OUTCOME_UNKNOWN, "the table cannot be found at the moment: try again")
 }
@@ -67,11 +67,11 @@ func (h *Hub) locate(name, tried game.TableID, r *linkpb.Response, done func(whe
 	})
 }
 
-// maxHops bounds how often one call follows a match.
+// maxHops limits how often one call is redirected to the new table of a correspondence match.
 const maxHops = 3
 
-// matchAnswered handles an answer that the method lists in Handling.locate_after. hops counts the redirects so far, name is
-// the table as the client has named it, and from is the last event of an attach.
+// matchAnswered handles an answer whose code may mean that a correspondence match has moved (Handling.locate_after), and repeats
+// the call at the new table. hops counts the redirects so far, name is the client's table id, and from is an attach's last event.
 func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.TableID, from uint64, r *linkpb.Response, hops int) {
 	s.hub.locate(name, game.TableID(c.Table), r, func(at whereabouts) {
 		continues := from > 0 || c.Method == wirepb.MethodTableMove
@@ -97,7 +97,7 @@ func (s *session) matchAnswered(c *wirepb.Call, req *linkpb.Request, name game.T
 	})
 }
 
-// tableAnswered handles the final answer to a call that may have followed a match.
+// tableAnswered handles the final answer to a call, after any redirects to the new table of its match.
 func (s *session) tableAnswered(c *wirepb.Call, name game.TableID, from uint64, r *linkpb.Response) {
 	if c.Method == wirepb.MethodTableAttach && attaches(r.Code) {
 		s.setAlias(name, game.TableID(c.Table))
@@ -105,7 +105,7 @@ func (s *session) tableAnswered(c *wirepb.Call, name game.TableID, from uint64, 
 	s.answered(c, from, r)
 }
 
-// redirect gives a call in flight another table.
+// redirect points a call in flight at the table to which its match has moved.
 func (s *session) redirect(c *wirepb.Call, table game.TableID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,7 +131,7 @@ func (s *session) setAlias(name, table game.TableID) {
 	}
 }
 
-// tableOf returns the table that the client means by name.
+// tableOf returns the current table for the id that the client uses. They differ if a correspondence match has moved.
 func (s *session) tableOf(name game.TableID) game.TableID {
 	s.mu.Lock()
 	defer s.mu.Unlock()

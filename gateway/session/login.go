@@ -140,10 +140,10 @@ func (s *session) loggedIn(r *linkpb.Response, now time.Time) (superseded *sessi
 	s.binding.news = login.Ticket != 0
 	s.room = membership{code: login.Room}
 	if login.Table != 0 {
-		s.measureLocked(now) // the Pong precedes the attach, so the attach already carries the lag
+		s.measureLocked(now) // ping now: the client answers before it attaches, so the attach already carries the lag
 	}
 	s.mu.Unlock()
 	older := s.hub.claim(s, game.PlayerID(login.Player), login.Epoch)
-	s.endIfRevoked() // after claim: a revocation may have arrived while the login was in flight
+	s.endIfRevoked() // a revocation that arrived before Hub.claim could not find this session
 	return older, r
 }

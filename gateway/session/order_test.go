@@ -182,7 +182,7 @@ func speaker(conn net.Conn, start func(func())) *session {
 	return s
 }
 
-// speak reports false if the client is too slow to take the message.
+// speak queues a message for the client. It reports false if the pending output would exceed bound.
 func (s *session) speak(e *wirepb.Envelope, bound int, now time.Time) bool {
 	return s.out.closing || s.queueLocked(now, bound, func(b []byte) ([]byte, error) { return s.framer.Append(b, e) })
 }

@@ -25,7 +25,7 @@ type driver interface {
 	Wake()
 	// Linger closes the connection after the duration.
 	Linger(time.Duration)
-	// Abort closes it now.
+	// Abort closes the connection at once.
 	Abort()
 }
 
@@ -54,7 +54,7 @@ func (o *outbound) size() (bytes int) {
 // widen makes room for a backlog of large messages.
 func (o *outbound) widen(bytes int) { o.extra = max(o.extra, int32(bytes)) }
 
-// admit makes room for a payload that is larger than usual.
+// admit raises the output limit for a payload that exceeds usualPayload.
 func (o *outbound) admit(bytes int) {
 	if bytes > usualPayload {
 		o.widen(bytes)

@@ -5,7 +5,7 @@ package session
 // Ended reports whether this gateway knows that a login has been revoked.
 func (h *Hub) Ended(player, family uint64) bool { return h.revoked.reason(player, family) != "" }
 
-// RevocationReason is token.Revocations.Reason for the revocations that this gateway knows.
+// RevocationReason returns why a login was revoked, or "" if this gateway knows of no revocation.
 func (h *Hub) RevocationReason(player, family uint64) string { return h.revoked.reason(player, family) }
 
 // Number returns an unused session id, so that nodes can distinguish callers. Pushes to it are dropped.

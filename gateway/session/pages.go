@@ -36,7 +36,7 @@ func notices(pages []*wirepb.Watched) (all [][]byte) {
 	return all
 }
 
-// notePages sends the pages of one update, with room for all of them.
+// notePages sends the notices that make up one update for a spectator, and raises the output limit so that all of them fit.
 func (s *session) notePages(now time.Time, notices [][]byte) {
 	size := 0
 	for _, notice := range notices {

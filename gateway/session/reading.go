@@ -13,7 +13,7 @@ const (
 // after reading them. It does no I/O, and the zero value is ready to use.
 type reading struct {
 	unread int    // replies that may not have been read
-	before int    // how many of them preceded the outstanding Ping
+	before int    // how many of the unread replies preceded the outstanding Ping
 	nonce  uint64 // nonce of the outstanding Ping; 0 = there is none
 }
 

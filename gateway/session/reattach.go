@@ -75,8 +75,8 @@ func (s *session) led(group game.GroupID) *linkpb.Reattach_Session {
 	return nil
 }
 
-// confirmed applies the session's part of the answer: the number of the next event that the leader will push, or 0. The link
-// has already delivered the leader's earlier pushes.
+// confirmed applies the session's part of the answer to a bulk reattach. next is the next event that the leader will push;
+// 0 = the session must attach again. The link has already delivered the leader's earlier pushes.
 func (s *session) confirmed(table game.TableID, next uint64, now time.Time) {
 	s.mu.Lock()
 	switch {

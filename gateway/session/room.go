@@ -28,7 +28,8 @@ func (s *session) roomLocked(m *wirepb.Room, now time.Time) bool {
 	return true
 }
 
-// readRoom asks for the room and sends it to the client. After a restore, the client has to resume instead.
+// readRoom fetches the player's room from the coordinator and sends it to the client. If the coordinator no longer knows the
+// session, as after a restore from backup, the client is disconnected and has to resume.
 func (s *session) readRoom() {
 	s.mu.Lock()
 	player := s.player

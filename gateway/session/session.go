@@ -59,7 +59,7 @@ type session struct {
 	left   bool   // released for a handover
 	kept   int32  // bytes reserved for an incomplete frame
 	heard  moment // when the last complete frame arrived; at first, when the client connected
-	came   moment // when the client connected, plus the time spent on refused logins
+	came   moment // start of the time limit for login: when the client connected, plus the time spent on refused logins
 	begun  moment // when the incomplete frame began; 0 = there is none
 	pinged moment // when the first Ping after the last Pong was sent; 0 = none was
 	player game.PlayerID

@@ -8,8 +8,8 @@ import (
 
 const drainedDetail = "this gateway is drained: connect to another one"
 
-// Shed is one step of a reversible drain. It disconnects the clients whose grace period is over, and sends GoingAway to up to more
-// others, so that at most room clients are moving at a time. Calls of Shed and StopShedding must not overlap.
+// Shed is one step of a reversible drain. It disconnects the clients whose grace period is over, and sends GoingAway to others.
+// more limits the clients that are newly asked, and room those moving at a time. Calls of Shed and StopShedding must not overlap.
 func (h *Hub) Shed(more, room int, grace time.Duration) {
 	now, all := h.cfg.Now(), h.all()
 	moving := make(map[*session]time.Time)

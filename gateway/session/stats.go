@@ -23,7 +23,7 @@ type counters struct {
 	lag                                              latency.Histogram
 }
 
-// byeCodes is the number of codes that a Bye may carry.
+// byeCodes is one more than the highest code that a Bye may carry.
 const byeCodes = int(wirepb.Code_LOGGED_OUT) + 1
 
 // Stats counts what happened to the clients of a gateway.

@@ -14,7 +14,7 @@ type Steps struct {
 	writers []func()
 }
 
-// Steps admits a client. Its output is written to conn during Flush.
+// Steps admits a client whose connection the caller drives step by step. Its output is written to conn during Flush.
 func (h *Hub) Steps(conn net.Conn) *Steps {
 	h.mu.Lock()
 	h.stepped = true

@@ -14,7 +14,7 @@ type stream struct {
 	rewind  bool         // accept the next snapshot whatever its number
 	open    int          // attaches in flight, from the client and from the gateway
 	opening game.TableID // table of the client's last attach, answered or not, unless it has detached since
-	wanted  bool         // attach again once none is in flight
+	wanted  bool         // attach again once no other attach is in flight
 	waiting bool         // the client has been notified that the table has no leader
 	// released means that the table has released the player, who may still be looking at the result.
 	released bool
@@ -135,8 +135,8 @@ func (s *stream) attached(table game.TableID, last uint64, own bool, code wirepb
 	return false, heard
 }
 
-// abandoned returns the table to detach from after a client's successful attach to asked, or 0. That is before, the table that
-// the stream followed until the answer, or asked itself if a later call has overtaken the attach.
+// abandoned returns the table to detach from after a client's successful attach to the table asked, or 0. Normally that is the
+// stream's previous table (before). If a later call has overtaken the attach, it is asked itself.
 func (s *stream) abandoned(before, asked game.TableID) game.TableID {
 	switch {
 	case asked != s.table:
@@ -164,6 +164,6 @@ func attaches(code wirepb.Code) bool {
 // end forgets the table, if it is the current one.
 func (s *stream) end(table game.TableID) {
 	if table == s.table {
-		*s = stream{open: s.open, opening: s.opening, wanted: s.wanted && s.open > 0} // keep the state of attaches in flight; see led
+		*s = stream{open: s.open, opening: s.opening, wanted: s.wanted && s.open > 0} // keep the state of attaches in flight, which may need repeating
 	}
 }

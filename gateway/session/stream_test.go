@@ -16,7 +16,7 @@ func TestStreamOverALossyTable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var s stream
 		var happened, seen uint64 // events of the table, and those the client has got
-		var answers []uint64      // last events of the attaches in flight
+		var answers []uint64      // for each attach in flight, the event after which it resumes
 		var waiting bool          // the client has received the Waiting notice
 		over := func(told bool) {
 			if told != waiting {

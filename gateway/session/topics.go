@@ -17,7 +17,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Topics of node/topic.
+// Topic names, as in package node/topic.
 const (
 	topicNews  = "news"
 	topicLobby = "lobby"
@@ -35,7 +35,7 @@ type Nodes interface {
 // topics delivers the notices that do not come from tables. The gateway long-polls each node: the call reports the connected
 // players, and the node answers when it has notices for them.
 type topics struct {
-	asks   sync.Mutex // held from building a call until it is sent, because nodes count the calls; taken before mu
+	asks   sync.Mutex // held from building a call until it is sent, because nodes check the sequence numbers; taken before mu
 	mu     sync.Mutex // sessions' locks are taken under it
 	book   *topic.Book
 	number uint64   // the last number from Nodes.Homes
@@ -162,7 +162,7 @@ func (h *Hub) noFollower(player game.PlayerID, epoch uint64) {
 	h.topics.book.Gone(player, epoch)
 }
 
-// askNode sends the node's next call, if one is due.
+// askNode sends the next long poll for notices to a node, if one is due.
 func (h *Hub) askNode(node string) { h.topics.ask(h.cfg.Nodes, node) }
 
 func (t *topics) ask(nodes Nodes, node string) {

@@ -31,8 +31,8 @@ type watchedTable struct {
 	table   game.TableID       // the table to poll; differs from id if a correspondence match has moved
 	seen    *wirepb.WatchReply // the whole latest hand; nil = no answer yet
 	clients map[*session]bool
-	first   []waiter // watch calls that wait for the first answer
-	back    []viewer // spectators adopted in a hot restart that wait for the first answer
+	first   []waiter // watch calls that wait for the table's answer to the first poll
+	back    []viewer // spectators adopted in a hot restart, which also wait for the answer to the first poll
 	asking  bool
 }
 
@@ -343,7 +343,7 @@ func (h *Hub) tellWatchers(clients []*session, news *wirepb.Watched) {
 	}
 }
 
-// behind reports whether a notice of more bytes would fill over half of the client's MaxOutbound. A notice above
+// behind reports whether the pending output, plus a notice whose size is more, would exceed half of MaxOutbound. A notice above
 // usualPayload is not counted, because it gets extra room.
 func (s *session) behind(more int) bool {
 	s.mu.Lock()

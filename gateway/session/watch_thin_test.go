@@ -7,7 +7,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// The views of a JSON game's hand add up to more than a frame.
+// Together, the views of a JSON game's hand exceed a frame. A spectator that joins late still gets the last one in its reply.
 func TestLateSpectatorGetsTheLastView(t *testing.T) {
 	d := watching(t, nil)
 	early, late := d.client().login(9, 4), d.client().login(8, 5)

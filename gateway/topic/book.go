@@ -169,8 +169,8 @@ func (b *Book) Next(name string) (_ *linkpb.Follow, missed []game.PlayerID) {
 	return m, missed
 }
 
-// Answered records the answer to a call of a run. Set anew if the node has lost its state or the call has failed. All of that
-// node's players are then reported again.
+// Answered records a node's answer to a call; run identifies the series of calls. Set anew if the node has lost its state or the
+// call has failed. All of that node's players are then reported again.
 func (b *Book) Answered(name string, run uint64, anew bool) {
 	n := b.nodes[name]
 	if n == nil || n.run != run {

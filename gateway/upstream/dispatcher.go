@@ -33,7 +33,7 @@ type Dispatcher struct {
 	ended    bool
 	stats    Stats
 	meters   map[string]*meter // by node
-	now      time.Time         // for the meters; Upstream.lock sets it
+	now      time.Time         // current time, for the per-node statistics in meters; Upstream.lock sets it
 }
 
 // Links gives access to the nodes.
@@ -180,7 +180,7 @@ func (d *Dispatcher) Members(list *linkpb.Members) (changed bool, ended []game.G
 			ended = append(ended, group)
 		}
 	}
-	for group := d.snapshot.Shards() + 1; group <= before.Shards(); group++ { // a restored cluster may have fewer
+	for group := d.snapshot.Shards() + 1; group <= before.Shards(); group++ { // a cluster restored from backup may have fewer shards
 		ended = append(ended, group)
 	}
 	return true, ended, nil

@@ -171,7 +171,7 @@ func (c *Conn) Describe(s Session) *linkpb.ClientConnection {
 	return e.message()
 }
 
-// entry returns a copy of the record. Its Session is open, or the one given to EndSession if the connection has ended.
+// entry returns a copy of the record. Its Session is the argument or, if the connection has ended, the one given to EndSession.
 func (c *Conn) entry(open Session) (e entry, handedOver bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

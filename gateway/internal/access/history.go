@@ -2,7 +2,7 @@ package access
 
 import "slices"
 
-// The history holds 32,768 entries, which take less than 9 MiB with the longest details.
+// The history holds up to 32,768 entries, which take less than 9 MiB even if each Cause.Detail has the maximum length.
 const (
 	bucketBits = 10
 	bucketSize = 32
@@ -36,7 +36,7 @@ func (h *history) add(e entry) {
 	case own == perPlayer:
 		evict = oldestOwn
 	case len(*bucket) < bucketSize:
-		grown := make([]entry, 0, len(*bucket)+1) // append could exceed bucketSize
+		grown := make([]entry, 0, len(*bucket)+1) // grow by one, because append could allocate more than bucketSize
 		*bucket = slices.Insert(append(grown, *bucket...), at, e)
 		return
 	}

@@ -46,7 +46,7 @@ func (r Reason) String() string { return reasonNames[r] }
 type Cause struct {
 	Detail string // for the operator; must contain no token
 	Reason Reason
-	ByPeer bool // the client or a proxy, as opposed to this gateway
+	ByPeer bool // the client or a proxy ended the connection, not this gateway
 }
 
 const byPeer, byGateway = "peer", "gateway"
@@ -89,7 +89,7 @@ func OfError(err error) Cause {
 	case errors.Is(err, net.ErrClosed):
 		return Cause{Reason: Internal, Detail: net.ErrClosed.Error()}
 	}
-	// TLS is the only other layer that fails. crypto/tls wraps the peer's alerts like this.
+	// Any other error comes from TLS. crypto/tls returns the peer's alerts as a net.OpError with the Op "remote error".
 	op, _ := errors.AsType[*net.OpError](err)
 	return Cause{Reason: TLSFailed, ByPeer: op != nil && op.Op == "remote error", Detail: err.Error()}
 }

@@ -125,7 +125,7 @@ func (r *Recorder) write(e *entry) {
 		slog.Int64("unanswered_ms", e.Unanswered.Milliseconds()), partial)
 }
 
-// Stats lists every reason, so that a rate over the metric includes a reason's first connection.
+// Stats returns the counters. It includes reasons whose count is 0, so that a rate over the metric sees the first increase.
 func (r *Recorder) Stats() Stats {
 	s := Stats{Closed: make(map[string]uint64, len(reasonNames))}
 	if r.log != nil {
@@ -153,7 +153,7 @@ func (r *Recorder) Recent(player uint64) *linkpb.GatewayConnections {
 	return recent
 }
 
-// Export returns the whole history, and the counts by reason since reported was taken.
+// Export returns the whole history, and how many connections have closed for each reason since the snapshot reported was taken.
 func (r *Recorder) Export(reported Stats) (disconnects []*linkpb.ClientConnection, unreported map[string]uint64) {
 	unreported = r.Stats().Closed
 	for reason, n := range reported.Closed {

@@ -29,7 +29,7 @@ const (
 	turnTimeout  = 10 * time.Minute
 )
 
-// Nodes are a gateway's links; see upstream.Upstream.
+// Nodes gives access to the nodes that a gateway has links to. *upstream.Upstream implements it.
 type Nodes interface {
 	Addresses() map[string]string
 	Ask(node string, req *linkpb.Request, done func(*linkpb.Response, error)) error
@@ -121,7 +121,8 @@ func (c *Client) ask(req *linkpb.AcmeChallenge, nodes ...string) *linkpb.AcmeCha
 	return nil
 }
 
-// send does not wait. The channel has room for every node's reply, which is nil after a failure or from a release without the method.
+// send sends req to the nodes without waiting. The returned channel buffers one reply per node, which is nil after a failure or if
+// the node's release lacks the method.
 func (c *Client) send(req *linkpb.AcmeChallenge, nodes ...string) <-chan *linkpb.AcmeChallenge {
 	replies := make(chan *linkpb.AcmeChallenge, len(nodes))
 	done := func(r *linkpb.Response, err error) {

@@ -16,15 +16,16 @@ const (
 	// A limit up to safeLimit is lowered only for slow moves, not for slow admitted calls. Those may be slow or hang because of the
 	// database or an identity provider, and admitting fewer would not help.
 	safeLimit = 256
-	// callTarget is the latency of admitted calls beyond which they only queue in the cluster.
+	// callTarget is the target latency of admitted calls. Beyond it, admitting more would only lengthen the queues in the cluster.
 	callTarget = 500 * time.Millisecond
 	// engagedTarget replaces callTarget for the resumes of players with a table, a ticket or a room. Their turn timers run while they wait,
 	// so their calls must keep flowing even to a slow cluster. It is well below the timeout of a call.
 	engagedTarget = 3 * time.Second
-	// The target for moves is tolerance times their usual latency, within bounds. The lower one allows for a node's commit interval.
+	// The target for moves is tolerance times their usual latency, clamped to the range below. The minimum allows for a node's
+	// commit interval.
 	tolerance                    = 1.5
 	minMoveTarget, maxMoveTarget = 22 * time.Millisecond, 300 * time.Millisecond
-	// A limit returns to its start after this long without a waiting call, so that the next crowd starts slowly too.
+	// A limit returns to its initial size after this long without a waiting call, so that the next burst of calls starts slowly too.
 	idle = time.Second
 	// deserted is the time without a move after which the gate assumes that no player is playing.
 	deserted = 10 * time.Second
@@ -59,7 +60,7 @@ type pace struct {
 	began    time.Duration                  // start of the current period
 	slowest  map[game.GroupID]time.Duration // each shard's slowest move in this period
 	lastMove time.Duration
-	usual    time.Duration // latency of moves without a crowd, which depends on the disks, the network and the games
+	usual    time.Duration // latency of moves outside bursts of arrivals; depends on the disks, the network and the games
 }
 
 // limit is the concurrency limit of one class.
@@ -72,8 +73,8 @@ type limit struct {
 	step     float64       // size of the last additive increase
 	open     int           // calls admitted and not answered yet
 	lastFull time.Duration // when a call last found no room
-	// fastest is the lowest latency of a successful call in this period; 0 = none. A queue in the cluster delays even that call,
-	// whereas a password hash does not.
+	// fastest is the lowest latency of a successful call in this period; 0 = none. It is a sign of queueing in the cluster, which
+	// delays every call, whereas slow work such as hashing a password delays only some.
 	fastest    time.Duration
 	overflowed bool // the cluster has had no room for a call in this period
 }
@@ -140,8 +141,8 @@ func (p *pace) adjust(now time.Duration) {
 	clear(p.slowest)
 }
 
-// judgeMoves classifies this period's move latency. It disregards the slowest third of the shards, because a crowd slows all
-// shards and a failure only some.
+// judgeMoves classifies this period's move latency. It disregards the slowest third of the shards, because a burst of arrivals
+// slows all shards and a failure only some.
 func (p *pace) judgeMoves(now time.Duration) load {
 	switch {
 	case now-p.lastMove >= deserted:
@@ -156,8 +157,9 @@ func (p *pace) judgeMoves(now time.Duration) load {
 	return loadOf(latency, min(max(target, minMoveTarget), maxMoveTarget))
 }
 
-// learn updates the usual latency, unless a limit above twice its minimum was reached recently: a crowd may then be the cause.
-// It follows a fall in about a second and a rise in about six, so that a slow disk becomes usual and a growing overload does not.
+// learn updates the usual latency of moves. It skips the sample if calls have recently filled a limit that is above twice its minimum,
+// because those calls may be what slows the moves. The estimate falls in about a second and rises in about six, so that a slow disk
+// becomes usual and a growing overload does not.
 func (p *pace) learn(now, latency time.Duration) {
 	for _, l := range p.limits {
 		if now-l.lastFull < idle && l.size > 2*l.least {
@@ -172,7 +174,7 @@ func (p *pace) learn(now, latency time.Duration) {
 	}
 }
 
-// adjust ends a period.
+// adjust resizes the limit at the end of a period, from the latency of its own calls and that of moves.
 func (l *limit) adjust(began, now time.Duration, moves load) {
 	answered, calls := l.fastest != 0, loadOf(l.fastest, l.target)
 	if l.overflowed {

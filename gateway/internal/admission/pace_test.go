@@ -35,7 +35,7 @@ func TestACrowdAtAnEmptyCluster(t *testing.T) {
 	}
 }
 
-// Without the gate, a move would wait for the whole crowd, which is seconds of work.
+// A crowd is a burst of arrivals, here of joins. Without the gate, a move would wait behind all of them, which is seconds of work.
 func TestACrowdHardlySlowsMoves(t *testing.T) {
 	for name, tc := range map[string]struct {
 		gates       int
@@ -101,7 +101,7 @@ func TestTroubleDoesNotKeepACrowdOut(t *testing.T) {
 	}
 	for name, tc := range map[string]struct {
 		trouble func(*cluster)
-		within  time.Duration // time limit for admitting the rest, after trouble returns
+		within  time.Duration // time limit for admitting the remaining calls, once the function trouble has returned
 	}{
 		"a stalled shard":        {func(c *cluster) { c.stall(3, 2*time.Second) }, 2500 * ms},
 		"a slow node":            {func(c *cluster) { c.stall(3, 200*ms); c.stall(4, 200*ms) }, 2500 * ms},
@@ -172,7 +172,7 @@ func TestLoginsThatHangDoNotBlockTheOthers(t *testing.T) {
 	})
 }
 
-// Each case has a class with more calls than its limit for five seconds, after calm moves of 10 ms.
+// After five seconds in which moves take 10 ms, each case keeps one class of calls at its limit for five more, and checks that limit.
 func TestWhereALimitSettles(t *testing.T) {
 	for name, tc := range map[string]struct {
 		of          class

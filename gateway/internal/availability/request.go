@@ -19,7 +19,8 @@ func Requested(method, path string) (Check, bool) {
 	return Check{}, false
 }
 
-// ReadRequest is Requested for a connection that has no memory for a whole request. It consumes the first bytes of the request line.
+// ReadRequest is like Requested, but reads only the first bytes of the request line from conn. It is for connections that have no
+// memory for a whole request.
 func ReadRequest(conn io.Reader) (c Check, method string, ok bool) {
 	var start [len("HEAD /acceptz ")]byte // no valid request is shorter, so ReadFull does not wait in vain
 	if _, err := io.ReadFull(conn, start[:]); err != nil {

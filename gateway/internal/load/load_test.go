@@ -44,7 +44,7 @@ func TestDrain(t *testing.T) {
 			{plain, 1, 0, false, ""}, // too little room elsewhere for this gateway's 9 clients
 			{plain, 8, 0, false, ""},
 			{plain, 9, 0, true, ""},
-			{plain, 1, 0, true, ""}, // a running drain uses any room
+			{plain, 1, 0, true, ""}, // a drain that is in effect continues, however little room the other gateways have
 			{plain, 1, 0, true, "500 into 1"},
 			{forced, 0, 0, true, "250 into 2147483647"},
 			{forced, 0, 0, true, "250 into 2147483647"},

@@ -24,7 +24,7 @@ import (
 const (
 	// The pause between reports doubles from firstPause to reportEvery, so that the cluster soon knows a new process.
 	firstPause, reportEvery = 50 * time.Millisecond, time.Second
-	// A report counts the calls of the last one to two windows.
+	// Calls to nodes are counted in windows of this length. A report covers the current window and the previous one.
 	window = 15 * time.Second
 )
 

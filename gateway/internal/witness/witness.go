@@ -38,7 +38,7 @@ type Journal struct {
 	bytes   int
 
 	generation uint64    // identifies the last restore that the coordinator has reported; 0 = none
-	unreported int       // this many of the oldest entries have yet to be reported to that generation
+	unreported int       // this many of the oldest entries have yet to be reported since the last restore
 	suspected  bool      // the cluster may have been restored since the last report
 	calling    bool      // a report is in flight
 	retry      time.Time // when to retry a failed report
