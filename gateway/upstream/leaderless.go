@@ -11,7 +11,7 @@ const (
 	// waitAfter is how long a group may be leaderless before its players are notified. A failover usually takes less, and
 	// needs no notice.
 	waitAfter = 300 * time.Millisecond
-	// unledEvery is how often such a group is reported to the nodes after that.
+	// unledEvery is how often a group that stays leaderless beyond waitAfter is reported to the nodes.
 	unledEvery = time.Second
 	// longestSweep caps the time that counts between two sweeps. A longer gap means that this process was paused, and
 	// announcements from that time are still unread.

@@ -63,7 +63,7 @@ func (d *Dispatcher) beginAttempt(c *call, node string) {
 
 // endAttempt records that the call's node has answered, or that the gateway no longer waits for it.
 func (d *Dispatcher) endAttempt(c *call, failed bool) {
-	if c.inFlight && !c.longPoll() { // an answer may have been read just before the gateway stopped waiting
+	if c.inFlight && !c.longPoll() { // inFlight prevents counting twice if an answer races with the gateway giving up
 		d.meterOf(c.node).end(c.left-c.deadline.Sub(d.now), failed)
 	}
 	c.inFlight = false

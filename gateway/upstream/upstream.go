@@ -35,7 +35,7 @@ type Config struct {
 	// Timeout is how long a call may stay open. After that it is answered with NOT_SENT if it has
 	// had no effect, else with OUTCOME_UNKNOWN. Default 10 s.
 	Timeout time.Duration
-	// Filled and Drained are as in link.Handler. Set both or neither.
+	// Filled and Drained are called before and after the frames of one read from a link. Set both or neither.
 	Filled, Drained func()
 	// Request answers the requests of nodes, as in link.Handler. Default: UNKNOWN_METHOD.
 	Request func(*link.Conn, *linkpb.Request)

@@ -149,7 +149,7 @@ func tutorialDeal(t *testing.T) mahjong.Deal {
 }
 
 // TestTutorial records the tutorial from a real table, so that it follows the rules. The hand must show what the tutorial teaches: the
-// prompts in the expected order, a winner, a pig, a seat that is ready and one that is not.
+// prompts in the expected order, a winner, a pig (a seat that still holds its void suit), a seat that is ready and one that is not.
 func TestTutorial(t *testing.T) {
 	g, err := tablegame.New(tablegame.Config{})
 	if err != nil {
@@ -228,7 +228,7 @@ func TestTutorial(t *testing.T) {
 		}
 		switch {
 		case next.text == "hu":
-			hint = nil // the bot would pass and play for a bigger win, which is no lesson for a beginner
+			hint = nil // the bot would pass and play for a bigger win, which is unsuitable advice for a beginner
 		case !proto.Equal(advice.Move, next.answer):
 			t.Errorf("%s: the strong bot would do %v", next.text, &advice)
 		}

@@ -20,7 +20,7 @@ type framer struct {
 	// Owned by the caller of Next. During a fragmented message, the input begins with the payload received so far.
 	begun bool
 	have  int // bytes of that payload
-	valid int // how many of them are known to be valid UTF-8
+	valid int // how many bytes of that payload are known to be valid UTF-8
 
 	calls jsonCalls // unused in the binary subprotocol
 

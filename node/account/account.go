@@ -50,7 +50,7 @@ type Config struct {
 	Ratings func(context.Context, []game.PlayerID) (map[game.PlayerID]map[string]int64, error)
 	// Derive is token.Signer.Derive: a secret for a purpose, the same on all nodes. Required.
 	Derive func(purpose string) [32]byte
-	// Remembered supplies the names of players who have no settled hand yet. Default: they have no name.
+	// Remembered supplies the names of players who have no settled hand yet. Default: Profile uses the name in the player's token.
 	Remembered home.Remembered
 	Timeout    time.Duration // time limit for a call of account.profile or account.hands; default 3 s
 	Logger     *slog.Logger  // default none

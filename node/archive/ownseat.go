@@ -35,7 +35,7 @@ func (s *Service) source(ctx context.Context, of variant) ([]byte, *seatFilter, 
 // had no event for the seat, because either may reveal a secret prompt.
 type seatFilter struct {
 	seat     uint32
-	original uint32 // the step of the last event that has passed
+	original uint32 // the original step number of the last event that the filter has kept
 	step     uint32 // that event's step as the seat counts it
 }
 

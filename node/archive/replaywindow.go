@@ -94,7 +94,8 @@ func (r *replayWindow) step(ctx context.Context) (err error) {
 	}
 	room := r.size < windowBytes
 	if r.told == 0 && len(events) > 0 && proto.Size(split(events[0])[0]) > wire.PageBytes {
-		// The first page has the summary, which may be another whole view, and clients stop at a page without events.
+		// The first event is too large to share the first page with the summary, which may be another whole view. Put an empty event
+		// before it, because clients stop at a page without events.
 		events = slices.Insert(events, 0, new(wirepb.HandEvent))
 	}
 	for _, e := range events {

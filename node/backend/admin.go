@@ -18,7 +18,7 @@ import (
 
 const (
 	maxAdminCalls = 256
-	// adminWithin is below operator.Timeout, so that the caller gets the reason.
+	// adminWithin is the time limit of a backend's call. It is below operator.Timeout, so that the caller gets the reason for a failure.
 	adminWithin = 3500 * time.Millisecond
 
 	maxKey                 = 255 // bytes of an idempotency key

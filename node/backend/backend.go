@@ -23,8 +23,8 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxIdle is how long an unused connection to the backend is kept. A call that crosses the backend's own idle timeout fails and
-// cannot be retried safely, so the node closes first. Common servers wait only 2 to 5 seconds.
+// maxIdle is how long an unused connection to the backend is kept. A call that is sent just as the backend closes an idle connection
+// fails and cannot be retried safely, so the node closes first. Common servers wait only 2 to 5 seconds.
 const maxIdle = time.Second
 
 // Store is the database.
@@ -39,15 +39,15 @@ type Node struct {
 	RPCs  app.Handlers
 	// Leads reports whether this node leads the coordinator.
 	Leads func() bool
-	// OpenTable is coordinator.Coordinator.OpenTable.
+	// OpenTable seats players at a new or open table. This function and the next four are methods of coordinator.Coordinator.
 	OpenTable func(ctx context.Context, m *linkpb.OpenTable, players []uint64) (*linkpb.OpenTableReply, error)
-	// RemovePlayer is coordinator.Coordinator.RemovePlayer. Optional.
+	// RemovePlayer removes a player from a backend's open table. Optional.
 	RemovePlayer func(ctx context.Context, owner string, table game.TableID, player game.PlayerID) (bool, error)
-	// Owns is coordinator.Coordinator.Owns.
+	// Owns reports whether a backend has created a table, and whether the table still has players.
 	Owns func(owner string, table game.TableID) (owns, running bool)
-	// MatchTable is coordinator.Coordinator.MatchTable. Optional.
+	// MatchTable returns the current table of an open correspondence match. Optional.
 	MatchTable func(id game.TableID) (table game.TableID, open bool)
-	// Searching is coordinator.Coordinator.Searching. Optional.
+	// Searching reports whether a restored cluster is still looking for correspondence matches in its database. Optional.
 	Searching func() bool
 	// CallShard sends a request to a shard's leader until it has a definite answer.
 	CallShard func(context.Context, game.GroupID, *linkpb.Request) (*linkpb.Response, error)
@@ -76,7 +76,7 @@ func New(cfg Config, node Node) (s *Service, err error) {
 	transport.IdleConnTimeout = maxIdle
 	s = &Service{cfg: cfg.withDefaults(), node: node, client: &http.Client{
 		Transport: transport,
-		// Only the operator chooses where requests go.
+		// Do not follow redirects: only the operator chooses where requests go.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 	if s.admin, err = home.New(home.Config{Pool: make(slots, maxAdminCalls), Timeout: adminWithin, Logger: node.Logger}); err != nil {
@@ -167,7 +167,7 @@ func (s slots) Submit(task func()) error {
 	default:
 		return errors.New("backend: too many calls in flight")
 	}
-	go func() { // ends with the task's timeout
+	go func() { // the goroutine ends at the task's timeout at the latest
 		defer func() { <-s }()
 		task()
 	}()

@@ -199,7 +199,7 @@ func TestARetryWithItsKeyBuysOnce(t *testing.T) {
 	expect(t, s.beginWithKey(9, "app.key", "a\nb", ""), wirepb.Code_BAD_REQUEST, "idempotency key")
 }
 
-// The backend's idle timeout and a call can cross on the network. This backend always loses that race.
+// A backend may close an idle connection just as a call is sent on it. This backend simulates that race every time.
 func TestCallsAvoidConnectionsThatTheBackendMayBeClosing(t *testing.T) {
 	const backendIdleTimeout = 2 * time.Second
 	secret := secretFile(t)

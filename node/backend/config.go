@@ -24,7 +24,7 @@ const (
 	defaultBacklog    = 1_000_000
 	defaultAppRate    = 10
 	defaultAppTimeout = 5 * time.Second
-	// maxAppTimeout is below the 10 s after which a gateway gives a call up.
+	// maxAppTimeout limits --app-timeout. It is below the 10 s after which a gateway gives a call up.
 	maxAppTimeout = 9 * time.Second
 )
 
@@ -84,7 +84,7 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// checkURL does not quote the URL in its errors, because it may contain a secret.
+// checkURL validates the URL of a flag. Its errors do not quote the URL, because it may contain a secret.
 func checkURL(flag, value string, secure bool) error {
 	switch parsed, err := url.Parse(value); {
 	case value == "":

@@ -88,7 +88,7 @@ func failureOf(resp *http.Response, body []byte) error {
 	case status/100 == 4 && refusal.Error != "":
 		return &app.Refusal{Message: refusal.Error}
 	case status == http.StatusTooManyRequests,
-		// Some proxies answer 503 with a text when the backend dies during a request.
+		// A 503 with a text body does not prove that the call had no effect: some proxies send it when the backend dies mid-request.
 		status == http.StatusServiceUnavailable && (len(body) == 0 || isJSON || resp.Header.Get("Retry-After") != ""):
 		return unavailable{err}
 	case status/100 == 4:

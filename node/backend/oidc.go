@@ -147,7 +147,7 @@ func flowCall[Q any, P interface {
 		switch i := slices.IndexFunc(s.providers, func(p provider) bool { return p.Issuer == want.GetIssuer() && p.ClientID != "" }); {
 		case err != nil || i < 0:
 			reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "this server offers no authorization code flow for this issuer; see auth.options"})
-		case req.Player != 0: // a session would bypass the gateway's login limit
+		case req.Player != 0: // a call from a logged-in session would bypass the gateway's login limit
 			reply(&linkpb.Response{Code: wirepb.Code_BAD_REQUEST, Detail: "this method is available over HTTP only"})
 		default:
 			p := s.providers[i]
@@ -182,7 +182,7 @@ func (s *Service) subjects(ctx context.Context, players []game.PlayerID) (map[ga
 	return users, nil
 }
 
-// playerOfUser returns the account or the guest that has a subject, or else the account that has it as its oid.
+// playerOfUser returns the player for an OIDC subject. It tries accounts by subject, then accounts by Microsoft Entra oid, then guests.
 func (s *Service) playerOfUser(ctx context.Context, user game.ExternalLogin) (game.PlayerID, error) {
 	a, err := s.node.Store.External(ctx, user)
 	if errors.Is(err, game.ErrNotFound) {

@@ -152,7 +152,7 @@ func (i issuer) withDefaults() issuer {
 
 func (i issuer) validate() error {
 	err := cmp.Or(checkURL("oidc-jwks", i.JWKS, true), checkURL("oidc-login-url", cmp.Or(i.loginURL, i.AuthURL), true))
-	if i.JWKS == "" || i.ClientID != "" { // without discovery, an issuer is only a name
+	if i.JWKS == "" || i.ClientID != "" { // the issuer must be a URL only if it is used for OIDC discovery
 		err = cmp.Or(checkURL("oidc-issuer", i.Issuer, true), err)
 	}
 	switch {

@@ -81,7 +81,8 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 	return s.ended(ctx, e)
 }
 
-// readEvent answers with the last event of any table's round, to a backend that has received it as a webhook and so knows its id.
+// readEvent answers with the last webhook event of a table's round, whoever owns the table. The caller must name the event's id,
+// which it knows from the webhook.
 func (s *Service) readEvent(ctx context.Context, rounds game.Rounds, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
 	e, err := rounds.RoundEvent(ctx, table)
 	if err != nil && !errors.Is(err, game.ErrNotFound) {
@@ -179,7 +180,7 @@ func seatOf(info *wirepb.SeatInfo, total int64) webhook.Seat {
 	return webhook.Seat{Player: game.PlayerID(info.GetPlayer()), Bot: info.GetPlayer() == 0, Team: int(info.GetTeam()), Score: total}
 }
 
-// expireResults trims the outbox in place of a webhook sender, until ctx ends.
+// expireResults trims the webhook outbox until ctx ends. It is for clusters without a webhook sender, which would otherwise do that.
 func (s *Service) expireResults(ctx context.Context) {
 	duty.Poll{
 		Every: expireEvery, Leads: s.node.Leads,

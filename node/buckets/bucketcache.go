@@ -41,7 +41,7 @@ func (s *Server) look(ctx context.Context, access, bucket string) (key game.Buck
 		stale := b.began.Before(oldest)
 		if stale && b.reading == nil {
 			b.reading = make(chan struct{})
-			go s.readBucketCache() // ends with the query
+			go s.readBucketCache() // the goroutine ends when its database queries do
 		}
 		if b.failed == nil && !stale || b.failed != nil && known {
 			return key, isKey, in, isBucket, nil
@@ -61,7 +61,7 @@ func (s *Server) look(ctx context.Context, access, bucket string) (key game.Buck
 }
 
 func (s *Server) readBucketCache() {
-	ctx, began := context.Background(), time.Now() // the store limits the time
+	ctx, began := context.Background(), time.Now() // the store applies its own timeout
 	keys, err := s.cfg.Names.BucketKeys(ctx)
 	var buckets []game.Bucket
 	if err == nil {

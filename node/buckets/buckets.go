@@ -15,7 +15,7 @@
 //
 // # Limits
 //
-// A bucket has a quota. All uploads on a node share 96 MiB of memory, and one owner gets at most half of what the others leave. An
+// A bucket has a quota. All uploads on a node share 96 MiB of memory, and one owner gets about half of what the others leave. An
 // upload that waits for memory longer than 10 s gets SlowDown. An object has at most 50 GiB, its name 1024 bytes, and its metadata
 // 4 KiB. A request without a valid key is rejected before its body is read, and costs no query.
 //
@@ -131,7 +131,8 @@ type memory struct {
 	freed chan struct{}    // closed and replaced whenever memory is returned
 }
 
-// take waits for a share of the memory. One owner gets at most about half of what the other owners leave.
+// take waits until size bytes of the memory are free for an owner. An owner that holds none needs only that they fit. Otherwise it
+// may hold about half of what the other owners leave.
 func (m *memory) take(ctx context.Context, owner string, size int64) (back func(), err error) {
 	timer := time.NewTimer(patience)
 	defer timer.Stop()

@@ -39,7 +39,7 @@ func (s *Server) receive(a *request, o game.Object, p game.Part) (game.Object, g
 
 // receiveFrom is receive for content from any source.
 func (s *Server) receiveFrom(a *request, body io.Reader, size int64, o game.Object, p game.Part) (_ game.Object, _ game.Part, err error) {
-	if size > mostObject || size > mostPart && a.claim != nil { // an operator restores a multipart object in one request
+	if size > mostObject || size > mostPart && a.claim != nil { // mostPart does not apply to operators, who restore a whole object in one request
 		return o, p, errTooLarge
 	}
 	own := o.ID == 0
@@ -141,7 +141,7 @@ type content struct {
 	failed error
 }
 
-// version identifies an object's content. The id alone does not: a database that has gone back in time assigns ids again.
+// version identifies an object's content. The id alone does not: a database that is restored from a backup assigns ids again.
 type version struct {
 	id   uint64
 	atMs int64

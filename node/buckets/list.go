@@ -112,7 +112,7 @@ func (a *request) commonPrefix(name string) (string, bool) {
 func (a *request) after(marker string) string {
 	if folder, ok := a.commonPrefix(marker); ok {
 		behind := []byte(folder)
-		behind[len(behind)-1]++ // UTF-8 has no byte 0xff
+		behind[len(behind)-1]++ // skip all keys with this prefix; cannot overflow, because UTF-8 has no byte 0xff
 		return string(behind)
 	}
 	if marker == "" {

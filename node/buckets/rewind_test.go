@@ -8,7 +8,7 @@ import (
 	"teahouse/pkg/gormstore"
 )
 
-// A database that has gone back in time gives the id of a lost object to a new one.
+// A database that is restored from a backup gives the id of a lost object to a new one.
 func TestObjectIDUsedAgain(t *testing.T) {
 	one, two := newWorld(t, 1<<30), newWorld(t, 1<<30)
 	address := new(struct{ *gormstore.Store })

@@ -22,7 +22,7 @@ func videoType(head []byte) string {
 	if len(head) < 16 || string(head[4:8]) != "ftyp" || binary.BigEndian.Uint32(head) < 16 {
 		return ""
 	}
-	// Pictures, music and QuickTime have the same box, with other brands.
+	// Pictures, music and QuickTime files also begin with an ftyp box, but name other brands in it.
 	brand := string(head[8:12])
 	if brand[:3] == "iso" || brand[:3] == "mp4" || slices.Contains([]string{"avc1", "dash", "M4V ", "MSNV", "XAVC"}, brand) {
 		return mp4

@@ -13,7 +13,7 @@ import (
 
 // Restrictions reads what moderators have decided about chat.
 type Restrictions interface {
-	// ChatLimit returns the limit on public chat, and those of the players who meet it.
+	// ChatLimit returns the requirement for posting to public chat, such as a number of finished hands, and the players who meet it.
 	ChatLimit(ctx context.Context, players ...game.PlayerID) (game.ChatLimit, []game.PlayerID, error)
 	// MutedUntil returns the zero time for a player who is not muted.
 	MutedUntil(ctx context.Context, player game.PlayerID, now time.Time) (time.Time, error)
@@ -69,7 +69,7 @@ func (s *Service) mutedUntil(ctx context.Context, player game.PlayerID) error {
 }
 
 // admission returns a function that refuses those of the players who may not post to public chat. While the database is down,
-// the last known limit applies, and no player can be shown to meet it.
+// the last known requirement (game.ChatLimit) applies, and no player can be shown to meet it.
 func (s *Service) admission(ctx context.Context, players ...game.PlayerID) func(game.PlayerID) error {
 	limit, checked := game.ChatLimit(s.limit.Load()), false
 	var admitted []game.PlayerID

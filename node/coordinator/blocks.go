@@ -17,7 +17,7 @@ import (
 // Blocks between players are stored in the database. The leader looks them up for each challenge, rematch and listed room, and
 // learns of a new block through cluster.block.
 
-// maxRecentBlocks is far more than can arrive during one lookup.
+// maxRecentBlocks limits the blocks that recentBlocks keeps. It is far more than can arrive during one database lookup.
 const maxRecentBlocks = 1024
 
 // recentBlocks closes the gap between a database lookup and the log entry that depends on it. A block that arrives in between is

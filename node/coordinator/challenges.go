@@ -26,7 +26,7 @@ const (
 type challengeCall struct {
 	call
 	act  *coordpb.ChallengeAct
-	mark int // recentBlocks.mark from before the database lookups
+	mark int // number of blocks that had arrived before the database lookups (recentBlocks.mark)
 }
 
 // challenge returns the handler of a challenge method. first is the first step of the call.
@@ -153,7 +153,7 @@ func (c *challengeCall) find(m *wirepb.ChallengeRequest) (*coordpb.Challenge, er
 	return c.state.FindChallenge(c.player(), m.Id, m.Link), nil
 }
 
-// accept reads challenge.accept. Only a player's first acceptance needs the checks.
+// accept reads challenge.accept. Only a player's first acceptance needs the game's validation and the database lookups.
 func (c *challengeCall) accept(m *wirepb.ChallengeRequest) error {
 	found, err := c.find(m)
 	if err != nil {
@@ -211,8 +211,8 @@ func (c *challengeCall) show(m *wirepb.ChallengeRequest) error {
 	return nil
 }
 
-// check asks the game about a challenge that is to be sent or accepted, and then goes on with lookUp. A queue's settings are the
-// operator's, and are not validated.
+// check has the game validate a challenge that is to be sent or accepted, and then calls lookUp. Settings that come from a queue
+// are the operator's, and are not validated.
 func (c *challengeCall) check(challenge *coordpb.Challenge, names []string) {
 	play := challenge.Play
 	next := func(err error) {
@@ -233,8 +233,8 @@ func (c *challengeCall) check(challenge *coordpb.Challenge, names []string) {
 	c.validate(play.Game, game.Setup{Rules: play.Rules, Seats: int(play.Seats), Data: play.Data}, fromRoom, next)
 }
 
-// lookUp finds the accounts, bans, blocks and friendships of a challenge's players, and goes on with rate. The accounts with the given
-// names get the first free seats of the draft.
+// lookUp finds the accounts, bans, blocks and friendships of a challenge's players, and then calls c.rate. The accounts with the given
+// names get the challenge's first free seats.
 func (c *challengeCall) lookUp(challenge *coordpb.Challenge, names []string) {
 	var others []game.PlayerID
 	for _, seat := range challenge.Seats {
@@ -261,7 +261,7 @@ func (c *challengeCall) lookUp(challenge *coordpb.Challenge, names []string) {
 	})
 }
 
-// rate adds the ratings that are known, and proposes the command.
+// rate adds the players' ratings to the command, as far as they are known, and proposes it.
 func (c *challengeCall) rate(play *coordpb.RoomPlay) {
 	start := state.Start{Game: play.Game, Rules: play.Rules}
 	for _, party := range c.act.Parties {

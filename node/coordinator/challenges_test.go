@@ -77,7 +77,7 @@ func (f *fakeChallenges) SaveEvents(events []game.ChallengeEvent, done func(erro
 	done(nil)
 }
 
-// challengeBubble has the game "cards" for 2 to 4 players, which refuses the data 13.
+// challengeBubble runs a test on a cluster that offers "cards", a game for 2 to 4 players that rejects the setup data 13.
 func challengeBubble(t *testing.T, nodes int, run func(*testing.T, *cluster, *fakeChallenges)) {
 	db := &fakeChallenges{}
 	matchBubble(t, nodes, func(c *Config) {
@@ -229,7 +229,7 @@ func TestRematchSettings(t *testing.T) {
 				asked := r.challenge(t, "match.rematch", b, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 				r.challenge(t, "match.rematch", a, &wirepb.MatchRematchRequest{Key: 1, Id: 9}, wirepb.Code_OK)
 				table := cl.started(t, a, asked.Id)
-				if name == "aborted" { // the seats stay
+				if name == "aborted" { // the rematch of an aborted match keeps the seating
 					a, b = b, a
 				}
 				if table.GetSeats()[0].Player != b.Player || table.Seats[len(players)-1].Player != a.Player || table.Unrated == c.rated || asked.Rated != c.rated {

@@ -20,7 +20,7 @@ import (
 const (
 	maxName       = 32 // runes of a guest's name
 	maxEndPlayers = 16
-	maxEndStays   = 1024 // an open table also lists players that have left and are not released yet
+	maxEndStays   = 1024 // limit on the players in an open table's TableEnded, which includes those that have left and await release
 )
 
 // session returns where the caller is connected.

@@ -144,7 +144,7 @@ func TestOldReignsAnswersAreIgnored(t *testing.T) {
 		cl.shards.mu.Unlock()
 		pass(time.Minute)
 		checkSeats(t, cl, leader, 120)
-		if open := 3 * 2; cl.shards.maxOpen > open { // three shards, two each
+		if open := 3 * 2; cl.shards.maxOpen > open { // three shards with at most two open calls each
 			t.Errorf("%d creations open at a time, want at most %d", cl.shards.maxOpen, open)
 		}
 	})

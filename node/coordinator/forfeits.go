@@ -21,7 +21,7 @@ const (
 type forfeits struct {
 	*leadership
 	sender   duty.Sender[struct{}]
-	revision uint64 // Agenda.Forfeits when the state was last read
+	revision uint64 // the revision Agenda.Forfeits at the last reading of the state
 	current  bool   // false = read the state even at the same revision
 	readAt   time.Time
 	listed   map[state.Forfeit]bool // the seats that the state listed when it was last read
@@ -53,7 +53,7 @@ func (f *forfeits) send() {
 			if err != nil {
 				f.c.cfg.Logger.Debug("cannot resign a seat yet, will retry", "table", seat.Table, "error", err)
 				f.unsent = append(f.unsent, seat)
-				f.current = false // the seat may have been released or its shard abandoned
+				f.current = false // read the state again: the seat may have been released or its shard abandoned
 			}
 			return err != nil
 		})

@@ -67,7 +67,7 @@ func (c *Coordinator) begin(ctx context.Context, r *leader.Reign) leader.Work {
 	return l
 }
 
-// newSender returns a Sender with a constant pause: the callee is a peer whose next leader should get the call soon.
+// newSender returns a Sender that retries after a constant pause, without backoff, so that a group's next leader gets the call soon.
 func newSender[K comparable](l *leadership, timeout, pause time.Duration) duty.Sender[K] {
 	return duty.Sender[K]{
 		Post: l.Post, Timeout: timeout,
@@ -142,7 +142,7 @@ func (l *leadership) Next() *leader.Entry {
 			l.c.respond(outcome{requests: requests, code: o.Code})
 			return
 		}
-		done := o.Result.(*state.Effects) // see Apply
+		done := o.Result.(*state.Effects) // Apply returns this type
 		if len(requests) > 0 {
 			l.c.respond(outcome{requests: requests, results: done.Results[first:]})
 		}
@@ -152,7 +152,7 @@ func (l *leadership) Next() *leader.Entry {
 	}}
 }
 
-// pace makes the following entry wait for the node's commit tick, if this one leaves no backlog and the Pacer allows no more.
+// pace delays the next log entry until the node's commit tick, unless work is waiting or the Pacer allows an earlier entry.
 func (l *leadership) pace() {
 	backlog := !l.announced || len(l.creations.answers) > 0 || l.c.runtime.Status().Waiting > 0
 	if backlog || l.c.cfg.Pacer == nil {

@@ -65,8 +65,8 @@ func (c *Coordinator) Revoke(player game.PlayerID, ban token.Ban, done func(*lin
 	c.command(&coordpb.Command{Body: &coordpb.Command_Revoke{Revoke: m}}, c.saving(m, false, reply))
 }
 
-// saving completes a revocation's command, and delays its reply until the database has the revocation, so that any later backup
-// contains it. Unless required, the revocation succeeds without the database too, and is saved later.
+// saving sets m.Saved, and wraps reply so that it waits until the database has the revocation, so any later backup contains it.
+// If required is false, the revocation succeeds without the database too, and is saved later.
 func (c *Coordinator) saving(m *coordpb.Revoke, required bool, reply func(*linkpb.Response)) func(*linkpb.Response) {
 	store := c.cfg.Revocations
 	if store == nil {
@@ -89,7 +89,8 @@ func (c *Coordinator) saving(m *coordpb.Revoke, required bool, reply func(*linkp
 	}
 }
 
-// checkedTo returns token.Claims.Checked for the token that answers a request. No earlier revocation can cover a new family.
+// checkedTo returns token.Claims.Checked for the token that answers a request: no revocation with a lower number covers the login.
+// For a new login, that is the number of the next revocation.
 func (c *Coordinator) checkedTo(req *linkpb.Request, command *coordpb.Command) uint64 {
 	begins := command.GetGuest() != nil || req.GetMethod() == link.MethodEnter
 	if !begins || !c.allows(versions.Growth) {
@@ -114,7 +115,8 @@ const noFamilies = "revoking a login needs cluster level 3; run `admin level rai
 func (c call) revocations(m *linkpb.Revoked) *linkpb.Response {
 	out := c.Revocations(m.GetAfter())
 	if c.cfg.Renewed && c.allows(versions.Growth) {
-		// Revocations from before a restore have lower numbers. The nodes look up in the database which of them still hold.
+		// Revocations from before the restore have numbers below the restored cluster's initial log time. Tell the gateway to forget
+		// them: the nodes look up in the database which of them still hold.
 		out.Forgotten = max(out.Forgotten, c.cfg.Birth().Log)
 	}
 	return encoded(out)
@@ -127,7 +129,7 @@ func (c *Coordinator) Ended(player, family uint64) bool {
 	return c.state.Ended(player, family)
 }
 
-// RevocationReason is token.Revocations.Reason for this replica. It may be called from any goroutine.
+// RevocationReason returns why a login was revoked, or "" if this replica knows of no revocation. It may be called from any goroutine.
 func (c *Coordinator) RevocationReason(player, family uint64) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -5,8 +5,8 @@ import (
 	"teahouse/pkg/link/linkpb"
 )
 
-// OrderClocks logs the next orders for the clocks of correspondence matches. It calls done once, with BUSY if other orders have taken
-// their revision. The cluster's level must allow versions.MatchTime.
+// OrderClocks logs an operator's change to the clocks of all correspondence matches (pause, or added time). It calls done once, with
+// BUSY if another change has already used that revision. The cluster's level must allow versions.MatchTime.
 func (c *Coordinator) OrderClocks(orders *linkpb.MatchClocks, done func(*linkpb.Response)) {
 	c.command(&coordpb.Command{Body: &coordpb.Command_MatchClocks{MatchClocks: orders}}, done)
 }

@@ -186,7 +186,7 @@ func TestCorrespondenceSettings(t *testing.T) {
 	}
 }
 
-// A match cannot be untimed, so its error must not suggest that.
+// A correspondence match cannot be untimed, so the error for one without any time limit must not suggest that option.
 func TestMatchWithoutTurnLimit(t *testing.T) {
 	err := readOverrides(&coordpb.RoomPlay{}, &wirepb.RoomPlay{Correspondence: true, TurnMs: new(uint32(0))}, fromRoom, false)
 	if game.CodeOf(err, 0) != wirepb.Code_RULES_INVALID || !strings.HasSuffix(err.Error(), "needs a reserve") {

@@ -22,7 +22,7 @@ func (c *challengeCall) rematch(m *wirepb.MatchRematchRequest) error {
 		return game.Errorf(wirepb.Code_BAD_REQUEST, "key must not be 0")
 	}
 	id := game.TableID(m.Id)
-	_, open := c.MatchTable(id) // read before the database, which has the result before the coordinator drops the match
+	_, open := c.MatchTable(id) // read this first: a match that finishes meanwhile is in the database before the coordinator drops it
 	c.cfg.Challenges.Finished(c.player(), id, func(r game.MatchResult, err error) {
 		var draft *coordpb.Challenge
 		switch {

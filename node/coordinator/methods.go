@@ -198,7 +198,7 @@ func atLeader[M any, P message[M]](handle func(call, P) error) func(call) error 
 }
 
 // query makes a handler that answers from the leader's memory, without the log. A leader that has just been replaced may give an
-// outdated answer, so the caller must be able to ask again. It checks no epoch; see state.State.CheckSession.
+// outdated answer, so the caller must be able to ask again. To reject old sessions, answer must call state.State.CheckSession itself.
 func query[M any, P message[M]](answer func(call, P) *linkpb.Response) func(call) error {
 	return atLeader(func(c call, m P) error {
 		c.reply(answer(c, m))

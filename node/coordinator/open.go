@@ -29,7 +29,7 @@ const (
 	// releaseWithin is how long OpenTable waits for a player's previous table. A backend that reacts to a result can be
 	// faster than the release of the players.
 	releaseWithin = time.Second
-	// anyBackend owns the tables that were created with full rights.
+	// anyBackend is the owner of tables whose request names no backend, as with full admin rights.
 	anyBackend = "admin"
 )
 
@@ -39,7 +39,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if !c.leads() || !c.allows(versions.OpenGames) {
 		return nil, c.levelLow("creating a table", versions.OpenGames)
 	}
-	if m.Correspondence && c.Searching() { // the key may belong to a match that has not been found yet
+	if m.Correspondence && c.Searching() { // the idempotency key may belong to a match that the restore has not found yet
 		return nil, game.Errorf(wirepb.Code_UNAVAILABLE, stillSearching)
 	}
 	read := c.readOrder
@@ -54,7 +54,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 	if err != nil {
 		return nil, err
 	}
-	if m.Table != 0 { // only the game's validation needed the other fields
+	if m.Table != 0 { // a player joins an existing table: drop the fields that only the game's validation needed
 		play = &coordpb.RoomPlay{Game: play.Game, Open: true, Order: play.Order}
 	}
 	c.mu.Lock()
@@ -91,7 +91,7 @@ func (c *Coordinator) OpenTable(ctx context.Context, m *linkpb.OpenTable, player
 				return nil, game.Errorf(wirepb.Code_UNAVAILABLE, "no shard accepts a table of this game now; retry later")
 			}
 		case game.CodeOf(refusal, 0) != wirepb.Code_AT_TABLE || time.Since(began) > releaseWithin:
-			// A new leader may not have applied this key's table yet. The log's answer is current.
+			// Confirm the refusal through the log: a new leader may not have applied the entry that created this key's table yet.
 			if code := c.order(ctx, play, purses); code == game.CodeOf(refusal, 0) {
 				return nil, refusal
 			} else if code == wirepb.Code_OK {

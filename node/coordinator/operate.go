@@ -80,7 +80,7 @@ func (c call) place() error {
 		c.placeTogether(together, reply)
 		return nil
 	}
-	go func() { // ends within recallWithin
+	go func() { // the goroutine ends within recallWithin
 		ctx, cancel := context.WithTimeout(context.Background(), recallWithin)
 		defer cancel()
 		names, err := c.namesToRecall(ctx, together.Players)

@@ -86,7 +86,7 @@ func TestShardsReportIsLoggedFromItsLevelOn(t *testing.T) {
 	}
 }
 
-// A guest cannot return after a logout, so only that ends the player's matches.
+// A guest cannot log in again after a logout, so a guest's logout ends the player's correspondence matches. An account's does not.
 func TestOnlyAGuestsLogoutIsFinal(t *testing.T) {
 	for family, want := range map[*linkpb.Family]bool{nil: false, {Number: 1}: true, {Number: 1, EndsUnix: 9}: false} {
 		got, err := read("gw-1", &linkpb.Request{Method: "auth.logout", Player: 1, Epoch: 1, Family: family}, newest)

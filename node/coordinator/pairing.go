@@ -11,15 +11,15 @@ import (
 	"teahouse/node/leader"
 )
 
-// Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when one is worth an entry, and gives
-// it a random seed. It follows the requests of its entry, so that it includes the entry's joins.
+// Replicas pair tickets when they apply a Match or a MatchTickets command. The leader only decides when to log such a command, and gives
+// it a random seed. The command comes after the requests in its log entry, so that the joins among them are paired too.
 
 // livePairing is the leader's task of pairing live tickets.
 type livePairing struct {
 	*leadership
 	progress   state.Teller
 	changed    bool      // the state has changed since the last check
-	pairableAt time.Time // when waiting alone makes a pairing possible; zero = never
+	pairableAt time.Time // when tickets will have waited long enough to be paired without any other change; zero = never
 	notBefore  time.Time // the earliest time of the next check
 }
 
@@ -69,7 +69,7 @@ func (p *livePairing) pushProgress() {
 	}
 }
 
-// fewTickets is the number of waiting correspondence tickets up to which they are paired in the entry of each new one. A player
+// While fewer than fewTickets correspondence tickets wait, the matcher runs in the same log entry as each new join. A player
 // whose ticket was paired can then join again at once.
 const fewTickets = 256
 

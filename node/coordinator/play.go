@@ -133,7 +133,8 @@ func readOpen(m *wirepb.RoomPlay, from origin, declared *game.Policy) (bool, err
 	return *cmp.Or(m.OpenSeats, &declared.OpenSeats) && excludedBy == "", nil
 }
 
-// privateNeeds is policy.Needs for a private table, whose settings the coordinator's log must hold too.
+// privateNeeds returns the feature, and thus the cluster level, that a private table's settings require, with a description. It is
+// stricter than policy.Needs, because the coordinator's log must be able to hold the settings too.
 func privateNeeds(play *coordpb.RoomPlay, traits game.Traits) (f versions.Feature, what string) {
 	switch {
 	case policy.NeedsRounds(traits.Policy):
@@ -162,7 +163,7 @@ func readOverrides(play *coordpb.RoomPlay, m *wirepb.RoomPlay, from origin, unti
 	if from.autoPlay != nil {
 		o.AutoPlay, o.NoAutoPlay = *from.autoPlay, !*from.autoPlay
 	}
-	if from.aborts != nil && *from.aborts { // false is a backend's default at every level
+	if from.aborts != nil && *from.aborts { // false need not be stored: it is a backend's default at every cluster level
 		o.Aborts = from.aborts
 	}
 	o.CloseAfter = *duration(&from.closeAfterMs)
@@ -197,8 +198,8 @@ func readData(data []byte) ([]byte, error) {
 	return utf8json.Unescape(compact.Bytes()), nil
 }
 
-// validate asks the game whether a private table may start with s, and calls done once, from any goroutine. A game that validates
-// nothing accepts a backend's data, but not a host's.
+// validate asks the game whether a private table may start with s, and calls done once, from any goroutine. If the game has no
+// validation, setup data is accepted from a backend, but not from a room's host.
 func (c *Coordinator) validate(name string, s game.Setup, from origin, done func(error)) {
 	c.cfg.Validate(name, s, func(err error) {
 		switch code := game.CodeOf(err, wirepb.Code_RULES_INVALID); {

@@ -19,7 +19,7 @@ import (
 // purses looks up the players' points and their ratings in the game that they start, and then calls next with those that are known.
 // busy means that overload has left some unknown, and that the stake or the choice of opponents depends on them.
 func (c *Coordinator) purses(st state.Start, next func(known []*coordpb.Purse, busy bool)) {
-	// Below LevelPolicy a queue without a window would match only equal ratings.
+	// Below versions.Policies, look up only if points are required: with ratings, a queue without a rating window would match only equals.
 	wanted := st.Least > 0 || c.allows(versions.Policies)
 	if !wanted || len(st.Players) == 0 || c.cfg.LookupIn == nil || !c.leads() {
 		next(nil, false)
@@ -72,7 +72,7 @@ func (c *Coordinator) putWithPoints(r request) {
 				join.Rating = &known[0].Rating
 			}
 		}
-		if busy { // refuse even at the lowest stake: it skips the points check only while the database is down
+		if busy { // refuse even at the lowest stake, which is exempt from the points check only while the database is down
 			r.refuse(wirepb.Code_BUSY)
 			return
 		}
@@ -87,8 +87,9 @@ func (c *Coordinator) start(command *coordpb.Command) state.Start {
 	return c.state.Start(command)
 }
 
-// lacksPointsLocked reports whether a join or a start must be sent again for a new lookup. One that arrived before its room or queue
-// existed has had none, and at the lowest stake the state would mistake that for a database outage. The caller holds c.mu.
+// lacksPointsLocked reports whether the client must resend a join or a start, so that its players' points are looked up. A request that
+// arrived before its room or queue existed has had no lookup, and at the lowest stake the state would mistake that for a database
+// outage. The caller holds c.mu.
 func (c *Coordinator) lacksPointsLocked(r request) bool {
 	return !r.checked && c.state.Start(r.command).Least > 0 || c.state.LacksPoints(r.command)
 }
@@ -96,9 +97,9 @@ func (c *Coordinator) lacksPointsLocked(r request) bool {
 // fullBatchBytes is the size at which an entry takes no further request, which keeps it well below raftgroup.MaxEntry.
 const fullBatchBytes = 1 << 20
 
-// selectLocked splits the waiting requests into those for the next entry, those that lack points, and those that keep waiting. All
-// earlier entries are applied by now, so only this entry could change which points a command needs: such a command waits for the next.
-// The caller holds c.mu.
+// selectLocked splits the waiting requests into those for the next entry, those that lack their players' points, and those that keep
+// waiting. Earlier entries are applied by now, but a change of queues or rooms in this entry could alter the points that a later
+// command needs, so such a command waits for the following entry. The caller holds c.mu.
 func (c *Coordinator) selectLocked(own []*coordpb.Command, waiting []request) (selected, lacking, left []request) {
 	var queuesChange, roomsChange bool
 	note := func(command *coordpb.Command) {

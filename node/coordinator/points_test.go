@@ -54,7 +54,7 @@ func TestFailedLookupIsNotFinal(t *testing.T) {
 			failure = nil
 			do(method, m, wirepb.Code_OK)
 			failure = game.Errorf(wirepb.Code_UNAVAILABLE, "")
-			do(method, m, wirepb.Code_OK) // a decided command needs no database
+			do(method, m, wirepb.Code_OK) // a retry gets the stored answer, and needs no database
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestStakeRisesAfterTheCheck(t *testing.T) {
 	}
 }
 
-// A start that is sent before its room exists does not skip the check, even at the lowest stake.
+// A room.start that is sent before its room exists does not skip the points check, even at the lowest stake.
 func TestPipelinedStartIsChecked(t *testing.T) {
 	s := newStepped(t, func(cfg *Config) {
 		cfg.Queues = state.DefaultQueues()

@@ -18,8 +18,8 @@ func (c *Coordinator) tellRecalled(done *state.Effects) {
 	}
 }
 
-// namesToRecall returns the names with which a live table can seat players (0 = a bot) even if they are forgotten, or nil if the
-// cluster cannot do that. It calls Config.Identify only for the players that are forgotten now, and may then block.
+// namesToRecall returns the names of players (0 = a bot), so that a command can seat them even if the coordinator has forgotten them.
+// It returns nil if the cluster does not support that. It calls Config.Identify only for players that are forgotten, and may then block.
 func (c *Coordinator) namesToRecall(ctx context.Context, players []uint64) ([]string, error) {
 	if c.cfg.Identify == nil || !c.allows(versions.Growth) {
 		return nil, nil

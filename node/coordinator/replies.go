@@ -105,7 +105,7 @@ func (c *Coordinator) roomReply(to request, r state.Result) *linkpb.Response {
 	c.mu.Unlock()
 	c.remind(game.PlayerID(act.GetPlayer()), r.Ticket)
 	if r.Code == wirepb.Code_SUPERSEDED || r.Code == wirepb.Code_SESSION_FORGOTTEN || r.Code == wirepb.Code_LOGGED_OUT {
-		return c.result(r.Code, nil) // a session that has ended must not see the room of the player's next one
+		return c.result(r.Code, nil) // an ended session must not see the room of the player's newer session
 	}
 	out := c.result(r.Code, &wirepb.RoomReply{Room: room})
 	out.Detail = roomDetail(act, r.Code, room)

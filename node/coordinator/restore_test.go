@@ -86,7 +86,7 @@ func listMatches(c *Coordinator, player uint64) (game.Code, []*wirepb.Match) {
 	return r.Code, list.Matches
 }
 
-// restoredTables counts the tables that the shards have made for each match.
+// restoredTables counts the tables that the shards have created for each restored match.
 func (cl *cluster) restoredTables() map[uint64]int {
 	cl.shards.mu.Lock()
 	defer cl.shards.mu.Unlock()
@@ -138,7 +138,7 @@ func TestRestoreAcrossLeaders(t *testing.T) {
 			t.Errorf("after %d leader changes: the deleted player resigns at %v, want %v; status %v", changes, table, want, restorers[changes%2].Status())
 		}
 
-		db.down.Store(true) // no later leader searches again
+		db.down.Store(true) // a later leader must not need to search the database again
 		cl.log.lead(cl.nodes[(changes+1)%2])
 		pass(time.Second)
 		if code, _ := listMatches(cl.nodes[(changes+1)%2].c, 2); code != wirepb.Code_OK {

@@ -19,7 +19,7 @@ type recentResults struct {
 
 type recentResult struct {
 	result *wirepb.RoundResult // shared by the table's players
-	family uint64              // token family of the login that played: no other device can know whether the player has seen the end
+	family uint64              // token family of the login that played; only that device can know whether the player saw the round end
 }
 
 func (r *recentResults) put(id game.PlayerID, one recentResult) {

@@ -22,7 +22,7 @@ const (
 
 // screen is the replay or clip that a room watches together. Like room chat, it is not logged and is lost at a leader change.
 type screen struct {
-	room  any // Circle.Room, to detect a reused room code
+	room  any // the room's identity (Circle.Room), to detect a reused room code
 	shown *wirepb.Screen
 	at    time.Time
 	often *rate.Limiter

@@ -27,7 +27,7 @@ func openDetail(code game.Code) string {
 	return "players come and go at this table, which every player's client must support; it may need an update"
 }
 
-// remind resends the notice of the open table to which a ticket has led a player; see state.State.Reminder. Ticket 0 is ignored.
+// remind resends the notice that a ticket has seated a player at an open table, in case a leader failure lost it. Ticket 0 is ignored.
 func (c *Coordinator) remind(player game.PlayerID, ticket uint64) {
 	if ticket == 0 {
 		return
@@ -87,8 +87,9 @@ func checkChairData(play *coordpb.RoomPlay, player uint64, data []byte) error {
 	return nil
 }
 
-// validateOrder has the game validate a backend's order. The players of an open table's hand are not known yet, so the order's
-// players are repeated up to the game's smallest table. A table without players and data is validated with its first arrival.
+// validateOrder has the game validate a backend's order for a table. At an open table the players of the first hand are not known yet,
+// so copies of the order's players fill the minimum number of seats. A table without players and data is validated when its first
+// player arrives.
 func (c *Coordinator) validateOrder(play *coordpb.RoomPlay, s game.Setup, done func(error)) {
 	nothingToCheck := len(s.Players) == 0 && s.Data == nil
 	if ended := play.Game == ""; ended || nothingToCheck {
@@ -107,8 +108,8 @@ func (c *Coordinator) validateOrder(play *coordpb.RoomPlay, s game.Setup, done f
 	c.validate(play.Game, s, fromBackend, done)
 }
 
-// refuseArrival ends the OpenTable calls that wait for an arrival which the shard has found no chair for. The state knows of any
-// other refusal.
+// refuseArrival fails the OpenTable calls that wait to seat a player at an open table, if the shard has no free seat now. Those calls
+// learn of permanent refusals from the replicated state.
 func (c *Coordinator) refuseArrival(a answer) {
 	if !a.refused || a.permanent || a.item.Key == "" {
 		return

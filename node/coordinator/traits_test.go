@@ -38,7 +38,7 @@ func TestTraits(t *testing.T) {
 	pin := func(method string, request protoreflect.MessageDescriptor) {
 		fmt.Fprintln(&got, method)
 		for _, situation := range []string{"filled", "empty", "damaged", "no player", "lapsed", "follower", "level 1", "level 6"} {
-			if situation != "lapsed" || strings.HasPrefix(method, "auth.") || method == link.MethodEnter { // only a login can have lapsed
+			if situation != "lapsed" || strings.HasPrefix(method, "auth.") || method == link.MethodEnter { // an expired (lapsed) token family matters only to login methods
 				fmt.Fprintf(&got, "  %s: %s\n", situation, handleIn(t, situation, method, request))
 			}
 		}

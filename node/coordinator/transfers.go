@@ -39,7 +39,8 @@ type transfers struct {
 	readAgain time.Time                  // when to read the state again; zero = only after a change
 }
 
-// transferPart is a shard's part in a transfer. The coordinator's part is the decision.
+// transferPart identifies one group's step in a transfer, for retries: the coordinator decides which matches move, and each shard
+// carries that out.
 type transferPart struct {
 	number uint64
 	group  game.GroupID
@@ -151,7 +152,7 @@ func (ts *transfers) nextTransfer() (begin *coordpb.TransferStep_Begin, number u
 	return begin, ts.c.state.LastTransfer() + 1
 }
 
-// offer begins a batch, if one is needed and its source has sleeping matches. Asking the source takes no log entry.
+// offer begins a batch, if one is needed and the source shard has idle (sleeping) matches. Asking the source takes no log entry.
 func (ts *transfers) offer() {
 	begin, number := ts.nextTransfer()
 	if begin == nil {
@@ -198,7 +199,7 @@ func (ts *transfers) copyPart(b *batch) {
 	})
 }
 
-// callBatch has a shard take a step of the batch. next is as in sendForBatch.
+// callBatch sends one step of the batch's transfer to a shard. next runs only if the call succeeds and the batch is still going on.
 func (ts *transfers) callBatch(b *batch, shard game.GroupID, m *linkpb.Transfer, next func(*linkpb.TransferReply)) {
 	m.Number = b.number
 	var reply *linkpb.TransferReply
@@ -277,7 +278,7 @@ func (ts *transfers) decide(number uint64, moves []*coordpb.MatchMove) {
 	})
 }
 
-// finish sends the decision to a shard, and logs its confirmation. tableOf names a match as that shard does.
+// finish tells a shard which matches have moved, and logs its confirmation. tableOf returns a match's table id on that shard.
 func (ts *transfers) finish(t *coordpb.Transfer, shard game.GroupID, tableOf func(*coordpb.MatchMove) uint64) {
 	part := transferPart{t.GetNumber(), shard}
 	if shard == 0 || !ts.sender.Ready(part, 1) {
@@ -319,8 +320,8 @@ func (ts *transfers) proposeStep(step *coordpb.TransferStep) func(context.Contex
 	}
 }
 
-// TransfersLeft estimates how many correspondence matches are still to move between shards. It leaves out those of a shard that
-// has had no sleeping match for a while. Leader only.
+// TransfersLeft estimates how many correspondence matches are still to move between shards. Only idle matches can move, so it leaves
+// out those of a shard that has had no idle match for a while. Leader only.
 func (c *Coordinator) TransfersLeft() int {
 	if c.cfg.Transfer == nil {
 		return 0
@@ -348,7 +349,8 @@ func (c *Coordinator) TransferStats() TransferStats {
 	return s
 }
 
-// Successor is state.State.Successor, as this replica has it.
+// Successor returns the current table of the correspondence match that is or was played at table, as this replica has it. It follows
+// transfers between shards, but not restores; 0 = there is none.
 func (c *Coordinator) Successor(table game.TableID) game.TableID {
 	c.mu.Lock()
 	defer c.mu.Unlock()

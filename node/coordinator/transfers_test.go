@@ -143,7 +143,7 @@ func (s *studio) retire(shard game.GroupID) {
 	s.c.Arrange(placement.Step{Retire: uint32(shard)}, s.c.View().Members.GetNumber(), func(*linkpb.Response) {})
 }
 
-// An operator's command must not wait forever for a match that never sleeps.
+// A match can be transferred only while it is idle. An operator's command must not wait forever for one that never is.
 func TestMatchThatCannotMoveStopsCounting(t *testing.T) {
 	studioBubble(t, func(_ *studio, c *Config) {
 		c.Transfer = func(_ context.Context, _ game.GroupID, _ *linkpb.Transfer, done func(*linkpb.TransferReply, error)) {

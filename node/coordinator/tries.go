@@ -46,8 +46,8 @@ func (c *Coordinator) mayTry(player uint64) bool {
 	return !slices.ContainsFunc(payers, func(w tried) bool { return !c.tries.take(w, now, true) })
 }
 
-// mayAsk is mayTry for a caller that is not logged in. A right code requires a remaining attempt but does not use it up, so an
-// invitation followed by room.enter costs one. All trusted addresses share one limit.
+// mayAsk is mayTry for a caller that is not logged in. A correct room code requires a remaining attempt but does not use it up, so
+// room.invitation followed by room.enter costs one attempt. All trusted addresses share one limit.
 func (c *Coordinator) mayAsk(from uint64, right bool) bool {
 	now := c.cfg.Now()
 	return !slices.ContainsFunc(addressPayers(from), func(w tried) bool { return !c.tries.take(w, now, !right) })
