@@ -23,7 +23,7 @@ const (
 	startedBinary = "; a cluster that this command starts runs it"
 )
 
-// queuesFlag is for commands that start a cluster.
+// queuesFlag adds --queues to a command that starts its own cluster.
 func queuesFlag(cmd *cobra.Command, file *string) {
 	cmd.Flags().StringVar(file, "queues", "", "queues.json `FILE` for a cluster that this command starts (default: the standard queues)")
 }

@@ -43,7 +43,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			}
 			run := report.Begin()
 			if !cmd.Flags().Changed("grace") {
-				cfg.Grace = 0 // the default, which the wind-down may extend
+				cfg.Grace = 0 // selects the default limit of the wind-down, which unlike an explicit one can be extended
 			}
 			view := live.New(fmt.Sprintf("%d players for %v", cfg.Players, cfg.Duration))
 			cfg.Progress, cfg.Logger = watched(view, p, progress(os.Stderr))

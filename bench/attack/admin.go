@@ -39,8 +39,8 @@ func Admin() []Attack {
 	}
 }
 
-// fewOrders limits concurrent admin requests. The port drops connections of the client that has the most without a response,
-// and these attacks need to see their responses.
+// fewOrders limits concurrent admin requests. A full admin port silently drops connections of the client that has the most,
+// but these attacks need to see their responses.
 const fewOrders = 5
 
 // ordering sends an admin request with one of the header sets on each connection, and counts the responses.

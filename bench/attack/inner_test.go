@@ -68,7 +68,7 @@ func startNode(t *testing.T) (addr string, a *peer.Authority) {
 	return ln.Addr().String(), a
 }
 
-// Attacks with a cluster certificate connect and report their successful calls. The port itself refuses the others.
+// Attacks with a cluster certificate connect and report their successful calls. The node's port refuses attacks without one.
 func TestAttacksOnANode(t *testing.T) {
 	t.Parallel()
 	addr, authority := startNode(t)

@@ -63,7 +63,8 @@ func OthersNumbers(ctx context.Context, target Target) (Seen, error) {
 	var attackers atomic.Uint64
 	var next [len(numbers)]atomic.Uint64 // attackers that use the same id share a position in methods
 	return target.lines(ctx, func(l *line) {
-		// Each attacker uses one id only. If it blocked the table id as a player id, later replies would echo it and look like a leak.
+		// Each attacker uses either the player id or the table id. Otherwise it could put the table id on its own blocklist,
+		// and later replies would echo that id and look like a leak.
 		his := attackers.Add(1) % uint64(len(numbers))
 		for in := l.login(); in; {
 			m, number := methods[next[his].Add(1)%uint64(len(methods))], numbers[his]

@@ -103,7 +103,7 @@ func (l *line) floods(h ws.Header) {
 	<-heard
 }
 
-// sockets is lines over WebSocket.
+// sockets is like Target.lines, but runs the attack on WebSocket connections.
 func (target Target) sockets(ctx context.Context, attack func(*line)) (Seen, error) {
 	return target.over(ctx, func(ctx context.Context, dial dialling) (net.Conn, error) {
 		gateway, err := endpoint.New("ws://"+target.Addr, endpoint.Config{TCP: dial})

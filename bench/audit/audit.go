@@ -48,7 +48,7 @@ type Result struct {
 	RoundsVoided   int             // each also counts as an unfinished hand
 	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
 	WithheldTables int             // not replayed, because their downloaded archives lack the setup data
-	Anonymous      int             // events whose bystanders were compared without their identities; see Hand.Downloaded
+	Anonymous      int             // events compared without the identities of unseated players, which a downloaded archive lacks
 }
 
 // maxNotes limits the notes of a Result. Further findings are still counted.
@@ -142,11 +142,11 @@ type checker struct {
 	game    game.Game // nil = its rules are not available
 	zeroSum bool
 	open    bool            // the game hides nothing, or the audit cannot tell what it hides
-	known   tablegame.Audit // tracks the tiles that each seat may know in the replayed hand, unless open
+	known   tablegame.Audit // tracks the tiles that each seat may know in the replayed hand; not checked if open is set
 
 	round
 	numbers map[moveKey]bool // moves in the archives
-	blind   bool             // an archive is missing or broken, so a move that is in no archive may not be lost
+	blind   bool             // an archive is missing or broken, so a move that is in no archive does not count as lost
 }
 
 type moveKey struct {
@@ -223,7 +223,7 @@ func (c *checker) finalTotals(finished []uint32) {
 	for _, hand := range finished {
 		scores := c.table.Hands[hand].Scores
 		if len(scores) == 0 {
-			return // reported by settlement
+			return // checker.settlement reports the missing scores
 		}
 		for seat := range min(len(sums), len(scores[0])) {
 			sums[seat] += scores[0][seat]
@@ -318,7 +318,7 @@ func (c *checker) lost(s *seatCheck, m Move) {
 func (c *checker) between(s *seatCheck, number uint64, payload []byte) {
 	var m wirepb.TableEvent
 	if proto.Unmarshal(payload, &m) != nil {
-		return // counted by listen
+		return // checker.listen has counted the malformed event
 	}
 	switch m.Body.(type) {
 	case nil:

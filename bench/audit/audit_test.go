@@ -428,8 +428,8 @@ func TestOnlyStreamsShowTiles(t *testing.T) {
 	allowed := map[protoreflect.FullName]bool{
 		"teahouse.v1.HintsReply.hint": true, // derived from what the seat has received
 		"teahouse.v1.Opened.rules":    true, // JSON of the rules
-		"teahouse.v1.ModeInfo.rules":  true, // the same
-		"teahouse.v1.RoomPlay.rules":  true, // the same
+		"teahouse.v1.ModeInfo.rules":  true, // JSON of the rules
+		"teahouse.v1.RoomPlay.rules":  true, // JSON of the rules
 		"teahouse.v1.RoomPlay.data":   true, // in requests only
 		"teahouse.v1.EchoReply.data":  true, // what the client has sent
 

@@ -36,7 +36,7 @@ func compactEvent(payload []byte) []byte {
 	})
 }
 
-// compactView does the same for a TableView.
+// compactView replaces the large game payloads in a TableView with their digests.
 func compactView(payload []byte) []byte {
 	return compact(payload, func(m *wirepb.TableView) {
 		m.Game, m.FinalView = digest(m.Game), digest(m.FinalView)
@@ -46,7 +46,7 @@ func compactView(payload []byte) []byte {
 	})
 }
 
-// compact returns a small or malformed message unchanged.
+// compact decodes a message, applies shorten, and encodes it again. It returns a small or malformed message unchanged.
 func compact[M proto.Message](payload []byte, shorten func(M)) []byte {
 	if len(payload) <= maxKept {
 		return payload

@@ -40,13 +40,13 @@ func HashMove(payload []byte) uint64 { return xxhash.Sum64(payload) }
 // Stream holds a table's pushes to one seat, in arrival order. The zero value is empty. It has
 // no pointer per event, so that millions of events add no garbage collection work.
 type Stream struct {
-	packed    [][]byte // older events; see Pack
+	packed    [][]byte // older events, in the compact encoding of Pack
 	data      []byte
 	events    []span
 	snapshots []snapshot
 	last      uint64 // number of the newest event
-	again     uint64 // number of the last event received; below last while a requested repeat is arriving
-	asked     uint64 // first event of a repeat that was requested and has not begun; 0 = none
+	again     uint64 // number of the event that arrived most recently; less than last while events are resent after an attach
+	asked     uint64 // first event that a pending attach has asked the gateway to resend; 0 = none
 	disorder  int    // messages that were unrequested duplicates or out of order
 }
 
@@ -67,7 +67,7 @@ type snapshot struct {
 func (s *Stream) Event(number uint64, payload []byte, at time.Time) {
 	payload = compactEvent(payload)
 	if number == s.asked && number != s.again+1 {
-		s.Attached() // the repeat has overtaken the reply
+		s.Attached() // the first resent event has arrived before the reply to the attach that requested it
 	}
 	if number == s.again+1 && number <= s.last {
 		s.again = number
@@ -90,7 +90,7 @@ func (s *Stream) Event(number uint64, payload []byte, at time.Time) {
 // continues, so the events in flight arrive once more.
 func (s *Stream) Again(number uint64) { s.asked = number + 1 }
 
-// Attached notes the successful reply to that attach: the repeat starts here, and no later one is excused.
+// Attached notes the successful reply to the attach that Again recorded. Resent events must start here; a later restart is a violation.
 func (s *Stream) Attached() {
 	if s.asked != 0 {
 		s.again, s.asked = s.asked-1, 0

@@ -155,7 +155,7 @@ func (r *replayed) read(archive []byte) error {
 	for _, e := range a.GetEntries() {
 		for _, p := range r.seats {
 			if int(e.GetSeat()) == p.seat {
-				p.reach.last = max(p.reach.last, e.GetPrompt()) // the stream reaches at least this far
+				p.reach.last = max(p.reach.last, e.GetPrompt()) // the hand's events for this seat extend at least to this prompt
 			}
 			r.answer(p, e)
 			if int(e.GetSeat()) == p.seat && e.GetKind() == wirepb.ArchiveEntry_TIMER && e.GetPrompt() != 0 {
@@ -170,7 +170,7 @@ func (r *replayed) read(archive []byte) error {
 func (r *replayed) answer(p *place, e *wirepb.ArchiveEntry) {
 	switch {
 	case int(e.GetSeat()) != p.seat:
-	case p.AutoPlay && (e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0): // the request for auto-play
+	case p.AutoPlay && (e.GetKind() != wirepb.ArchiveEntry_MOVE || e.GetPrompt() == 0): // the client chose auto-play: check only its own answers
 	case e.GetKind() == wirepb.ArchiveEntry_MOVE:
 		r.move(p, e)
 	case e.GetKind() == wirepb.ArchiveEntry_BOT && !p.left:
@@ -195,7 +195,7 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 	if limit <= time.Millisecond { // a chess clock: only the time bank runs
 		limit += time.Duration(m.GetPrompt().GetReserveMs()) * time.Millisecond
 	}
-	if limit == 0 { // no limit: the table has waited for an hour
+	if limit == 0 { // a prompt without a limit times out after an hour
 		limit = time.Hour
 	}
 	end := asked.Add(limit)
@@ -249,7 +249,7 @@ func (r *replayed) event(s *place, told table.StreamEvent, m *wirepb.TableEvent)
 	got, ok := s.Stream.at(told.Number)
 	if !ok {
 		if m.GetHandEnded() != nil {
-			r.c.round.event(m) // the scores, in case no seat received them
+			r.c.round.event(m) // record the scores from the replay, in case no seat received them
 		}
 		// A client that stopped listening during the hand received no more of it.
 		if cut := !s.Cut.IsZero() && told.Number > s.Stream.last; !cut && !s.Stream.skipped(told.Number) {
@@ -276,8 +276,8 @@ func (r *replayed) event(s *place, told table.StreamEvent, m *wirepb.TableEvent)
 	r.c.tiles(s.seatCheck, s.seat, told.Number, m)
 }
 
-// secretTurn checks that the Turn after a move names no seat whose prompt is secret. Other entries may play several steps, and
-// the Turn of a new phase may repeat earlier seats.
+// secretTurn checks that the Turn event after a move names no seat whose prompt is secret. It skips other archive entries, which may
+// advance the game by several steps, and the Turn of a new phase, which may repeat earlier seats.
 func (r *replayed) secretTurn(p *place, e *wirepb.ArchiveEntry, number uint64, m *wirepb.TableEvent, t *table.Table) {
 	moved := e.GetKind() == wirepb.ArchiveEntry_MOVE || e.GetKind() == wirepb.ArchiveEntry_BOT
 	if !moved || !t.Declared() || m.GetTurn().GetPhaseMs() != 0 {
@@ -305,7 +305,7 @@ func (r *replayed) ending(t *table.Table) {
 	}
 }
 
-// keep passes an event to the seat's follower.
+// keep passes an event to the seat's game.Follower, which builds the view from events as a client does.
 func (r *replayed) keep(p *place, number uint64, m *wirepb.TableEvent) {
 	if p.keeps == nil {
 		return
@@ -366,7 +366,7 @@ func (c *checker) tiles(s *seatCheck, seat int, number uint64, e *wirepb.TableEv
 // hidden counts the tiles in a game payload that the seat cannot know. m receives the decoded payload.
 func (c *checker) hidden(seat int, payload []byte, m proto.Message) int {
 	if c.open || proto.Unmarshal(payload, m) != nil {
-		return 0 // nothing is hidden, or the payload differs from the replay's anyway
+		return 0 // there are no hidden tiles to look for, or the payload is malformed, which the comparison with the replay reports
 	}
 	return c.known.Hidden(seat, m)
 }

@@ -18,7 +18,7 @@ type round struct {
 	totals   []int64 // each seat's total at the end of the round
 	ends     []end
 
-	openEnded bool // promised is only a limit
+	openEnded bool // the round may end before the announced number of hands
 }
 
 // end is the end of the round as one seat learned it.

@@ -15,8 +15,8 @@ import (
 // CheckStays audits stays at an open table, which may still run. Each of t.Seats is one stay of a player, from arrival to departure.
 // fetch returns the records of the hands that they have seen, and replaces t.Hands.
 //
-// A hand in which a stay had a seat is checked as at any table. Of the other hands it may have received only what is public. A hand
-// counts as finished for the stay of its first player, so the stays of one table can be checked in several calls.
+// A hand in which the player had a seat is checked as at any table. Of the other hands, the player must have received only public data.
+// Only the stay of a hand's first player counts it as finished, so checking a table's stays in several calls counts no hand twice.
 func CheckStays(t Table, fetch func(hands []uint32) (map[uint32]Hand, error)) (Result, error) {
 	return newChecker(t).run(func(c *checker) error { return c.checkStays(fetch) })
 }
@@ -114,11 +114,11 @@ func (f *follower) snapshot(snap snapshot) {
 	}
 }
 
-// event reports false if the end of a hand has a total that does not follow from the stay's previous one.
+// event applies one event. It returns false if a hand ends with a total score that does not follow from the player's previous total.
 func (f *follower) event(number uint64, payload []byte) (continues bool) {
 	m := new(wirepb.TableEvent)
 	if proto.Unmarshal(payload, m) != nil {
-		return true // counted by listen
+		return true // checker.listen has counted the malformed event
 	}
 	switch b := m.Body.(type) {
 	case *wirepb.TableEvent_Seating:
@@ -164,7 +164,7 @@ func (c *checker) checkOpenHand(hand uint32, stays []*stay) {
 	}
 	c.checkWatchers(hand, stays)
 	c.replay(hand)
-	// The replay excuses a missing record if all seats have left, as stays always have. At an open table it must be there.
+	// checker.replay excuses a missing archive if all audited players have left, which is always so here. A settled hand must have one.
 	if len(stored.Scores) > 0 && stored.Archive == nil && c.allCut() {
 		c.HandsUnsettled++
 		c.note("table %v hand %d has no archive", c.table.ID, hand)
@@ -201,7 +201,7 @@ func (c *checker) checkWatchers(hand uint32, stays []*stay) {
 	}
 }
 
-// checkOwnMessages checks that the replays have covered all that a stay has sent and received at a seat.
+// checkOwnMessages checks that the replays have covered all that the player sent and received while seated during one stay.
 func (c *checker) checkOwnMessages(s *stay) {
 	if c.blind {
 		return

@@ -35,11 +35,11 @@ import (
 
 // Config describes the load and the faults. Executable, Dir and Plan must be set.
 type Config struct {
-	Executable string // see cluster.Config
+	Executable string // binary that runs the cluster's processes; see cluster.Config
 	Dir        string // an empty directory
 	Plan       Plan
 	Play       swarm.Play
-	Queues     string // see cluster.Config
+	Queues     string // the cluster's queues.json; see cluster.Config
 
 	Front           string        // how the gateways share one address, such as FrontProxy; "" = players get every gateway's address
 	Nodes, Gateways int           // default 3 and 2
@@ -49,7 +49,7 @@ type Config struct {
 	Objects         bool          // also run an S3 client that writes and reads objects at the first gateway
 
 	Report func(Second) // called every second and at each step; may be nil
-	// Progress is as in swarm.Config.
+	// Progress receives the swarm's progress about once a second; may be nil.
 	Progress func(swarm.Progress)
 	Logger   *slog.Logger // default: none
 }
@@ -72,7 +72,8 @@ type Result struct {
 	// TicketsSkipped says that the cluster had no queue for the audit of tickets.
 	TicketsSkipped bool          `json:"tickets_skipped,omitempty"`
 	Objects        objects.Audit `json:"objects,omitzero"`
-	// Tickets audits the extra clients that joined and cancelled queues (see package history). Stuck is as in queue.Summary.
+	// Tickets audits the extra clients that joined and cancelled queues (see package history). Stuck counts their tickets that were
+	// still waiting at the end despite enough players for a table.
 	Tickets history.Result `json:"tickets"`
 	Stuck   int            `json:"tickets_stuck"`
 	// Unexplained counts the prompts since the plan began that a player could not answer although no fault was in force.
@@ -86,7 +87,7 @@ type Section struct {
 	After    string  `json:"after"`
 	Seconds  float64 `json:"seconds"`
 	Moves    int     `json:"moves"`
-	OutageMS float64 `json:"longest_outage_ms"` // see package outage
+	OutageMS float64 `json:"longest_outage_ms"` // longest time for which a player could not act or receive events
 	GapMS    float64 `json:"longest_gap_ms"`    // longest wait for a move's reply
 	Terms    int     `json:"terms"`             // new Raft terms, summed over all groups
 	Behind   int     `json:"behind"`            // entries that the slowest replica lacked at the end
@@ -202,7 +203,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	}
 	go func() {
 		defer close(broken)
-		defer s.Stop() // use the plan's clock: with the swarm's, a slow start would cut off the last steps
+		defer s.Stop() // the plan's end stops the swarm: with a fixed duration, a slow start would cut off the last steps
 		switch r.Sections, err = p.run(steps); {
 		case parent.Err() != nil:
 			err = nil // ignore the error of an interrupted step

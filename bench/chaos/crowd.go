@@ -14,7 +14,7 @@ type crowd struct {
 
 	usual float64   // the main swarm's moves per second before the overload
 	left  time.Time // when the crowd left; zero = not yet
-	since []count   // samples of the main swarm's move count since then
+	since []count   // samples of the main swarm's move count since the crowd left
 }
 
 type count struct {

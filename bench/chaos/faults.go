@@ -9,8 +9,8 @@ import (
 
 // faults records the periods in which a fault was active.
 type faults struct {
-	begun   time.Time // start of the plan; before it, the cluster is starting up at the machine's own speed
-	now     []string  // active faults: "the lines", "the load", or process names
+	begun   time.Time // start of the plan; earlier outages are excused, because startup may be slow
+	now     []string  // active faults: "the lines" (network), "the load" (overload), or process names
 	periods []report.Period
 	stalls  []report.Period // disk stalls, which end without a step
 }

@@ -43,7 +43,7 @@ type Step struct {
 	Text   string   // the plan's line, without its time and comment
 	Action string   // line, between, mend, a signal, wipe, disk, start, add, moving, overload, relief, address
 	From   []string // process names, Clients, or "" for all hosts
-	To     []string // the other end, for line and between
+	To     []string // hosts at the other end of the network link, for the actions "line" and "between"
 	Line   netlab.Line
 	Disk   failover.Fault
 }

@@ -27,8 +27,8 @@ type play struct {
 
 	sections []Section
 	begun    time.Time // start of the current section
-	moves    int       // move count at that time
-	terms    int       // term count at that time
+	moves    int       // move count at the start of the current section
+	terms    int       // Raft term count at the start of the current section
 
 	faults faults
 	crowd  crowd

@@ -42,7 +42,7 @@ func parse(typed string) (*notation.Hand, error) {
 			depth++
 		case c == '}':
 			depth--
-		case depth == 0: // the options are JSON, in which case matters
+		case depth == 0: // outside the JSON options, which are case-sensitive
 			out, n = respell(narrow[at:])
 		}
 		text.WriteString(out)

@@ -119,13 +119,13 @@ func (f Fault) signal() syscall.Signal {
 type Try struct {
 	Victim      string       `json:"victim"`
 	Fault       string       `json:"fault"`
-	DetectionMS *float64     `json:"detection_ms"`             // until another node first detected it; null if none did, as for a gateway
-	LeaderMS    *float64     `json:"leader_ms"`                // until its first group (for Coordinator: group 0) had a new leader; null = it led none
-	AllMS       *float64     `json:"all_leaders_ms"`           // until all of its groups had one
+	DetectionMS *float64     `json:"detection_ms"`             // until another node lost its link to the victim; null if none did, as for a gateway
+	LeaderMS    *float64     `json:"leader_ms"`                // until one of the victim's groups (Coordinator: group 0) had a new leader; null = none did
+	AllMS       *float64     `json:"all_leaders_ms"`           // until all groups that the victim led had a new leader
 	GapMS       float64      `json:"gap_ms"`                   // longest wait for a move's reply in the whole try
-	FaultGapMS  float64      `json:"fault_gap_ms"`             // longest such wait from the fault until the victim was restored
-	HealGapMS   float64      `json:"heal_gap_ms"`              // longest such wait until the cluster had healed, before the last hands were played out
-	BackGapMS   float64      `json:"return_gap_ms"`            // longest such wait from the victim's return until the cluster had healed
+	FaultGapMS  float64      `json:"fault_gap_ms"`             // longest wait for a move's reply, from the fault until the victim was restored
+	HealGapMS   float64      `json:"heal_gap_ms"`              // longest wait for a move's reply until the cluster had healed, without the wind-down
+	BackGapMS   float64      `json:"return_gap_ms"`            // longest wait for a move's reply, from the victim's return until the cluster had healed
 	OutageMS    float64      `json:"longest_outage_ms"`        // longest outage of a player in the whole try; see package outage
 	FaultOutMS  float64      `json:"fault_longest_outage_ms"`  // longest outage from the fault until the victim was restored
 	HealOutMS   float64      `json:"heal_longest_outage_ms"`   // longest outage until the cluster had healed
@@ -205,8 +205,8 @@ type Config struct {
 	Heal   time.Duration // timeout of each wait for the cluster; default 60 s
 
 	Report   func(try Try, counts bool) // called after each try; may be nil
-	Progress func(swarm.Progress)       // as in swarm.Config
-	// Acknowledged is as in swarm.Config.
+	Progress func(swarm.Progress)       // receives the swarm's progress about once a second; may be nil
+	// Acknowledged is called for each acknowledged move, as in swarm.Config; may be nil.
 	Acknowledged func(game.TableID, game.PlayerID, audit.Move)
 	Logger       *slog.Logger // default: none
 }
@@ -287,7 +287,7 @@ func New(cfg Config) (*Failover, error) {
 // Stop ends the run after the current try.
 func (f *Failover) Stop() { f.once.Do(func() { close(f.stop) }) }
 
-// maxRepeats limits the tries that miss, per requested try.
+// maxRepeats limits, per requested try, the tries that are repeated because the fault missed its target (see Try.struck).
 const maxRepeats = 3
 
 // minNodes is the number of running nodes required for a node fault.

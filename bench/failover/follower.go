@@ -41,7 +41,7 @@ func (f *Failover) demote(ctx context.Context) error {
 		if err := f.client.Kill(ctx, name, syscall.SIGKILL); err != nil {
 			return err
 		}
-		if err := sleep(ctx, f.cfg.Calm); err != nil { // the others take over
+		if err := sleep(ctx, f.cfg.Calm); err != nil { // let the other nodes take over its leaderships
 			return fmt.Errorf("every node still leads a group, so there is no pure follower: %w", err)
 		}
 		if err := f.start(ctx, name); err != nil {

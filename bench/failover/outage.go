@@ -9,8 +9,8 @@ import (
 // Outage describes the effect of a database outage.
 type Outage struct {
 	Moves     int     `json:"moves"`     // acknowledged during the outage
-	Unsettled int     `json:"unsettled"` // finished hands awaiting settlement at its end
-	Delayed   int     `json:"delayed"`   // shards that had stopped dealing because of that backlog
+	Unsettled int     `json:"unsettled"` // finished hands awaiting settlement at the end of the outage
+	Delayed   int     `json:"delayed"`   // shards that had stopped dealing because of their unsettled hands
 	DrainMS   float64 `json:"drain_ms"`  // from the database's return until the backlog was gone
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Quantiles are over the tries that count, in milliseconds.
+// Quantiles summarizes one figure, in milliseconds, over the tries whose fault hit its target.
 type Quantiles struct {
 	Median float64 `json:"median"`
 	P90    float64 `json:"p90"`
@@ -13,13 +13,13 @@ type Quantiles struct {
 	Max    float64 `json:"max"`
 }
 
-// String lists them, or "-" when nothing was measured.
+// String lists the quantiles, or returns "-" if nothing was measured.
 func (q Quantiles) String() string {
 	if q == (Quantiles{}) {
 		return "-"
 	}
 	p90 := ""
-	if q.P90 >= q.Median { // the results of release 0.3.0 have none
+	if q.P90 >= q.Median { // result files of release 0.3.0 have no P90
 		p90 = fmt.Sprintf(" p90 %.0f ms,", q.P90)
 	}
 	return fmt.Sprintf("p50 %.0f ms,%s p99 %.0f ms, max %.0f ms", q.Median, p90, q.P99, q.Max)

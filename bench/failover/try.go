@@ -87,7 +87,7 @@ func (f *Failover) fault(ctx context.Context, s *swarm.Swarm) (try Try, err erro
 		if err := f.demote(ctx); err != nil {
 			return try, err
 		}
-		s.ForgetGap() // do not attribute the demotion's gap to the fault
+		s.ForgetGap() // demote may have restarted a node; do not attribute the resulting delays to the fault
 	}
 	v, err := f.choose(ctx)
 	if err != nil {
@@ -186,7 +186,7 @@ func (f *Failover) aim(ctx context.Context, busy func() int) error {
 			return err
 		}
 		if time.Until(deadline) < aimFor/2 && busy() > 0 {
-			return nil // settle for one
+			return nil // after half of the time, one move in flight is enough
 		}
 	}
 	return nil
@@ -194,8 +194,8 @@ func (f *Failover) aim(ctx context.Context, busy func() int) error {
 
 const aimFor = 2 * time.Second
 
-// inFlight counts the unanswered moves just after the fault. If moves are still answered, without the victim or by a gateway
-// that is shutting down, those that aim saw may be done already. It then waits up to Calm for the next ones.
+// inFlight counts the unanswered moves just after the fault. Some faults, such as the loss of a follower or a gateway's graceful
+// shutdown, do not block moves, so the count may be 0 by chance. For those, it waits up to Config.Calm for a move in flight.
 func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 	deadline := time.Now().Add(f.cfg.Calm)
 	for {

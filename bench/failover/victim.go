@@ -106,8 +106,8 @@ func (f *Failover) survivors(ctx context.Context, v victim) (map[string]host.Sta
 // milliseconds; nil if it led none.
 type succession struct{ first, last *float64 }
 
-// newLeaders waits until other nodes serve all groups of the victim. For the role
-// Coordinator, first is the time of the coordinator's group only.
+// newLeaders waits until other nodes serve all groups that the victim led. For the role
+// Coordinator, succession.first considers only the coordinator's group.
 func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (succession, error) {
 	ctx, cancel := context.WithTimeout(ctx, f.cfg.Heal)
 	defer cancel()
@@ -116,7 +116,7 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 		if err != nil {
 			return succession{}, err
 		}
-		if f.cfg.Fault.None { // the control polls once too, because polling affects the players
+		if f.cfg.Fault.None { // a try without a fault polls once too, so that the baseline includes the cost of polling
 			return succession{}, nil
 		}
 		served := make(map[uint32]bool)
@@ -128,7 +128,7 @@ func (f *Failover) newLeaders(ctx context.Context, v victim, began time.Time) (s
 				}
 				served[g.Group] = true
 				if g.ServingSince < began.UnixMicro() {
-					continue // leadership had moved before the fault, during aim
+					continue // leadership had moved before the fault, while Failover.aim waited for moves in flight
 				}
 				if f.cfg.Role != Coordinator || g.Group == 0 {
 					next.first = earlier(next.first, began, g.ServingSince)

@@ -50,10 +50,10 @@ type Audit struct {
 	BoundTwice       int `json:"players_bound_twice"`
 	Unticketed       int `json:"tables_without_ticket"` // a player at a table for which it held no ticket
 	WrongTables      int `json:"tables_wrong"`          // number of players differs from the seats
-	Unread           int `json:"players_unread"`        // the final binding was not read
+	Unread           int `json:"players_unread"`        // players whose final ticket or table was not read
 	Impossible       int `json:"players_impossible"`    // no order of its commands explains the player's answers
 	ImpossiblePairs  int `json:"tables_impossible"`     // no order explains the answers of all players who shared tables
-	Undecided        int `json:"searches_undecided"`    // the search took too long
+	Undecided        int `json:"searches_undecided"`    // linearizability searches that timed out
 }
 
 // Clean reports whether nothing was found.
@@ -148,7 +148,7 @@ func (c *checker) search(count *int, players []game.PlayerID) {
 			if o.Kind == Join && o.Doubt {
 				before := Op{Player: p, Kind: earlier, Queue: o.Queue, Call: o.Call, Return: o.Return}
 				if o.Code != wirepb.Code_OK {
-					before.Return = Open // without a success there may be no moment at which it has no effect
+					before.Return = Open // the first attempt may have had no effect, so let the search order it after everything else
 				}
 				events = append(events, event{before, []int{i}})
 			}

@@ -76,8 +76,8 @@ func (c *checker) fates(p game.PlayerID) {
 			loose = append(loose, t)
 		}
 	}
-	// A match that the player was not told of shows in its binding. If possible, pick a ticket that
-	// cannot have been cancelled.
+	// Each table that the player sat at without a match notice accounts for one ticket with an unknown outcome. Assign these
+	// tables first to the tickets that cannot have been cancelled.
 	slices.SortStableFunc(loose, func(a, b uint64) int {
 		switch {
 		case perhaps[a] == perhaps[b]:

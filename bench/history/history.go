@@ -27,16 +27,16 @@ type Kind uint8
 const (
 	Join   Kind = iota + 1 // requests a ticket
 	Cancel                 // cancels Op.Ticket
-	Read                   // reads the binding; a resume also returns it
+	Read                   // reads the player's current ticket or table (the binding); a resume also returns it
 	Told                   // the ticket Op.Got became Op.Table
 	Away                   // no call: the player had no connection from Op.Call to Op.Return
 	Ended                  // the cluster expired Op.Ticket because the player was offline
 
 	// Internal steps, which Check adds.
-	earlier // the effect of a join's attempt before a resume, if any
+	earlier // the first attempt of a join that was resent after a resume; it may have had no effect
 	match   // tickets become a table that its shard has not confirmed
 	refuse  // the shard takes no tables: the tickets are queued again
-	seat    // the shard has confirmed
+	seat    // the shard confirms the table, so its players are seated
 	release // the table is over
 	lapse   // a ticket expires because its player is offline
 )

@@ -119,7 +119,7 @@ func TestWhatCannotHappen(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		s    *story
-		want Audit // 1 = at least one
+		want Audit // expected violations; a count of 1 stands for one or more
 	}{
 		{"cancelled, then matched", new(story).joins(1, 1).joins(2, 2).cancels(1, 1, 0).told(1, 1, 9).told(2, 2, 9).reads(1, 0, 9).reads(2, 0, 9),
 			Audit{CancelledMatched: 1, Impossible: 1}},

@@ -14,10 +14,10 @@ const some = ^uint64(0)
 
 // place is one player's state in the model.
 type place struct {
-	ticket  uint64       // held, or turned into the table; 0 = none
+	ticket  uint64       // the player's ticket, still queued or already matched; 0 = none
 	queue   string       // the ticket's queue
 	table   game.TableID // 0 = none
-	pending bool         // table is not confirmed: only the ticket is visible
+	pending bool         // the shard has not confirmed the table, so the player still sees only the ticket
 	last    uint64       // newest ticket whose number is known; numbers only grow
 }
 
@@ -76,7 +76,8 @@ func (p place) step(o Op) (place, bool) {
 	return p, false
 }
 
-// maybe applies a join whose outcome is unknown. If the join had no effect, the search can order it where the player is not idle.
+// maybe applies a join whose outcome is unknown: an idle player gets a ticket. To model a join without effect, the linearizability
+// search can place it at a moment when the player is not idle.
 func (p place) maybe(o Op) place {
 	if p.idle() {
 		p.ticket, p.queue = some, o.Queue

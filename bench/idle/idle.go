@@ -26,7 +26,7 @@ import (
 
 // Config says what to measure.
 type Config struct {
-	Executable   string // see cluster.Config
+	Executable   string // binary that runs the cluster's processes; see cluster.Config
 	Clients      int
 	Duration     time.Duration // how long CPU time is measured; each client has one heartbeat every 10 s
 	Transports   []string      // any of tcp, tls, ws and wss

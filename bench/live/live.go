@@ -61,8 +61,8 @@ func New(title string) *View {
 
 // Words are the labels of the figures.
 type Words struct {
-	Rate string // at most nine letters
-	Done string // follows the count of completed items
+	Rate string // label of the rate chart, such as "moves/s"; at most nine characters
+	Done string // label after the count of completed items, such as "hands played"
 	Over string // shown while the run winds down
 }
 
@@ -157,7 +157,7 @@ func (v *View) Run(stop func(), play func() error) error {
 // model is the screen's bubbletea model.
 type model struct {
 	title         string
-	words         Words // zero = ofPlay
+	words         Words // labels of the figures; zero = a swarm's labels (ofPlay)
 	width, height int
 	stop          func()
 	stopping      bool

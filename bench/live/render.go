@@ -98,7 +98,7 @@ func (m *model) charts() (rows []string) {
 	p, last := m.now, m.now.Last
 	high := min(4, max(2, 2+(m.height-24)/8))
 	waitColour := ansi.Cyan
-	if p.OutageMS >= 1000 { // every run has a longest wait, and a short one is no fault
+	if p.OutageMS >= 1000 { // shorter waits are normal, so they are not highlighted
 		waitColour = ansi.Red
 	}
 	for _, c := range []struct {

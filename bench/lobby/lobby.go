@@ -26,9 +26,9 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// Config describes the measurement. All fields are required except GatewayFlags and Gateways.
+// Config describes the measurement. Executable, Clients and Duration are required. Run also requires Rate, which Watch ignores.
 type Config struct {
-	Executable   string // see cluster.Config
+	Executable   string // binary that runs the cluster's processes; see cluster.Config
 	Clients      int
 	Rate         float64 // chat messages per second
 	Duration     time.Duration

@@ -25,7 +25,7 @@ type dialer struct {
 func newDialer() *dialer { return &dialer{opening: make(chan struct{}, openingAtOnce)} }
 
 func (d *dialer) dial(ctx context.Context, addr string) (net.Conn, error) {
-	d.opening <- struct{}{} // The wait is at most one dial per client, and must not count against the dial's timeout.
+	d.opening <- struct{}{} // Wait for a slot, behind at most one dial per client. The dial's timeout starts only afterwards.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), dialWithin)
 	defer cancel()
 	opened := sync.OnceFunc(func() { <-d.opening })

@@ -33,8 +33,8 @@ const patience = 2 * time.Minute
 
 // Config says what is measured.
 type Config struct {
-	Executable      string        // see cluster.Config; required
-	Database, Redis string        // see cluster.Config
+	Executable      string        // binary that runs the cluster's processes (see cluster.Config); required
+	Database, Redis string        // the cluster's database and Redis server, in the formats of cluster.Config
 	Players         int           // size of the swarm
 	Pace            time.Duration // the swarm's mean think time
 	Duration        time.Duration // duration per login method; required
@@ -42,7 +42,7 @@ type Config struct {
 	Clients         int           // storm clients on both gateways together, in addition to the swarm; 0 = no storm
 	Transport       string        // used by the storm's clients: tcp, tls, ws or wss; default tcp
 	StormOnly       bool          // skips the other measurements
-	Profile         string        // see cluster.Config
+	Profile         string        // directory for a CPU profile of each cluster process; "" = none
 	Logger          *slog.Logger  // default none
 }
 
@@ -200,7 +200,7 @@ func beside(ctx context.Context, cfg Config, c *fresh.Cluster, l load) (row Row,
 	sum, err := s.Run(ctx)
 	over()
 	err = errors.Join(err, both.Wait())
-	if sum.Disconnects > 0 { // a player may have reconnected after the load had finished
+	if sum.Disconnects > 0 { // an outage may have outlasted the load, so take the figure of the whole run
 		row.OutageMS = sum.LongestOutageMS
 	}
 	row.Done, row.LatencyMS, row.MovesMS, row.Audit = took.n, took.all.Millis(), moves.all.Millis(), sum.Audit

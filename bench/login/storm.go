@@ -40,7 +40,7 @@ type Storm struct {
 	RefusedDials int     `json:"refused_dials"` // connection attempts beyond one per client
 	BrokenLinks  int     `json:"broken_links"`  // between the surviving gateway and the nodes
 	Elections    int     `json:"elections"`
-	// CPU time per resumed client, which includes the swarm's share.
+	// CPU time in µs per resumed client. It includes the cost of the swarm that plays meanwhile.
 	GatewayMicros float64 `json:"gateway_cpu_us"`
 	NodeMicros    float64 `json:"node_cpu_us"`
 	BenchMicros   float64 `json:"bench_cpu_us"`
@@ -146,7 +146,7 @@ func (s *storm) blow(ctx context.Context, took *times) error {
 	return nil
 }
 
-// kill kills the victim and waits for its clients.
+// kill kills the victim gateway and waits until its clients have resumed.
 func (s *storm) kill(ctx context.Context, control *cluster.Client, victim string, hit []*visitor, took *times) error {
 	all, ctx := errgroup.WithContext(ctx)
 	began := time.Now()

@@ -179,8 +179,8 @@ func (g *group) terms(held []*replica) {
 	}
 }
 
-// pairs compares each pair of replicas. Two logs that differ once may never agree again, and
-// whatever a snapshot contains is committed.
+// pairs compares the entries at index on each pair of replicas. It is a conflict if two logs agree again after a difference, differ
+// within one term, or differ at an index that both their snapshots cover, which must be committed.
 func (g *group) pairs(index uint64, held []*replica) {
 	apart, conflict := false, false
 	for i, a := range held {
@@ -215,8 +215,8 @@ func (g *group) pairs(index uint64, held []*replica) {
 	}
 }
 
-// moves looks for acknowledged moves in the entry that a majority holds. Replicas that have
-// compacted the index away had a committed entry there.
+// moves looks for acknowledged moves in the entries at index, and notes whether a majority holds them. Replicas that have
+// compacted the index away count towards the majority, because only committed entries are compacted.
 func (g *group) moves(index uint64, held []*replica) {
 	if g.id == raftgroup.Coordinator {
 		return

@@ -46,7 +46,7 @@ type Group struct {
 	Group    uint32 `json:"group"`    // 0 = the coordinator's
 	Replicas int    `json:"replicas"` // servers with a log or a snapshot of it
 	First    uint64 `json:"first"`    // first index that all replicas hold; 0 = none
-	Last     uint64 `json:"last"`     // last such index
+	Last     uint64 `json:"last"`     // last index that all replicas hold
 	Entries  int    `json:"entries"`  // held by at least one replica
 	Compared int    `json:"compared"` // held by at least two replicas
 

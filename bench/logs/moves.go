@@ -97,7 +97,7 @@ func newBook(moves []Move) *book {
 	return b
 }
 
-// entry searches an entry of a shard.
+// entry searches a shard's log entry for acknowledged moves. majority says whether a majority of the replicas holds the entry.
 func (b *book) entry(data []byte, majority bool) error {
 	var batch tablepb.Batch
 	if err := proto.Unmarshal(data, &batch); err != nil {

@@ -5,7 +5,7 @@
 //
 // Spread runs the matcher alone, in simulated time. Rush runs three coordinator replicas in one process, each with its own disk
 // and connections. There are no gateways or shards: tables are confirmed at once. Players join in a closed loop, and the leader
-// is stopped halfway. Rush checks that each ticket has become exactly one table.
+// is stopped halfway if Kill is set. Rush checks that each ticket has become exactly one table.
 //
 // Only the command bench imports it.
 package match

@@ -29,7 +29,7 @@ type RushSummary struct {
 	Tickets, Tables int
 	Took            time.Duration // from the first join to the last ticket's table
 	Pause           time.Duration // the longest time without a new table
-	Resent          int           // retries after an indefinite answer, such as NOT_LEADER
+	Resent          int           // calls that were retried, for example after NOT_LEADER
 	Wrong           []string      // descriptions of violated guarantees; at most 10
 }
 
@@ -130,7 +130,7 @@ func Rush(ctx context.Context, cfg RushConfig) (sum RushSummary, err error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.seated < cfg.Tickets { // the last pause has not ended
+	if r.seated < cfg.Tickets { // players still wait, so the time since the last table counts as a pause too
 		r.sum.Pause = max(r.sum.Pause, time.Since(r.last))
 		r.last = time.Now()
 	}

@@ -40,7 +40,7 @@ type Config struct {
 	Executable string // this program, which also runs as the nodes
 	Nodes      int
 	Size       int64 // size of the large object, in bytes
-	Rounds     int   // downloads of it from each server
+	Rounds     int   // downloads of the large object from each server
 	Small      int   // objects of SmallSize bytes
 	SmallSize  int
 	Workers    int  // concurrent clients for the small objects
@@ -59,7 +59,7 @@ type Result struct {
 	Size     int64        `json:"size"`
 	Small    int          `json:"small"`
 	Lost     folder.Usage `json:"lost"`     // data on the wiped disk
-	Repaired float64      `json:"repaired"` // seconds from that node's restart until it had as many objects again; 0 = not measured
+	Repaired float64      `json:"repaired"` // seconds from the wiped node's restart until it had as many objects as before; 0 = not measured
 }
 
 func median(of []float64) float64 {
@@ -201,7 +201,7 @@ func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds f
 	}
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
-	for now := (folder.Usage{}); err == nil; <-tick.C { // keeps fails once ctx is done
+	for now := (folder.Usage{}); err == nil; <-tick.C { // the loop ends with ctx, because keeps() then returns an error
 		if now, err = keeps(); err == nil && now.Objects >= lost.Objects {
 			return lost, time.Since(began).Seconds(), nil
 		}

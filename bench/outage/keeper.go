@@ -31,7 +31,7 @@ type Span struct {
 	Cause    Cause
 }
 
-// Length is how long it lasted.
+// Length returns the duration of the outage.
 func (s Span) Length() time.Duration { return s.To.Sub(s.From) }
 
 const (
@@ -55,12 +55,12 @@ type Keeper struct {
 	pings   []time.Time   // send times of unanswered heartbeats, oldest first
 	down    time.Time     // start of the current disconnection; zero = connected
 	cause   Cause         // cause of the outage that began at down
-	back    time.Time     // the previous value of down, until the first definite reply after the login
+	back    time.Time     // start of the disconnection that the last login ended; cleared by the next definite reply
 	doubt   map[kind]call // calls that may be retried, with their first send time
 	said    time.Time     // time of the last reply or login on the current connection
 	longest Span          // the longest outage since Lap
-	ever    Span          // the longest since Forget
-	recent  Span          // the longest that has ended since the last call of Recent
+	ever    Span          // the longest outage since Forget
+	recent  Span          // the longest outage that has ended since the last call of Recent
 	spans   []Span
 }
 
@@ -104,7 +104,7 @@ func (k *Keeper) call(c *wirepb.Call, now time.Time) {
 		k.calls = append(k.calls, sent)
 		return
 	}
-	if !k.down.IsZero() { // it was written to the lost connection, and will not be answered
+	if !k.down.IsZero() { // the call was written to the lost connection, and will not be answered
 		k.inDoubt(sent)
 		return
 	}
@@ -254,7 +254,7 @@ func (k *Keeper) Forget(now time.Time) {
 // Lap resets Longest, but not Ever. An ongoing outage counts in full.
 func (k *Keeper) Lap() { k.longest = Span{} }
 
-// Ever returns the longest outage over all laps.
+// Ever returns the longest outage since Forget. Unlike Longest, it is not reset by Lap.
 func (k *Keeper) Ever(now time.Time) Span {
 	if s := k.Longest(now); s.Length() > k.ever.Length() {
 		return s

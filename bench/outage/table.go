@@ -22,10 +22,10 @@ type Table struct {
 	game  string
 }
 
-// seatPosition is a seat's position in the sequence of beats.
+// seatPosition is a seat's position in the sequence of beats, the events that all seats receive.
 type seatPosition struct {
 	player game.PlayerID
-	at     uint64    // its newest beat
+	at     uint64    // number of the newest beat that the seat has received
 	heard  time.Time // time of its last push
 	lost   bool      // it received a snapshot, so its position is unknown until the next hand starts
 }
@@ -36,9 +36,9 @@ type beat struct {
 }
 
 const (
-	// maxBeats limits the stored beats; the next stored beat stands in for a dropped one.
+	// maxBeats limits the stored beats (events common to all seats). A lookup of a dropped beat finds the next stored one.
 	maxBeats = 4096
-	// perHand exceeds the number of beats in any hand.
+	// perHand exceeds the number of beats (events common to all seats) in any hand.
 	perHand = 1 << 24
 )
 
@@ -102,9 +102,9 @@ func (t *Table) Owed(yield func(game.PlayerID, time.Time)) {
 	}
 }
 
-// lag returns when another seat received the first beat that s lacks.
+// lag returns when another seat received the first common event (beat) that s lacks.
 func (t *Table) lag(s *seatPosition) (since time.Time, late bool) {
-	if s.lost { // its position is unknown, so only beats after its last push count
+	if s.lost { // a snapshot left the seat's position unknown, so it lacks only events that others received after its last push
 		i := slices.IndexFunc(t.beats, func(b beat) bool { return b.number > s.at && b.first.After(s.heard) })
 		if i < 0 {
 			return since, false
@@ -139,7 +139,7 @@ func (t *Table) find(number uint64) (i int, found bool) {
 	return i, i < len(t.beats)
 }
 
-// trim drops the beats that all seats have received.
+// trim drops the beats (events common to all seats) that every seat has received.
 func (t *Table) trim() {
 	least := t.newest()
 	for _, s := range t.seats {
@@ -160,8 +160,8 @@ func (t *Table) trim() {
 type step uint8
 
 const (
-	private step = iota // perhaps to one seat alone
-	common              // to every seat, in the same order
+	private step = iota // an event that may go to only one seat
+	common              // an event that goes to every seat, in the same order
 )
 
 // The fields of wirepb.TableEvent that can go to every seat. Any other field counts as private: otherwise an event for one seat

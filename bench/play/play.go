@@ -162,7 +162,7 @@ type model struct {
 	do     func(wish any)
 }
 
-// tick keeps clocks running.
+// tick sends the screen the current time after 200 ms, so that its countdowns advance.
 func tick() tea.Cmd {
 	return tea.Tick(200*time.Millisecond, func(now time.Time) tea.Msg { return screen.Now{Time: now} })
 }
@@ -179,7 +179,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.PasteMsg:
 		m.press(screen.Key{Text: msg.Content})
 	case tea.KeyPressMsg:
-		m.screen.Told(screen.Now{Time: time.Now()}) // the prompt may be newer than the last tick
+		m.screen.Told(screen.Now{Time: time.Now()}) // keys are ignored just after a new prompt, so the screen needs the exact time
 		if m.press(screen.Key{Name: msg.String(), Text: msg.Text}) {
 			return m, tea.Quit
 		}

@@ -331,7 +331,7 @@ func (s *session) standing(ctx context.Context, c *client.Client) {
 		c.Call(ctx, "account.hands", 0, &wirepb.HandsRequest{Limit: 100}, hands))
 	if err == nil {
 		public := &wirepb.PersonReply{}
-		_ = c.Call(ctx, "player.profile", 0, &wirepb.PersonRequest{Player: uint64(c.Player())}, public) // a new guest has none yet
+		_ = c.Call(ctx, "player.profile", 0, &wirepb.PersonRequest{Player: uint64(c.Player())}, public) // a new guest has no profile yet
 		s.notify(screen.Standing{Profile: profile, Hands: hands.Hands, Ratings: public.Modes})
 	}
 }
@@ -368,7 +368,7 @@ func (s *session) sit(ctx context.Context, c *client.Client, id game.TableID) er
 	}
 	s.keep(c)
 	if err := t.Leave(ctx); err != nil {
-		s.log.Info("the table does not know that it is left", "err", err) // the table closes without this too
+		s.log.Info("the table does not know that it is left", "err", err) // harmless: the table closes even if Leave fails
 	}
 	s.await(ctx, func(w any) bool { _, ok := w.(screen.Lobby); return ok })
 	return nil

@@ -69,7 +69,7 @@ func last(kind, void uint32) int {
 	return 0
 }
 
-// positions are the keys of the tiles, in order.
+// positions are the keyboard keys that select the hand's tiles, from left to right.
 const positions = "1234567890-=[]"
 
 // question returns the prompt that can be answered now, or nil.

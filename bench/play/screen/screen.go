@@ -99,7 +99,7 @@ type (
 	Quit struct{}
 )
 
-// place is where the player is.
+// place identifies the main screen that is shown, such as the lobby or a table.
 type place int
 
 const (
@@ -111,7 +111,7 @@ const (
 	over
 )
 
-// sheet is an overlay on the current place.
+// sheet is an overlay on the current screen, such as the player's statistics.
 type sheet int
 
 const (

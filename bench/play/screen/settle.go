@@ -166,7 +166,7 @@ func (m *Model) settledSeat(at int, end *mahjongpb.End) (lines []string) {
 	hand := slices.Clone(v.Hand)
 	slices.Sort(hand)
 	if n := len(v.Wins); n > 0 && v.Wins[n-1].How == mahjongpb.Win_ZIMO && !v.Locked {
-		// A self-drawn tile that has ended the hand is still among the others.
+		// A self-drawn winning tile is still in v.Hand. Remove it, because it is shown separately.
 		if i := slices.Index(hand, v.Wins[n-1].GetTile()); i >= 0 {
 			hand = slices.Delete(hand, i, i+1)
 		}
