@@ -45,7 +45,7 @@ type Record struct {
 	Players []uint64        `json:"players"` // by seat; 0 = a bot
 	// Commitments are the distinct commitments received before the deal. More than one is a violation.
 	Commitments []Hex `json:"commitments"`
-	Nonce       Hex   `json:"nonce"`  // acknowledged before the deal; empty = none
+	Nonce       Hex   `json:"nonce"`  // the seat's own nonce, acknowledged before the deal; empty = none
 	Dealer      int   `json:"dealer"` // the dealer's seat, from HandStarted
 	// Totals is each seat's score in the round before this hand, divided by the stake; empty = all zero.
 	Totals []int64 `json:"totals,omitempty"`

@@ -105,7 +105,7 @@ func (p *replay) compare(events []game.Event) error {
 	return nil
 }
 
-// next performs the step that must have preceded the next event: one move, or the end of a hold.
+// next performs the step that must have preceded the next event: one move, or the end of a claim window's minimum delay.
 func (p *replay) next() (game.Step, error) {
 	if own := p.events[p.at].GetAnswered(); own != nil {
 		return p.move(p.seat, own.Move)
@@ -172,7 +172,7 @@ func call(c mahjongpb.Call) *mahjongpb.Move {
 	return &mahjongpb.Move{Answer: &mahjongpb.Move_Call{Call: c}}
 }
 
-// anGang is the kind of an an-gang, which may have been hidden until the end.
+// anGang returns the tile kind of a seat's concealed kong (an-gang), which may have been hidden until the hand's end.
 func (p *replay) anGang(seat int, asked *mahjongpb.Prompt) uint32 {
 	for _, m := range p.events[len(p.events)-1].GetHandOver().GetMelds()[seat].GetMelds() {
 		for _, kind := range asked.AnGang {

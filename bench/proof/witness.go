@@ -17,7 +17,7 @@ type Witness struct {
 	seat    int
 	opened  *wirepb.Opened
 	hand    uint32  // number of the last hand dealt
-	ended   bool    // that hand has ended
+	ended   bool    // the last hand dealt has ended
 	totals  []int64 // each seat's score in the round so far
 	records map[uint32]*Record
 	over    bool // the seeds are revealed
@@ -83,7 +83,7 @@ func (w *Witness) dealt(hand uint32) {
 	}
 }
 
-// committed starts a record if the commitment comes before the deal, and keeps those that differ from it.
+// committed starts a hand's record at its first commitment, and adds any different one. It ignores commitments after the deal.
 func (w *Witness) committed(c *wirepb.Committed) {
 	if w.opened == nil || c.GetHand() <= w.hand {
 		return

@@ -26,7 +26,7 @@ type Kill struct {
 type leader struct {
 	name string
 	key  string        // identifies its process
-	cpu  time.Duration // used so far
+	cpu  time.Duration // CPU time that the process has used so far
 	at   int64         // start of its leadership, Unix microseconds
 }
 

@@ -107,7 +107,7 @@ func (b *Bench) observe(ctx context.Context) (end func()) {
 	})
 }
 
-// out returns the longest outage since the last call, and the number of players in an ongoing outage of at least felt.
+// out returns the longest outage since the last call, and the number of players in an ongoing outage of at least 1 s (felt).
 func (b *Bench) out(now time.Time) (longest time.Duration, out int) {
 	for _, p := range b.players {
 		p.watch(func(k *outage.Keeper, _ time.Time) {

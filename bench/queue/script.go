@@ -18,7 +18,7 @@ const (
 	cancelsOld = 0.3 // cancels a stale ticket
 	cancelsTwo = 0.3
 	bothAtOnce = 0.1 // cancels and joins at the same moment
-	joinsAgain = 0.7 // after a cancel
+	joinsAgain = 0.7 // joins again after a cancel
 
 	cancelAfter = 50 * time.Millisecond // mean; about as long as a match takes
 	patience    = 2 * time.Millisecond  // longest timeout of an impatient command
@@ -42,7 +42,7 @@ func (p *player) run(ctx, open context.Context) {
 		ticket := p.take(ctx, queue)
 		p.b.joined(due)
 		if ticket == 0 {
-			return // at a table, or without an answer
+			return // the player is already seated, or the join got no answer
 		}
 		if p.chance(joinsTwice) {
 			p.join(ctx, queue)

@@ -85,7 +85,7 @@ func (b *Bench) over(ctx context.Context) (map[game.PlayerID][]game.TableID, err
 	err := b.each(func(p *player) error {
 		ops := p.history()
 		if ops[len(ops)-1].Table != 0 {
-			return nil // still seated: at its first table, or the audit reports a violation
+			return nil // still seated: assume no finished table; if there was an earlier one, the audit reports a violation
 		}
 		reply := &wirepb.HandsReply{}
 		if err := p.client.Repeat(ctx, "account.hands", 0, &wirepb.HandsRequest{Limit: 100}, reply); err != nil {

@@ -21,7 +21,7 @@ import (
 type Summary struct {
 	Players    int           `json:"players"`
 	DurationS  float64       `json:"duration_s"` // from the first join until all players were answered
-	played     int64         // end of that period, in the history's time
+	played     int64         // end of the period that DurationS covers, on the clock of history.Op
 	LoginsPerS float64       `json:"logins_per_s"`
 	LoginMS    report.Millis `json:"login_ms"`
 

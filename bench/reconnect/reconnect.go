@@ -32,9 +32,9 @@ type Config struct {
 	State       string        // state file of the cluster; "" = it has none
 	Addr        string        // gateway address; overrides the state file's
 	Status      []string      // status endpoints of nodes and gateways, if there is no state file
-	StatusToken string        // their token, if they need one
+	StatusToken string        // token for the Status endpoints, if they need one
 	Times       int           // measured cuts; default 100
-	Warmup      int           // unmeasured cuts before them; default 20
+	Warmup      int           // cuts before the measurement starts; default 20
 	Quiet       time.Duration // timeout of each wait for resource use to settle; default 30 s
 
 	From *origin.Addresses // source addresses, one per player; nil = chosen by the OS
@@ -68,7 +68,7 @@ type Result struct {
 	TookMS    float64   `json:"took_ms"`  // the mean time from a cut to the first answer
 	Processes []Process `json:"processes"`
 
-	LongestOutageMS float64  `json:"longest_outage_ms"` // see package outage
+	LongestOutageMS float64  `json:"longest_outage_ms"` // longest time for which the player could not act or receive events
 	NotAudited      []string `json:"not_audited"`       // checks that could not be made
 }
 

@@ -146,7 +146,7 @@ func (v *victim) back() {
 	}
 }
 
-// forget clears a pending signal from back.
+// forget discards a pending resume signal (see victim.back).
 func (v *victim) forget() {
 	select {
 	case <-v.resumed:

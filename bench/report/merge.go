@@ -26,7 +26,7 @@ func Merge(results map[string]Summary) (Summary, error) {
 		for i, earlier := range parts {
 			refused, other := name, names[i]
 			a, b := s, earlier
-			if len(b.swarms()) > len(a.swarms()) { // a glob has probably caught an earlier merge
+			if len(b.swarms()) > len(a.swarms()) { // blame the file with more swarms: it is probably an earlier merge that a shell glob matched
 				refused, other, a, b = other, refused, b, a
 			}
 			if err := a.checkTogether(b, other); err != nil {
@@ -117,7 +117,7 @@ func (s *Summary) mergeHistograms(parts []Summary) {
 		var all Latency
 		for _, p := range parts {
 			if p.quantiles()[path] == nil {
-				continue // mergeable has not validated this part's histogram for the path
+				continue // the part lacks this figure, so any histogram that it has for it is unvalidated
 			}
 			for micros, n := range p.Histograms[path] {
 				all.record(micros, n)
@@ -220,7 +220,8 @@ func (o *Outages) add(b Outages) {
 	o.Open += b.Open
 }
 
-// add takes the worst lag, which a merged histogram would dilute: one slow generator distorts the result.
+// add merges another swarm's phase into p. It keeps the worse of each lag quantile: one slow load generator distorts the whole
+// result, and a merged histogram would hide it.
 func (p *Phase) add(o Phase) {
 	p.MovesAcked += o.MovesAcked
 	p.Outages.add(o.Outages)
@@ -228,7 +229,8 @@ func (p *Phase) add(o Phase) {
 	p.LagMS = Millis{max(a.P50, b.P50), max(a.P90, b.P90), max(a.P99, b.P99), max(a.P999, b.P999), max(a.Max, b.Max)}
 }
 
-// countHands counts a hand at a shared table once. If the swarm of its first player is missing, each part's own count is still a lower bound.
+// countHands sums the finished hands. A hand that several swarms shared counts only for the swarm of its first player. That swarm
+// may be missing from parts, so the total is raised to at least the largest part's count.
 func (s *Summary) countHands(parts []Summary) {
 	own, most := 0, 0
 	for _, p := range parts {

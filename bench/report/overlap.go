@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// fullOverlap is the share of steady play from which a merged result counts as one load.
+// fullOverlap is the share of steady play that merged swarms must have in common to count as one simultaneous load.
 const fullOverlap = 0.9
 
 // part is one of the swarms behind a merged result.
@@ -46,7 +46,7 @@ func (s Summary) swarms() []part {
 	return []part{own}
 }
 
-// unlisted reports whether release 0.5.0 merged the result. That left only one trace: several commands.
+// unlisted reports whether release 0.5.0 merged the result. Such a result has no Overlap, but several lines in Run.Command.
 func (s Summary) unlisted() bool {
 	return s.Overlap == nil && s.Run != nil && strings.Contains(s.Run.Command, "\nbench ")
 }
@@ -152,8 +152,8 @@ func (s Summary) holdsUnlisted() bool {
 	return slices.ContainsFunc(s.Overlap.Swarms, func(p part) bool { return p.Unlisted })
 }
 
-// Together describes how far the swarms of a merged result played at the same time. The warning is set unless the result's
-// figures are those of one load. Both are empty for the result of one swarm.
+// Together describes how far the swarms of a merged result played at the same time. The warning is set if their overlap is
+// unknown or below 90 % of steady play. Both are empty for the result of one swarm.
 func (s Summary) Together() (text, warning string) {
 	peak := fmt.Sprintf("peak of %d connected players", s.peakPlayers())
 	if s.holdsUnlisted() {

@@ -191,7 +191,7 @@ func CheckOutputs(inputs []string, outputs ...string) error {
 	return nil
 }
 
-// Spent formats a CPU time with its unit. No move is free, so 0 means that it was not measured.
+// Spent formats the CPU time per move with its unit; 0 means that it was not measured.
 func Spent(micros float64) string {
 	if micros == 0 {
 		return "not measured"

@@ -110,7 +110,7 @@ func (u Unseated) String() string {
 type Returns struct {
 	Count     int    `json:"count"`
 	ConnectMS Millis `json:"connect_ms"` // the client's backoff, dialing and the handshake
-	ResumeMS  Millis `json:"resume_ms"`  // the gateway's admission and the coordinator, rejected attempts included
+	ResumeMS  Millis `json:"resume_ms"`  // logging in again, through admission control and the coordinator; includes rejected attempts
 	AttachMS  Millis `json:"attach_ms"`  // reattaching at the table's shard
 }
 

@@ -15,7 +15,7 @@ type Spread struct {
 	N      int     `json:"n"`
 }
 
-// SpreadOf is nil for no values.
+// SpreadOf returns the median and range of values, or nil if there are none.
 func SpreadOf(values []float64) *Spread {
 	n := len(values)
 	if n == 0 {
@@ -25,7 +25,7 @@ func SpreadOf(values []float64) *Spread {
 	return &Spread{Median: (sorted[(n-1)/2] + sorted[n/2]) / 2, Min: sorted[0], Max: sorted[n-1], N: n}
 }
 
-// String is "–" for nil.
+// String formats the spread, or returns "–" for nil.
 func (s *Spread) String() string {
 	if s == nil {
 		return "–"

@@ -45,7 +45,7 @@ func ParseThresholds(texts []string, ratios bool) (all []Threshold, err error) {
 		if t.bound, err = strconv.ParseFloat(parts[3], 64); err != nil {
 			return nil, fmt.Errorf("threshold %q: %q is not a number", text, parts[3])
 		}
-		if !ratios && parts[4] == "" { // 1.250 is usual for a ratio or with a unit
+		if !ratios && parts[4] == "" { // a bare 1.250 could mean 1250; as a ratio or with a unit, it is taken as a decimal
 			if err := number.Unambiguous(parts[3]); err != nil {
 				return nil, fmt.Errorf("threshold %q: %w", text, err)
 			}

@@ -68,13 +68,13 @@ type Step struct {
 	Disconnects int
 	Terms       int
 	Outage      time.Duration
-	Cluster     time.Duration // see Point.ClusterMS
+	Cluster     time.Duration // Outage without the load generator's own lag
 	Lag         time.Duration
 	Out         int
 	Players     int
 	Tables      int
 	Cores       CPU // CPU cores in use
-	Memory      CPU // MB
+	Memory      CPU // memory in use by role, in MB
 }
 
 const (

@@ -118,7 +118,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	return r, err
 }
 
-// open connects the TCP and WebSocket clients concurrently, because a crowd answers no heartbeats while it waits for the other.
+// open connects the TCP and WebSocket clients concurrently. Otherwise the first group would miss heartbeats while the second connects.
 func (cfg Config) open(ctx context.Context, addr string) ([]*echo.Crowd, error) {
 	crowds, errs := make([]*echo.Crowd, 2), make([]error, 2)
 	var opening sync.WaitGroup

@@ -98,7 +98,7 @@ func (c Config) withDefaults() (Config, error) {
 // Result is what scale prints with --json.
 type Result struct {
 	Steps []Step         `json:"steps"`
-	Swarm report.Summary `json:"swarm"` // the whole run, or the last size with PlayersPerNode; gap and outage are since the last step
+	Swarm report.Summary `json:"swarm"` // covers the whole run, or only the last cluster size if PlayersPerNode is set
 }
 
 // Held reports whether every guarantee held and no client was disconnected.

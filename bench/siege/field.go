@@ -19,11 +19,11 @@ import (
 // field holds the cluster's addresses and credentials. A door is a kind of listener (see table.go).
 type field struct {
 	places    map[string][]string // addresses by listener
-	missing   map[string]string   // why a door has no address
+	missing   map[string]string   // by listener: why it has no address
 	pages     map[string][]string // status endpoints, keyed by the process's main listener: client, inner or registry
 	token     string              // status token
 	operators string              // admin token
-	expired   string              // see attack.Target
+	expired   string              // an expired player token, for attack.ExpiredTokens
 	authority *peer.Authority     // the cluster's CA; nil without a state file
 }
 
@@ -110,7 +110,7 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 	return f, err
 }
 
-// read fetches the status of the processes behind a door. A process that does not answer is an error.
+// read fetches the status of the processes behind a listener (door). A process that does not answer is an error.
 func (f *field) read(ctx context.Context, door string) (all []map[string]any, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
@@ -125,7 +125,7 @@ func (f *field) read(ctx context.Context, door string) (all []map[string]any, er
 	return all, err
 }
 
-// counters sums the numeric status fields of the processes behind a door, keyed by path, such as Door.Full.
+// counters sums the numeric status fields of the processes behind a listener (door), keyed by path, such as Door.Full.
 func (f *field) counters(ctx context.Context, door string) map[string]float64 {
 	sum := make(map[string]float64)
 	if door == overHTTP || door == socket || door == player || door == admin { // these listeners' counters are in the gateways' status

@@ -17,7 +17,7 @@ type Result struct {
 	Attack    string         `json:"attack"` // listener/name
 	Does      string         `json:"does"`
 	Expected  string         `json:"expected"`
-	Refused   map[string]int `json:"refused"`   // expected rejections seen; status counters include all attacks on this door
+	Refused   map[string]int `json:"refused"`   // expected rejections seen; status counters include all attacks on this listener
 	Unchanged []string       `json:"unchanged"` // facts that must not change
 	Broken    []string       `json:"broken"`    // violated expectations
 	Seen      attack.Seen    `json:"seen"`

@@ -11,9 +11,9 @@ import (
 // The doors (listeners), in the order in which they are attacked.
 const (
 	client   = "client"   // the gateways' client port
-	overHTTP = "http"     // the same port, over HTTP
-	socket   = "socket"   // the same port, over WebSocket
-	player   = "player"   // the same port, for attacks on another player's data
+	overHTTP = "http"     // the client port, over HTTP
+	socket   = "socket"   // the client port, over WebSocket
+	player   = "player"   // the client port, for attacks on another player's data
 	inner    = "inner"    // the nodes' port for links and Raft
 	registry = "registry" // the embedded service registry
 	page     = "status"

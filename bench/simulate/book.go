@@ -20,7 +20,7 @@ type book struct {
 	codes codes
 	wrong string // the first violation
 
-	waits, departed int // see Result
+	waits, departed int // Waiting notices sent to clients; planned changes of gateway
 
 	images map[place][]byte // snapshots by group and index: equal on all replicas
 	newest map[game.GroupID]uint64
@@ -83,7 +83,8 @@ func (b *book) table(id game.TableID) *tableBook {
 	return t
 }
 
-// applied checks what an entry did, on the first replica that applies it.
+// applied checks what an entry did, on the first replica that applies it. In the default scenario, it also compares the replicas'
+// states at every 32nd entry.
 func (b *book) applied(r *replica, e logged) {
 	first := r.applied > b.newest[r.g.id]
 	if first {

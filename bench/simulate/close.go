@@ -63,7 +63,7 @@ func (b *book) close() (moves int) {
 	return moves
 }
 
-// compare looks up each try in the record, and each recorded move among the tries.
+// compare checks that each acknowledged move is in the hands' records, and that each recorded move was sent and not refused.
 func (b *book) compare(t *tableBook, record map[moveKey]recorded) (moves int) {
 	same := func(s *seen, y *try, key moveKey, r recorded) bool {
 		return s.player == key.player && y.prompt == r.prompt && bytes.Equal(y.move, r.move)

@@ -13,7 +13,7 @@ import (
 // authors rely on that.
 type codes struct{ methods *wire.Methods }
 
-// wrong describes how a gateway's message violates the definition, or returns "". For a reply, method is that of
+// wrong describes how a gateway's message violates the protocol definition, or returns "". For a reply, method is that of
 // the call.
 func (c codes) wrong(e *wirepb.Envelope, method string) string {
 	switch body := e.Body.(type) {

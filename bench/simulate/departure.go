@@ -102,8 +102,8 @@ func (d *device) resumeOnceQuiet(g *departure, until time.Duration) {
 	}
 }
 
-// lostOne handles the loss of one of the two connections. It reports whether the device is now offline, and
-// why.
+// lostOne handles the loss of the old or the new connection during a migration to another gateway. It reports whether the device
+// is now offline, and why.
 func (d *device) lostOne(c *conn, err error) (offline bool, why error) {
 	g := d.going
 	switch {
@@ -115,7 +115,7 @@ func (d *device) lostOne(c *conn, err error) (offline bool, why error) {
 	case c == g.conn:
 		d.going = nil
 		return true, fmt.Errorf("between two gateways: %v", g.lost)
-	case c == d.conn && g.login != nil: // the new login may have superseded it
+	case c == d.conn && g.login != nil: // the login on the new connection may have closed the old one
 		g.lost = err
 		return false, nil
 	case c == d.conn:

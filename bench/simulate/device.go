@@ -31,7 +31,7 @@ type device struct {
 	heard    time.Duration
 	since    time.Duration // when it came online
 	epoch    uint64        // epoch of the device's newest login
-	id       uint64        // the player id of that login
+	id       uint64        // player id of the device's newest login
 	dead     bool
 
 	busyUntil   time.Duration // the device reads no events before this time

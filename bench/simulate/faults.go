@@ -31,13 +31,13 @@ type plan struct {
 	every     time.Duration // mean interval between calls of injectFault
 
 	slow, drop, lag, busy, refuse, hint   int // frequencies of faults in messages, replicas, proposals, creations and notices
-	zombie, repeat                        int // requests read from a broken link; late copies
+	zombie, repeat                        int // frequencies of requests that arrive after their link broke, and of late duplicates
 	database                              int
-	cancel, asleep, illegal, auto, giveUp int // player behaviours
-	hold                                  int // calls between nodes that are delayed
-	moment                                int // elections right after an entry is applied
-	aim                                   int // elections aimed at short-lived states: a hand ending, a bot thinking
-	crash                                 int // leaders that die before their entry is synced
+	cancel, asleep, illegal, auto, giveUp int // frequencies of these player behaviours
+	hold                                  int // frequency of delayed calls between nodes
+	moment                                int // frequency of elections right after an entry is applied
+	aim                                   int // frequency of elections aimed at short-lived states: a hand ending, a bot thinking
+	crash                                 int // frequency of leaders dying before their entry is synced
 	slowReader                            int
 	bans                                  int // number of logins that an operator revokes in the run
 	changes                               int // number of membership changes in the run
@@ -74,7 +74,7 @@ func (w *world) draw() plan {
 	if w.chance(2) {
 		p.deserted = w.between(100*time.Millisecond, 1500*time.Millisecond)
 	}
-	if p.robbery { // keep injecting faults until the robbery is reached
+	if p.robbery { // extend the faults, so that they still occur when the kong is robbed
 		p.chaos += 2 * time.Second
 	}
 	p.level = versions.Levels().Max

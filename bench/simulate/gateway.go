@@ -87,7 +87,7 @@ func (g *gateway) Call(req *linkpb.Request, scope wirepb.Scope, done func(*linkp
 	g.dispatcher.Answer()()
 }
 
-// Locate is Upstream.Locate. Only a scenario has matches to look for.
+// Locate implements session.Upstream. The default scenario has no correspondence matches, so there it answers NOT_FOUND.
 func (g *gateway) Locate(table game.TableID, done func(*linkpb.Response)) {
 	if g.w.scenario == nil {
 		done(&linkpb.Response{Code: wirepb.Code_NOT_FOUND})
@@ -122,7 +122,7 @@ func (g *gateway) announced(node string, a *linkpb.Announce) {
 	g.settle()
 }
 
-// settle answers what has finished, and writes pending output to clients.
+// settle delivers the replies of finished calls, and writes pending output to clients.
 func (g *gateway) settle() {
 	g.dispatcher.Answer()()
 	for _, c := range g.conns {

@@ -206,7 +206,7 @@ func (f *fleet) awaitReplicated(excluded ...*node) {
 	})
 }
 
-// awaitReady waits for the part of /readyz that protects the quorum.
+// awaitReady models the quorum check of /readyz: it waits until the node has the current member list and sees no degraded group.
 func (f *fleet) awaitReady(n *node) {
 	f.t.Helper()
 	f.await(n.name+" to be ready", func() bool {
@@ -292,7 +292,7 @@ func (f *fleet) isolate(side []*node) {
 	}
 }
 
-// interrupt briefly stops or isolates any number of nodes, which must change nothing if they have had no trouble lately.
+// interrupt clears the nodes' health history, and then briefly kills or isolates some of them. That must not change the placement.
 func (f *fleet) interrupt() {
 	for _, n := range f.nodes {
 		n.health, n.records = placement.Health{}, nil

@@ -109,7 +109,7 @@ func (c linkConn) Go(req *linkpb.Request, done func(*linkpb.Response, error)) (i
 	id = l.nextID
 	l.open[id] = done
 	copied := proto.CloneOf(req)
-	copied.Family = nil // the signer's tokens have no rotation
+	copied.Family = nil // the simulation does not model token rotation
 	from := l.gate.name
 	read := false
 	l.toNode.deliver(&l.node.process, func() {

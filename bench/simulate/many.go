@@ -16,8 +16,8 @@ type Summary struct {
 	Time            time.Duration
 	Moves           int
 	Hands           int
-	Waits, Departed int // as in Result
-	Joined, Left    int // as in Result
+	Waits, Departed int // Waiting notices sent to clients; planned changes of gateway
+	Joined, Left    int // nodes that joined; nodes that were removed
 	Landmarks       Landmarks
 	Failed          []Result // sorted by seed; runs in progress may take it past maxFailed
 }

@@ -90,7 +90,7 @@ func (r *replica) begin(first []raftgroup.Member) {
 	}
 }
 
-// forget is raftgroup's Host.Forget.
+// forget models raftgroup's Host.Forget: it deletes the replica's log and snapshot, but remembers where the log ended.
 func (r *replica) forget() {
 	r.stepDown()
 	if r.lastTerm() > r.buried.term || r.lastTerm() == r.buried.term && r.last() > r.buried.index {
@@ -136,7 +136,7 @@ func (r *replica) change(want []raftgroup.Member) (raftgroup.Change, error) {
 	}
 	o := r.g.replica(c.Server)
 	if r.conf().votes(c.Server) && !r.responsive(o) && !r.misses(o) {
-		return raftgroup.Change{}, raftgroup.ErrBusy // it may be about to answer the new leader
+		return raftgroup.Change{}, raftgroup.ErrBusy // the leader is too new to know whether this voter is down
 	}
 	if c.Kind == raftgroup.AddMember {
 		delete(r.match, o)

@@ -386,7 +386,7 @@ func (n *node) ended(_ context.Context, t *linkpb.TableEnded) error {
 	if err != nil {
 		panic(err)
 	}
-	key := string(payload) // an open table sends one for each departure
+	key := string(payload) // the table id is not enough: an open table sends a TableEnded for each departure
 	if n.confirmed[key] {
 		return nil
 	}

@@ -31,7 +31,7 @@ const giveUpAfter = 1500 * time.Millisecond
 type membership struct {
 	view    coordinator.View // the view last acted on
 	newest  coordinator.View
-	behind  bool   // newest has not been acted on yet
+	behind  bool   // the newest view has not been acted on yet
 	known   uint64 // last entry of the coordinator's log at the start
 	surplus map[raftgroup.GroupID]int
 
@@ -109,7 +109,7 @@ func (n *node) follow(v coordinator.View) {
 	n.view = v
 	for _, o := range n.w.nodes {
 		if slices.Contains(v.Members.GetRetired(), string(o.server())) && !o.gone && !n.w.isCut(n.name, o.name) {
-			n.w.after(n.w.delay(), func() { n.w.dismissed(o) }) // notified over a link
+			n.w.after(n.w.delay(), func() { n.w.dismissed(o) }) // the retired node learns of its removal after a network delay
 		}
 	}
 	if r := n.replicas[0]; !r.runs && v.KeptBy(n.name, false) {
@@ -121,7 +121,7 @@ func (n *node) follow(v coordinator.View) {
 		}
 		var members []raftgroup.Member
 		for _, server := range s.First {
-			if !strings.HasSuffix(server, ".1") { // a bare name means the node's disk at bootstrap
+			if !strings.HasSuffix(server, ".1") { // a bare node name stands for the server id that the node had at bootstrap
 				server += ".1"
 			}
 			members = append(members, raftgroup.Member{ID: raftgroup.ServerID(server), Voter: true})
@@ -243,7 +243,7 @@ func (n *node) plan(v coordinator.View, idle game.GroupID) {
 		return
 	}
 	w.tracef("the planner, for list %d: %+v", number, step)
-	n.after(w.delay(), func() { // or much later, if the process is paused now
+	n.after(w.delay(), func() { // if the process is paused meanwhile, the step is submitted much later
 		n.coord.Arrange(step, number, func(r *linkpb.Response) {
 			if r.Code == wirepb.Code_BAD_REQUEST {
 				w.book.violate("the planner's step does not fit the cluster: %+v", step)
@@ -264,7 +264,7 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 		return
 	}
 	want := v.Wanted(r.g.id)
-	for _, s := range want { // a new member must have read the list, and run a replica that it will not delete
+	for _, s := range want { // a new member must have the current member list, and run a replica that it will not delete
 		o := r.g.replica(s.ID)
 		if (r.g.id != game.Coordinator || n.w.lists()) && !r.conf().has(s.ID) &&
 			(o == nil || !o.live() || !r.reaches(o) || !o.n.keeps(r.g.id, v.Members.GetNumber())) {
@@ -305,7 +305,8 @@ func (n *node) aligned(req *linkpb.Request, reply func(*linkpb.Response)) {
 	})
 }
 
-// keeps reports whether the node can be given a replica that the member list with this number wants here.
+// keeps reports whether the node has acted on the member list with this number, or a later one, and runs a replica of the
+// group that it will not delete.
 func (n *node) keeps(id game.GroupID, members uint64) bool {
 	return n.view.Members.GetNumber() >= members && n.replica(id).runs && len(n.view.Surplus([]raftgroup.GroupID{raftgroup.GroupID(id)}, n.name)) == 0
 }

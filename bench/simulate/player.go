@@ -24,7 +24,7 @@ type player struct {
 	finished map[game.TableID]bool
 	unseated *wirepb.Unseated     // from the last login reply
 	addr     net.Addr             // nil = no limit per network applies
-	noticed  func(*wirepb.Notice) // optional
+	noticed  func(*wirepb.Notice) // called with the notices that the player receives; may be nil
 }
 
 // take switches to a new device.

@@ -212,8 +212,8 @@ func (b *book) follow(s *coordpb.Snapshot, cancels, absent, refused, ended map[u
 	}
 }
 
-// returned checks that the expired ticket's player has not logged in recently. Only absence reported for the newest login may
-// count, and that cannot have lasted long enough.
+// returned checks that a ticket has not expired just after its player logged in again. Only time offline since the newest login may
+// count towards the expiry.
 func (b *book) returned(id, player uint64) {
 	for _, p := range b.w.players {
 		d := p.now

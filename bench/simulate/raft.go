@@ -37,7 +37,7 @@ type replica struct {
 	unsynced int      // trailing entries that a crash loses; only on a leader
 	snapshot []byte   // nil = none
 	snapped  uint64   // index of the snapshot
-	buried   position // end of the deleted log, see raftgroup.Host.Forget
+	buried   position // furthest log position that the replica had before a deletion; see raftgroup.Host.Forget
 	births   int      // number of times the replica was deleted
 
 	// in memory
@@ -52,9 +52,9 @@ type replica struct {
 	applying bool
 	commit   uint64
 	applied  uint64
-	match    map[*replica]uint64        // leader only
-	heard    map[*replica]time.Duration // leader only
-	elected  time.Duration              // leader only
+	match    map[*replica]uint64        // leader only: highest index known to be replicated on each member
+	heard    map[*replica]time.Duration // leader only: when each member last answered
+	elected  time.Duration              // leader only: when it was elected
 	futures  map[uint64]*future
 }
 
@@ -89,7 +89,7 @@ func (r *replica) live() bool { return r.n.up && !r.n.paused && r.runs }
 
 func (r *replica) reaches(o *replica) bool { return r == o || !r.g.w.isCut(r.n.name, o.n.name) }
 
-// restart starts a new life of the replica from its disk.
+// restart starts the replica again from the state on its disk.
 func (r *replica) restart() {
 	r.runs, r.followed = true, false
 	r.leading, r.told, r.telling, r.applying = false, raftgroup.State{}, false, false
@@ -104,7 +104,7 @@ func (r *replica) restart() {
 	}
 }
 
-// propose is raftgroup's Group.Propose.
+// propose models raftgroup's Group.Propose.
 func (r *replica) propose(data []byte) *future {
 	w, f := r.g.w, newFuture()
 	switch {
@@ -225,7 +225,7 @@ func (r *replica) acknowledged(o *replica, term, matched, newer uint64) {
 	r.count()
 }
 
-// count commits what a majority has.
+// count advances the commit index to the newest entry that a majority has stored, if it is of the leader's term.
 func (r *replica) count() {
 	r.match[r] = uint64(len(r.synced()))
 	var have []uint64
@@ -388,7 +388,7 @@ func (g *group) watch() {
 				continue
 			}
 			if o.live() && o.applied+4 < r.applied && w.fault(w.plan.lag) {
-				_ = r.install(o) // on failure it gets entries instead
+				_ = r.install(o) // if the snapshot cannot be installed, the follower gets log entries instead
 			}
 			if r.match[o] < r.last() || o.commit < r.commit || o.term != r.term {
 				r.send(o, r.synced())
@@ -448,7 +448,7 @@ func (r *replica) install(o *replica) error {
 		return err
 	}
 	if o.last() < r.applied || o.log[r.applied-1].term != r.log[r.applied-1].term {
-		o.log = r.log[:r.applied:r.applied] // a matching log is kept: its later entries may count towards a commit
+		o.log = r.log[:r.applied:r.applied] // replace only a short or conflicting log: later entries of a matching one may count towards a commit
 	}
 	o.commit, o.applied, o.followed = r.applied, r.applied, true
 	o.snapshot, o.snapped = image, r.applied

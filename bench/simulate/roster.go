@@ -19,10 +19,10 @@ import (
 // This file models node/roster without its goroutine. From versions.Voters on, only voters replicate the coordinator; the other
 // nodes fetch its view.
 
-// lists reports whether the cluster version has that feature.
+// lists reports whether the cluster version has versions.Voters, with which non-voters fetch the coordinator's view.
 func (w *world) lists() bool { return versions.Voters.At(w.plan.level) }
 
-// viewed schedules follow for a view, unless the node has a newer one.
+// viewed receives the coordinator's view of the cluster and schedules node.follow to act on it, unless the node has a newer one.
 func (n *node) viewed(v coordinator.View) {
 	have := n.newest.Members.GetNumber()
 	if v.Cluster == "" || v.Members.GetNumber() < have || v.Members.GetNumber() == have && n.w.lists() {
@@ -57,7 +57,7 @@ func (n *node) fetch() {
 	})
 }
 
-// fetched answers a fetch request.
+// fetched answers another node's request for the coordinator's view of the cluster.
 func (n *node) fetched(req *linkpb.Request) *linkpb.Response {
 	m, list := new(coordpb.Fetch), n.coord.View().Members
 	if proto.Unmarshal(req.Payload, m) != nil || n.announced[0] == nil {

@@ -83,7 +83,7 @@ func (r Result) Command() string {
 // patience is how long a run may take after the last fault.
 const patience = 90 * time.Second
 
-// maxReattaches is far above the attaches that any number of new leaders can cause.
+// maxReattaches limits how often a gateway may reattach to tables in one run. Leader changes alone cause far fewer reattaches.
 const maxReattaches = 400
 
 // Run simulates the cluster of a seed. If trace is not nil, it gets a line for everything that

@@ -17,7 +17,7 @@ import (
 func TestSeeds(t *testing.T) {
 	seeds := uint64(200)
 	switch slow := os.Getenv("TEAHOUSE_SLOW") != ""; {
-	case raceDetector: // each run has one goroutine
+	case raceDetector: // few seeds suffice: a run has only one goroutine, so it has no races to find
 		seeds = 50
 	case slow:
 		seeds = 1_000 // .ci/long simulate runs more

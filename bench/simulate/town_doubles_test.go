@@ -39,7 +39,7 @@ func (t *town) serve(n *node, from string, req *linkpb.Request, reply func(*link
 	return true
 }
 
-// forfeit is coordinator.Config.SendForfeit.
+// forfeit implements coordinator.Config.SendForfeit: it sends the forfeit to the table's shard.
 func (n *node) forfeit(_ context.Context, table game.TableID, m *linkpb.Forfeit, done func(*linkpb.ForfeitReply, error)) {
 	req := &linkpb.Request{Method: link.MethodForfeit, Table: uint64(table), Payload: encode(m)}
 	n.call(table.Shard(), req, time.Second, func(r *linkpb.Response, err error) {
@@ -119,7 +119,8 @@ func (t *town) orderTable(open bool, players ...uint64) {
 	l.stepper.soon()
 }
 
-// impatient is a context that ends after its first wait. Coordinator.OpenTable then has the game's verdict, proposes the table and returns.
+// impatient is a context that is done from its second wait on. So Coordinator.OpenTable waits for the game to validate the table, but
+// returns right after proposing it, instead of blocking the simulation.
 type impatient struct {
 	context.Context
 	waited bool

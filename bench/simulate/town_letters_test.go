@@ -44,10 +44,10 @@ func newPost() post {
 	}
 }
 
-// letter is a challenge whose sender has had a reply.
+// letter is a challenge whose creation was acknowledged to its sender.
 type letter struct {
 	id       uint64
-	from, to *person // to is nil for a link
+	from, to *person // to is nil for a challenge that is shared as a link
 	link     string
 	expires  time.Time
 	answered bool // a player has tried to accept, decline or withdraw it
@@ -62,7 +62,7 @@ type outcome struct {
 // drawOffer was made to an absent player whose turn it was.
 type drawOffer struct {
 	to                  *person
-	until               time.Time // the deadline of that turn
+	until               time.Time // deadline of the turn in which the draw was offered
 	made                bool
 	kills               int // processes killed before the offer; a later kill may lose the notice
 	notified, announced bool
@@ -394,7 +394,7 @@ func (t *town) checkAllowance(pair [2]uint64, began time.Duration, err error) {
 			played++
 		}
 	}
-	justStarted := t.acceptedAt > began-30*time.Second // its webhook may be on its way
+	justStarted := t.acceptedAt > began-30*time.Second // the webhook of a recently accepted challenge may not have arrived yet
 	if played >= ratedLimit || played+aborted < ratedLimit || justStarted {
 		return
 	}

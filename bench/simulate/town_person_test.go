@@ -99,7 +99,7 @@ func (p *person) closeTab() {
 	}
 	d.conn, d.dead = nil, true
 	d.kill()
-	p.tab, p.aborted = tab{}, abort{} // the person may miss the next round
+	p.tab, p.aborted = tab{}, abort{} // forget the abort too: the person may miss the next round, which it is compared with
 }
 
 func (p *person) lookSoon(after time.Duration) {
@@ -125,7 +125,7 @@ func (p *person) lookSoon(after time.Duration) {
 	})
 }
 
-// waitFor counts a call, and returns the function that takes its answer.
+// waitFor counts a call as in flight, and returns the callback for its reply.
 func (p *person) waitFor(what any, then func(error)) func(error) {
 	d := p.device
 	p.calls++
@@ -248,7 +248,8 @@ func (p *person) join(queue string) {
 
 func dropTicket(done func(error)) func(uint64, error) { return func(_ uint64, err error) { done(err) } }
 
-// cancel takes back the ticket, which is 0 while the join has no answer. Unless the answer names a table, the player must stay free.
+// cancel cancels the ticket, which is 0 while the join has no answer. After a success or NO_TICKET, it checks that a player outside
+// a room has neither a ticket nor a table.
 func (p *person) cancel(ticket uint64) {
 	t, d := p.t, p.device
 	epoch, inRoom := d.epoch, d.engine.Room() != nil

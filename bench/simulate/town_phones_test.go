@@ -71,8 +71,8 @@ func (t *town) asks(p *person, request proto.Message, of property) bool {
 	return err == nil
 }
 
-// vanish closes all connections for a while, as phones do when their owners switch to another app. Unlike in a night, the
-// coordinator's log time passes.
+// vanish closes all connections for a while, as phones do when their owners switch to another app. Unlike in town.night, the
+// coordinator's replicated clock keeps advancing.
 func (t *town) vanish(d time.Duration) {
 	t.night(0)
 	leader := t.groups[0].leader()

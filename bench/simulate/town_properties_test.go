@@ -94,7 +94,7 @@ type properties struct {
 	conditions map[condition]onset // conditions that held at the last check, and since when
 }
 
-// condition is something about one or two people that must not last.
+// condition is a state of one or two people that violates a property if it lasts too long.
 type condition struct {
 	of   property
 	a, b *person

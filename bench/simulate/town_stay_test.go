@@ -27,7 +27,7 @@ type stay struct {
 	total int64
 
 	auto        bool
-	absenceAuto bool // auto-play has begun before this tab, or by a disconnect, and the player has not chosen it
+	absenceAuto bool // auto-play is on without the player's choice: it began before this tab opened, or after a disconnect
 	sitsOut     bool
 	moveOffered bool
 
@@ -41,7 +41,7 @@ func (s *stay) open() bool       { return s.opened.GetChairs() > 0 }
 func (s *stay) seated() bool     { return s.table.Seat() != game.Public }
 func (s *stay) movesFirst() bool { return s.dealer == s.table.Seat() }
 
-// waits reports whether the player is ready for a hand that has not begun, and has no offer to move.
+// waits reports whether the player is ready for a hand that has not begun, and has no offer to move to another table.
 func (s *stay) waits() bool {
 	return s.opened != nil && !s.playing && !s.sitsOut && !s.ended && !s.moveOffered
 }
@@ -276,7 +276,7 @@ func (p *person) wantsToAbort() bool {
 func (p *person) playHand() {
 	t, s := p.t, p.stay
 	switch {
-	case p.choseAuto == s.table.ID(), s.absenceAuto: // the person watches
+	case p.choseAuto == s.table.ID(), s.absenceAuto: // auto-play moves for the person
 	case p.wantsToAbort():
 		p.do(wirepb.TableAction_ABORT, func(err error) {
 			s.moved = true
@@ -344,7 +344,8 @@ func (p *person) leave() {
 	}
 }
 
-// seeRelease checks that an open table says why it releases a player, and that a move which the player has not asked for loses nothing.
+// seeRelease checks that an open table says why it releases a player, and that only a player with a total score of 0 is moved to
+// another table without asking for it.
 func (p *person) seeRelease(r *wirepb.Released) {
 	t, s := p.t, p.stay
 	if p.chair != s.table.ID() {
@@ -365,8 +366,8 @@ func (p *person) seeRelease(r *wirepb.Released) {
 	}
 }
 
-// checkRemoval checks that a player who has lost a chair while away learns why. A queue may have moved it as the tab closed, and
-// the login then has its ticket, its new table, or the reason why it has lost that too.
+// checkRemoval checks that the login reply tells a player why it was removed from an open table while offline. If a queue was
+// moving the player to another table as the tab closed, a ticket or a new table in the reply is enough.
 func (p *person) checkRemoval() {
 	p.t.note(returnedRemoved)
 	e := p.device.engine

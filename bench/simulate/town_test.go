@@ -204,7 +204,7 @@ func (t *town) pause() time.Duration {
 	return t.between(time.Minute, 20*time.Minute)
 }
 
-// night closes all tabs, and suspends the doubles' heartbeats until the next morning; see world.poll.
+// night closes all tabs and lets d pass. Meanwhile the simulated heartbeats are suspended, so that days pass cheaply; see world.poll.
 func (t *town) night(d time.Duration) {
 	t.awake = false
 	for _, p := range t.people {
@@ -311,7 +311,7 @@ func (t *town) configureShard(n *node, cfg *shard.Config) {
 	cfg.AutoDelay, cfg.Retention, cfg.RetryMax = 1500*time.Millisecond, 0, time.Second
 }
 
-// committed only traces: the checks see what players see.
+// committed only writes the entry to the trace, because this scenario checks what the clients receive.
 func (t *town) committed(r *replica, e logged) {
 	if t.trace == nil {
 		return

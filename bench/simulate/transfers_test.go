@@ -165,7 +165,7 @@ func (n *node) locate(req *linkpb.Request) *linkpb.Response {
 	return &linkpb.Response{Payload: encode(&linkpb.LocateReply{Table: uint64(now), Resumable: true})}
 }
 
-// noteRequest counts the players' requests that meet a transfer.
+// noteRequest counts the players' requests that run into a match's transfer between shards.
 func (s *season) noteRequest(req *linkpb.Request) {
 	table := game.TableID(req.Table)
 	match := s.matchAt[table]

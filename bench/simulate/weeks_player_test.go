@@ -37,7 +37,7 @@ func (p *correspondent) visit() {
 	s.visitor, p.device, p.listed = p, nil, false
 	p.take()
 	s.await(fmt.Sprintf("player %d has taken its turns", p.index), func() bool {
-		alive := p.now == p.device && !p.now.dead // else its successor would come online during another player's visit
+		alive := p.now == p.device && !p.now.dead // wait for a dead device's replacement, or it would log in during another player's visit
 		return alive && p.listed && len(p.todo) == 0 && p.now.table == nil && p.moving == 0
 	})
 	d := p.now

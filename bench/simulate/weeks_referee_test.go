@@ -12,7 +12,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-// referee times every turn by the world's clock, and is the database of checkpoints. The book compares the moves with the archives.
+// referee times every turn by the simulated clock, and stands in for the checkpoint database. Type book checks the moves themselves.
 type referee struct {
 	turns    map[turnKey]*turn
 	order    []*turn
@@ -53,7 +53,7 @@ type turn struct {
 	read, forgotten bool
 }
 
-// uptime is the time that counts against players.
+// uptime is the simulated time minus the outages of the whole cluster. Only this time counts towards a turn's limit.
 func (s *season) uptime() time.Duration { return s.now - s.downtime }
 
 // checkEnd checks the uptime of a turn's actual or announced end. It allows seconds for message delay, and for each leader change the
@@ -87,7 +87,7 @@ func (s *season) committed(r *replica, e logged) {
 	if proto.Unmarshal(e.data, batch) != nil {
 		return
 	}
-	if !slices.ContainsFunc(batch.Commands, func(raw []byte) bool { // a change by any other command is seen late, and fails the checks
+	if !slices.ContainsFunc(batch.Commands, func(raw []byte) bool { // skip entries that should not begin or end a turn; if one does, the timing checks fail
 		c := &tablepb.Command{}
 		if proto.Unmarshal(raw, c) != nil {
 			return false

@@ -110,7 +110,7 @@ func newSeason(seed uint64, trace io.Writer) *season {
 	return s
 }
 
-// play runs the season and returns the number of acknowledged moves.
+// play runs the scenario and returns the number of acknowledged moves.
 func (s *season) play() (moves int) {
 	type operation struct {
 		at time.Duration
@@ -165,8 +165,8 @@ func (s *season) sleep(until time.Duration) {
 	s.run(s.wakeAt, nil)
 }
 
-// rest ends all faults and waits until the cluster needs no heartbeat to recover. With a casualty, one node is down until the next visit
-// is over.
+// rest ends all faults and waits until all groups are in sync, so that heartbeats can be suspended. With casualty, it then kills one
+// node, which stays down during the next player's visit.
 func (s *season) rest(casualty bool) {
 	s.calm = true
 	s.sleepless(time.Second + 10*time.Millisecond) // let killed processes restart
@@ -275,7 +275,7 @@ func (s *season) upgrade() {
 	n := all[len(s.builds)]
 	s.builds[n], s.book.games = 2, s.build(2)
 	s.killNode(n)
-	n.member = false // it reports its versions again
+	n.member = false // make the node rejoin, which reports its new game versions
 	s.rest(false)
 	s.await("the upgraded node has joined", func() bool { return n.member })
 	if len(s.builds) == len(all) {
@@ -290,7 +290,8 @@ type firstState struct{ Turns int }
 
 type secondState struct{ Turns, Sum int }
 
-// build returns the games of a release. At a missed deadline, "lenient" passes and "strict" has only a bot to offer.
+// build returns the test games in the given version. At a missed deadline, "lenient" skips the turn. "strict" has no Timeout
+// function, and its bot must not move for the player.
 func (s *season) build(version uint32) map[string]game.Game {
 	games := map[string]game.Game{}
 	for _, name := range []string{"strict", "lenient"} {
@@ -306,7 +307,7 @@ func (s *season) build(version uint32) map[string]game.Game {
 	return games
 }
 
-// relay is a game of two hands in which two seats take turns. turns takes a move, or 0, and returns the state's counter.
+// relay is a game of two hands in which two seats take turns. turns applies a move (0 = none) to the state, and returns its turn counter.
 func relay[S any](s *season, name string, version uint32, turns func(state *S, move int) *int) game.Game {
 	g := typed.Game[S, int, S]{
 		Name: name, Version: version, MinSeats: 2,

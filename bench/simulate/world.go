@@ -30,7 +30,7 @@ type world struct {
 
 	giveUpAfter time.Duration // the nodes' --give-up-after
 	tendDelay   time.Duration // added to the intervals of the nodes' membership work
-	wakeAt      time.Duration // see poll
+	wakeAt      time.Duration // idle periodic work, such as heartbeats, is suspended until this time; see poll
 	scenario    scenario      // nil = the default scenario, in which players queue for live rounds
 
 	gate func(*gateway) session.Upstream // stands between a gateway's sessions and its links; optional

@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	// auditAfter is how long a table waits for its audit at most while others finish. It is shorter than any retention period.
+	// auditAfter is the wait after which a finished table is audited even though the run continues. It is checked when other tables
+	// finish, and is shorter than any retention period.
 	auditAfter = 5 * time.Minute
 	// maxAttempts limits how often a table's records are requested, with attemptPause after each failure.
 	maxAttempts, attemptPause = 3, time.Second
@@ -33,7 +34,7 @@ const (
 type book struct {
 	ledger records
 	bound  int                         // size limit of the book, in bytes
-	games  func(name string) game.Game // as in audit.Table
+	games  func(name string) game.Game // returns a game's rules for the replay; see audit.Table.Games
 
 	mu          sync.Mutex
 	cond        sync.Cond // on mu: queue, size or finishing has changed
@@ -65,7 +66,7 @@ type chapter struct {
 	queued     time.Time
 	attempts   int
 	stays      bool     // each seat records one player's visit (a "stay") to an open table
-	releases   []func() // functions that release the stays' records on the shelf
+	releases   []func() // called after the audit, to release the hand records cached for these stays (see shelf)
 }
 
 // sample is the digest of an archive that a player downloaded.
@@ -193,8 +194,8 @@ func (b *book) left(id game.TableID, s *audit.Seat, companions int) {
 	b.addLocked(b.chapterLocked(id), s, companions)
 }
 
-// stayed takes a finished stay at an open table. Batches that have waited too long, as those of closed tables do, go to the auditors.
-// release is called after the stay's audit, unless it is nil.
+// stayed adds a player's finished stay at an open table to that table's audit batch. It also hands overdue batches to the auditors,
+// because that of a closed table never fills. release, if not nil, is called after the stay's audit.
 func (b *book) stayed(id game.TableID, s *audit.Seat, release func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -44,7 +44,7 @@ func played(bytes int) *audit.Seat {
 	return s
 }
 
-// After a short grace, thousands of tables have no finished hand. Asking the database about them would only delay the exit.
+// After a short wind-down, thousands of tables have no finished hand. Asking the database about them would only delay the exit.
 func TestBookSkipsRecordsOfCutTables(t *testing.T) {
 	db := &nothing{}
 	b := newBook(db, 1<<20)
@@ -87,7 +87,7 @@ func TestBookWaitsForTheEnd(t *testing.T) {
 	}
 }
 
-// Beyond the bound the oldest tables are audited at once, and players pause when
+// When the recorded messages exceed the size limit, the oldest tables are audited at once, and players pause when
 // that is not enough.
 func TestBookIsBounded(t *testing.T) {
 	db := &nothing{some: make(chan game.TableID)}

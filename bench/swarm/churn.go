@@ -80,7 +80,7 @@ func (p *player) vanish(ctx, queueing context.Context) error {
 	if id == 0 {
 		return nil
 	}
-	p.seat.Store(&seat{table: id}) // not audited, because the stream repeats the stay
+	p.seat.Store(&seat{table: id}) // not audited: attaching again only repeats the events of the stay that was already recorded
 	defer p.seat.Store(nil)
 	defer func() { p.comeback.end(&p.s.meter, time.Now()) }()
 	table, err := p.client.Attach(ctx, id)

@@ -47,7 +47,7 @@ func (c *comeback) sent(e *wirepb.Envelope, now time.Time) {
 	defer c.mu.Unlock()
 	switch call := e.GetCall(); {
 	case c.since.IsZero():
-	case e.GetHello() != nil && c.leg == resuming: // the last attempt has ended without a message
+	case e.GetHello() != nil && c.leg == resuming: // a new Hello: the previous connection broke before its login was answered
 		c.enterLocked(connecting, now)
 	case strings.HasPrefix(call.GetMethod(), "auth.") && c.leg == connecting:
 		c.enterLocked(resuming, now)

@@ -15,7 +15,7 @@ type crew struct {
 	players      sync.WaitGroup
 }
 
-// newCrew also returns the context that abort ends.
+// newCrew returns an empty crew and its players' context, which crew.abort cancels.
 func (s *Swarm) newCrew(ctx context.Context) (*crew, context.Context) {
 	graced, abort := context.WithCancel(ctx)
 	queueing, stopQueueing := context.WithCancel(graced)

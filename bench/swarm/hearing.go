@@ -19,7 +19,7 @@ type watch struct {
 	due  atomic.Uint32   // bits of the samplers that have not seen the latest change
 }
 
-// The periodic readers of all watches.
+// Bits for watch.due, one for each reader that periodically samples all players' outages.
 const (
 	timelineSampler uint32 = 1 << iota
 	progressSampler
@@ -48,7 +48,8 @@ func (w *watch) do(f func(*outage.Keeper)) {
 // maxMissed limits the missed moves kept per player; the oldest are dropped.
 const maxMissed = 64
 
-// missed records that the generator sent a move after it was due, and that it was refused. One player can be later than the lag probe.
+// missed records that the load generator sent a move late, and that it was refused. This is tracked per player, because one player
+// can be delayed for longer than lagMeter shows.
 func (w *watch) missed(due, refused time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -154,7 +155,7 @@ func (longestOf reading) read(k *outage.Keeper, owed, now time.Time) (longest, o
 	return longest, open
 }
 
-// standing returns the longest outage of the current lap, and the number of players in an ongoing outage of at least felt.
+// standing returns the longest outage since Swarm.Lap, and the number of players in an ongoing outage of at least 1 s (felt).
 func (s *Swarm) standing(now time.Time) (longest time.Duration, out int) {
 	s.lap.Lock()
 	defer s.lap.Unlock()

@@ -24,8 +24,8 @@ type lagMeter struct {
 	phase  report.Latency
 	step   time.Duration   // longest lag since the last call of recent
 	stalls []report.Period // in order and disjoint
-	reads  []report.Period // from when the oldest byte of each read was due until that read, in order
-	next   time.Time       // when the first unread byte is due; zero = none has been read
+	reads  []report.Period // for each read of the probe pipe, in order: from when its oldest byte was due until the read
+	next   time.Time       // when the probe pipe's next byte is due; zero = none has been read
 }
 
 // start probes until stop is called.
@@ -46,7 +46,7 @@ func (m *lagMeter) start() (stop func(), err error) {
 				return
 			case <-tick.C:
 			}
-			n, _ := out.Write(make([]byte, int(time.Since(began)/probeEvery)-written)) // the rest follows at the next tick
+			n, _ := out.Write(make([]byte, int(time.Since(began)/probeEvery)-written)) // one byte per elapsed interval; the next tick makes up for a short write
 			written += n
 		}
 	})
@@ -90,8 +90,8 @@ func (m *lagMeter) record(due, read time.Time) {
 	}
 }
 
-// at returns the generator's lag at a recent moment: for how long a message that it read then may have been ready. The probe's read
-// may come shortly before that moment, or after it.
+// at returns the load generator's lag at a recent moment: how long a message that it read then may have waited to be read. It
+// estimates that from the reads of the probe pipe, from shortly before that moment on.
 func (m *lagMeter) at(moment time.Time) (lag time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -124,8 +124,8 @@ func (m *lagMeter) recent() (lag time.Duration) {
 	return lag
 }
 
-// out returns how much of the time between two moments a player was held up: by a stall of the generator, or between stalls
-// by what other reports.
+// out returns for how long a player was held up between from and to: the load generator's stalls, plus the time that the
+// callback other returns for each gap outside them.
 func (m *lagMeter) out(from, to time.Time, other func(from, to time.Time) time.Duration) time.Duration {
 	m.mu.Lock()
 	stalls := slices.Clone(m.stalls)
@@ -133,7 +133,8 @@ func (m *lagMeter) out(from, to time.Time, other func(from, to time.Time) time.D
 	return heldUp(stalls, from, to, other)
 }
 
-// heldUp returns how much of the time between two moments lies in stalls, which are in order, or in what other reports between them.
+// heldUp returns how much of the time between from and to lies in stalls, which must be sorted. For each gap outside the stalls,
+// it adds the result of the callback other.
 func heldUp(stalls []report.Period, from, to time.Time, other func(from, to time.Time) time.Duration) (d time.Duration) {
 	for _, s := range stalls {
 		if !s.To.After(from) || !s.From.Before(to) {

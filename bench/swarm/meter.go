@@ -42,7 +42,7 @@ type meter struct {
 	step   *report.Latency // move latencies since the timeline's last point; nil = none
 	waits  report.Latency
 	deals  report.Latency             // waits for a hand at open tables
-	kept   map[string]map[int64]int64 // see report.Summary.Histograms
+	kept   map[string]map[int64]int64 // latency histograms by JSON path, for report.Summary.Histograms
 	due    report.Latency             // move latencies from the scheduled time
 	errors map[string]int
 	losses map[string]int // lost connections, by cause
@@ -60,7 +60,7 @@ type stripe struct {
 	_     [64]byte // a cache line of its own
 }
 
-// move takes the definite answer to a move.
+// move records the definite reply to a move, and its latency.
 func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
 	m.widenGap(took)
 	if code != wirepb.Code_OK {
@@ -80,7 +80,7 @@ func (m *meter) move(player int, code wirepb.Code, took time.Duration) {
 	m.recordLocked(s, took)
 }
 
-// abandoned takes the wait for a move that was never answered.
+// abandoned records the wait for a move that was never answered.
 func (m *meter) abandoned(player int, waited time.Duration) {
 	m.widenGap(waited)
 	m.unanswered.Add(1)
@@ -182,7 +182,7 @@ func (m *meter) matched(wait time.Duration) {
 	m.waits.Record(wait)
 }
 
-// unmatched takes a wait for a table that the end of play has cut short.
+// unmatched records a wait for a table that the end of play has cut short.
 func (m *meter) unmatched(wait time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -199,7 +199,7 @@ func (m *meter) returned(spent [legs]time.Duration) {
 	}
 }
 
-// missed takes the number of moves that were due at the end of play and had not been made.
+// missed records the number of moves that were due at the end of play and had not been made.
 func (m *meter) missed(moves int, rate float64) {
 	m.missing.Store(int64(moves))
 	m.mu.Lock()

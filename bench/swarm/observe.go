@@ -19,11 +19,11 @@ import (
 type Progress struct {
 	Players     int
 	Seats       int     // seats that the players occupy
-	TableSize   int     // 0 = 4
+	TableSize   int     // seats per table; 0 means 4
 	MovesPerS   float64 // since the previous Progress
 	Hands       int
-	GapMS       float64 // longest answered move so far
-	OutageMS    float64 // longest outage of a player so far, including open ones
+	GapMS       float64 // longest wait for a move's reply since the last Swarm.Lap or ForgetGap
+	OutageMS    float64 // longest outage of a player since the last Swarm.Lap or ForgetGap, including open ones
 	Out         int     // players in an outage that has lasted at least a second
 	Disconnects int
 	Left        time.Duration // remaining time of steady play
@@ -168,8 +168,8 @@ func (o *observer) report(now time.Time) {
 	s.cfg.Progress(p)
 }
 
-// recent returns the longest outage since the last call, the same without the generator's lag, and how many players are out for long.
-// Only the lag at the end of an outage is taken off, because an earlier one has passed while the cluster had not answered.
+// recent returns the longest outage since the last call, the same without the load generator's lag, and the number of players in an
+// ongoing outage of at least 1 s. Only lag at the end of an outage is subtracted: earlier lag overlapped with the wait for the cluster.
 func (s *Swarm) recent(now time.Time) (longest, cluster time.Duration, out int) {
 	for _, p := range s.players {
 		p.watch.sample(timelineSampler, func(k *outage.Keeper) bool {
@@ -254,7 +254,7 @@ func watchProcesses(to *report.Recorder) func([]target.Look) {
 		gone    bool
 	}
 	var known map[string]*process
-	before := time.Time{} // time of the previous poll; faults get it, so that they precede the elections they caused
+	before := time.Time{} // time of the previous poll; faults are marked at this time, so that they precede the elections they caused
 	return func(looks []target.Look) {
 		now, here := time.Now(), make(map[string]bool)
 		defer func() { before = now }()

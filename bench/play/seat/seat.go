@@ -85,7 +85,7 @@ type Question struct {
 // Clock is the time for an answer. The zero Clock never ends.
 type Clock struct {
 	Limit   time.Time // end of the prompt's time limit
-	Reserve time.Time // end of the seat's time bank, which follows it
+	Reserve time.Time // end of the seat's time bank, which starts at Limit
 }
 
 // Turn lists the seats that the table is publicly waiting for.
@@ -290,8 +290,8 @@ func (t *Table) asked(number uint64, p *wirepb.Prompt, at time.Time) error {
 	return nil
 }
 
-// played takes an event of the game. In a JSON game it is the whole view. In other games it closes the seat's prompt,
-// and the public turn too unless it is a secret answer.
+// played applies an event of the game. In a JSON game, the event is the whole view. In other games it clears Question, and
+// also Turn unless the event only confirms the seat's own secret answer.
 func (t *Table) played(event, view []byte) error {
 	if t.JSON {
 		t.View = event
