@@ -135,7 +135,7 @@ func (t *town) meetStranger(host, stranger *person) bool {
 	if !t.asks(stranger, &wirepb.RoomReadyRequest{PlayRevision: stranger.device.engine.Room().PlayRevision}, findsRoom) {
 		return false
 	}
-	host.errand = func() { // a kill may end the ticket, or mark a member as away
+	host.errand = func() { // retry the start: a killed process may end the room's ticket, or make one of its members count as away
 		if host.device.engine.Ticket() == 0 && host.stay == nil {
 			host.askRoom(&wirepb.RoomStartRequest{}, nil)
 		}

@@ -12,7 +12,7 @@
 // end, so that auditing does not disturb the measurement; a long one audits its oldest tables as it goes.
 //
 // It neither starts a cluster (see deploy/local) nor injects faults (see bench/failover).
-// Only bench imports it.
+// Only bench and the system tests import it.
 package swarm
 
 import (

@@ -159,7 +159,7 @@ func (k *talk) move() {
 		k.s.Input(k.conn)
 		k.s.calls--
 	}
-	k.s.Input(k.conn) // the call of Input that the session has requested with Turn
+	k.s.Input(k.conn) // as the I/O engine would, because the session has asked to be run again
 	left := leavers.Next(k.t.Context(), 1)
 	leavers.Stop()
 	if len(left) != 1 || !k.conn.gone || k.hub.Len() != 0 {

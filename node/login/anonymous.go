@@ -64,7 +64,7 @@ func (s *Service) anonymous(ctx context.Context, v visit, user externalUser, own
 		Method: link.MethodEnter, Player: uint64(player), Session: v.Session, Origin: v.Origin, Trace: v.Trace, OpenTables: v.OpenTables,
 		Family: &linkpb.Family{Name: name},
 	}, &linkpb.Enter{Gateway: v.gateway, Guest: true}, in)
-	if err == nil && player == 0 { // on an error, the coordinator forgets the unused player
+	if err == nil && player == 0 { // if linking fails, the new player stays unused, and the coordinator later forgets it
 		err = guests.LinkGuest(ctx, game.PlayerID(in.Player), user.ExternalLogin)
 	}
 	if err != nil {

@@ -22,7 +22,8 @@ import (
 type Lineage uint8
 
 const (
-	// UnknownBuild means that the log entry names no executable, as below cluster level 13, or that this node cannot identify its own.
+	// UnknownBuild means that the log entry names no executable, as below cluster level 13. For a snapshot, it can also mean that this
+	// node cannot identify its own.
 	UnknownBuild Lineage = iota
 	// SameBuild is this executable.
 	SameBuild

@@ -102,7 +102,7 @@ func awaitProblem(t *testing.T, s *gormstore.Store, want string) {
 }
 
 func testSwitchover(t *testing.T, pair *daemon.MySQLPair, service string) {
-	// read_only does not stop the administrator, whose writes would be lost on the old primary.
+	// The second store connects as the administrator. read_only does not stop its writes, which would be lost on the old primary.
 	stores := []*gormstore.Store{open(t, service), open(t, pair.URL(longName))}
 	hands := uint32(0)
 	settle := func() {

@@ -37,7 +37,7 @@ func (s *Store) dropLeftovers(ctx context.Context, provider *goose.Provider) err
 		if m.State != goose.StatePending {
 			continue
 		}
-		if m.Source.Version <= firstReleased { // a new database, or one that has lost its list and still needs its tables
+		if m.Source.Version <= firstReleased { // a new database, or one that has lost its list of migrations: drop no table
 			return nil
 		}
 		for _, name := range laterTables()[m.Source.Version] {

@@ -22,8 +22,8 @@ type unpairedEvent struct {
 // pairedMark names the mark that stores a restore generation: all stays and challenges of earlier generations have been ended.
 const pairedMark = "events_paired"
 
-// enqueuePaired writes the start and end events of stays and challenges to the outbox, unless they exist. begun has a row for each
-// start event.
+// enqueuePaired writes the start and end events of challenges and of stays at open tables to the outbox, unless they exist. begun has
+// a row for each start event, which records that its end event is still due.
 func enqueuePaired(tx *gorm.DB, events []webhook, begun []unpairedEvent) error {
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(&events, statementRows).Error; err != nil {
 		return err

@@ -79,7 +79,7 @@ func (g liar) Think(overrides, view, _ []byte, strength game.Strength) ([]byte, 
 }
 
 // think makes the highest bid that the bot's own dice and the expected value of the others support. If that bid does not
-// beat the last one, it calls.
+// beat the last one, it calls. A weak bot counts only its own dice.
 func think(r rules, v View, strength game.Strength) Move {
 	last := Bid{}
 	if len(v.Bids) > 0 {

@@ -43,7 +43,7 @@ func closeAll(sources []Source) (err error) {
 	return err
 }
 
-// program is the source of the Go games in an author's binary.
+// program provides the Go games of an author's binary.
 type program struct {
 	binary   string
 	argument string

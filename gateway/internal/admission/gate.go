@@ -58,7 +58,7 @@ type Gate struct {
 
 	nextSample atomic.Int64 // when the next move is sampled, as a duration since made
 
-	mu      sync.Mutex // never held while calling up or a call's done
+	mu      sync.Mutex // never held during Upstream.Call or a done callback
 	pace    pace
 	lanes   [classes]list.List // of *place, oldest first
 	places  map[uint64]*place  // by session, which has at most one

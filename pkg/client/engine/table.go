@@ -141,7 +141,7 @@ func (t *Table) answered(gen uint64, reply *wirepb.AttachReply, err error) {
 		}
 		e.changed()
 	case again(err):
-		// A retryable error is rare here: the gateway has already waited for a leader, or was full.
+		// A retryable error is rare here, because the gateway itself waits for a leader.
 		t.behind = t.behind || t.attached == gen // dropped events are still to be fetched
 		if t.match != 0 && game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_TABLE_UNAVAILABLE {
 			t.findMatch()

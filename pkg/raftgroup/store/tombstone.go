@@ -67,7 +67,7 @@ func (d *Disk) groups() (ids []GroupID, err error) {
 		ids = append(ids, id)
 	}
 	d.mu.Unlock()
-	folders, err := os.ReadDir(filepath.Join(d.dir, snapDir)) // every replica has a subdirectory here, even without snapshots
+	folders, err := os.ReadDir(filepath.Join(d.dir, snapDir)) // until it is forgotten, a replica has a subdirectory here, even without snapshots
 	if errors.Is(err, fs.ErrNotExist) {
 		err = nil
 	}
