@@ -965,8 +965,8 @@ type Chairs struct {
 	Stays          []*Stay             `protobuf:"bytes,2,rep,name=stays,proto3" json:"stays,omitempty"`                                            // reserved and confirmed, in order of reservation
 	Room           uint32              `protobuf:"varint,3,opt,name=room,proto3" json:"room,omitempty"`                                             // the room whose private table it is; 0 = none
 	RefusedUntilMs uint64              `protobuf:"varint,4,opt,name=refused_until_ms,json=refusedUntilMs,proto3" json:"refused_until_ms,omitempty"` // queues send it no player before this log time
-	Over           bool                `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                                             // its shard has refused an arrival permanently
-	Attendance     *linkpb.Attendance  `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`                                // the newest report; from level 13 on
+	Over           bool                `protobuf:"varint,5,opt,name=over,proto3" json:"over,omitempty"`                                             // its shard has permanently refused to seat another player
+	Attendance     *linkpb.Attendance  `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`                                // the table's newest report of which players can play; from level 13 on
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1047,7 +1047,7 @@ func (x *Chairs) GetAttendance() *linkpb.Attendance {
 type Stay struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`           // teahouse.link.v1.Seat.ticket
+	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`           // identifies the stay; the shard knows it as teahouse.link.v1.Seat.ticket
 	Ticket        uint64                 `protobuf:"varint,3,opt,name=ticket,proto3" json:"ticket,omitempty"`   // the ticket with which the player came
 	Epoch         uint64                 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`     // the player's epoch at the confirmation
 	Leaving       bool                   `protobuf:"varint,5,opt,name=leaving,proto3" json:"leaving,omitempty"` // the leader is to remove the player
@@ -1125,8 +1125,8 @@ type Lineup struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Players       []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"` // by seat; 0 = a bot
-	Dealer        uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`          // of the first hand
-	Room          uint32                 `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`              // as in Chairs
+	Dealer        uint32                 `protobuf:"varint,3,opt,name=dealer,proto3" json:"dealer,omitempty"`          // the dealer of the first hand
+	Room          uint32                 `protobuf:"varint,4,opt,name=room,proto3" json:"room,omitempty"`              // the room whose private table it is; 0 = none
 	Aborted       bool                   `protobuf:"varint,170,opt,name=aborted,proto3" json:"aborted,omitempty"`      // the round was aborted, so a rematch repeats this seating; from level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1476,8 +1476,8 @@ func (x *MatchCancel) GetTicket() uint64 {
 // MatchTickets ends the correspondence tickets that have expired, and runs the matcher over the others.
 type MatchTickets struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seed          []byte                 `protobuf:"bytes,1,opt,name=seed,proto3" json:"seed,omitempty"`                    // as in Match
-	UnixMs        uint64                 `protobuf:"varint,2,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	Seed          []byte                 `protobuf:"bytes,1,opt,name=seed,proto3" json:"seed,omitempty"`                    // random bytes from which table secrets, seats and first dealers are derived
+	UnixMs        uint64                 `protobuf:"varint,2,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1526,15 +1526,15 @@ func (x *MatchTickets) GetUnixMs() uint64 {
 	return 0
 }
 
-// RestoreMatch is one step in restoring a correspondence match from its checkpoint. If neither lost_table nor finished is set, it binds
-// the players of a match that has no table, and requests a new table.
+// RestoreMatch is one step in restoring a correspondence match from its checkpoint. If neither lost_table nor finished is set, it records
+// the players as seated in the match, which has no table, and requests a new table.
 type RestoreMatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Match         uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`
 	Spec          *linkpb.CreateTable    `protobuf:"bytes,2,opt,name=spec,proto3" json:"spec,omitempty"`                             // as in the checkpoint; absent = the checkpoint is corrupt
 	Gone          []uint64               `protobuf:"varint,3,rep,packed,name=gone,proto3" json:"gone,omitempty"`                     // deleted or banned players, who resign
 	LostTable     uint64                 `protobuf:"varint,4,opt,name=lost_table,json=lostTable,proto3" json:"lost_table,omitempty"` // the match leaves this table, whose shard has been abandoned
-	Finished      bool                   `protobuf:"varint,5,opt,name=finished,proto3" json:"finished,omitempty"`                    // the match has no table, and the database has its result. With match 0, see Snapshot.matches_found
+	Finished      bool                   `protobuf:"varint,5,opt,name=finished,proto3" json:"finished,omitempty"`                    // the match has no table, and the database has its result. With match 0, it sets Snapshot.matches_found
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1711,7 +1711,7 @@ func (*TransferStep_Decide_) isTransferStep_Body() {}
 
 func (*TransferStep_Finished) isTransferStep_Body() {}
 
-// MatchMove names the two copies of a match.
+// MatchMove names a match's table on the source shard and on the target shard of a transfer.
 type MatchMove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	From          uint64                 `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"`
@@ -1921,16 +1921,16 @@ func (x *Transfers) GetLeveling() bool {
 type OpenMatch struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`       // the id of its first table
-	Table uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // confirmed or in an outbox; 0 = it waits for a restore
+	Table uint64                 `protobuf:"varint,2,opt,name=table,proto3" json:"table,omitempty"` // its current table, which the shard may not have confirmed yet; 0 = it waits for a restore
 	Seats []*MatchSeat           `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"`  // the seats of the players that are still bound to it
 	Queue string                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
 	Mode  string                 `protobuf:"bytes,5,opt,name=mode,proto3" json:"mode,omitempty"` // after a restore from the database: the queue's first mode for the game
 	// Of a backend's match:
 	Owner         string   `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`
-	Key           string   `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`                                         // Order.key_text
-	Digest        uint64   `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"`                                 // as in Order; 0 after a restore from the database
+	Key           string   `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`                                         // the backend's idempotency key
+	Digest        uint64   `protobuf:"fixed64,8,opt,name=digest,proto3" json:"digest,omitempty"`                                 // hash of the backend's request; 0 after a restore from the database
 	Former        []uint64 `protobuf:"varint,120,rep,packed,name=former,proto3" json:"former,omitempty"`                         // its tables before transfers, oldest first, but none from before a restore. From level 12 on
-	RatedUnixMs   uint64   `protobuf:"varint,170,opt,name=rated_unix_ms,json=ratedUnixMs,proto3" json:"rated_unix_ms,omitempty"` // of a rated challenge: as in RatedChallenge. From level 13 on
+	RatedUnixMs   uint64   `protobuf:"varint,170,opt,name=rated_unix_ms,json=ratedUnixMs,proto3" json:"rated_unix_ms,omitempty"` // for a rated challenge: when the last player accepted. From level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2040,9 +2040,9 @@ type MatchSeat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Origin        uint64                 `protobuf:"fixed64,2,opt,name=origin,proto3" json:"origin,omitempty"`  // the client address whose limit it counts against, as in Place; 0 = none
-	Forfeit       bool                   `protobuf:"varint,3,opt,name=forfeit,proto3" json:"forfeit,omitempty"` // the leader is to resign it
-	Rating        int64                  `protobuf:"zigzag64,4,opt,name=rating,proto3" json:"rating,omitempty"` // in a ticket: as in MatchJoin
-	Chosen        uint32                 `protobuf:"varint,5,opt,name=chosen,proto3" json:"chosen,omitempty"`   // in a room's ticket: as in SeatChoice
+	Forfeit       bool                   `protobuf:"varint,3,opt,name=forfeit,proto3" json:"forfeit,omitempty"` // the coordinator's leader must still make this seat resign
+	Rating        int64                  `protobuf:"zigzag64,4,opt,name=rating,proto3" json:"rating,omitempty"` // in a ticket: the rating shown to the player; 0 = unknown
+	Chosen        uint32                 `protobuf:"varint,5,opt,name=chosen,proto3" json:"chosen,omitempty"`   // in a room's ticket: the seat that the player chose, from 1; 0 = any
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2178,9 +2178,9 @@ type ChallengeAct struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Player uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Epoch  uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	UnixMs uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	UnixMs uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
 	Send   *Challenge             `protobuf:"bytes,4,opt,name=send,proto3" json:"send,omitempty"`                    // a draft with its settings, its link, and the players and chosen positions of its seats
-	Key    uint64                 `protobuf:"fixed64,5,opt,name=key,proto3" json:"key,omitempty"`                    // with send: as in MatchJoin
+	Key    uint64                 `protobuf:"fixed64,5,opt,name=key,proto3" json:"key,omitempty"`                    // with send: the idempotency key
 	// Without send, as in teahouse.v1.ChallengeRequest:
 	Id            uint64              `protobuf:"varint,6,opt,name=id,proto3" json:"id,omitempty"`
 	Link          string              `protobuf:"bytes,7,opt,name=link,proto3" json:"link,omitempty"`
@@ -2288,7 +2288,7 @@ type ChallengeParty struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`        // "" = the player is unknown
-	Rating        int64                  `protobuf:"zigzag64,3,opt,name=rating,proto3" json:"rating,omitempty"` // as in MatchJoin
+	Rating        int64                  `protobuf:"zigzag64,3,opt,name=rating,proto3" json:"rating,omitempty"` // the rating shown to the player; 0 = unknown
 	Account       bool                   `protobuf:"varint,4,opt,name=account,proto3" json:"account,omitempty"`
 	Gone          bool                   `protobuf:"varint,5,opt,name=gone,proto3" json:"gone,omitempty"`       // banned or deleted
 	Friend        bool                   `protobuf:"varint,6,opt,name=friend,proto3" json:"friend,omitempty"`   // the player is a friend of the caller
@@ -2389,7 +2389,7 @@ type Block struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Other         uint64                 `protobuf:"varint,2,opt,name=other,proto3" json:"other,omitempty"`                 // the blocked player
-	UnixMs        uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	UnixMs        uint64                 `protobuf:"varint,3,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2449,7 +2449,7 @@ func (x *Block) GetUnixMs() uint64 {
 type WithdrawChallenges struct {
 	state         protoimpl.MessageState  `protogen:"open.v1"`
 	Filter        *linkpb.ChallengeFilter `protobuf:"bytes,1,opt,name=filter,proto3" json:"filter,omitempty"`
-	UnixMs        uint64                  `protobuf:"varint,2,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	UnixMs        uint64                  `protobuf:"varint,2,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2501,7 +2501,7 @@ func (x *WithdrawChallenges) GetUnixMs() uint64 {
 // ChallengeUpkeep ends the challenges that have expired, and drops the events that are saved in the database.
 type ChallengeUpkeep struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	UnixMs        uint64                 `protobuf:"varint,1,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // as in MatchJoin
+	UnixMs        uint64                 `protobuf:"varint,1,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"` // the leader's wall clock
 	Saved         uint64                 `protobuf:"varint,2,opt,name=saved,proto3" json:"saved,omitempty"`                 // number of the newest saved event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2554,20 +2554,20 @@ func (x *ChallengeUpkeep) GetSaved() uint64 {
 // Challenge is a proposed correspondence match.
 type Challenge struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // numbered with the tickets
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // from the same sequence as ticket ids
 	Stage         Challenge_Stage        `protobuf:"varint,2,opt,name=stage,proto3,enum=teahouse.coordinator.v1.Challenge_Stage" json:"stage,omitempty"`
 	Seats         []*ChallengeSeat       `protobuf:"bytes,3,rep,name=seats,proto3" json:"seats,omitempty"` // the challenger's comes first
 	Play          *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`   // the settings, as for a private table; bots take the remaining seats
 	Queue         string                 `protobuf:"bytes,5,opt,name=queue,proto3" json:"queue,omitempty"` // the queue from which play has its settings; "" = none
 	Mode          string                 `protobuf:"bytes,6,opt,name=mode,proto3" json:"mode,omitempty"`
 	Rated         bool                   `protobuf:"varint,7,opt,name=rated,proto3" json:"rated,omitempty"`
-	Link          string                 `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"` // a secret; "" = it has no free seats
+	Link          string                 `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"` // a secret with which any player can take a free seat; "" = there are no free seats
 	ExpiresUnixMs uint64                 `protobuf:"varint,9,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
 	ChangedUnixMs uint64                 `protobuf:"varint,10,opt,name=changed_unix_ms,json=changedUnixMs,proto3" json:"changed_unix_ms,omitempty"` // time of the latest call or expiry that changed it
 	Rematch       uint64                 `protobuf:"varint,11,opt,name=rematch,proto3" json:"rematch,omitempty"`                                    // the match that it repeats; 0 = none
 	Dealer        uint32                 `protobuf:"varint,12,opt,name=dealer,proto3" json:"dealer,omitempty"`                                      // the first dealer, in a rematch
-	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                        // with STARTED
-	EndedBy       uint64                 `protobuf:"varint,180,opt,name=ended_by,json=endedBy,proto3" json:"ended_by,omitempty"`                    // as in ChallengeEvent.by; from level 13 on
+	Match         uint64                 `protobuf:"varint,13,opt,name=match,proto3" json:"match,omitempty"`                                        // with STARTED: the id of the match
+	EndedBy       uint64                 `protobuf:"varint,180,opt,name=ended_by,json=endedBy,proto3" json:"ended_by,omitempty"`                    // the player that has declined or withdrawn it; from level 13 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3461,7 +3461,7 @@ type Place struct {
 	Gateway       string                 `protobuf:"bytes,1,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	Session       uint64                 `protobuf:"varint,2,opt,name=session,proto3" json:"session,omitempty"`
 	Origin        uint64                 `protobuf:"fixed64,3,opt,name=origin,proto3" json:"origin,omitempty"`                            // an opaque stand-in for the client's address; 0 = trusted or unknown; from level 3 on
-	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in teahouse.v1.Hello; from level 12 on
+	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // the client supports open tables; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3803,7 +3803,7 @@ type PlaceTogether struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"`
 	Play          *RoomPlay              `protobuf:"bytes,2,opt,name=play,proto3" json:"play,omitempty"`
-	Purses        []*Purse               `protobuf:"bytes,3,rep,name=purses,proto3" json:"purses,omitempty"` // as in RoomAct
+	Purses        []*Purse               `protobuf:"bytes,3,rep,name=purses,proto3" json:"purses,omitempty"` // the players' points and ratings
 	Random        uint64                 `protobuf:"fixed64,4,opt,name=random,proto3" json:"random,omitempty"`
 	Names         []string               `protobuf:"bytes,5,rep,name=names,proto3" json:"names,omitempty"` // the players' names, in case the coordinator has forgotten them; from level 12 on
 	unknownFields protoimpl.UnknownFields
@@ -3878,9 +3878,9 @@ func (x *PlaceTogether) GetNames() []string {
 // OpenTable creates a table for a backend, at most once per key.
 type OpenTable struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Play          *RoomPlay              `protobuf:"bytes,1,opt,name=play,proto3" json:"play,omitempty"`     // with its order
-	Seed          []byte                 `protobuf:"bytes,2,opt,name=seed,proto3" json:"seed,omitempty"`     // as in Match
-	Purses        []*Purse               `protobuf:"bytes,3,rep,name=purses,proto3" json:"purses,omitempty"` // as in RoomAct; from level 11 on
+	Play          *RoomPlay              `protobuf:"bytes,1,opt,name=play,proto3" json:"play,omitempty"`     // the table's settings, with RoomPlay.order set
+	Seed          []byte                 `protobuf:"bytes,2,opt,name=seed,proto3" json:"seed,omitempty"`     // random bytes, used like Match.seed
+	Purses        []*Purse               `protobuf:"bytes,3,rep,name=purses,proto3" json:"purses,omitempty"` // the players' points and ratings; from level 11 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4054,7 +4054,7 @@ type Receipt struct {
 	Table         uint64                 `protobuf:"varint,3,opt,name=table,proto3" json:"table,omitempty"`
 	Ticket        uint64                 `protobuf:"varint,4,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	AtMs          uint64                 `protobuf:"varint,5,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"` // log time
-	Owner         string                 `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`            // as in Order; from level 11 on, when a receipt may also lack a key
+	Owner         string                 `protobuf:"bytes,6,opt,name=owner,proto3" json:"owner,omitempty"`            // the backend that owns the table; from level 11 on, when a receipt may also lack a key
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4152,11 +4152,11 @@ type RoomAct struct {
 	//	*RoomAct_Publish
 	What   isRoomAct_What `protobuf_oneof:"what"`
 	Random uint64         `protobuf:"fixed64,12,opt,name=random,proto3" json:"random,omitempty"` // the random value from which a new or renewed code is derived
-	Purses []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: for the members whose points are known
+	Purses []*Purse       `protobuf:"bytes,13,rep,name=purses,proto3" json:"purses,omitempty"`   // with start: points and ratings of the members for whom they are known
 	// From level 11 on:
 	Correspondence bool   `protobuf:"varint,60,opt,name=correspondence,proto3" json:"correspondence,omitempty"`            // with ready or start: the client can play a correspondence match
-	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`              // with both start and correspondence: as in MatchJoin
-	OpenTables     bool   `protobuf:"varint,141,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Join
+	UnixMs         uint64 `protobuf:"varint,61,opt,name=unix_ms,json=unixMs,proto3" json:"unix_ms,omitempty"`              // with both start and correspondence: the leader's wall clock
+	OpenTables     bool   `protobuf:"varint,141,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // the client supports open tables
 	// From level 13 on, with rematch: the players of that table that have blocked this player, or that this player has blocked.
 	Avoids     []uint64 `protobuf:"varint,180,rep,packed,name=avoids,proto3" json:"avoids,omitempty"`
 	MinMembers uint32   `protobuf:"varint,181,opt,name=min_members,json=minMembers,proto3" json:"min_members,omitempty"` // from level 13 on, with start: as in RoomStartRequest
@@ -4516,15 +4516,15 @@ type RoomPlay struct {
 	WatchS    uint32 `protobuf:"varint,9,opt,name=watch_s,json=watchS,proto3" json:"watch_s,omitempty"`
 	Unwatched bool   `protobuf:"varint,10,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
 	// From level 10 on:
-	MinSeats uint32         `protobuf:"varint,20,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"` // 0 = seats
-	Timers   *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`                      // those of the queue whose table is rematched; from level 11 on also a room's or a backend's
+	MinSeats uint32         `protobuf:"varint,20,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"` // fewest seats with which the table may start; 0 = the value of the field seats
+	Timers   *linkpb.Timers `protobuf:"bytes,21,opt,name=timers,proto3" json:"timers,omitempty"`                      // in a rematch, the original queue's timers; from level 11 on, also a room's or a backend's own
 	// From level 11 on, as in CreateTable:
 	Untimed       bool   `protobuf:"varint,22,opt,name=untimed,proto3" json:"untimed,omitempty"`
 	Conceal       *bool  `protobuf:"varint,23,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`
 	DesertedMs    uint32 `protobuf:"varint,24,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`
 	Data          []byte `protobuf:"bytes,25,opt,name=data,proto3" json:"data,omitempty"`
 	Order         *Order `protobuf:"bytes,40,opt,name=order,proto3" json:"order,omitempty"` // set if a backend and not a room asks for the table; from level 10 on
-	Open          bool   `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"` // the table is open, by timers or by the game's declaration; from level 12 on
+	Open          bool   `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"` // players come and go between hands, as timers or the game's declaration says; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4753,7 +4753,7 @@ type Revoke struct {
 	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`                                          // epoch of the session that logs out; 0 = this is no logout
 	Family        uint64                 `protobuf:"varint,3,opt,name=family,proto3" json:"family,omitempty"`                                        // 0 with epoch 0 = an operator revokes all of the player's families
 	LastsMs       uint64                 `protobuf:"varint,4,opt,name=lasts_ms,json=lastsMs,proto3" json:"lasts_ms,omitempty"`                       // remaining lifetime of the family's tokens
-	BanEndsUnixMs int64                  `protobuf:"varint,5,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // see token.Ban; from level 11 on
+	BanEndsUnixMs int64                  `protobuf:"varint,5,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // this and the next two as in token.Ban: the ban's end, -1 = indefinite; from level 11 on
 	Restorable    bool                   `protobuf:"varint,6,opt,name=restorable,proto3" json:"restorable,omitempty"`
 	Lift          bool                   `protobuf:"varint,7,opt,name=lift,proto3" json:"lift,omitempty"`
 	Guest         bool                   `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"`                                     // a guest logs out, and can never return; from level 11 on
@@ -4874,7 +4874,7 @@ type Join struct {
 	Hands         uint32                 `protobuf:"varint,7,opt,name=hands,proto3" json:"hands,omitempty"`
 	Points        *int64                 `protobuf:"zigzag64,8,opt,name=points,proto3,oneof" json:"points,omitempty"`                     // the player's points; absent = unknown; from level 3 on
 	Rating        *int64                 `protobuf:"zigzag64,9,opt,name=rating,proto3,oneof" json:"rating,omitempty"`                     // the rating shown to the player; absent = unknown; from level 6 on
-	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // as in Place, for a session that has logged in below level 12
+	OpenTables    bool                   `protobuf:"varint,140,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"` // the client supports open tables; repeated here for sessions that logged in below level 12
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5394,16 +5394,16 @@ type Ended struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Table     uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Players   []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
-	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // from level 6 on
+	Abandoned []uint64               `protobuf:"varint,3,rep,packed,name=abandoned,proto3" json:"abandoned,omitempty"` // the players for whom auto-play finished the round; from level 6 on
 	// From level 12 on, as in teahouse.link.v1.TableEnded:
 	Tickets   []uint64 `protobuf:"varint,140,rep,packed,name=tickets,proto3" json:"tickets,omitempty"`
 	Continues bool     `protobuf:"varint,141,opt,name=continues,proto3" json:"continues,omitempty"`
 	AbortedBy uint64   `protobuf:"varint,142,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"`
-	// From level 13 on, likewise:
+	// From level 13 on, also as in TableEnded:
 	Reasons    []string           `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`
 	Attendance *linkpb.Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"`
 	Aborters   []*linkpb.Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`
-	// From level 14 on, likewise:
+	// From level 14 on, also as in TableEnded:
 	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"`
 	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -5712,7 +5712,7 @@ type Settings struct {
 	MaxIdle      uint32                 `protobuf:"varint,5,opt,name=max_idle,json=maxIdle,proto3" json:"max_idle,omitempty"`                // maximum idle players (without ticket or table) to remember
 	MaxPending   uint32                 `protobuf:"varint,6,opt,name=max_pending,json=maxPending,proto3" json:"max_pending,omitempty"`       // maximum unconfirmed creations per shard
 	PassOverMs   uint32                 `protobuf:"varint,7,opt,name=pass_over_ms,json=passOverMs,proto3" json:"pass_over_ms,omitempty"`     // a shard that refused a table gets none for this long
-	StuckMs      uint32                 `protobuf:"varint,8,opt,name=stuck_ms,json=stuckMs,proto3" json:"stuck_ms,omitempty"`                // a shard with an older unconfirmed creation gets no table
+	StuckMs      uint32                 `protobuf:"varint,8,opt,name=stuck_ms,json=stuckMs,proto3" json:"stuck_ms,omitempty"`                // a shard gets no new table while one has been unconfirmed for longer than this
 	SlackPercent uint32                 `protobuf:"varint,9,opt,name=slack_percent,json=slackPercent,proto3" json:"slack_percent,omitempty"` // how far above the average a shard may be loaded
 	// From level 3 on:
 	MaxTables     uint32 `protobuf:"varint,10,opt,name=max_tables,json=maxTables,proto3" json:"max_tables,omitempty"`               // maximum tables, confirmed and unconfirmed
@@ -6001,7 +6001,7 @@ type Queue struct {
 	Modes          []*Mode                `protobuf:"bytes,2,rep,name=modes,proto3" json:"modes,omitempty"` // the first is the default
 	DefaultHands   uint32                 `protobuf:"varint,4,opt,name=default_hands,json=defaultHands,proto3" json:"default_hands,omitempty"`
 	MaxHands       uint32                 `protobuf:"varint,5,opt,name=max_hands,json=maxHands,proto3" json:"max_hands,omitempty"`
-	BotsAfterMs    uint32                 `protobuf:"varint,6,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"` // 0 = never
+	BotsAfterMs    uint32                 `protobuf:"varint,6,opt,name=bots_after_ms,json=botsAfterMs,proto3" json:"bots_after_ms,omitempty"` // wait before bots fill a table; 0 = never
 	Window         uint32                 `protobuf:"varint,7,opt,name=window,proto3" json:"window,omitempty"`                                // the rating range for matching, in rating points, when a player joins
 	WidenPerSecond uint32                 `protobuf:"varint,8,opt,name=widen_per_second,json=widenPerSecond,proto3" json:"widen_per_second,omitempty"`
 	MaxWindow      uint32                 `protobuf:"varint,9,opt,name=max_window,json=maxWindow,proto3" json:"max_window,omitempty"`
@@ -6228,8 +6228,8 @@ type Mode struct {
 	NoBots   bool   `protobuf:"varint,10,opt,name=no_bots,json=noBots,proto3" json:"no_bots,omitempty"`
 	Hands    uint32 `protobuf:"varint,11,opt,name=hands,proto3" json:"hands,omitempty"` // from level 11 on
 	// From level 12 on:
-	Open          bool `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"`                            // as in RoomPlay
-	EndsRound     bool `protobuf:"varint,141,opt,name=ends_round,json=endsRound,proto3" json:"ends_round,omitempty"` // as in game.Policy
+	Open          bool `protobuf:"varint,140,opt,name=open,proto3" json:"open,omitempty"`                            // players come and go between hands
+	EndsRound     bool `protobuf:"varint,141,opt,name=ends_round,json=endsRound,proto3" json:"ends_round,omitempty"` // the game's rules end the round, so the number of hands is only a limit
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6358,7 +6358,7 @@ func (x *Mode) GetEndsRound() bool {
 // Snapshot is the whole state; lists are sorted by id unless stated otherwise.
 type Snapshot struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
-	Version        uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // 1
+	Version        uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // version of the snapshot format; always 1
 	NowMs          uint64                 `protobuf:"varint,2,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	Cluster        string                 `protobuf:"bytes,3,opt,name=cluster,proto3" json:"cluster,omitempty"`
 	Settings       *Settings              `protobuf:"bytes,4,opt,name=settings,proto3" json:"settings,omitempty"`
@@ -6377,9 +6377,9 @@ type Snapshot struct {
 	Revocations    []*Revocation          `protobuf:"bytes,18,rep,name=revocations,proto3" json:"revocations,omitempty"` // by number
 	// From level 4 on:
 	Voters       []string `protobuf:"bytes,19,rep,name=voters,proto3" json:"voters,omitempty"`                                  // names of the nodes that vote in the coordinator's group; none = the first by name
-	Arranging    uint64   `protobuf:"varint,20,opt,name=arranging,proto3" json:"arranging,omitempty"`                           // as Shard.arranging, for that group
+	Arranging    uint64   `protobuf:"varint,20,opt,name=arranging,proto3" json:"arranging,omitempty"`                           // as Shard.arranging, for the coordinator's group
 	Hold         bool     `protobuf:"varint,21,opt,name=hold,proto3" json:"hold,omitempty"`                                     // the planner is paused
-	MatchesFound bool     `protobuf:"varint,80,opt,name=matches_found,json=matchesFound,proto3" json:"matches_found,omitempty"` // a renewed cluster has bound the players of all checkpoints; from level 11 on
+	MatchesFound bool     `protobuf:"varint,80,opt,name=matches_found,json=matchesFound,proto3" json:"matches_found,omitempty"` // a cluster restored from backup has found all its saved correspondence matches; from level 11 on
 	Votes        uint32   `protobuf:"varint,25,opt,name=votes,proto3" json:"votes,omitempty"`                                   // votes and manual are as in Tend; from level 8 on
 	Manual       bool     `protobuf:"varint,26,opt,name=manual,proto3" json:"manual,omitempty"`
 	// From level 6 on:
@@ -6389,11 +6389,11 @@ type Snapshot struct {
 	Receipts     []*Receipt   `protobuf:"bytes,40,rep,name=receipts,proto3" json:"receipts,omitempty"` // oldest first; from level 10 on
 	// From level 11 on:
 	Matches             []*OpenMatch        `protobuf:"bytes,60,rep,name=matches,proto3" json:"matches,omitempty"`
-	MatchTickets        []*Ticket           `protobuf:"bytes,61,rep,name=match_tickets,json=matchTickets,proto3" json:"match_tickets,omitempty"`                       // waiting
+	MatchTickets        []*Ticket           `protobuf:"bytes,61,rep,name=match_tickets,json=matchTickets,proto3" json:"match_tickets,omitempty"`                       // waiting correspondence tickets
 	MatchClocks         *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=match_clocks,json=matchClocks,proto3" json:"match_clocks,omitempty"`                         // from level 12 on
 	Transfers           *Transfers          `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                                                // from level 12 on
 	Challenges          *Challenges         `protobuf:"bytes,160,opt,name=challenges,proto3" json:"challenges,omitempty"`                                              // from level 12 on
-	ForgottenRevocation uint64              `protobuf:"varint,95,opt,name=forgotten_revocation,json=forgottenRevocation,proto3" json:"forgotten_revocation,omitempty"` // see token.Revocations.Forgotten; from level 12 on
+	ForgottenRevocation uint64              `protobuf:"varint,95,opt,name=forgotten_revocation,json=forgottenRevocation,proto3" json:"forgotten_revocation,omitempty"` // revocations up to this number are kept only in the database; from level 12 on
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
 }
@@ -6662,7 +6662,7 @@ func (x *Snapshot) GetForgottenRevocation() uint64 {
 // Room is a place where players gather to play together.
 type Room struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
-	Code           uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"` // the first one, by which tickets, tables and lineups name the room
+	Code           uint32                 `protobuf:"varint,1,opt,name=code,proto3" json:"code,omitempty"` // the room's original code, by which tickets, tables and lineups name it
 	Revision       uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
 	Members        []*RoomMember          `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"` // in order of arrival; the first is the host
 	Play           *RoomPlay              `protobuf:"bytes,4,opt,name=play,proto3" json:"play,omitempty"`
@@ -6674,11 +6674,11 @@ type Room struct {
 	Table          uint64                 `protobuf:"varint,10,opt,name=table,proto3" json:"table,omitempty"` // the table of the room's last ticket, while a member is still at it or it is the room's open table
 	// From level 12 on:
 	Next    *Lineup `protobuf:"bytes,140,opt,name=next,proto3" json:"next,omitempty"`        // the seating for the next round; its table is that of the last round
-	Rotates bool    `protobuf:"varint,141,opt,name=rotates,proto3" json:"rotates,omitempty"` // the members' seats follow next, and are not their own choice
+	Rotates bool    `protobuf:"varint,141,opt,name=rotates,proto3" json:"rotates,omitempty"` // the members' seats come from the field next, and are not their own choice
 	// From level 14 on:
-	RenewedCode   uint32       `protobuf:"varint,230,opt,name=renewed_code,json=renewedCode,proto3" json:"renewed_code,omitempty"` // that players enter with; 0 = code
+	RenewedCode   uint32       `protobuf:"varint,230,opt,name=renewed_code,json=renewedCode,proto3" json:"renewed_code,omitempty"` // the code that players now enter with; 0 = the original code
 	Listing       *RoomListing `protobuf:"bytes,231,opt,name=listing,proto3" json:"listing,omitempty"`                             // absent = the room is private
-	Claim         *RoomClaim   `protobuf:"bytes,232,opt,name=claim,proto3" json:"claim,omitempty"`                                 // a room without members has one
+	Claim         *RoomClaim   `protobuf:"bytes,232,opt,name=claim,proto3" json:"claim,omitempty"`                                 // keeps the room for an absent host; always set in a room without members
 	Absent        []uint64     `protobuf:"varint,233,rep,packed,name=absent,proto3" json:"absent,omitempty"`                       // players that were removed for absence and are told the code, oldest first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6829,7 +6829,7 @@ func (x *Room) GetAbsent() []uint64 {
 // RoomListing is a room's place in room.list.
 type RoomListing struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Origin        uint64                 `protobuf:"fixed64,1,opt,name=origin,proto3" json:"origin,omitempty"` // that it counts against; 0 = none
+	Origin        uint64                 `protobuf:"fixed64,1,opt,name=origin,proto3" json:"origin,omitempty"` // the client address whose limit the listing counts against; 0 = none
 	Order         uint64                 `protobuf:"varint,2,opt,name=order,proto3" json:"order,omitempty"`    // the revision at which it was listed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6951,8 +6951,8 @@ func (x *RoomClaim) GetOrder() uint64 {
 // RoomRemoval is a disconnected player's removal from a room.
 type RoomRemoval struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Room          uint32                 `protobuf:"varint,1,opt,name=room,proto3" json:"room,omitempty"`     // Room.code
-	Kicked        bool                   `protobuf:"varint,2,opt,name=kicked,proto3" json:"kicked,omitempty"` // otherwise for absence
+	Room          uint32                 `protobuf:"varint,1,opt,name=room,proto3" json:"room,omitempty"`     // the room's original code
+	Kicked        bool                   `protobuf:"varint,2,opt,name=kicked,proto3" json:"kicked,omitempty"` // false = removed for absence
 	Revision      uint64                 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -7014,7 +7014,7 @@ type RoomMember struct {
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Ready         bool                   `protobuf:"varint,2,opt,name=ready,proto3" json:"ready,omitempty"`
 	Away          bool                   `protobuf:"varint,3,opt,name=away,proto3" json:"away,omitempty"`
-	Seat          uint32                 `protobuf:"varint,4,opt,name=seat,proto3" json:"seat,omitempty"` // as in SeatChoice
+	Seat          uint32                 `protobuf:"varint,4,opt,name=seat,proto3" json:"seat,omitempty"` // the seat that the member chose, from 1; 0 = any
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7083,9 +7083,9 @@ type Revocation struct {
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
 	Player        uint64                 `protobuf:"varint,2,opt,name=player,proto3" json:"player,omitempty"`
 	Family        uint64                 `protobuf:"varint,3,opt,name=family,proto3" json:"family,omitempty"`
-	All           bool                   `protobuf:"varint,4,opt,name=all,proto3" json:"all,omitempty"` // also revokes the player's families with lower numbers
+	All           bool                   `protobuf:"varint,4,opt,name=all,proto3" json:"all,omitempty"` // also revokes the player's older families, whose numbers are below family
 	UntilMs       uint64                 `protobuf:"varint,5,opt,name=until_ms,json=untilMs,proto3" json:"until_ms,omitempty"`
-	BanEndsUnixMs int64                  `protobuf:"varint,6,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // see token.Ban; from level 11 on
+	BanEndsUnixMs int64                  `protobuf:"varint,6,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // this and the next two as in token.Ban: the ban's end, -1 = indefinite; from level 11 on
 	Restorable    bool                   `protobuf:"varint,7,opt,name=restorable,proto3" json:"restorable,omitempty"`
 	Lift          bool                   `protobuf:"varint,8,opt,name=lift,proto3" json:"lift,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -7190,7 +7190,7 @@ type Shard struct {
 	// Empty = the same as replicas.
 	First                 []string    `protobuf:"bytes,6,rep,name=first,proto3" json:"first,omitempty"`
 	Arranging             uint64      `protobuf:"varint,7,opt,name=arranging,proto3" json:"arranging,omitempty"` // number of the member list whose replicas its group has yet to adopt; 0 = it has adopted them
-	Filling               []string    `protobuf:"bytes,8,rep,name=filling,proto3" json:"filling,omitempty"`      // the replicas that this change adds
+	Filling               []string    `protobuf:"bytes,8,rep,name=filling,proto3" json:"filling,omitempty"`      // the replicas that the pending change (see arranging) adds
 	State                 Shard_State `protobuf:"varint,9,opt,name=state,proto3,enum=teahouse.coordinator.v1.Shard_State" json:"state,omitempty"`
 	Ending                bool        `protobuf:"varint,10,opt,name=ending,proto3" json:"ending,omitempty"`                                                                // an operator has retired it, so it never gets tables again; from level 8 on
 	MatchesRefusedUntilMs uint64      `protobuf:"varint,60,opt,name=matches_refused_until_ms,json=matchesRefusedUntilMs,proto3" json:"matches_refused_until_ms,omitempty"` // as refused_until_ms, for correspondence matches; from level 11 on
@@ -7589,12 +7589,12 @@ type Table struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Id      uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Players []uint64               `protobuf:"varint,2,rep,packed,name=players,proto3" json:"players,omitempty"`
-	Queue   string                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"` // "" = confirmed at level 1
+	Queue   string                 `protobuf:"bytes,3,opt,name=queue,proto3" json:"queue,omitempty"` // empty for a table that was confirmed at cluster level 1, which did not record the queue
 	Mode    string                 `protobuf:"bytes,4,opt,name=mode,proto3" json:"mode,omitempty"`
 	// From level 11 on:
-	Owner         string  `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // as in Order
+	Owner         string  `protobuf:"bytes,5,opt,name=owner,proto3" json:"owner,omitempty"` // the backend that may read and cancel the table
 	Unwatched     bool    `protobuf:"varint,6,opt,name=unwatched,proto3" json:"unwatched,omitempty"`
-	Key           string  `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`         // Order.key_text
+	Key           string  `protobuf:"bytes,7,opt,name=key,proto3" json:"key,omitempty"`         // the backend's idempotency key
 	Chairs        *Chairs `protobuf:"bytes,140,opt,name=chairs,proto3" json:"chairs,omitempty"` // of an open table; from level 12 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -7710,14 +7710,14 @@ type Player struct {
 	Displaced     []uint64 `protobuf:"fixed64,19,rep,packed,name=displaced,proto3" json:"displaced,omitempty"` // devices whose sessions were superseded, newest first; from level 11 on
 	// From level 11 on:
 	MatchKeys []*MatchKey `protobuf:"bytes,60,rep,name=match_keys,json=matchKeys,proto3" json:"match_keys,omitempty"` // oldest first
-	Revoked   bool        `protobuf:"varint,61,opt,name=revoked,proto3" json:"revoked,omitempty"`                     // family has been revoked
+	Revoked   bool        `protobuf:"varint,61,opt,name=revoked,proto3" json:"revoked,omitempty"`                     // the token family of the newest session has been revoked
 	// From level 13 on:
 	UnseatedTable  uint64          `protobuf:"varint,170,opt,name=unseated_table,json=unseatedTable,proto3" json:"unseated_table,omitempty"` // this and the next are as in teahouse.v1.Unseated
 	UnseatedReason string          `protobuf:"bytes,171,opt,name=unseated_reason,json=unseatedReason,proto3" json:"unseated_reason,omitempty"`
 	Aborted        []*AbortedRound `protobuf:"bytes,172,rep,name=aborted,proto3" json:"aborted,omitempty"` // oldest first
 	// From level 14 on:
 	Removal       *RoomRemoval        `protobuf:"bytes,230,opt,name=removal,proto3" json:"removal,omitempty"`
-	MissedResult  *wirepb.RoundResult `protobuf:"bytes,231,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"` // as in Ended.result
+	MissedResult  *wirepb.RoundResult `protobuf:"bytes,231,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"` // the result of a round whose end the player may not have seen
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8036,8 +8036,8 @@ type Pair struct {
 	Code          uint32                 `protobuf:"varint,3,opt,name=code,proto3" json:"code,omitempty"`
 	Ticket        uint64                 `protobuf:"varint,4,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	Table         uint64                 `protobuf:"varint,5,opt,name=table,proto3" json:"table,omitempty"`
-	Floor         uint64                 `protobuf:"varint,6,opt,name=floor,proto3" json:"floor,omitempty"`     // with POINTS_LOW; from level 3 on
-	Points        int64                  `protobuf:"zigzag64,7,opt,name=points,proto3" json:"points,omitempty"` // with POINTS_LOW; from level 3 on
+	Floor         uint64                 `protobuf:"varint,6,opt,name=floor,proto3" json:"floor,omitempty"`     // with POINTS_LOW: the points required; with BARRED: the wait in ms; from level 3 on
+	Points        int64                  `protobuf:"zigzag64,7,opt,name=points,proto3" json:"points,omitempty"` // with POINTS_LOW: the player's points; from level 3 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8503,7 +8503,8 @@ func (x *KeptView) GetView() *View {
 	return nil
 }
 
-// AbortedRound is the position in a round that a player has aborted. The player gets it again at the next table of that mode.
+// AbortedRound is a player's place in the order of play in a round that the player has aborted. The player gets the same place at
+// the next table of that mode.
 type AbortedRound struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Queue         string                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`

@@ -35,7 +35,7 @@ const (
 	Phase_PLAYING           Phase = 2 // a hand is open
 	Phase_BETWEEN           Phase = 3 // between two hands, or before the first
 	Phase_SETTLING          Phase = 4 // no more hands; results are on their way to the database
-	Phase_ENDED             Phase = 5 // the bindings are being freed
+	Phase_ENDED             Phase = 5 // the coordinator is being asked to free the players
 	Phase_RELEASED          Phase = 6 // readable until all players have left or the retention is over
 	Phase_GONE              Phase = 7 // to be removed
 )
@@ -151,7 +151,7 @@ type Batch struct {
 	Origin    uint64                 `protobuf:"varint,2,opt,name=origin,proto3" json:"origin,omitempty"`                        // random id of the process that proposed it
 	Number    uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`                        // sequence number within the origin; it identifies the requests that wait for this batch's replies
 	Commands  [][]byte               `protobuf:"bytes,4,rep,name=commands,proto3" json:"commands,omitempty"`                     // Command messages, applied in order
-	// Level 11: the leader's counts over the tables with Timing.pinned, before this entry.
+	// Level 11: the leader's counts of unsettled hands and deserted tables among the tables with Timing.pinned, before this entry.
 	PinnedUnsettled uint32 `protobuf:"varint,60,opt,name=pinned_unsettled,json=pinnedUnsettled,proto3" json:"pinned_unsettled,omitempty"`
 	PinnedDeserted  uint32 `protobuf:"varint,61,opt,name=pinned_deserted,json=pinnedDeserted,proto3" json:"pinned_deserted,omitempty"`
 	StoppedMs       uint64 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the part of advance_ms that does not count for correspondence matches
@@ -898,7 +898,7 @@ func (x *Part) GetData() []byte {
 	return nil
 }
 
-// Transfer is a step of teahouse.link.v1.Transfer.
+// Transfer is one shard's step in moving correspondence matches between shards (teahouse.link.v1.Transfer).
 type Transfer struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Number uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
@@ -1157,7 +1157,7 @@ type OpenTransfer struct {
 	// At the target:
 	FirstTable    uint64 `protobuf:"varint,4,opt,name=first_table,json=firstTable,proto3" json:"first_table,omitempty"` // the first of the reserved ids
 	Count         uint32 `protobuf:"varint,5,opt,name=count,proto3" json:"count,omitempty"`
-	Cargo         []byte `protobuf:"bytes,6,opt,name=cargo,proto3" json:"cargo,omitempty"`    // the parts so far
+	Cargo         []byte `protobuf:"bytes,6,opt,name=cargo,proto3" json:"cargo,omitempty"`    // the bytes of the encoded Cargo received so far
 	Loaded        bool   `protobuf:"varint,7,opt,name=loaded,proto3" json:"loaded,omitempty"` // the last part has arrived
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1292,7 +1292,7 @@ type Pause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Over          bool                   `protobuf:"varint,1,opt,name=over,proto3" json:"over,omitempty"`                           // the script works again, and the clocks continue
 	Failed        *Move                  `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`                        // the move on which the script has failed; absent = there is none
-	FailedBot     *Bot                   `protobuf:"bytes,3,opt,name=failed_bot,json=failedBot,proto3" json:"failed_bot,omitempty"` // the same for a bot
+	FailedBot     *Bot                   `protobuf:"bytes,3,opt,name=failed_bot,json=failedBot,proto3" json:"failed_bot,omitempty"` // like failed, for a bot's move
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1470,15 +1470,15 @@ func (*Step) Descriptor() ([]byte, []int) {
 // Outcome is what the leader's worker has computed for a command. It applies only to the position that it started from.
 type Outcome struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
-	Base      uint64                 `protobuf:"varint,1,opt,name=base,proto3" json:"base,omitempty"`           // the hand's number << 32 | the positions installed in it
+	Base      uint64                 `protobuf:"varint,1,opt,name=base,proto3" json:"base,omitempty"`           // that position: the hand's number << 32 | the number of positions applied in the hand so far
 	Delta     []byte                 `protobuf:"bytes,2,opt,name=delta,proto3" json:"delta,omitempty"`          // views, prompts and result, relative to the base
-	State     []byte                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`          // never in an archive
+	State     []byte                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`          // the script's private state; never in an archive
 	Rejection uint32                 `protobuf:"varint,4,opt,name=rejection,proto3" json:"rejection,omitempty"` // a teahouse.v1.Code; 0 = the move is accepted
 	Detail    string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`        // of the rejection
 	Failed    bool                   `protobuf:"varint,6,opt,name=failed,proto3" json:"failed,omitempty"`       // the script failed
 	Abandoned bool                   `protobuf:"varint,7,opt,name=abandoned,proto3" json:"abandoned,omitempty"` // the leader has had no worker for too long, which voids the table
 	// Level 11.
-	StateDelta    []byte `protobuf:"bytes,50,opt,name=state_delta,json=stateDelta,proto3" json:"state_delta,omitempty"` // replaces state: relative to the base
+	StateDelta    []byte `protobuf:"bytes,50,opt,name=state_delta,json=stateDelta,proto3" json:"state_delta,omitempty"` // sent instead of state: the difference from the base position's state
 	Exceeded      string `protobuf:"bytes,51,opt,name=exceeded,proto3" json:"exceeded,omitempty"`                       // the limit that the position exceeds, which voids the table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1588,7 +1588,7 @@ type Create struct {
 	Script           []byte                 `protobuf:"bytes,5,opt,name=script,proto3" json:"script,omitempty"`          // level 10: the description of a scripted game
 	Checkpoint       []byte                 `protobuf:"bytes,80,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"` // level 11, with CreateTable.restores
 	CheckpointUnixMs int64                  `protobuf:"varint,81,opt,name=checkpoint_unix_ms,json=checkpointUnixMs,proto3" json:"checkpoint_unix_ms,omitempty"`
-	CheckpointOffset uint64                 `protobuf:"varint,82,opt,name=checkpoint_offset,json=checkpointOffset,proto3" json:"checkpoint_offset,omitempty"` // the bytes that Part commands have carried
+	CheckpointOffset uint64                 `protobuf:"varint,82,opt,name=checkpoint_offset,json=checkpointOffset,proto3" json:"checkpoint_offset,omitempty"` // how many bytes of the checkpoint earlier Part commands have carried
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -2414,7 +2414,7 @@ type Move struct {
 	AutoPlay      wirepb.AutoPlay        `protobuf:"varint,6,opt,name=auto_play,json=autoPlay,proto3,enum=teahouse.v1.AutoPlay" json:"auto_play,omitempty"`
 	Nonce         []byte                 `protobuf:"bytes,7,opt,name=nonce,proto3" json:"nonce,omitempty"`
 	Hand          uint32                 `protobuf:"varint,8,opt,name=hand,proto3" json:"hand,omitempty"`                                   // the hand that the nonce is for
-	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`                                 // number of the hand that need not wait for this seat
+	Ready         uint32                 `protobuf:"varint,9,opt,name=ready,proto3" json:"ready,omitempty"`                                 // the player is ready for the hand with this number, so its deal need not wait for the seat
 	LagMs         uint32                 `protobuf:"varint,10,opt,name=lag_ms,json=lagMs,proto3" json:"lag_ms,omitempty"`                   // as in Attach; never in an archive
 	Resign        bool                   `protobuf:"varint,11,opt,name=resign,proto3" json:"resign,omitempty"`                              // from level 10 on
 	Action        wirepb.TableAction     `protobuf:"varint,12,opt,name=action,proto3,enum=teahouse.v1.TableAction" json:"action,omitempty"` // from level 12 on
@@ -2777,11 +2777,11 @@ func (x *Settled) GetHand() uint32 {
 	return 0
 }
 
-// Freed says that the coordinator has freed the players' bindings.
+// Freed says that the coordinator no longer binds the players to this table, so they may queue again.
 type Freed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"` // level 10: only this player, who has resigned or left; 0 = all
-	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // level 12: as in teahouse.link.v1.Forfeit
+	Ticket        uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // level 12: at an open table, the Stay.ticket that this applies to; 0 = any
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2833,12 +2833,12 @@ func (x *Freed) GetTicket() uint64 {
 // Check carries the leader's checksum of a table. It has no effect if the table has had other commands since.
 type Check struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
-	Commands uint64                 `protobuf:"varint,1,opt,name=commands,proto3" json:"commands,omitempty"` // as in Table
+	Commands uint64                 `protobuf:"varint,1,opt,name=commands,proto3" json:"commands,omitempty"` // the leader's Table.commands when it computed the checksum
 	Sum      uint64                 `protobuf:"fixed64,2,opt,name=sum,proto3" json:"sum,omitempty"`
 	// Level 11.
 	Outcome       uint64 `protobuf:"fixed64,3,opt,name=outcome,proto3" json:"outcome,omitempty"`     // the checksum without the game's state
 	Build         uint32 `protobuf:"varint,4,opt,name=build,proto3" json:"build,omitempty"`          // the newest version of the game that the leader has; 0 = it cannot play the table
-	Inherited     bool   `protobuf:"varint,5,opt,name=inherited,proto3" json:"inherited,omitempty"`  // as in Table
+	Inherited     bool   `protobuf:"varint,5,opt,name=inherited,proto3" json:"inherited,omitempty"`  // the leader's Table.inherited
 	Checkpoint    *Table `protobuf:"bytes,6,opt,name=checkpoint,proto3" json:"checkpoint,omitempty"` // after a hand, for replicas that cannot play the table
 	State         []byte `protobuf:"bytes,7,opt,name=state,proto3" json:"state,omitempty"`           // level 13: Table.play of a correspondence match, unless it is large
 	unknownFields protoimpl.UnknownFields
@@ -3215,7 +3215,7 @@ type Shard struct {
 	Refused        []uint64               `protobuf:"varint,3,rep,packed,name=refused,proto3" json:"refused,omitempty"` // sequence numbers of the newest refused creations, ascending
 	UnsettledBound uint32                 `protobuf:"varint,4,opt,name=unsettled_bound,json=unsettledBound,proto3" json:"unsettled_bound,omitempty"`
 	Tables         uint64                 `protobuf:"varint,5,opt,name=tables,proto3" json:"tables,omitempty"`                          // number of Table messages that follow
-	Parts          []byte                 `protobuf:"bytes,80,opt,name=parts,proto3" json:"parts,omitempty"`                            // level 11: what Part commands have carried since the last creation
+	Parts          []byte                 `protobuf:"bytes,80,opt,name=parts,proto3" json:"parts,omitempty"`                            // level 11: the checkpoint bytes that Part commands have carried since the last Create
 	Transfers      *Transfers             `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                   // level 12
 	StoppedMs      uint64                 `protobuf:"varint,130,opt,name=stopped_ms,json=stoppedMs,proto3" json:"stopped_ms,omitempty"` // level 12: the sum of Batch.stopped_ms
 	Clocks         *linkpb.MatchClocks    `protobuf:"bytes,131,opt,name=clocks,proto3" json:"clocks,omitempty"`                         // level 12
@@ -3469,7 +3469,7 @@ type Table struct {
 	Play       []byte                 `protobuf:"bytes,13,opt,name=play,proto3" json:"play,omitempty"` // Hand.Snapshot
 	Voided     bool                   `protobuf:"varint,14,opt,name=voided,proto3" json:"voided,omitempty"`
 	// The table's timer.
-	Timer      uint64 `protobuf:"varint,15,opt,name=timer,proto3" json:"timer,omitempty"`                               // number of the newest one
+	Timer      uint64 `protobuf:"varint,15,opt,name=timer,proto3" json:"timer,omitempty"`                               // sequence number of the newest timer
 	TimerDueMs uint64 `protobuf:"varint,16,opt,name=timer_due_ms,json=timerDueMs,proto3" json:"timer_due_ms,omitempty"` // 0 = not running
 	// The archive of the hand being played.
 	Deal        []byte                 `protobuf:"bytes,17,opt,name=deal,proto3" json:"deal,omitempty"` // this message right before the deal, without secrets
@@ -3484,17 +3484,17 @@ type Table struct {
 	Turn        *Turn                  `protobuf:"bytes,27,opt,name=turn,proto3" json:"turn,omitempty"`                                   // absent = the table publicly waits for no seat
 	// Level 3.
 	Deserted      bool   `protobuf:"varint,28,opt,name=deserted,proto3" json:"deserted,omitempty"`                                  // the rest of the round is played at once
-	DesertedDueMs uint64 `protobuf:"varint,29,opt,name=deserted_due_ms,json=desertedDueMs,proto3" json:"deserted_due_ms,omitempty"` // log time of the next Deadline for that; 0 = none
+	DesertedDueMs uint64 `protobuf:"varint,29,opt,name=deserted_due_ms,json=desertedDueMs,proto3" json:"deserted_due_ms,omitempty"` // when the table becomes deserted or, once it is, plays its next steps; 0 = never
 	// Level 10.
 	Scoring  string `protobuf:"bytes,40,opt,name=scoring,proto3" json:"scoring,omitempty"`                    // as in teahouse.v1.Opened
-	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // the hand with which a resignation has ended the round; 0 = none
+	LastHand uint32 `protobuf:"varint,41,opt,name=last_hand,json=lastHand,proto3" json:"last_hand,omitempty"` // the hand after which the round ends early, by resignation, the rules or the table's closing; 0 = none
 	// Level 10.
 	Commands   uint64      `protobuf:"varint,35,opt,name=commands,proto3" json:"commands,omitempty"`   // number of commands applied to a checked table, not counting Check and Void
 	Confirmed  uint32      `protobuf:"varint,36,opt,name=confirmed,proto3" json:"confirmed,omitempty"` // the last finished hand that a Check has covered
 	Quarantine *Quarantine `protobuf:"bytes,37,opt,name=quarantine,proto3" json:"quarantine,omitempty"`
 	Kept       *Kept       `protobuf:"bytes,90,opt,name=kept,proto3" json:"kept,omitempty"` // level 11, in a snapshot only
 	// Level 10, for a scripted game.
-	Script         []byte `protobuf:"bytes,42,opt,name=script,proto3" json:"script,omitempty"`                                        // as in Create
+	Script         []byte `protobuf:"bytes,42,opt,name=script,proto3" json:"script,omitempty"`                                        // the game's encoded description
 	ScriptFailures uint32 `protobuf:"varint,43,opt,name=script_failures,json=scriptFailures,proto3" json:"script_failures,omitempty"` // consecutive failures of the script
 	ScriptRecorded uint32 `protobuf:"varint,44,opt,name=script_recorded,json=scriptRecorded,proto3" json:"script_recorded,omitempty"` // bytes of the open hand's positions in its archive
 	ScriptStreamed uint32 `protobuf:"varint,45,opt,name=script_streamed,json=scriptStreamed,proto3" json:"script_streamed,omitempty"` // bytes of its views and prompts in the streams
@@ -3502,11 +3502,11 @@ type Table struct {
 	Events    uint32 `protobuf:"varint,50,opt,name=events,proto3" json:"events,omitempty"`
 	IdleSteps uint32 `protobuf:"varint,51,opt,name=idle_steps,json=idleSteps,proto3" json:"idle_steps,omitempty"`
 	// Level 11.
-	Reason    string `protobuf:"bytes,60,opt,name=reason,proto3" json:"reason,omitempty"`        // as in teahouse.v1.RoundEnded
-	Inherited bool   `protobuf:"varint,61,opt,name=inherited,proto3" json:"inherited,omitempty"` // on this replica, a build with another version of the game has computed part of the hand
+	Reason    string `protobuf:"bytes,60,opt,name=reason,proto3" json:"reason,omitempty"`        // why the round was voided, for the players
+	Inherited bool   `protobuf:"varint,61,opt,name=inherited,proto3" json:"inherited,omitempty"` // on this replica, another build (even of the same game version) may have computed part of the hand
 	// Level 11, for a declared table.
-	Data           []byte          `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // data and key are as in CreateTable
-	Key            string          `protobuf:"bytes,71,opt,name=key,proto3" json:"key,omitempty"`                                // never in an archive
+	Data           []byte          `protobuf:"bytes,70,opt,name=data,proto3" json:"data,omitempty"`                              // setup data for the game, hidden from players
+	Key            string          `protobuf:"bytes,71,opt,name=key,proto3" json:"key,omitempty"`                                // the backend's idempotency key for the creation; never in an archive
 	Period         *Period         `protobuf:"bytes,72,opt,name=period,proto3" json:"period,omitempty"`                          // absent = the game is in no timed phase
 	Ending         wirepb.Ending   `protobuf:"varint,73,opt,name=ending,proto3,enum=teahouse.v1.Ending" json:"ending,omitempty"` // of the last finished hand
 	FinalView      []byte          `protobuf:"bytes,74,opt,name=final_view,json=finalView,proto3" json:"final_view,omitempty"`   // final_view and unrated are as in teahouse.v1.TableView
@@ -3514,18 +3514,18 @@ type Table struct {
 	DataWithheld   bool            `protobuf:"varint,76,opt,name=data_withheld,json=dataWithheld,proto3" json:"data_withheld,omitempty"` // in a downloaded archive: setup data has been removed
 	Correspondence *Correspondence `protobuf:"bytes,80,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                  // level 11; absent = a live table
 	// Level 12.
-	Carried    []byte   `protobuf:"bytes,140,opt,name=carried,proto3" json:"carried,omitempty"`                          // as in game.Setup
+	Carried    []byte   `protobuf:"bytes,140,opt,name=carried,proto3" json:"carried,omitempty"`                          // the previous hand's game.Result.Carry, for the next deal
 	IdleHands  uint32   `protobuf:"varint,141,opt,name=idle_hands,json=idleHands,proto3" json:"idle_hands,omitempty"`    // of an open-ended round: hands in a row that no player has attended
 	ResignedIn uint32   `protobuf:"varint,142,opt,name=resigned_in,json=resignedIn,proto3" json:"resigned_in,omitempty"` // of an open-ended round: the hand of the newest resignation
-	Draw       []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // as teahouse.v1.DrawOffer.seats
+	Draw       []uint32 `protobuf:"varint,143,rep,packed,name=draw,proto3" json:"draw,omitempty"`                        // the seats that have agreed to the open draw offer, starting with the one that made it
 	Drawn      bool     `protobuf:"varint,144,opt,name=drawn,proto3" json:"drawn,omitempty"`                             // drawn and aborted are as in teahouse.v1.TableView
 	Aborted    bool     `protobuf:"varint,145,opt,name=aborted,proto3" json:"aborted,omitempty"`
-	AbortedBy  uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // as in teahouse.link.v1.TableEnded
+	AbortedBy  uint64   `protobuf:"varint,146,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player who has aborted the round; 0 = no player is to blame
 	Roster     *Roster  `protobuf:"bytes,147,opt,name=roster,proto3" json:"roster,omitempty"`                         // absent = the seats never change
 	// Level 13.
 	EndReason     string   `protobuf:"bytes,170,opt,name=end_reason,json=endReason,proto3" json:"end_reason,omitempty"`      // a game.EndReason, while a hand that is over waits for its script's conclusion
-	EndSeats      []uint32 `protobuf:"varint,171,rep,packed,name=end_seats,json=endSeats,proto3" json:"end_seats,omitempty"` // the seats that have caused it
-	Places        []uint32 `protobuf:"varint,172,rep,packed,name=places,proto3" json:"places,omitempty"`                     // of the round; absent = they follow from the totals and the resignations
+	EndSeats      []uint32 `protobuf:"varint,171,rep,packed,name=end_seats,json=endSeats,proto3" json:"end_seats,omitempty"` // the seats that have caused the hand's end
+	Places        []uint32 `protobuf:"varint,172,rep,packed,name=places,proto3" json:"places,omitempty"`                     // by seat, for the round; absent = they follow from the totals and the resignations
 	Answered      bool     `protobuf:"varint,190,opt,name=answered,proto3" json:"answered,omitempty"`                        // level 14: a player has answered a prompt in this round
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4002,30 +4002,30 @@ func (x *Table) GetAnswered() bool {
 	return false
 }
 
-// Roster is the state that an open table has in addition to its seats. An archive keeps only the field shown.
+// Roster is the state that an open table has in addition to its seats. An archive keeps only Roster.shown.
 type Roster struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Bystanders      []*Seat                `protobuf:"bytes,1,rep,name=bystanders,proto3" json:"bystanders,omitempty"`
 	Departed        []*Seat                `protobuf:"bytes,2,rep,name=departed,proto3" json:"departed,omitempty"` // the last players that were released, oldest first
-	Shown           []*wirepb.Bystander    `protobuf:"bytes,3,rep,name=shown,proto3" json:"shown,omitempty"`       // shown and too_few are as in the last Seating
+	Shown           []*wirepb.Bystander    `protobuf:"bytes,3,rep,name=shown,proto3" json:"shown,omitempty"`       // the bystanders as listed in the last Seating event; too_few is also from that event
 	TooFew          bool                   `protobuf:"varint,4,opt,name=too_few,json=tooFew,proto3" json:"too_few,omitempty"`
-	FirstDealer     uint32                 `protobuf:"varint,5,opt,name=first_dealer,json=firstDealer,proto3" json:"first_dealer,omitempty"`              // a chair
+	FirstDealer     uint32                 `protobuf:"varint,5,opt,name=first_dealer,json=firstDealer,proto3" json:"first_dealer,omitempty"`              // the chair that deals the first hand
 	Stays           uint64                 `protobuf:"varint,6,opt,name=stays,proto3" json:"stays,omitempty"`                                             // counts the arrivals of players and bots
 	Attachments     uint64                 `protobuf:"varint,7,opt,name=attachments,proto3" json:"attachments,omitempty"`                                 // counts the attaches
 	Arrivals        uint32                 `protobuf:"varint,8,opt,name=arrivals,proto3" json:"arrivals,omitempty"`                                       // number of arrivals during the open hand
 	BotEvents       uint64                 `protobuf:"varint,9,opt,name=bot_events,json=botEvents,proto3" json:"bot_events,omitempty"`                    // the highest event number of any earlier bot
 	ForgottenEvents uint64                 `protobuf:"varint,10,opt,name=forgotten_events,json=forgottenEvents,proto3" json:"forgotten_events,omitempty"` // the highest event number of any player that has been dropped from departed
-	ForgottenMoves  uint64                 `protobuf:"varint,11,opt,name=forgotten_moves,json=forgottenMoves,proto3" json:"forgotten_moves,omitempty"`    // the same for move numbers
+	ForgottenMoves  uint64                 `protobuf:"varint,11,opt,name=forgotten_moves,json=forgottenMoves,proto3" json:"forgotten_moves,omitempty"`    // like forgotten_events, for move numbers
 	// Log times; 0 = not running.
 	GatherDueMs uint64      `protobuf:"varint,12,opt,name=gather_due_ms,json=gatherDueMs,proto3" json:"gather_due_ms,omitempty"` // until then, the deal waits for newcomers to attach
 	EmptyDueMs  uint64      `protobuf:"varint,13,opt,name=empty_due_ms,json=emptyDueMs,proto3" json:"empty_due_ms,omitempty"`    // when the table closes for having no players
-	StallDueMs  uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // when the table closes for having too few
+	StallDueMs  uint64      `protobuf:"varint,14,opt,name=stall_due_ms,json=stallDueMs,proto3" json:"stall_due_ms,omitempty"`    // when the table closes for having too few players
 	News        []*StayNews `protobuf:"bytes,15,rep,name=news,proto3" json:"news,omitempty"`                                     // not known to be in the database, oldest first
-	Reported    uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // how many StayNews precede these
-	Lineups     []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the newest ones, oldest first
+	Reported    uint64      `protobuf:"varint,16,opt,name=reported,proto3" json:"reported,omitempty"`                            // number of StayNews already reported and removed from news
+	Lineups     []*Lineup   `protobuf:"bytes,17,rep,name=lineups,proto3" json:"lineups,omitempty"`                               // the most recent seatings, oldest first
 	// Level 13, at a queue's table.
 	Attendance         *linkpb.Attendance `protobuf:"bytes,170,opt,name=attendance,proto3" json:"attendance,omitempty"`
-	AttendanceReported uint64             `protobuf:"varint,171,opt,name=attendance_reported,json=attendanceReported,proto3" json:"attendance_reported,omitempty"` // the revision that the coordinator has
+	AttendanceReported uint64             `protobuf:"varint,171,opt,name=attendance_reported,json=attendanceReported,proto3" json:"attendance_reported,omitempty"` // the revision of attendance that the coordinator has received
 	StrandedDueMs      uint64             `protobuf:"varint,172,opt,name=stranded_due_ms,json=strandedDueMs,proto3" json:"stranded_due_ms,omitempty"`              // log time; 0 = the table has enough players
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -4205,17 +4205,17 @@ func (x *Roster) GetStrandedDueMs() uint64 {
 type Stay struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Number    uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // from Roster.stays
-	Ticket    uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // as in teahouse.link.v1.Seat
+	Ticket    uint64                 `protobuf:"varint,2,opt,name=ticket,proto3" json:"ticket,omitempty"` // the coordinator's id for this stay
 	Chair     uint32                 `protobuf:"varint,3,opt,name=chair,proto3" json:"chair,omitempty"`
-	Key       string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key of the arrival; never in an archive
-	Brought   int64                  `protobuf:"zigzag64,5,opt,name=brought,proto3" json:"brought,omitempty"` // the total with which it began
+	Key       string                 `protobuf:"bytes,4,opt,name=key,proto3" json:"key,omitempty"`            // the backend's idempotency key for the arrival; never in an archive
+	Brought   int64                  `protobuf:"zigzag64,5,opt,name=brought,proto3" json:"brought,omitempty"` // the player's total at the start of the stay
 	Heir      bool                   `protobuf:"varint,6,opt,name=heir,proto3" json:"heir,omitempty"`         // it continues the total of an earlier stay whose last hand is still open
 	SitsOut   bool                   `protobuf:"varint,7,opt,name=sits_out,json=sitsOut,proto3" json:"sits_out,omitempty"`
 	Misses    uint32                 `protobuf:"varint,8,opt,name=misses,proto3" json:"misses,omitempty"`                          // public prompts in a row that have timed out
 	IdleDueMs uint64                 `protobuf:"varint,9,opt,name=idle_due_ms,json=idleDueMs,proto3" json:"idle_due_ms,omitempty"` // log time at which the player is removed for not playing; 0 = never
 	Reason    string                 `protobuf:"bytes,10,opt,name=reason,proto3" json:"reason,omitempty"`                          // why it has ended, as in game.StayEvent
 	Closed    bool                   `protobuf:"varint,11,opt,name=closed,proto3" json:"closed,omitempty"`                         // its total is final, and has been added to Roster.news
-	Spent     bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so a later stay starts at 0
+	Spent     bool                   `protobuf:"varint,12,opt,name=spent,proto3" json:"spent,omitempty"`                           // the seat had finished, so the player's next stay starts with a total of 0
 	// Level 13.
 	ExpectedDueMs uint64 `protobuf:"varint,170,opt,name=expected_due_ms,json=expectedDueMs,proto3" json:"expected_due_ms,omitempty"` // log time until which a newcomer counts as present without attaching; 0 = that time has passed
 	Played        bool   `protobuf:"varint,171,opt,name=played,proto3" json:"played,omitempty"`                                      // the player has been dealt in, also in an earlier stay that this one continues
@@ -4355,7 +4355,7 @@ func (x *Stay) GetPlayed() bool {
 type StayNews struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
-	Stay          *Stay                  `protobuf:"bytes,2,opt,name=stay,proto3" json:"stay,omitempty"` // closed in a departure
+	Stay          *Stay                  `protobuf:"bytes,2,opt,name=stay,proto3" json:"stay,omitempty"` // Stay.closed is set for a departure, and unset for an arrival
 	Total         int64                  `protobuf:"zigzag64,3,opt,name=total,proto3" json:"total,omitempty"`
 	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"` // the last hand that had been dealt
 	unknownFields protoimpl.UnknownFields
@@ -4420,7 +4420,7 @@ func (x *StayNews) GetHand() uint32 {
 	return 0
 }
 
-// Lineup lists the players by seat, starting with a hand; 0 = a bot.
+// Lineup lists the players by seat, from the given hand on; player 0 = a bot.
 type Lineup struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"`
@@ -4477,7 +4477,7 @@ func (x *Lineup) GetPlayers() []uint64 {
 type Arrive struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Arrival       *linkpb.Arrival        `protobuf:"bytes,1,opt,name=arrival,proto3" json:"arrival,omitempty"`
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"` // as in CreateTable
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"` // the backend's idempotency key for the arrival
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4683,19 +4683,19 @@ type Correspondence struct {
 	Match          uint64                 `protobuf:"varint,1,opt,name=match,proto3" json:"match,omitempty"`                                           // the id of its first table, which keys its hands, commitments and webhooks
 	Owner          string                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"`                                            // as in CreateTable
 	Changes        uint64                 `protobuf:"varint,3,opt,name=changes,proto3" json:"changes,omitempty"`                                       // counts the commands that need a new checkpoint
-	Saved          uint64                 `protobuf:"varint,4,opt,name=saved,proto3" json:"saved,omitempty"`                                           // changes, as of the last Saved
+	Saved          uint64                 `protobuf:"varint,4,opt,name=saved,proto3" json:"saved,omitempty"`                                           // the value of changes that the last Saved command has confirmed
 	Turns          []*TurnStart           `protobuf:"bytes,5,rep,name=turns,proto3" json:"turns,omitempty"`                                            // not yet saved, oldest first
-	RestoredUnixMs int64                  `protobuf:"varint,6,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"` // as in teahouse.v1.TableView
+	RestoredUnixMs int64                  `protobuf:"varint,6,opt,name=restored_unix_ms,json=restoredUnixMs,proto3" json:"restored_unix_ms,omitempty"` // time of the checkpoint from which the match was restored; 0 = never restored
 	Unaware        uint32                 `protobuf:"varint,7,opt,name=unaware,proto3" json:"unaware,omitempty"`                                       // bit set of the seats that have not moved since the restore
-	PausedMs       uint64                 `protobuf:"varint,8,opt,name=paused_ms,json=pausedMs,proto3" json:"paused_ms,omitempty"`                     // log time at which the script began to fail; 0 = the match is not paused
+	PausedMs       uint64                 `protobuf:"varint,8,opt,name=paused_ms,json=pausedMs,proto3" json:"paused_ms,omitempty"`                     // match time at which its game began to fail or was found missing; 0 = not paused for that
 	Pause          *Pause                 `protobuf:"bytes,20,opt,name=pause,proto3" json:"pause,omitempty"`                                           // the command that has paused it; never in a deal's snapshot
 	// Level 12: the match's time minus its shard's log time. Every other time in the table and its archives is the match's own, so a
 	// transfer changes only this.
 	ClockOffsetMs int64               `protobuf:"zigzag64,120,opt,name=clock_offset_ms,json=clockOffsetMs,proto3" json:"clock_offset_ms,omitempty"`
-	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest operators' orders that it has applied
+	Clocks        *linkpb.MatchClocks `protobuf:"bytes,130,opt,name=clocks,proto3" json:"clocks,omitempty"` // level 12: the newest pause state and added time from operators that it has applied
 	// Level 12, with Timing.rounds:
-	Previous      *wirepb.PreviousHand `protobuf:"bytes,160,opt,name=previous,proto3" json:"previous,omitempty"`                  // kept while a seat is behind
-	Behind        uint32               `protobuf:"varint,161,opt,name=behind,proto3" json:"behind,omitempty"`                     // bit set of the seats that have not moved since that hand
+	Previous      *wirepb.PreviousHand `protobuf:"bytes,160,opt,name=previous,proto3" json:"previous,omitempty"`                  // how the previous hand ended; kept while behind is not 0
+	Behind        uint32               `protobuf:"varint,161,opt,name=behind,proto3" json:"behind,omitempty"`                     // bit set of the seats that have not moved since the previous hand ended
 	TimedOut      uint32               `protobuf:"varint,162,opt,name=timed_out,json=timedOut,proto3" json:"timed_out,omitempty"` // bit set of the seats that have resigned by missing a deadline
 	Expelled      uint32               `protobuf:"varint,163,opt,name=expelled,proto3" json:"expelled,omitempty"`                 // bit set of the seats that a ban or a deletion has resigned
 	unknownFields protoimpl.UnknownFields
@@ -4844,7 +4844,7 @@ type TurnStart struct {
 	Seat          uint32                 `protobuf:"varint,2,opt,name=seat,proto3" json:"seat,omitempty"`
 	Prompt        uint64                 `protobuf:"varint,3,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	Hand          uint32                 `protobuf:"varint,4,opt,name=hand,proto3" json:"hand,omitempty"`
-	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"`               // log time
+	DueMs         uint64                 `protobuf:"varint,5,opt,name=due_ms,json=dueMs,proto3" json:"due_ms,omitempty"`               // the turn's deadline, in the match's own time
 	OfferedBy     uint64                 `protobuf:"varint,180,opt,name=offered_by,json=offeredBy,proto3" json:"offered_by,omitempty"` // level 13: if set, this is that player's draw offer instead of a prompt, and prompt is the number of its event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5130,7 +5130,7 @@ type Seat struct {
 	Auto       bool                   `protobuf:"varint,4,opt,name=auto,proto3" json:"auto,omitempty"`                             // auto-play is on
 	AutoShown  bool                   `protobuf:"varint,19,opt,name=auto_shown,json=autoShown,proto3" json:"auto_shown,omitempty"` // the value of auto that the other seats were last sent
 	Timeouts   uint32                 `protobuf:"varint,5,opt,name=timeouts,proto3" json:"timeouts,omitempty"`                     // consecutive timeouts
-	Unattended uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // consecutive timeouts of prompts that are not secret
+	Unattended uint32                 `protobuf:"varint,21,opt,name=unattended,proto3" json:"unattended,omitempty"`                // consecutive timeouts of public prompts; in a correspondence match, of secret ones too
 	Switches   uint32                 `protobuf:"varint,18,opt,name=switches,proto3" json:"switches,omitempty"`                    // requests to switch auto-play since the deal
 	Left       bool                   `protobuf:"varint,6,opt,name=left,proto3" json:"left,omitempty"`
 	Attached   bool                   `protobuf:"varint,7,opt,name=attached,proto3" json:"attached,omitempty"`
@@ -5140,7 +5140,7 @@ type Seat struct {
 	Session    uint64                 `protobuf:"varint,11,opt,name=session,proto3" json:"session,omitempty"`
 	Nonce      []byte                 `protobuf:"bytes,20,opt,name=nonce,proto3" json:"nonce,omitempty"`      // for the hand that was committed to last
 	Number     uint64                 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`   // number of the last accepted move
-	Hash       uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // hash of that move's content
+	Hash       uint64                 `protobuf:"varint,13,opt,name=hash,proto3" json:"hash,omitempty"`       // content hash of the last accepted move
 	Dropped    uint64                 `protobuf:"varint,14,opt,name=dropped,proto3" json:"dropped,omitempty"` // number of the last event that is no longer kept
 	Events     [][]byte               `protobuf:"bytes,15,rep,name=events,proto3" json:"events,omitempty"`
 	HandEnd    uint64                 `protobuf:"varint,16,opt,name=hand_end,json=handEnd,proto3" json:"hand_end,omitempty"` // number of the last HandEnded event
@@ -5149,31 +5149,31 @@ type Seat struct {
 	GraceMs    uint32                 `protobuf:"varint,23,opt,name=grace_ms,json=graceMs,proto3" json:"grace_ms,omitempty"`       // grace period for latency, from the newest lag_ms
 	Ready      bool                   `protobuf:"varint,24,opt,name=ready,proto3" json:"ready,omitempty"`                          // for the next hand
 	Here       bool                   `protobuf:"varint,25,opt,name=here,proto3" json:"here,omitempty"`                            // the value of attached that the seats were last sent
-	Comings    uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // how many changes of here they were sent since the deal
+	Comings    uint32                 `protobuf:"varint,26,opt,name=comings,proto3" json:"comings,omitempty"`                      // number of changes of the field here that were broadcast since the deal
 	Happened   []uint64               `protobuf:"varint,27,rep,packed,name=happened,proto3" json:"happened,omitempty"`             // log time of each of events
-	Rating     int64                  `protobuf:"zigzag64,29,opt,name=rating,proto3" json:"rating,omitempty"`                      // as in teahouse.link.v1.Seat
+	Rating     int64                  `protobuf:"zigzag64,29,opt,name=rating,proto3" json:"rating,omitempty"`                      // as shown to other players; 0 = unknown
 	PaceMs     uint32                 `protobuf:"varint,28,opt,name=pace_ms,json=paceMs,proto3" json:"pace_ms,omitempty"`          // level 3: moving average of the player's time per public prompt; 0 = unknown
 	// Level 10.
-	Resigned uint32 `protobuf:"varint,40,opt,name=resigned,proto3" json:"resigned,omitempty"` // 1 for the first seat that resigned, 2 for the second, and so on; 0 = it has not
+	Resigned uint32 `protobuf:"varint,40,opt,name=resigned,proto3" json:"resigned,omitempty"` // order of resignation, from 1, shared by seats that resign together; 0 = not resigned
 	Released uint64 `protobuf:"varint,41,opt,name=released,proto3" json:"released,omitempty"` // number of the Released event that it got while the others played on; 0 = none
 	// Level 11.
 	Team  uint32 `protobuf:"varint,70,opt,name=team,proto3" json:"team,omitempty"` // team and data are as in teahouse.link.v1.Seat
 	Data  []byte `protobuf:"bytes,71,opt,name=data,proto3" json:"data,omitempty"`
 	Rests bool   `protobuf:"varint,72,opt,name=rests,proto3" json:"rests,omitempty"` // the bot has answered an optional prompt since the last Turn
 	// Level 12.
-	Finished uint32           `protobuf:"varint,30,opt,name=finished,proto3" json:"finished,omitempty"` // the hand in which the rules have finished the seat; 0 = none
+	Finished uint32           `protobuf:"varint,30,opt,name=finished,proto3" json:"finished,omitempty"` // the hand in which the rules have ended the seat's part in the round; 0 = none
 	Departed bool             `protobuf:"varint,31,opt,name=departed,proto3" json:"departed,omitempty"` // the player has left a finished seat or an open table
-	Moved    bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // as in teahouse.v1.SeatStatus
+	Moved    bool             `protobuf:"varint,32,opt,name=moved,proto3" json:"moved,omitempty"`       // the seat can no longer abort the round
 	Offers   uint32           `protobuf:"varint,33,opt,name=offers,proto3" json:"offers,omitempty"`     // draw offers in this hand
 	Offered  bool             `protobuf:"varint,34,opt,name=offered,proto3" json:"offered,omitempty"`   // it has offered a draw since its last move
-	Earlier  []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // of the open prompt's turn, oldest first
+	Earlier  []*EarlierPrompt `protobuf:"bytes,35,rep,name=earlier,proto3" json:"earlier,omitempty"`    // prompts replaced during the current turn, oldest first
 	Stay     *Stay            `protobuf:"bytes,36,opt,name=stay,proto3" json:"stay,omitempty"`          // at an open table
 	// Level 13.
-	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // the value that resigned would have got when the seat finished
+	FinishedOrder uint32 `protobuf:"varint,170,opt,name=finished_order,json=finishedOrder,proto3" json:"finished_order,omitempty"` // 1 + the number of resignations when the seat finished
 	AutoChosen    bool   `protobuf:"varint,171,opt,name=auto_chosen,json=autoChosen,proto3" json:"auto_chosen,omitempty"`          // the player has asked for the auto-play that is on
 	// Level 14.
-	Fined         bool `protobuf:"varint,190,opt,name=fined,proto3" json:"fined,omitempty"`                               // as in ending.Seat
-	LostOnTime    bool `protobuf:"varint,191,opt,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"` // see teahouse.v1.RoundEnded
+	Fined         bool `protobuf:"varint,190,opt,name=fined,proto3" json:"fined,omitempty"`                               // the seat's resignation has ended an earlier hand and was scored there
+	LostOnTime    bool `protobuf:"varint,191,opt,name=lost_on_time,json=lostOnTime,proto3" json:"lost_on_time,omitempty"` // the seat has lost by running out of time
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5534,9 +5534,9 @@ type Prompt struct {
 	ReserveMs uint32                 `protobuf:"varint,7,opt,name=reserve_ms,json=reserveMs,proto3" json:"reserve_ms,omitempty"` // time bank that may be used after limit_ms
 	// Level 11, for a declared table.
 	Optional      bool   `protobuf:"varint,8,opt,name=optional,proto3" json:"optional,omitempty"`
-	WaitMs        uint32 `protobuf:"varint,9,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`  // replaces a limit that is not shown
+	WaitMs        uint32 `protobuf:"varint,9,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`  // hidden timeout, for a prompt that shows no time limit
 	EndsMs        uint64 `protobuf:"varint,10,opt,name=ends_ms,json=endsMs,proto3" json:"ends_ms,omitempty"` // due_ms without the grace for latency
-	Forfeits      bool   `protobuf:"varint,11,opt,name=forfeits,proto3" json:"forfeits,omitempty"`           // as in game.Prompt
+	Forfeits      bool   `protobuf:"varint,11,opt,name=forfeits,proto3" json:"forfeits,omitempty"`           // a timeout of this prompt makes the seat lose
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5779,7 +5779,8 @@ func (x *Pending) GetSeats() []*Seat {
 	return nil
 }
 
-// Clocks applies the operators' orders to a correspondence match. Without a table, it applies to the shard and all its matches.
+// Clocks applies the operators' orders (pause, resume, add time) to a correspondence match. Without a table, it applies to the shard
+// and all its matches.
 type Clocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Orders        *linkpb.MatchClocks    `protobuf:"bytes,1,opt,name=orders,proto3" json:"orders,omitempty"`

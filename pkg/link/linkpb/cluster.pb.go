@@ -83,7 +83,7 @@ type Ban_What int32
 const (
 	Ban_BAN    Ban_What = 0 // revokes all of the player's logins, and locks the account if there is one
 	Ban_KICK   Ban_What = 1 // revokes all of the player's logins
-	Ban_UNBAN  Ban_What = 2 // unlocks the account
+	Ban_UNBAN  Ban_What = 2 // lifts the ban of an account or a guest
 	Ban_RESET  Ban_What = 3 // issues one more recovery code for the account
 	Ban_MUTE   Ban_What = 4 // the player may not chat, in the lobby or with any other player
 	Ban_UNMUTE Ban_What = 5
@@ -247,7 +247,7 @@ func (ObjectReply_Fault) EnumDescriptor() ([]byte, []int) {
 }
 
 // Watch is a long poll for the events that a table's spectators may see by now. It is answered when there is something new, or after
-// a few seconds. The reply is a teahouse.v1.WatchReply with the next items of that hand, or the first items of another hand.
+// a few seconds. The reply is a teahouse.v1.WatchReply with the next items of the caller's hand, or the first items of another hand.
 type Watch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Hand          uint32                 `protobuf:"varint,1,opt,name=hand,proto3" json:"hand,omitempty"` // the newest hand that the caller knows; 0 = none
@@ -400,7 +400,7 @@ func (x *ReattachReply) GetNextEvents() []uint64 {
 }
 
 // CreateTable is one item of the coordinator's outbox for a shard. The sequence part of the table id
-// numbers the items of a shard. The shard applies them in order and ignores lower numbers.
+// numbers the items of a shard. The shard applies them in order and ignores numbers that it has already passed.
 type CreateTable struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	Table       uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`  // shard and sequence number
@@ -419,20 +419,20 @@ type CreateTable struct {
 	Unwatched   bool                   `protobuf:"varint,15,opt,name=unwatched,proto3" json:"unwatched,omitempty"`                        // spectators are not admitted; from level 7 on
 	Conceal     *bool                  `protobuf:"varint,16,opt,name=conceal,proto3,oneof" json:"conceal,omitempty"`                      // pad waits, so that timing does not reveal secret prompts; absent = the nodes' setting; from level 8 on
 	DesertedMs  uint32                 `protobuf:"varint,17,opt,name=deserted_ms,json=desertedMs,proto3" json:"deserted_ms,omitempty"`    // time with no player connected after which the round is played out; 0 = the nodes' setting; from level 8 on
-	After       *uint64                `protobuf:"varint,12,opt,name=after,proto3,oneof" json:"after,omitempty"`                          // level 3: sequence number of the shard's previous creation; absent = this one's minus 1
+	After       *uint64                `protobuf:"varint,12,opt,name=after,proto3,oneof" json:"after,omitempty"`                          // sequence number of the shard's previous CreateTable; absent = this one's minus 1; from level 3 on
 	Timers      *Timers                `protobuf:"bytes,20,opt,name=timers,proto3" json:"timers,omitempty"`                               // absent = the defaults; from level 10 on
 	// From level 11 on:
 	Data     []byte       `protobuf:"bytes,21,opt,name=data,proto3" json:"data,omitempty"`          // private JSON for the game's setup
 	Key      string       `protobuf:"bytes,22,opt,name=key,proto3" json:"key,omitempty"`            // the backend's key, for its webhooks
 	Restores uint64       `protobuf:"varint,23,opt,name=restores,proto3" json:"restores,omitempty"` // the id of the correspondence match whose checkpoint the table continues; 0 = a new table
-	Owner    string       `protobuf:"bytes,24,opt,name=owner,proto3" json:"owner,omitempty"`        // of a correspondence match: as in OwnTable, for its checkpoints
-	Reserves *Reservation `protobuf:"bytes,120,opt,name=reserves,proto3" json:"reserves,omitempty"` // if set, no table is made; from level 12 on
-	// From level 12 on: the players have been freed. The shard consumes the sequence number, voids the table if it exists, and answers
-	// with refused.
+	Owner    string       `protobuf:"bytes,24,opt,name=owner,proto3" json:"owner,omitempty"`        // the scoped token that has created a correspondence match, stored in its checkpoints
+	Reserves *Reservation `protobuf:"bytes,120,opt,name=reserves,proto3" json:"reserves,omitempty"` // if set, table ids are reserved, and no table is made; from level 12 on
+	// From level 12 on: the coordinator has canceled the creation and freed the players. The shard consumes the sequence number, voids
+	// the table if it exists, and sets CreateTableReply.refused.
 	Withdrawn bool `protobuf:"varint,40,opt,name=withdrawn,proto3" json:"withdrawn,omitempty"`
 	// From level 12 on:
 	Open          *OpenSeats `protobuf:"bytes,130,opt,name=open,proto3" json:"open,omitempty"`       // the table is open; seats may then be fewer than the game needs, or none
-	Arrival       *Arrival   `protobuf:"bytes,131,opt,name=arrival,proto3" json:"arrival,omitempty"` // if set, no table is made
+	Arrival       *Arrival   `protobuf:"bytes,131,opt,name=arrival,proto3" json:"arrival,omitempty"` // if set, players join an existing open table, and no table is made
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -652,7 +652,7 @@ func (x *CreateTable) GetArrival() *Arrival {
 // OpenSeats holds the settings of an open table, whose players change between hands.
 type OpenSeats struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Chairs        uint32                 `protobuf:"varint,1,opt,name=chairs,proto3" json:"chairs,omitempty"`                                   // the most players, within the game's seat range
+	Chairs        uint32                 `protobuf:"varint,1,opt,name=chairs,proto3" json:"chairs,omitempty"`                                   // maximum number of players, within the game's seat range
 	MinSeats      uint32                 `protobuf:"varint,2,opt,name=min_seats,json=minSeats,proto3" json:"min_seats,omitempty"`               // the number of players needed to deal
 	Bots          uint32                 `protobuf:"varint,3,opt,name=bots,proto3" json:"bots,omitempty"`                                       // bots fill a hand up to this many seats, if a player takes part
 	CloseAfterMs  uint32                 `protobuf:"varint,4,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"` // the table closes after this time without players; 0 = the default
@@ -718,13 +718,13 @@ func (x *OpenSeats) GetCloseAfterMs() uint32 {
 	return 0
 }
 
-// Arrival adds players to an open table of the shard: all of them, or none if it is refused. Like a creation, it consumes a sequence
-// number.
+// Arrival adds players to an open table of the shard: all of them, or none if it is refused. It travels in a CreateTable, and so
+// consumes one of the shard's sequence numbers, although it creates no table.
 type Arrival struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"varint,1,opt,name=table,proto3" json:"table,omitempty"`
 	Seats         []*Seat                `protobuf:"bytes,2,rep,name=seats,proto3" json:"seats,omitempty"`
-	Fresh         bool                   `protobuf:"varint,3,opt,name=fresh,proto3" json:"fresh,omitempty"` // a backend has sent the players, so an earlier total of theirs does not continue
+	Fresh         bool                   `protobuf:"varint,3,opt,name=fresh,proto3" json:"fresh,omitempty"` // a backend seats the players, so their totals from earlier stays at the table do not carry over
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -839,18 +839,18 @@ type Timers struct {
 	TurnMs    uint32                 `protobuf:"varint,1,opt,name=turn_ms,json=turnMs,proto3" json:"turn_ms,omitempty"`                // limit of every prompt that is not secret; 0 = the game's
 	ReserveMs *uint32                `protobuf:"varint,2,opt,name=reserve_ms,json=reserveMs,proto3,oneof" json:"reserve_ms,omitempty"` // time bank per seat and hand; absent = the game's or the node's
 	NoAuto    bool                   `protobuf:"varint,3,opt,name=no_auto,json=noAuto,proto3" json:"no_auto,omitempty"`                // neither timeouts nor a disconnect turn auto-play on
-	AutoAfter uint32                 `protobuf:"varint,4,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`       // consecutive timeouts that turn auto-play on; 0 = 2
+	AutoAfter uint32                 `protobuf:"varint,4,opt,name=auto_after,json=autoAfter,proto3" json:"auto_after,omitempty"`       // consecutive timeouts that turn auto-play on; 0 = the default of 2
 	AutoMs    *uint32                `protobuf:"varint,5,opt,name=auto_ms,json=autoMs,proto3,oneof" json:"auto_ms,omitempty"`          // delay of auto-play's answers; absent = the node's setting
 	// From level 11 on:
 	IncrementMs    *uint32 `protobuf:"varint,6,opt,name=increment_ms,json=incrementMs,proto3,oneof" json:"increment_ms,omitempty"` // absent = the game's
 	NoTurnLimit    bool    `protobuf:"varint,7,opt,name=no_turn_limit,json=noTurnLimit,proto3" json:"no_turn_limit,omitempty"`     // only the time bank runs
-	Auto           bool    `protobuf:"varint,8,opt,name=auto,proto3" json:"auto,omitempty"`                                        // auto-play also applies to a game that would wait, if it has a bot
+	Auto           bool    `protobuf:"varint,8,opt,name=auto,proto3" json:"auto,omitempty"`                                        // use auto-play even in a game that by default waits for absent players, if it has a bot
 	Spectators     *bool   `protobuf:"varint,9,opt,name=spectators,proto3,oneof" json:"spectators,omitempty"`                      // absent = as the game declares
 	Correspondence bool    `protobuf:"varint,10,opt,name=correspondence,proto3" json:"correspondence,omitempty"`                   // the table is a correspondence match; turn_ms 0 = game.DefaultCorrespondenceTurn
 	// From level 12 on:
 	OpenSeats     *bool  `protobuf:"varint,11,opt,name=open_seats,json=openSeats,proto3,oneof" json:"open_seats,omitempty"`      // absent = as the game declares; the coordinator resolves it into CreateTable.open
-	CloseAfterMs  uint32 `protobuf:"varint,12,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"` // as in OpenSeats
-	Aborts        *bool  `protobuf:"varint,13,opt,name=aborts,proto3,oneof" json:"aborts,omitempty"`                             // absent = allowed, except at a backend's table
+	CloseAfterMs  uint32 `protobuf:"varint,12,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"` // an open table closes after this time without players; 0 = the default
+	Aborts        *bool  `protobuf:"varint,13,opt,name=aborts,proto3,oneof" json:"aborts,omitempty"`                             // whether players may abort the round; absent = yes, except at a backend's table
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1134,11 +1134,11 @@ type TableEnded struct {
 	AbortedBy uint64   `protobuf:"varint,6,opt,name=aborted_by,json=abortedBy,proto3" json:"aborted_by,omitempty"` // the player that has aborted the round
 	// From level 13 on:
 	Reasons    []string    `protobuf:"bytes,170,rep,name=reasons,proto3" json:"reasons,omitempty"`       // at an open table: by player, as in teahouse.v1.Released
-	Attendance *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // with continues and without players
+	Attendance *Attendance `protobuf:"bytes,171,opt,name=attendance,proto3" json:"attendance,omitempty"` // which players can play; set only if continues is set and players is empty
 	Aborters   []*Position `protobuf:"bytes,172,rep,name=aborters,proto3" json:"aborters,omitempty"`     // of an aborted round: the player that has aborted it, or those that never moved
 	// From level 14 on, of a live table that is not open:
 	Absent        []uint64            `protobuf:"varint,230,rep,packed,name=absent,proto3" json:"absent,omitempty"` // the players that may not have seen the round end
-	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`         // with absent; its seat is not set
+	Result        *wirepb.RoundResult `protobuf:"bytes,231,opt,name=result,proto3" json:"result,omitempty"`         // the result to show to the players in absent; its seat is not set
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1257,7 +1257,7 @@ type Attendance struct {
 	Idle          []uint64               `protobuf:"varint,2,rep,packed,name=idle,proto3" json:"idle,omitempty"`       // disconnected, sitting out, or leaving
 	Stranded      bool                   `protobuf:"varint,3,opt,name=stranded,proto3" json:"stranded,omitempty"`      // the table has had too few players for some seconds
 	Movable       []uint64               `protobuf:"varint,4,rep,packed,name=movable,proto3" json:"movable,omitempty"` // with stranded: players that can play and would lose nothing by moving to another table
-	Offered       bool                   `protobuf:"varint,5,opt,name=offered,proto3" json:"offered,omitempty"`        // as teahouse.v1.Seating.move_offered
+	Offered       bool                   `protobuf:"varint,5,opt,name=offered,proto3" json:"offered,omitempty"`        // the players are offered a move to another table of the queue
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1528,7 +1528,7 @@ func (x *ConfirmReply) GetAbstains() bool {
 type Yield struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Gateways      []string               `protobuf:"bytes,1,rep,name=gateways,proto3" json:"gateways,omitempty"` // the gateways that have a link to the sender
-	Members       uint64                 `protobuf:"varint,2,opt,name=members,proto3" json:"members,omitempty"`  // cluster.offer: if set, the offer is a replica, not the leadership, as assigned by the member list with this number; from level 4 on
+	Members       uint64                 `protobuf:"varint,2,opt,name=members,proto3" json:"members,omitempty"`  // for cluster.offer, from level 4 on: number of the member list that assigns the offered replica; 0 = the leadership is offered
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1821,9 +1821,9 @@ func (*DistrustReply) Descriptor() ([]byte, []int) {
 	return file_pkg_link_linkpb_cluster_proto_rawDescGZIP(), []int{21}
 }
 
-// Level reports or raises the cluster level (its format version). The level is never lowered. Codes: OK, BAD_REQUEST (the
-// level is not above the current one, or a name in without is not a member's), UNAVAILABLE (a member does not support
-// the level or does not respond; the detail names each).
+// Level reports or raises the cluster level (its format version). The level is never lowered. Codes: OK, BAD_REQUEST (the level is not
+// above the current one, or a name in without is neither a member nor a linked gateway), UNAVAILABLE (a member or gateway does not
+// support the level, or a member does not respond; the detail names each).
 type Level struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Raise         uint32                 `protobuf:"varint,1,opt,name=raise,proto3" json:"raise,omitempty"`                 // the new level; 0 = only report the current one
@@ -1887,8 +1887,8 @@ func (x *Level) GetDryRun() bool {
 type LevelReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Members       *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"`                                                                              // the member list, as the coordinator's leader has it
-	Silent        []string               `protobuf:"bytes,2,rep,name=silent,proto3" json:"silent,omitempty"`                                                                                // names of the members that are not responding to that leader
-	Gateways      map[string]uint32      `protobuf:"bytes,3,rep,name=gateways,proto3" json:"gateways,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // the highest level of each gateway that is linked to that leader; 0 = not reported
+	Silent        []string               `protobuf:"bytes,2,rep,name=silent,proto3" json:"silent,omitempty"`                                                                                // names of the members that are not responding to the coordinator's leader
+	Gateways      map[string]uint32      `protobuf:"bytes,3,rep,name=gateways,proto3" json:"gateways,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"` // the highest level that each gateway linked to the coordinator's leader supports; 0 = not reported
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2214,8 +2214,8 @@ func (x *Holder) GetRevision() uint64 {
 
 type PresentReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Rooms         []uint64               `protobuf:"varint,2,rep,packed,name=rooms,proto3" json:"rooms,omitempty"`     // epochs of the sessions in here whose room has changed: send them the room
-	Changed       []uint64               `protobuf:"varint,1,rep,packed,name=changed,proto3" json:"changed,omitempty"` // tickets in here whose state has changed: read their binding
+	Rooms         []uint64               `protobuf:"varint,2,rep,packed,name=rooms,proto3" json:"rooms,omitempty"`     // epochs of the sessions in Present.here whose room has changed; the gateway sends them the room
+	Changed       []uint64               `protobuf:"varint,1,rep,packed,name=changed,proto3" json:"changed,omitempty"` // tickets in Present.here whose state has changed, so the gateway must read it again
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2490,7 +2490,7 @@ type Revocation struct {
 	Family        uint64                 `protobuf:"varint,3,opt,name=family,proto3" json:"family,omitempty"`
 	All           bool                   `protobuf:"varint,4,opt,name=all,proto3" json:"all,omitempty"`                                              // also revokes the player's families with lower numbers
 	LastsMs       uint64                 `protobuf:"varint,5,opt,name=lasts_ms,json=lastsMs,proto3" json:"lasts_ms,omitempty"`                       // remaining lifetime of the revocation; by then all affected tokens have expired
-	BanEndsUnixMs int64                  `protobuf:"varint,6,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // see token.Ban; from level 11 on
+	BanEndsUnixMs int64                  `protobuf:"varint,6,opt,name=ban_ends_unix_ms,json=banEndsUnixMs,proto3" json:"ban_ends_unix_ms,omitempty"` // when the ban ends, only for display; -1 = indefinite; from level 11 on
 	Restorable    bool                   `protobuf:"varint,7,opt,name=restorable,proto3" json:"restorable,omitempty"`
 	Lift          bool                   `protobuf:"varint,8,opt,name=lift,proto3" json:"lift,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -3267,7 +3267,7 @@ func (x *AnnouncementReply) GetId() uint64 {
 
 // Nodes reports the members and the placement of the shards, or makes one change to them. Codes: OK, NOT_FOUND (no member has this
 // name), BAD_REQUEST, UNAVAILABLE (the change would lose replicas of tables, or the cluster's level is too low; the detail says which).
-// Changes need level 4, and those from the field voters on need level 8.
+// Changes need level 4, except that voters, zone, retire, manual and admit need level 8.
 type Nodes struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Drain         string                 `protobuf:"bytes,1,opt,name=drain,proto3" json:"drain,omitempty"`                  // the node to drain online and then remove from the cluster
@@ -3452,23 +3452,23 @@ type NodesReply struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Members        *Members               `protobuf:"bytes,1,opt,name=members,proto3" json:"members,omitempty"` // the member list, as the coordinator's leader has it
 	Shards         []*Placement           `protobuf:"bytes,2,rep,name=shards,proto3" json:"shards,omitempty"`   // by id; group 0 is the coordinator, with its voters
-	Silent         []string               `protobuf:"bytes,3,rep,name=silent,proto3" json:"silent,omitempty"`   // names of the members that are not responding to that leader
+	Silent         []string               `protobuf:"bytes,3,rep,name=silent,proto3" json:"silent,omitempty"`   // names of the members that are not responding to the coordinator's leader
 	Hold           bool                   `protobuf:"varint,4,opt,name=hold,proto3" json:"hold,omitempty"`
 	Next           string                 `protobuf:"bytes,5,opt,name=next,proto3" json:"next,omitempty"`      // the planner's next step, or what it waits for; empty = nothing to do
 	Voters         uint32                 `protobuf:"varint,7,opt,name=voters,proto3" json:"voters,omitempty"` // voters and manual are as in Nodes
 	Manual         bool                   `protobuf:"varint,8,opt,name=manual,proto3" json:"manual,omitempty"`
 	Applicants     []*Applicant           `protobuf:"bytes,9,rep,name=applicants,proto3" json:"applicants,omitempty"`                                                                                                           // the nodes that wait for approval, by name
 	Unheard        []string               `protobuf:"bytes,6,rep,name=unheard,proto3" json:"unheard,omitempty"`                                                                                                                 // names of the members that have been silent too briefly to count as down, as just after an election
-	Stores         *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`                                                                                                                  // as that leader sees them
+	Stores         *Stores                `protobuf:"bytes,10,opt,name=stores,proto3" json:"stores,omitempty"`                                                                                                                  // problems with the database or Redis, as the coordinator's leader sees them
 	Halted         []string               `protobuf:"bytes,11,rep,name=halted,proto3" json:"halted,omitempty"`                                                                                                                  // names of the members on which a replica has halted
 	Behind         []string               `protobuf:"bytes,12,rep,name=behind,proto3" json:"behind,omitempty"`                                                                                                                  // names of the members that have just started, or have a replica that is not in sync
 	Restoring      *Restoring             `protobuf:"bytes,80,opt,name=restoring,proto3" json:"restoring,omitempty"`                                                                                                            // absent = no correspondence match waits for a restore
-	Loss           *Loss                  `protobuf:"bytes,81,opt,name=loss,proto3" json:"loss,omitempty"`                                                                                                                      // with Nodes.lost and dry_run
+	Loss           *Loss                  `protobuf:"bytes,81,opt,name=loss,proto3" json:"loss,omitempty"`                                                                                                                      // what abandoning the shard would cost; set for a request with lost and dry_run
 	Transfers      string                 `protobuf:"bytes,120,opt,name=transfers,proto3" json:"transfers,omitempty"`                                                                                                           // the progress of moving correspondence matches between shards; empty = none are to move
 	Slow           []string               `protobuf:"bytes,20,rep,name=slow,proto3" json:"slow,omitempty"`                                                                                                                      // names of the members whose log has stalled in the last seconds
 	Probation      map[string]string      `protobuf:"bytes,21,rep,name=probation,proto3" json:"probation,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`                                  // why a member is on probation, by name
-	Traffic        *Traffic               `protobuf:"bytes,200,opt,name=traffic,proto3" json:"traffic,omitempty"`                                                                                                               // as the gateways have reported it to that leader
-	DatabaseBehind map[string]string      `protobuf:"bytes,210,rep,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // as in Stores, by member
+	Traffic        *Traffic               `protobuf:"bytes,200,opt,name=traffic,proto3" json:"traffic,omitempty"`                                                                                                               // as the gateways have reported it to the coordinator's leader
+	DatabaseBehind map[string]string      `protobuf:"bytes,210,rep,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by member: a description of its writes that the database has lost
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3717,7 +3717,7 @@ func (x *Restoring) GetProblem() string {
 type Loss struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Voided        uint32                 `protobuf:"varint,1,opt,name=voided,proto3" json:"voided,omitempty"`     // live tables, and matches without a checkpoint
-	Restored      uint32                 `protobuf:"varint,2,opt,name=restored,proto3" json:"restored,omitempty"` // correspondence matches
+	Restored      uint32                 `protobuf:"varint,2,opt,name=restored,proto3" json:"restored,omitempty"` // correspondence matches that have a checkpoint to continue from
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3766,7 +3766,7 @@ func (x *Loss) GetRestored() uint32 {
 	return 0
 }
 
-// Records are the members' recent trouble, which the coordinator's leader sends with cluster.replicas. Other callers send none.
+// Records holds the members' recent outages and slowness. The coordinator's leader sends it with cluster.replicas; other callers do not.
 type Records struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Records       []*Records_Record      `protobuf:"bytes,1,rep,name=records,proto3" json:"records,omitempty"`
@@ -3828,7 +3828,7 @@ type ReplicasReply struct {
 	Graceful       bool                   `protobuf:"varint,22,opt,name=graceful,proto3" json:"graceful,omitempty"`                                   // the previous process shut down gracefully
 	Rejoined       bool                   `protobuf:"varint,23,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                                   // it has just joined again after an eviction
 	NowUnixMs      int64                  `protobuf:"varint,24,opt,name=now_unix_ms,json=nowUnixMs,proto3" json:"now_unix_ms,omitempty"`              // its clock
-	DatabaseBehind string                 `protobuf:"bytes,210,opt,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty"` // as in Stores
+	DatabaseBehind string                 `protobuf:"bytes,210,opt,name=database_behind,json=databaseBehind,proto3" json:"database_behind,omitempty"` // describes the node's writes that the database has lost; empty = none
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4478,7 +4478,7 @@ type MaintainReply struct {
 	Begun         bool                   `protobuf:"varint,2,opt,name=begun,proto3" json:"begun,omitempty"`
 	Testers       []uint64               `protobuf:"varint,3,rep,packed,name=testers,proto3" json:"testers,omitempty"`
 	Playing       uint32                 `protobuf:"varint,4,opt,name=playing,proto3" json:"playing,omitempty"` // players that are still at tables
-	Waiting       uint32                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"` // tickets
+	Waiting       uint32                 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"` // number of tickets that wait in queues
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4864,7 +4864,7 @@ func (x *WhyReply) GetCorrespondence() *PlayerMatchesReply {
 	return nil
 }
 
-// Seated reports a player's state at Request.table. Codes: OK, TABLE_GONE.
+// Seated reports a player's state at Request.table. Codes: OK, NOT_LEADER, TABLE_GONE.
 type Seated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
@@ -4973,7 +4973,7 @@ func (x *SeatedReply) GetUnsettled() uint32 {
 type Verbose struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Level         string                 `protobuf:"bytes,1,opt,name=level,proto3" json:"level,omitempty"`                     // minimum level to log: debug, info, warn or error; empty = only report
-	LastsMs       uint32                 `protobuf:"varint,2,opt,name=lasts_ms,json=lastsMs,proto3" json:"lasts_ms,omitempty"` // time until the previous level returns; 0 = until the process exits
+	LastsMs       uint32                 `protobuf:"varint,2,opt,name=lasts_ms,json=lastsMs,proto3" json:"lasts_ms,omitempty"` // time until the configured level returns; 0 = the change does not expire
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5211,7 +5211,7 @@ func (x *CollectedFile) GetData() []byte {
 // notices for these players or for a subscribed topic. A gateway keeps one such call open at each node; a new call ends the previous one.
 type Follow struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Run           uint64                 `protobuf:"fixed64,1,opt,name=run,proto3" json:"run,omitempty"`           // random; the node's state about the gateway is valid within one run
+	Run           uint64                 `protobuf:"fixed64,1,opt,name=run,proto3" json:"run,omitempty"`           // random id of this series of calls; the node's state about the gateway lasts for one run
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`      // counts the calls of a run, from 1
 	Followers     []*Follower            `protobuf:"bytes,3,rep,name=followers,proto3" json:"followers,omitempty"` // the players that have connected, changed their presence or disconnected
 	Topics        []string               `protobuf:"bytes,4,rep,name=topics,proto3" json:"topics,omitempty"`       // all topics that have a subscriber at this gateway
@@ -5348,7 +5348,7 @@ func (x *Follower) GetMoved() bool {
 type FollowReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Told          []*Told                `protobuf:"bytes,1,rep,name=told,proto3" json:"told,omitempty"`
-	Anew          bool                   `protobuf:"varint,2,opt,name=anew,proto3" json:"anew,omitempty"` // the node does not know the run, or has had to drop notices
+	Anew          bool                   `protobuf:"varint,2,opt,name=anew,proto3" json:"anew,omitempty"` // the gateway must start over: the node does not know Follow.run, or has had to drop notices
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5462,7 +5462,7 @@ func (x *Told) GetNotice() []byte {
 type Tell struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Players       []uint64               `protobuf:"varint,1,rep,packed,name=players,proto3" json:"players,omitempty"` // 1000 at most
-	Notice        []byte                 `protobuf:"bytes,2,opt,name=notice,proto3" json:"notice,omitempty"`           // as in Told; empty = only report which of the players are connected
+	Notice        []byte                 `protobuf:"bytes,2,opt,name=notice,proto3" json:"notice,omitempty"`           // a teahouse.v1.Notice; empty = only report which of the players are connected
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6100,7 +6100,7 @@ type LiveGroup struct {
 	Last          uint64                 `protobuf:"varint,4,opt,name=last,proto3" json:"last,omitempty"`       // index of the last entry in the node's log
 	Serves        bool                   `protobuf:"varint,5,opt,name=serves,proto3" json:"serves,omitempty"`   // the node is the leader, and has completed its takeover
 	Votes         bool                   `protobuf:"varint,6,opt,name=votes,proto3" json:"votes,omitempty"`
-	Halted        bool                   `protobuf:"varint,7,opt,name=halted,proto3" json:"halted,omitempty"` // its log has an entry that this binary does not support
+	Halted        bool                   `protobuf:"varint,7,opt,name=halted,proto3" json:"halted,omitempty"` // the replica has stopped applying its log, as after an entry that this binary does not support
 	Tables        uint32                 `protobuf:"varint,8,opt,name=tables,proto3" json:"tables,omitempty"`
 	Unsettled     uint32                 `protobuf:"varint,9,opt,name=unsettled,proto3" json:"unsettled,omitempty"` // finished hands that are not in the database yet
 	Matches       uint32                 `protobuf:"varint,10,opt,name=matches,proto3" json:"matches,omitempty"`    // correspondence matches, which tables does not count
@@ -6458,7 +6458,7 @@ type OldReply_Kind struct {
 	Days          uint32                 `protobuf:"varint,2,opt,name=days,proto3" json:"days,omitempty"` // retention period; 0 = until the item expires
 	Gone          uint64                 `protobuf:"varint,3,opt,name=gone,proto3" json:"gone,omitempty"` // how many the leader's process has deleted since it started
 	Due           uint64                 `protobuf:"varint,4,opt,name=due,proto3" json:"due,omitempty"`
-	More          bool                   `protobuf:"varint,5,opt,name=more,proto3" json:"more,omitempty"` // due is incomplete
+	More          bool                   `protobuf:"varint,5,opt,name=more,proto3" json:"more,omitempty"` // the count in due is only a lower bound
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6592,7 +6592,7 @@ func (x *Nodes_Move) GetTo() string {
 type Nodes_Zone struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Node          string                 `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"` // empty = none
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"` // the node's zone; empty = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6693,7 +6693,7 @@ func (x *Restoring_Failure) GetWhy() string {
 	return ""
 }
 
-// Record is placement.Record.
+// Record is one member's recent outages and slowness, with the fields of placement.Record.
 type Records_Record struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`

@@ -119,7 +119,7 @@ type GatewayConnections struct {
 	Failed        string                 `protobuf:"bytes,2,opt,name=failed,proto3" json:"failed,omitempty"`   // set by the node: why there is no answer
 	Connections   []*ClientConnection    `protobuf:"bytes,3,rep,name=connections,proto3" json:"connections,omitempty"`
 	FullUnixMs    int64                  `protobuf:"varint,4,opt,name=full_unix_ms,json=fullUnixMs,proto3" json:"full_unix_ms,omitempty"` // when it last closed a connection with the reason "full"; 0 = never
-	FullDetail    string                 `protobuf:"bytes,5,opt,name=full_detail,json=fullDetail,proto3" json:"full_detail,omitempty"`    // of that connection
+	FullDetail    string                 `protobuf:"bytes,5,opt,name=full_detail,json=fullDetail,proto3" json:"full_detail,omitempty"`    // the detail with which the connection of full_unix_ms was closed
 	Clients       uint32                 `protobuf:"varint,6,opt,name=clients,proto3" json:"clients,omitempty"`                           // open connections
 	MaxClients    uint32                 `protobuf:"varint,7,opt,name=max_clients,json=maxClients,proto3" json:"max_clients,omitempty"`
 	unknownFields protoimpl.UnknownFields

@@ -197,7 +197,7 @@ type ChallengeFilter struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Challenger    uint64                 `protobuf:"varint,2,opt,name=challenger,proto3" json:"challenger,omitempty"`
-	Network       uint64                 `protobuf:"fixed64,3,opt,name=network,proto3" json:"network,omitempty"` // as in ChallengesReply
+	Network       uint64                 `protobuf:"fixed64,3,opt,name=network,proto3" json:"network,omitempty"` // a value from ChallengesReply.networks
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -674,7 +674,7 @@ func (x *Regroup) GetOffers() bool {
 
 type ForfeitReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kept          bool                   `protobuf:"varint,1,opt,name=kept,proto3" json:"kept,omitempty"` // the ban ends in time, so the player has not resigned
+	Kept          bool                   `protobuf:"varint,1,opt,name=kept,proto3" json:"kept,omitempty"` // the ban ends before the player can miss a deadline, so the player stays in the match
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -831,7 +831,7 @@ type Transfer_Offer struct {
 }
 
 type Transfer_Freeze struct {
-	Freeze uint32 `protobuf:"varint,3,opt,name=freeze,proto3,oneof"` // to the source: freeze up to this many of those matches
+	Freeze uint32 `protobuf:"varint,3,opt,name=freeze,proto3,oneof"` // to the source: freeze up to this many of the matches that it chose for offer
 }
 
 type Transfer_Read struct {
@@ -977,11 +977,11 @@ func (x *Cargo) GetSum() uint64 {
 	return 0
 }
 
-// MatchClocks holds the operators' orders (pause, add time) for the clocks of all correspondence matches, from level 12 on. The
+// MatchClocks holds the operators' changes (pause, add time) to the clocks of all correspondence matches, from level 12 on. The
 // coordinator owns it. As cluster.adopt-clocks, the coordinator's leader passes it to the leader of Request.group.
 type MatchClocks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"` // counts the orders
+	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"` // number of changes that operators have made
 	Paused        bool                   `protobuf:"varint,2,opt,name=paused,proto3" json:"paused,omitempty"`
 	AddedMs       uint64                 `protobuf:"varint,3,opt,name=added_ms,json=addedMs,proto3" json:"added_ms,omitempty"` // total time added so far
 	unknownFields protoimpl.UnknownFields
@@ -1095,7 +1095,7 @@ func (x *SetMatchClocks) GetAddMs() uint64 {
 type SetMatchClocksReply struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Paused            bool                   `protobuf:"varint,1,opt,name=paused,proto3" json:"paused,omitempty"`
-	UnreachableShards []uint32               `protobuf:"varint,2,rep,packed,name=unreachable_shards,json=unreachableShards,proto3" json:"unreachable_shards,omitempty"` // shards that have not confirmed the order; they apply it before their next deadline
+	UnreachableShards []uint32               `protobuf:"varint,2,rep,packed,name=unreachable_shards,json=unreachableShards,proto3" json:"unreachable_shards,omitempty"` // shards that have not confirmed the change; they apply it before their next deadline
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }

@@ -270,7 +270,7 @@ type Request struct {
 	Trace         string                 `protobuf:"bytes,14,opt,name=trace,proto3" json:"trace,omitempty"`                                       // the trace context, for pkg/tracing; empty = the call is not traced
 	Asker         string                 `protobuf:"bytes,13,opt,name=asker,proto3" json:"asker,omitempty"`                                       // with an operator's method: the user and address for which the sender says that it acts; empty = the sender itself
 	OriginLimited bool                   `protobuf:"varint,15,opt,name=origin_limited,json=originLimited,proto3" json:"origin_limited,omitempty"` // with a login: the gateway enforces a rate that the operator chose for the address, so nodes add no limit of their own
-	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"`          // with a login: as in teahouse.v1.Hello
+	OpenTables    bool                   `protobuf:"varint,16,opt,name=open_tables,json=openTables,proto3" json:"open_tables,omitempty"`          // with a login: the client supports open tables; otherwise the player is never sent to one
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -425,10 +425,10 @@ type Family struct {
 	Name     string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`                          // the player's name, in case the coordinator has forgotten it
 	Turn     uint32                 `protobuf:"varint,4,opt,name=turn,proto3" json:"turn,omitempty"`                         // generation of an account's token, from 1 and raised by each renewal; 0 = issued or read by a build without generations
 	Token    uint64                 `protobuf:"varint,5,opt,name=token,proto3" json:"token,omitempty"`                       // distinguishes the tokens of one generation
-	// A guest whose family has expired through absence. The login continues only if the guest has a correspondence match or ticket.
+	// The id of a guest whose family has expired through absence. The login continues only if the guest has a correspondence match or ticket.
 	// Request.player is then 0, so that a node which does not know this field refuses the call.
 	Lapsed        uint64 `protobuf:"varint,6,opt,name=lapsed,proto3" json:"lapsed,omitempty"`
-	Checked       uint64 `protobuf:"varint,7,opt,name=checked,proto3" json:"checked,omitempty"` // see token.Claims.Checked
+	Checked       uint64 `protobuf:"varint,7,opt,name=checked,proto3" json:"checked,omitempty"` // no revocation numbered below this covers the family; 0 = unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

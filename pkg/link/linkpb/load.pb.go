@@ -119,9 +119,9 @@ func (x *Load) GetSuspended() bool {
 // LoadReply tells a drained gateway about the gateways that are in service. It is empty for any other.
 type LoadReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Drained       bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"` // in the node's member list
-	Room          uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`       // the sender's share of their free connections; 0 = none of them takes new clients
-	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"` // calls that wait for admission there
+	Drained       bool                   `protobuf:"varint,1,opt,name=drained,proto3" json:"drained,omitempty"` // the node's member list marks the calling gateway as drained
+	Room          uint32                 `protobuf:"varint,2,opt,name=room,proto3" json:"room,omitempty"`       // the caller's share of the free connections at the gateways in service; 0 = none takes new clients
+	Waiting       uint32                 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"` // calls that wait for admission at the gateways in service
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -475,7 +475,7 @@ type DrainGateway struct {
 	Gateway       string                 `protobuf:"bytes,1,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	Undo          bool                   `protobuf:"varint,2,opt,name=undo,proto3" json:"undo,omitempty"`                   // put it back in service
 	Force         bool                   `protobuf:"varint,3,opt,name=force,proto3" json:"force,omitempty"`                 // drain it, and keep it drained, even if no other gateway has room
-	DryRun        bool                   `protobuf:"varint,4,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"` // only check for room, at any level
+	DryRun        bool                   `protobuf:"varint,4,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"` // only check that the other gateways have room; works at any cluster level
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

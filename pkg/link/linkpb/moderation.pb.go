@@ -70,7 +70,7 @@ func (x *Search) GetQuery() string {
 
 type SearchReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Players       []*PlayerMatch         `protobuf:"bytes,1,rep,name=players,proto3" json:"players,omitempty"` // accounts first
+	Players       []*PlayerMatch         `protobuf:"bytes,1,rep,name=players,proto3" json:"players,omitempty"` // a match by ID, then exact names, then prefix matches
 	More          bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`      // further names match
 	Table         *TableMatch            `protobuf:"bytes,3,opt,name=table,proto3" json:"table,omitempty"`     // absent = no table has this ID
 	unknownFields protoimpl.UnknownFields
@@ -1398,7 +1398,7 @@ func (x *ListMessagesReply) GetNext() uint64 {
 	return 0
 }
 
-// RemoveMessages takes exactly one field. Reports keep their copies.
+// RemoveMessages deletes chat messages. Set exactly one field. Reports keep their copies of the messages.
 type RemoveMessages struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // of a lobby message
@@ -1453,7 +1453,7 @@ func (x *RemoveMessages) GetPlayer() uint64 {
 
 type RemoveMessagesReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Removed       uint64                 `protobuf:"varint,1,opt,name=removed,proto3" json:"removed,omitempty"` // from the lobby
+	Removed       uint64                 `protobuf:"varint,1,opt,name=removed,proto3" json:"removed,omitempty"` // number of stored messages deleted, in the lobby and in correspondence matches
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1824,7 +1824,7 @@ func (*RemoveAnnouncementReply) Descriptor() ([]byte, []int) {
 type PublicChat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Allow         string                 `protobuf:"bytes,1,opt,name=allow,proto3" json:"allow,omitempty"`  // everyone, established or accounts; "" = change nothing
-	Hands         uint32                 `protobuf:"varint,2,opt,name=hands,proto3" json:"hands,omitempty"` // with established: the hands outside practice that a guest must have finished; 0 = 5
+	Hands         uint32                 `protobuf:"varint,2,opt,name=hands,proto3" json:"hands,omitempty"` // if allow is "established": the hands outside practice that a guest must have finished; 0 = the default of 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
