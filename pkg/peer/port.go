@@ -170,6 +170,9 @@ type hearing struct {
 	any atomic.Bool
 }
 
+// NetConn lets rawio.Readable reach the socket.
+func (h *hearing) NetConn() net.Conn { return h.Conn }
+
 func (h *hearing) Read(b []byte) (int, error) {
 	n, err := h.Conn.Read(b)
 	if n > 0 && !h.any.Load() {
