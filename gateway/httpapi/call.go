@@ -147,6 +147,9 @@ func (s *Server) call(a *ask, req *linkpb.Request, scope wirepb.Scope, out proto
 	if r.Code == wirepb.Code_INTERNAL {
 		s.cfg.Logger.Warn("a call over HTTP failed", "request", a.id, "method", method, "detail", r.Detail)
 	}
+	if r.Code == wirepb.Code_SERVER_FULL { // admission's code for a Bye, which HTTP does not have
+		return &linkpb.Response{Code: wirepb.Code_BUSY, Detail: r.Detail}
+	}
 	if r.Code == wirepb.Code_OK {
 		return nil
 	}

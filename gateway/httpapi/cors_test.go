@@ -32,3 +32,11 @@ func TestBusySaysWhenToComeBack(t *testing.T) {
 		t.Errorf("%d, %v", r.status, r.header)
 	}
 }
+
+func TestLoginThatAdmissionRejectsIsBusy(t *testing.T) {
+	w := newWorld(t, nil)
+	w.nodes.answer(&linkpb.Response{Code: wirepb.Code_SERVER_FULL})
+	if r := w.ask("POST", "/api/v1/auth/guest", "{}"); r.problem(t).Code != "BUSY" || r.header.Get("Retry-After") != "1" {
+		t.Errorf("%s, %v", r.problem(t).Code, r.header)
+	}
+}
