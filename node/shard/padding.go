@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"cmp"
 	"slices"
 
 	"teahouse/node/table"
@@ -68,10 +69,7 @@ func (h responseTimes) note(queue string, a table.Answer) {
 
 // cover returns the distribution from which a new table of the queue draws its padding.
 func (h responseTimes) cover(queue string, p paddingParams) *tablepb.Cover {
-	q := h[queue]
-	if q == nil {
-		q = new(queueResponseTimes)
-	}
+	q := cmp.Or(h[queue], h[""], new(queueResponseTimes)) // "" is the shared key of the queues beyond maxQueues
 	declined := slices.Sorted(slices.Values(q.declined.last))
 	c := &tablepb.Cover{AskedPercent: p.asked, OpenMs: typicalOpen}
 	slope := p.rest + (1-p.rest)/p.below
