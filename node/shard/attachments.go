@@ -125,8 +125,8 @@ func (l *leadership) awakeMatches() []game.TableID {
 	return l.s.state.Awake()
 }
 
-// awaitReturn detaches the matching attachments of some tables after DetachAfter. It spares those that have been replaced by then, and
-// those that a gateway has confirmed since the count of lost gateway links (seatNotes.breaks) reached breaks.
+// awaitReturn detaches the matching attachments of some tables after DetachAfter, or later for a crowd. It spares those that have been
+// replaced by then, and those that a gateway has confirmed since the count of lost gateway links (seatNotes.breaks) reached breaks.
 func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(table.Attachment) bool) {
 	var list []watched
 	l.s.mu.Lock()
@@ -150,24 +150,33 @@ func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(t
 	} else if due > l.detachAt {
 		l.detachAt += after / 10
 	}
-	l.timers.Add(l.detachAt, func() { l.detach(list, breaks) })
+	l.timers.Add(l.detachAt, func() { l.detach(list, breaks, crowdExtensions) })
 }
 
-func (l *leadership) detach(list []watched, breaks uint64) {
+// When crowdSeats or more are still absent after the same failure, their players are probably queueing to return. They get DetachAfter
+// again, up to crowdExtensions times. Auto-play would take their turns, and its quick moves would add to the load that delays them.
+const crowdSeats, crowdExtensions = 64, 2
+
+// detach ends the attachments whose players are still absent, unless they are a crowd that has extensions left.
+func (l *leadership) detach(list []watched, breaks uint64, extensions int) {
 	l.s.mu.Lock()
 	defer l.s.mu.Unlock()
-	for _, w := range list {
-		t := l.s.state.Decoded(w.table)
-		if t == nil {
-			continue
-		}
-		note := l.seats.of(w.table, w.seat)
-		current := func(a table.Attachment) bool { return a.Seat == w.seat && a.Number == w.number }
-		if note.kept <= breaks && slices.ContainsFunc(t.Attachments(), current) {
-			note.detached = w.number
-			l.command(&tablepb.Command{Table: uint64(w.table), Body: &tablepb.Command_Detach{
-				Detach: &tablepb.Detach{Seat: uint32(w.seat), Attachment: w.number},
-			}}, nil)
-		}
+	absent := slices.DeleteFunc(list, func(w watched) bool { return !l.absentLocked(w, breaks) })
+	if len(absent) >= crowdSeats && extensions > 0 {
+		l.timers.Add(l.now()+uint64(l.s.cfg.DetachAfter.Milliseconds()), func() { l.detach(absent, breaks, extensions-1) })
+		return
 	}
+	for _, w := range absent {
+		l.seats.of(w.table, w.seat).detached = w.number
+		l.command(&tablepb.Command{Table: uint64(w.table), Body: &tablepb.Command_Detach{
+			Detach: &tablepb.Detach{Seat: uint32(w.seat), Attachment: w.number},
+		}}, nil)
+	}
+}
+
+// absentLocked reports whether an attachment still exists and has not been confirmed. The caller holds Shard.mu.
+func (l *leadership) absentLocked(w watched, breaks uint64) bool {
+	t := l.s.state.Decoded(w.table)
+	current := func(a table.Attachment) bool { return a.Seat == w.seat && a.Number == w.number }
+	return t != nil && l.seats.of(w.table, w.seat).kept <= breaks && slices.ContainsFunc(t.Attachments(), current)
 }

@@ -110,7 +110,7 @@ type Config struct {
 	AttachWait   time.Duration // the first deal waits for seats to attach; default 10 s
 	AutoDelay    time.Duration // auto-play answers a prompt after this; default 500 ms
 	Retention    time.Duration // how long a released table stays readable; default 2 min
-	DetachAfter  time.Duration // a seat whose session is gone is detached after this; default 10 s
+	DetachAfter  time.Duration // a seat whose session is gone is detached after this, or later in a crowd; default 10 s
 	MaxDoze      time.Duration // the longest sleep of a leader with only matches (see dozeShare); below state.MaxAdvanceMS; default 10 s
 	Unsettled    int           // with this many unsettled hands, no live table is created or deals a hand; default 256
 	MaxTables    int           // live tables; more are refused; default 4096
