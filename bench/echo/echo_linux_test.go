@@ -52,7 +52,7 @@ func TestPlain(t *testing.T) {
 					looks = 0
 					r, err = crowd.Run(t.Context(), echo.Load{Rate: rate, Duration: d, Warmup: d / 50, Measured: func() { looks++ }})
 				}
-				if err != nil || r.RoundTrips == 0 || r.Unanswered != 0 || r.Connections != 20 || looks != 2 {
+				if err != nil || r.RoundTrips == 0 || r.Unanswered != 0 || r.Connections != 20 || r.Payload != payload || looks != 2 {
 					t.Errorf("%d bytes at %v a second: %+v with %d looks, %v", payload, rate, r, looks, err)
 				}
 				if rate > 0 && float64(r.RoundTrips) > 2*rate*r.DurationS+20 {

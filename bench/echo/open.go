@@ -53,6 +53,7 @@ type Crowd struct {
 	hears   func(notice []byte)
 	poller  *poll.Poller
 	lines   []*line
+	payload int    // bytes
 	request []byte // the frame to send
 	answer  []byte // the expected body of the response frame
 	run     *run   // the current run, or nil
@@ -84,7 +85,7 @@ func Open(ctx context.Context, cfg Config) (_ *Crowd, err error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
 	}
-	c := &Crowd{hears: cfg.Hears, lines: make([]*line, cfg.Connections)}
+	c := &Crowd{hears: cfg.Hears, payload: cfg.Payload, lines: make([]*line, cfg.Connections)}
 	if err := c.frames(cfg); err != nil {
 		return nil, err
 	}

@@ -146,7 +146,7 @@ func (c *Crowd) Run(ctx context.Context, load Load) (Result, error) {
 	r.counts, r.over = false, true
 	result := Result{
 		Connections: len(c.lines), DurationS: took.Seconds(), RoundTrips: r.trips, PerS: float64(r.trips) / took.Seconds(),
-		Rate: load.Rate,
+		Rate: load.Rate, Payload: c.payload,
 	}
 	if r.trips > 0 {
 		result.CPUUS = float64(used.Nanoseconds()) / 1e3 / float64(r.trips)

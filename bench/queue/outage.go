@@ -27,6 +27,20 @@ func (p *player) forget(now time.Time) {
 	p.watch(func(k *outage.Keeper, _ time.Time) { k.Forget(now) })
 }
 
+// excuseLocked ends the open waits at the start of a deliberate absence, which is no outage. The caller holds p.mu.
+func (p *player) excuseLocked(left time.Time) {
+	p.earlier = p.longestLocked(left)
+	p.kept = outage.Keeper{}
+}
+
+// longestLocked returns the player's longest outage in the whole run. The caller holds p.mu.
+func (p *player) longestLocked(now time.Time) outage.Span {
+	if span := p.kept.Longest(now); span.Length() > p.earlier.Length() {
+		return span
+	}
+	return p.earlier
+}
+
 // felt is the shortest outage that counts as noticeable.
 const felt = time.Second
 
@@ -52,7 +66,7 @@ func (b *Bench) outages(s *Summary, now time.Time) {
 					break // later notices only repeat the first
 				}
 			}
-			span := k.Longest(now)
+			span := p.longestLocked(now)
 			each.Record(span.Length())
 			if span.Length() > longest.Length() {
 				longest = span
@@ -67,12 +81,24 @@ func (b *Bench) outages(s *Summary, now time.Time) {
 	}
 	s.Outages.LongestMS, s.Outages.Cause = float64(longest.Length().Microseconds())/1000, longest.Cause.String()
 	s.Outages.ByPlayerMS, s.LongestOutageMS = each.Millis(), s.Outages.LongestMS
-	if b.rate != nil {
-		b.mu.Lock()
-		defer b.mu.Unlock()
-		b.due.RecordBacklog(b.missing, b.cfg.Rate)
-		s.Open = &report.OpenLoop{Rate: b.cfg.Rate, LatencyMS: b.due.Millis(), Missing: b.missing}
+}
+
+// openLoop returns the figures of Config.Rate at the end of the run, or nil without a rate.
+func (b *Bench) openLoop(began, now time.Time) *report.OpenLoop {
+	if b.rate == nil {
+		return nil
 	}
+	scheduled := b.cfg.Duration
+	select {
+	case <-b.stopped:
+		scheduled = min(scheduled, now.Sub(began))
+	default:
+	}
+	missing := b.rate.Missing(began.Add(scheduled))
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.due.RecordBacklog(missing, b.cfg.Rate)
+	return &report.OpenLoop{Rate: b.cfg.Rate, LatencyMS: b.due.Millis(), Missing: missing}
 }
 
 // turn waits for the next scheduled join of an open loop. ok is false once joining has ended.

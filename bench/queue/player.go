@@ -31,6 +31,7 @@ type player struct {
 	ops      []history.Op
 	greeted  bool          // the next reply is that of the login
 	told     uint64        // ticket of the newest match
+	earlier  outage.Span   // the longest outage before the last hangUp
 	lost     int64         // when the last connection was lost, or the player returned from hangUp
 	away     bool          // disconnected on purpose, which does not count as a loss
 	loginFor time.Duration // duration of the first login
@@ -153,7 +154,7 @@ func (p *player) hangUp(ctx context.Context, away time.Duration) error {
 	p.note(history.Op{Kind: history.Away, Call: from, Return: back})
 	p.mu.Lock()
 	p.away, p.lost = false, back
-	p.kept = outage.Keeper{} // a deliberate absence is no outage; this also drops earlier outages
+	p.excuseLocked(p.b.began.Add(time.Duration(from)))
 	p.mu.Unlock()
 	return p.dial(ctx, token)
 }

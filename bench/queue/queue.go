@@ -104,9 +104,8 @@ type Bench struct {
 	meter    meter
 	timeline report.Recorder
 
-	mu      sync.Mutex
-	due     report.Latency // join latency from the scheduled time
-	missing int            // scheduled joins that were never sent
+	mu  sync.Mutex
+	due report.Latency // join latency from the scheduled time
 
 	stopped chan struct{} // closed by Stop
 	once    sync.Once
@@ -237,11 +236,6 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 			retry.Sleep(open, b.cfg.Duration+tail)
 		}
 		s.LeaderCPU = load()
-		if b.rate != nil {
-			b.mu.Lock()
-			b.missing = b.rate.Missing(began.Add(b.cfg.Duration))
-			b.mu.Unlock()
-		}
 		if !b.cfg.Kill {
 			killed <- nil
 			return
@@ -255,6 +249,7 @@ func (b *Bench) play(ctx context.Context, s *Summary) error {
 	observed()
 	s.Timeline = b.timeline.Timeline()
 	b.outages(s, time.Now())
+	s.Open = b.openLoop(began, time.Now())
 	s.DurationS, s.played = time.Since(began).Seconds(), b.now()
 	end()
 	if err := <-killed; err != nil {

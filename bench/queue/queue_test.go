@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"teahouse/bench/history"
+	"teahouse/bench/openloop"
 	"teahouse/bench/target"
 	"teahouse/node/host"
 	"teahouse/pkg/wire/wirepb"
@@ -141,5 +142,34 @@ func TestOpenWaitsCount(t *testing.T) {
 	var out strings.Builder
 	if err := s.Print(&out); err != nil || !strings.Contains(out.String(), "2 players still waiting") || s.MatchWaitMS.Max != 8000 || int(s.MatchWaitMS.P50/100) != 70 {
 		t.Errorf("%v: %s", err, &out)
+	}
+}
+
+func TestMissingJoinsAreCountedOverTheWholeRun(t *testing.T) {
+	for stopped, want := range map[bool]int{false: 21, true: 11} {
+		began := time.Now()
+		b := &Bench{cfg: Config{Rate: 10, Duration: 10 * time.Second, Kill: true}, rate: openloop.New(10), stopped: make(chan struct{})}
+		if stopped {
+			close(b.stopped)
+		}
+		for range 80 {
+			b.rate.Take(began)
+		}
+		if got := b.openLoop(began, began.Add(9*time.Second)).Missing; got != want {
+			t.Errorf("stopped %v: %d joins are missing, want %d", stopped, got, want)
+		}
+	}
+}
+
+func TestWaitBeforeAnAbsenceCounts(t *testing.T) {
+	b, now := &Bench{}, time.Now()
+	p := newPlayer(b, 0)
+	b.players = append(b.players, p)
+	p.kept.Lost(now)
+	p.excuseLocked(now.Add(2 * time.Second))
+	var s Summary
+	b.outages(&s, now.Add(time.Minute))
+	if s.LongestOutageMS != 2000 || s.Outages.Open != 0 {
+		t.Errorf("%+v", s.Outages)
 	}
 }
