@@ -33,7 +33,7 @@ func tables() []table {
 		{"checkpoint_parts", "up to 1 MiB of the state of an open correspondence match, including its secret and hidden state", "the shard's leader", "until the match ends", "INSERT, UPDATE, DELETE", ""},
 		{"match_seats", "a seat of a finished correspondence match; player 0 is a bot", "the shard's leader; account deletion removes the name", kept, "INSERT, UPDATE, DELETE", "*"},
 		{"match_members", "a player of a correspondence match that has chat, with the last message read; `departure` is not 0 while the match continues without the player", "match chat, and the shard's leader", "as long as the match", "INSERT, UPDATE, DELETE", ""},
-		{"webhooks", "an event in the webhook outbox; `state` is 0 for pending, 1 for delivered and 2 for dropped", settling + ", checkpoints, and the coordinator's leader", "while pending, and then for at most 7 days", "INSERT, UPDATE, DELETE", "*"},
+		{"webhooks", "an event in the webhook outbox; `state` is 0 for pending, 1 for delivered, 2 for dropped and 3 for kept while webhooks were off", settling + ", checkpoints, and the coordinator's leader", "while pending, and then for at most 7 days", "INSERT, UPDATE, DELETE", "*"},
 		{"unpaired_events", "the beginning of a stay or a challenge, under the id that the webhook of its end will have", "the leaders of the shard and of the coordinator", "until that end", "INSERT, UPDATE, DELETE", "*"},
 		{"refills", "the points granted to a player who had too few to play, less the scores of games without stakes", "joining a queue, and settlement", guests, "INSERT, UPDATE, DELETE", "*"},
 		{"skills", "a player's rating in a mode; '' = all modes", "the settlement of a round's last hand", guests, "INSERT, UPDATE, DELETE", "*"},
