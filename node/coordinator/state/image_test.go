@@ -132,12 +132,16 @@ func TestRestoreDecodesPlayersOneByOne(t *testing.T) {
 		return protowire.AppendBytes(protowire.AppendTag(slices.Clone(data), playersField, protowire.BytesType), player)
 	}
 	newer := protowire.AppendVarint(protowire.AppendTag(nil, 9999, protowire.VarintType), 1)
+	lineup := proto.CloneOf(w.players.Get(w.playerIDs()[0]).Played.Lineup)
+	lineup.ProtoReflect().SetUnknown(newer)
+	withNewerLineup, _ := proto.Marshal(&coordpb.Player{Played: &coordpb.Played{Lineup: lineup}})
 	for name, c := range map[string]struct {
 		data    []byte
 		unknown bool
 	}{
 		"a newer player":        {add(newer...), true},
 		"a player as a number":  {protowire.AppendVarint(protowire.AppendTag(slices.Clone(data), playersField, protowire.VarintType), 1), true},
+		"a newer lineup":        {add(withNewerLineup...), true},
 		"a damaged player":      {add(0xff), false},
 		"an end within a field": {add(newer...)[:len(data)+3], false},
 	} {

@@ -48,7 +48,7 @@ func (l *idleLists) len() int { return l.regulars.Len() + l.newcomers.Len() }
 
 // group counts the players whose newest login came from one address or network.
 type group struct {
-	idle idleLists
+	idle *idleLists // nil while none is idle: empty lists would take a tenth of the memory of a player with its own address
 	busy int
 }
 
@@ -90,7 +90,7 @@ func (r *Registry) ContinueAt(logMs uint64) {
 
 // StartAbsences counts every player's absence from now on. Logins below level 3 have recorded no time.
 func (r *Registry) StartAbsences() {
-	for _, p := range r.all.All() {
+	for p := range r.all.All {
 		p.seen = r.env.Now()
 	}
 }
@@ -157,9 +157,12 @@ func (r *Registry) list(p *Player) {
 		}
 		if p.listing.busy {
 			g.busy++
-		} else {
-			p.listing.inGroup[i] = g.idle.of(p).PushBack(p.listing.idle.Value)
+			continue
 		}
+		if g.idle == nil {
+			g.idle = &idleLists{}
+		}
+		p.listing.inGroup[i] = g.idle.of(p).PushBack(p.listing.idle.Value)
 	}
 }
 
@@ -181,8 +184,11 @@ func (r *Registry) unlist(p *Player) {
 			g.busy--
 		} else {
 			g.idle.of(p).Remove(was.inGroup[i])
+			if g.idle.len() == 0 {
+				g.idle = nil
+			}
 		}
-		if g.busy+g.idle.len() == 0 {
+		if g.busy == 0 && g.idle == nil {
 			delete(r.origins, key)
 		}
 	}

@@ -44,6 +44,11 @@ func (r *Map[K, V, P]) Get(key K) *V {
 	if !ok {
 		return nil
 	}
+	return r.at(slot)
+}
+
+// at returns the record in a used slot, after copying it if a snapshot holds it.
+func (r *Map[K, V, P]) at(slot int) *V {
 	p, i := r.writable(slot)
 	if !p.private[i] {
 		p.records[i], p.private[i] = P(p.records[i]).Clone(), true
@@ -80,13 +85,12 @@ func (r *Map[K, V, P]) Delete(key K) {
 // Keys yields the keys in no particular order.
 func (r *Map[K, V, P]) Keys() iter.Seq[K] { return maps.Keys(r.slots) }
 
-// All yields the records in no particular order.
-func (r *Map[K, V, P]) All() iter.Seq2[K, *V] {
-	return func(yield func(K, *V) bool) {
-		for key := range r.slots {
-			if !yield(key, r.Get(key)) {
-				return
-			}
+// All yields the records in the order of their slots, which spares a hash lookup for each. The order may differ between replicas.
+func (r *Map[K, V, P]) All(yield func(*V) bool) {
+	for slot := range len(r.pages) * pageSize {
+		used := r.pages[slot/pageSize].records[slot%pageSize] != nil
+		if used && !yield(r.at(slot)) {
+			return
 		}
 	}
 }
