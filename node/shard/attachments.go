@@ -57,8 +57,9 @@ func (s *Shard) handleReattach(gateway string, req *linkpb.Request, reply func(*
 
 // seatNotes are what the leader knows about attachments beyond the replicated state.
 type seatNotes struct {
-	breaks uint64 // number of gateway links lost in this leadership term
-	tables map[game.TableID][]seatNote
+	breaks    uint64 // number of gateway links lost in this leadership term
+	tables    map[game.TableID][]seatNote
+	inherited []watched // attachments from before this term that wait for their timer; nil = no timer is set
 }
 
 type seatNote struct {
@@ -143,6 +144,27 @@ func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(t
 	if len(list) == 0 {
 		return
 	}
+	if breaks == 0 {
+		l.awaitInherited(list)
+		return
+	}
+	l.timers.Add(l.nextDetach(), func() { l.detach(list, breaks, crowdExtensions) })
+}
+
+// awaitInherited watches attachments from before this leadership term. A takeover finds them in batches, which share one timer, so
+// that they count as one crowd.
+func (l *leadership) awaitInherited(batch []watched) {
+	if l.seats.inherited == nil {
+		l.timers.Add(l.nextDetach(), func() {
+			l.detach(l.seats.inherited, 0, crowdExtensions)
+			l.seats.inherited = nil
+		})
+	}
+	l.seats.inherited = append(l.seats.inherited, batch...)
+}
+
+// nextDetach returns the log time at which to detach a seat that is lost now.
+func (l *leadership) nextDetach() uint64 {
 	// Players who leave within a tenth of DetachAfter of each other share an entry, as do the clients of a draining gateway.
 	after := uint64(l.s.cfg.DetachAfter.Milliseconds())
 	if due := l.now() + after; due > l.detachAt+after/10 {
@@ -150,7 +172,7 @@ func (l *leadership) awaitReturn(ids []game.TableID, breaks uint64, match func(t
 	} else if due > l.detachAt {
 		l.detachAt += after / 10
 	}
-	l.timers.Add(l.detachAt, func() { l.detach(list, breaks, crowdExtensions) })
+	return l.detachAt
 }
 
 // When crowdSeats or more are still absent after the same failure, their players are probably queueing to return. They get DetachAfter

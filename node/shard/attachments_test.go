@@ -24,7 +24,7 @@ func TestDisplacedCrowdGetsLongerToReturn(t *testing.T) {
 		} {
 			t.Run(name+"/"+want.secondReturns.String(), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
-					c := newCluster(t, 2, nil)
+					c := newCluster(t, 2, takeTwo)
 					defer c.close()
 					c.lead(0)
 					seatMany(c, crowdSeats/4+1, `{"limit_ms":600000}`)
