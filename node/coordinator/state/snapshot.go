@@ -113,41 +113,16 @@ func Restore(data []byte) (*State, error) {
 // loadPlayers decodes one player at a time, because the messages of all would take as much memory again as the state.
 func (s *State) loadPlayers(encoded [][]byte) error {
 	load, m := s.players.Loader(), &coordpb.Player{}
-	lineups := make(lineupSet)
 	for _, data := range encoded {
 		if err := proto.Unmarshal(data, m); err != nil {
 			return err
 		}
-		if err := lineups.checkAndShare(m); err != nil {
-			return err
+		if what := versions.Unknown(m); what != "" {
+			return Unknown(what)
 		}
 		if err := load(m); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-// lineupSet holds the lineups of a snapshot by their encoding. A snapshot repeats a table's lineup for each of its players.
-type lineupSet map[string]*coordpb.Lineup
-
-// checkAndShare fails if a player has a part that this binary cannot read. A lineup that is already in the set is shared instead of
-// being checked again.
-func (set lineupSet) checkAndShare(m *coordpb.Player) error {
-	if own := m.GetPlayed().GetLineup(); own != nil {
-		key, err := proto.Marshal(own)
-		if err != nil {
-			return err
-		}
-		if checked := set[string(key)]; checked != nil {
-			m.Played.Lineup = nil
-			defer func() { m.Played.Lineup = checked }()
-		} else {
-			set[string(key)] = own
-		}
-	}
-	if what := versions.Unknown(m); what != "" {
-		return Unknown(what)
 	}
 	return nil
 }

@@ -121,9 +121,9 @@ func decode(m *coordpb.Player) (*Player, error) {
 
 // Loader returns a function that adds one player of a snapshot. The caller may reuse the message itself, but not its parts.
 //
-// The players share names, as they did before the snapshot, so that a restored replica needs no more memory than the others.
+// The players share names and lineups, as they did before the snapshot, so that a restored replica needs no more memory than the others.
 func (r *Registry) Loader() func(*coordpb.Player) error {
-	names := make(map[string]string)
+	names, lineups := make(map[string]string), make(map[uint64]*coordpb.Lineup)
 	share := func(name *string) {
 		if _, known := names[*name]; !known {
 			names[*name] = *name
@@ -138,6 +138,11 @@ func (r *Registry) Loader() func(*coordpb.Player) error {
 		share(&p.gateway)
 		share(&p.Played.Mode.Queue)
 		share(&p.Played.Mode.Mode)
+		if own := p.Played.Lineup; own != nil && proto.Equal(own, lineups[own.Table]) {
+			p.Played.Lineup = lineups[own.Table]
+		} else if own != nil {
+			lineups[own.Table] = own
+		}
 		r.barredUntil = max(r.barredUntil, p.barredUntil)
 		r.all.Put(p.ID, p)
 		return nil
