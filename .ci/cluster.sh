@@ -24,6 +24,9 @@ start() {
   await "$cluster" "$home/local.log" 'is open'
 }
 
+# balanced waits until every replica and leader is where the placement wants it.
+balanced() { timeout 300 "$bin/local" admin plan --wait "${state[@]}" >/dev/null; }
+
 # crash NODE SECONDS kills a node, and starts it again after that time. It adds both Unix times to the cluster's kills.json.
 crash() {
   local from

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures the README's table: bash .ci/figures.sh BIN DIR PERCENT
+# Measures the benchmarks page's figures, except the coordinator's: bash .ci/figures.sh BIN DIR PERCENT
 # BIN holds the programs local and bench. DIR gets the logs, the swarms' results and figures.json. PERCENT scales the numbers of players.
 # The manual's benchmarks page describes the method.
 set -euo pipefail
@@ -16,28 +16,35 @@ stop() {
   cluster=
 }
 
-balanced() { timeout 120 "$bin/local" admin plan --wait "${state[@]}" >/dev/null; }
+# add NAME adds the JSON object on standard input to the figures, rounded. A figure that was not measured is an error.
+add() {
+  jq -ce --arg name "$1" '
+    def rounded: (if . < 10 then 100 else 10 end) as $scale | . * $scale | round / $scale;
+    if all(.[]; . > 0) then {($name): map_values(rounded)} else error("not measured: \(.)") end' | tee -a "$dir/rows.json"
+}
 
-# note NAME RESULT FILTER adds the output of a jq filter to the figures. The filter may use the functions below. A figure that was not
-# measured is an error.
+# run NAME COMMAND FLAG... runs a command of bench, whose result goes to NAME.json.
+run() {
+  local name=$1
+  shift
+  "$bin/bench" "$@" --json "$dir/$name.json" >"$dir/$name.log" 2>&1 </dev/null || { tail -30 "$dir/$name.log"; return 1; }
+}
+
+# note NAME RESULT FILTER adds what a jq filter reads from a swarm's result to the figures. The filter may use the functions below.
 note() {
   touch "$home/kills.json"
-  jq -c --arg name "$1" --argjson zero "$(date -d "$(jq -r .timeline.zero "$2")" +%s.%N)" --slurpfile kills "$home/kills.json" '
+  jq --argjson zero "$(date -d "$(jq -r .timeline.zero "$2")" +%s.%N)" --slurpfile kills "$home/kills.json" '
     def between($from; $to): [.timeline.points[] | select($from < .t and .t <= $to)];
     def pause(wait): [$kills[] as $kill | between($kill.from - $zero; $kill.to - $zero) | map(wait) | max // error("no sample during a kill")]
       | sort | .[length / 2 | floor];
     def pauses: {pause_ms: pause(.outage_ms), cluster_pause_ms: pause(.cluster_wait_ms)};
     def latency: {p50_ms: .move_latency_ms.p50, p99_ms: .move_latency_ms.p99};
-    {players} + ('"$3"') | if all(.[]; . > 0) then {($name): map_values(. * 10 | round / 10)} else error("not measured: \(.)") end
-  ' "$2" | tee -a "$dir/rows.json"
+    {players} + ('"$3"')
+  ' "$2" | add "$1"
 }
 
 # play NAME FLAG... runs a swarm to a clean audit.
-play() {
-  local name=$1
-  shift
-  "$bin/bench" swarm "${state[@]}" "$@" --json "$dir/$name.json" --threshold disconnects=0 >"$dir/$name.log" 2>&1 </dev/null || { tail -30 "$dir/$name.log"; return 1; }
-}
+play() { run "$1" swarm "${state[@]}" "${@:2}" --threshold disconnects=0; }
 
 # trial NAME PLAYERS seats players on an empty cluster, and kills each node in turn. Finishing the hands would take minutes, so
 # unfinished hands are the one finding that the audit may have.
@@ -73,6 +80,21 @@ note steady "$dir/steady.json" 'latency + {cpu_us_per_move: (.cpu_us_per_move | 
 play saturated --players "$(scaled 1000)" --pace 0 --duration 8s
 note saturated "$dir/saturated.json" '{moves_per_s}'
 stop
+
+each=$(scaled 40)
+run growth scale --players-per-node "$each" --plan 3,9 --calm "$((percent / 5 + 2))s"
+for size in 0:narrow 1:wide; do
+  jq --argjson each "$each" ".steps[${size%:*}]"' | {nodes: .to, players: (.to * $each), moves_per_s,
+    cpu_percent: (.busiest_node.cpu_ms_per_s / 10), fsyncs_per_s: .busiest_node.fsyncs_per_s}' "$dir/growth.json" | add "${size#*:}"
+done
+
+run edge edge --load "$(scaled 1000),$(scaled 1000)@$(scaled 10000)" --pairs $((percent / 25 + 1)) --duration 1s --warmup 300ms --gateway-flags '' --only HAProxy,clear
+for load in 0:edge_saturated 1:edge_light; do
+  jq ".tables[${load%:*}]"' | (.rows | map(select(.who | startswith("HAProxy"))) | min_by(.whole_us.median)) as $haproxy
+    | (.rows[] | select(.who | startswith("gateway"))) as $gateway
+    | {connections: .load.connections, cpu_ratio: $gateway.to_haproxy.median, proxy_cpu_ratio: $gateway.proxy_to_haproxy.median,
+       p50_ms: $gateway.p50_ms.median, haproxy_p50_ms: $haproxy.p50_ms.median}' "$dir/edge.json" | add "${load#*:}"
+done
 
 trial small "$(scaled 1000)"
 trial large "$(scaled 10000)"

@@ -37,8 +37,8 @@ type session struct {
 	family   uint64
 	gateway  int
 	epoch    uint64
-	attempts uint64 // of resumes
-	commands uint64 // in this epoch
+	attempts uint64 // resume attempts so far
+	commands uint64 // queue commands sent in this epoch
 	table    game.TableID
 	paired   int // tickets that have led to a table
 }
@@ -51,10 +51,10 @@ type population struct {
 	gateways []*gatewayStandIn
 	shards   *shardStandIn
 	sessions []session
-	byPlayer sync.Map // of *session
+	byPlayer sync.Map // game.PlayerID to *session
 
 	logins, pairings durations
-	ended, expired   atomic.Int64 // tables, and tickets of sessions that were reported too late
+	ended, expired   atomic.Int64 // tables that have ended; tickets that expired because their presence report came too late
 
 	mu      sync.Mutex
 	arrived map[game.TableID]int // sessions that know of a table which is not in playing yet

@@ -379,10 +379,11 @@ func (c *ceiling) killLeader() {
 	c.probe()
 	c.figures["pause_ms"] = milliseconds(time.Since(began))
 	killing.Wait()
-	began = time.Now()
-	leader.start()
-	c.awaitCaughtUp(leader)
-	c.figures["restart_s"] = time.Since(began).Seconds()
+	stall, took := c.longestCall(func() {
+		leader.start()
+		c.awaitCaughtUp(leader)
+	})
+	c.figures["restart_stall_ms"], c.figures["restart_s"] = stall, took.Seconds()
 }
 
 // wipeFollower measures the time from the start of a voter with an empty disk until it has caught up and votes.
