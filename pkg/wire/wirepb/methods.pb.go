@@ -1118,7 +1118,7 @@ type LoginReply struct {
 	EndsUnix int64                  `protobuf:"varint,10,opt,name=ends_unix,json=endsUnix,proto3" json:"ends_unix,omitempty"` // when an account's login expires, Unix time in seconds; 0 for a guest
 	Unseated *Unseated              `protobuf:"bytes,12,opt,name=unseated,proto3" json:"unseated,omitempty"`                  // the last open table, until the player queues again
 	LeftRoom *RoomLeft              `protobuf:"bytes,13,opt,name=left_room,json=leftRoom,proto3" json:"left_room,omitempty"`  // the last room, until the player enters one or gets a ticket
-	// The last live round, if it ended while the player was disconnected or on auto-play; until the player gets a ticket.
+	// The last live round, if the player may have missed its end, as when disconnected or on auto-play; until the next ticket.
 	MissedResult  *RoundResult `protobuf:"bytes,14,opt,name=missed_result,json=missedResult,proto3" json:"missed_result,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -445,7 +445,7 @@ export type LoginReply = Message<"teahouse.v1.LoginReply"> & {
      */
     leftRoom?: RoomLeft | undefined;
     /**
-     * The last live round, if it ended while the player was disconnected or on auto-play; until the player gets a ticket.
+     * The last live round, if the player may have missed its end, as when disconnected or on auto-play; until the next ticket.
      *
      * @generated from field: teahouse.v1.RoundResult missed_result = 14;
      */
