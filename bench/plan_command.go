@@ -12,14 +12,14 @@ import (
 )
 
 func planCommand() *cobra.Command {
-	var load plan.Load
+	load := plan.Load{RaiseLimits: true}
 	var cfg plan.Config
 	var measure bool
 	var costs, file string
 	cmd := &cobra.Command{
 		Use: "plan", Short: "Estimate the cluster size for a number of players", Args: cobra.NoArgs,
 		Long: `Estimates the nodes, gateways, CPU, memory, network, disk and database needed for a number of seated players from measured unit costs,
-estimates the failover pause, and states how far it extrapolates. With --measure, it first measures the costs on this machine (about 12 minutes; requires
+estimates the failover pause, lists the limits to raise, and states how far it extrapolates. With --measure, it first measures the costs on this machine (about 8 minutes; requires
 MariaDB), and --json saves them for later use with --costs.`,
 		Example: "  bench plan --players 10000\n  bench plan --matches 1000000\n  bench plan --measure --json costs.json\n  bench plan --players 10000 --costs costs.json",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
@@ -59,10 +59,10 @@ MariaDB), and --json saves them for later use with --costs.`,
 	flags := cmd.Flags()
 	flags.IntVar(&load.Players, "players", 1000, "concurrent seated players")
 	flags.IntVar(&load.Matches, "matches", 0, "open correspondence matches")
-	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player")
+	flags.DurationVar(&load.Pace, "pace", 10*time.Second, "time between two moves of one player, including the other players' turns")
 	flags.IntVar(&load.Cores, "cores", 4, "CPU cores per machine")
 	flags.Float64Var(&load.Use, "use", 0.5, "maximum CPU utilization, as a fraction, while one machine is down")
-	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default 100000)")
+	flags.IntVar(&load.MaxTables, "max-tables", 0, "the nodes' limit on tables in a cluster (default: as many as needed, up to the coordinator's measured ceiling)")
 	flags.IntVar(&load.MaxShardTables, "max-shard-tables", 0, "the nodes' limit on tables in a shard (default 8192)")
 	flags.IntVar(&load.MaxShardMatches, "max-shard-matches", 0, "the nodes' limit on correspondence matches in a shard (default 100000)")
 	flags.IntVar(&load.StateBytes, "state-bytes", 0, "size of the game's state (default: as small as mahjong's)")

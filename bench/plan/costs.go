@@ -63,7 +63,7 @@ type Costs struct {
 //go:embed costs.json
 var known []byte
 
-// figures is written by ".ci/long figures". It has Small and Large, and the README's other figures.
+// figures is written by ".ci/long figures". It has Small and Large, the coordinator's ceiling, and the manual's other figures.
 //
 //go:embed figures.json
 var figures []byte

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -21,6 +22,8 @@ type Load struct {
 
 	MaxTables      int `json:"max_tables,omitempty"`       // the nodes' --max-tables; 0 = ClusterTables
 	MaxShardTables int `json:"max_shard_tables,omitempty"` // their --max-shard-tables; 0 = the default
+	// RaiseLimits makes a MaxTables of 0 stand for as many tables as the coordinator has been measured with.
+	RaiseLimits bool `json:"raise_limits,omitempty"`
 
 	Matches         int `json:"matches,omitempty"`           // open correspondence matches
 	MaxShardMatches int `json:"max_shard_matches,omitempty"` // the nodes' --max-shard-matches; 0 = the default
@@ -33,7 +36,7 @@ type Load struct {
 // The programs' default limits, which a plan must respect.
 const (
 	ShardTables    = 4096    // tables per shard; twice as many if its node leads only one shard
-	ShardsPerNode  = 2       // shards led per node in a cluster created below level 10; a plan is for a new cluster, which has one
+	ShardsPerNode  = 2       // shards led per node in a cluster created below level 10; plans assume a new cluster, with one shard per node
 	ClusterTables  = 100_000 // tables per cluster
 	GatewayClients = 50_000  // clients per gateway
 )
@@ -68,8 +71,13 @@ type Plan struct {
 	Syncs      float64 `json:"node_syncs_per_s"`
 	PauseMS    float64 `json:"failover_pause_ms"` // 0 = not measured
 	Beyond     float64 `json:"times_measured"`    // the move rate as a multiple of the highest measured one
-	costs      Costs
-	matches    matchCosts
+
+	Settings []string `json:"settings,omitempty"` // the limits to configure, each with the program that takes it
+
+	costs    Costs
+	matches  matchCosts
+	ceiling  ceiling
+	nodesFor string // what sets the number of nodes
 }
 
 // Make computes the plan for a load from unit costs.
@@ -83,8 +91,9 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	if err := cmp.Or(l.checkSizes(), l.checkMatches()); err != nil {
 		return p, err
 	}
-	p = Plan{Clusters: (l.Players-1)/4/cmp.Or(l.MaxTables, ClusterTables) + 1, Load: l, costs: c}
-	l.Players, l.Matches = (l.Players-1)/p.Clusters+1, (l.Matches+p.Clusters-1)/p.Clusters
+	p = Plan{Load: l, costs: c, ceiling: knownCeiling()}
+	p.Clusters = (l.Players-1)/4/l.tablesPerCluster(p.ceiling) + 1
+	l.Players, l.Matches = p.players(), (l.Matches+p.Clusters-1)/p.Clusters
 	p.Tables, p.MovesPerS = (l.Players+3)/4, float64(l.Players)/l.Pace.Seconds()
 	p.HandsPerS, p.Beyond = p.MovesPerS/c.MovesPerHand, p.MovesPerS/max(c.MovesPerS, c.Batched.MovesPerS, c.Large.MovesPerS)
 	sizes := l.sizes(c.MovesPerHand)
@@ -97,6 +106,16 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	byWork := math.Ceil(p.MovesPerS/c.nodeCPU().rateFor(room-c.NodeIdle)) + 1
 	byTables := math.Ceil(float64(p.Tables)/(full*float64(cmp.Or(l.MaxShardTables, ShardsPerNode*ShardTables)))) + 1
 	p.Nodes = int(max(minNodes, byWork, byTables, l.nodesForMatches()))
+	switch float64(p.Nodes) {
+	case minNodes:
+		p.nodesFor = "failover"
+	case byWork:
+		p.nodesFor = "CPU"
+	case byTables:
+		p.nodesFor = "--max-shard-tables"
+	default:
+		p.nodesFor = "the shards' limits on matches"
+	}
 	p.Shards, p.matches = p.Nodes, l.matchCosts(p.Nodes)
 	rate := p.MovesPerS / float64(p.Nodes)
 	p.NodeCores = c.nodeCPU().at(rate) + c.NodeIdle
@@ -116,6 +135,7 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	p.RaftMbit = (c.curve(c.RaftBytes, c.Batched.RaftBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.raftBytes) * float64(p.Nodes) * 8 / 1e6
 	p.LogMB = (c.curve(c.LogBytes, c.Batched.LogBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.logBytes) / 1e6
 	p.Syncs = c.curve(c.Syncs, c.Batched.Syncs, c.Batched.MovesPerS, 0).at(rate)
+	p.Settings = p.settings()
 	return p, nil
 }
 
@@ -123,12 +143,13 @@ func Make(c Costs, l Load) (p Plan, err error) {
 func (p Plan) Rows() [][3]string {
 	n := report.Number
 	return append([][3]string{
-		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("%s in use on each; with one node down the others stay below %.0f %%", n(p.NodeCores), 100*p.Load.Use)},
+		{"nodes", fmt.Sprintf("%d with %d cores", p.Nodes, p.Load.Cores), fmt.Sprintf("for %s; tables use %s cores on each, and under %.0f %% of the CPU with one node down", p.nodesFor, n(p.NodeCores), 100*p.Load.Use)},
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
 		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
+		p.coordinatorRow(),
 		{"shards", fmt.Sprint(p.Shards), "created automatically, one per node"},
 		p.pauseRow(),
-		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " in use on each"},
+		{"gateways", fmt.Sprintf("%d with %d cores", p.Gateways, p.Load.Cores), n(p.GateCores) + " cores in use on each"},
 		{"memory per gateway", n(p.GateMB) + " MB", "TLS clients, including those of one failed gateway"},
 		{"database", fmt.Sprintf("%s cores, %s MB or more", n(p.DataCores), n(p.DataMB)), fmt.Sprintf("%s hands and %s queries per second", n(p.HandsPerS), n(p.QueriesS))},
 		{"hand archives", n(p.ArchiveGB) + " GB per day", "at this load all day"},
@@ -137,13 +158,14 @@ func (p Plan) Rows() [][3]string {
 	}, p.matches.rows()...)
 }
 
-// Print writes the plan as a table, followed by its Basis.
+// Print writes the plan as a table, followed by its Settings and its Basis.
 func (p Plan) Print(out io.Writer) error {
 	if p.Clusters > 1 {
 		fmt.Fprintf(out, "At %d tables per cluster, %d players need %d separate clusters, and players cannot meet across clusters.\n"+
-			"To plan one cluster, raise --max-tables. Per cluster:\n", cmp.Or(p.Load.MaxTables, ClusterTables), p.Load.Players, p.Clusters)
+			"To plan one cluster, raise --max-tables; the coordinator has been measured with up to %d tables. Per cluster:\n",
+			p.Load.tablesPerCluster(p.ceiling), p.Load.Players, p.Clusters, p.ceiling.Players/4)
 	}
-	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", (p.Load.Players-1)/p.Clusters+1, p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
+	fmt.Fprintf(out, "%d players at %d tables, each moving every %v: %s moves per second\n\n", p.players(), p.Tables, p.Load.Pace, report.Number(p.MovesPerS))
 	w := tabwriter.NewWriter(out, 0, 8, 2, ' ', 0)
 	for _, r := range p.Rows() {
 		fmt.Fprintf(w, "%s\t%s\t%s\n", r[0], r[1], r[2])
@@ -151,7 +173,11 @@ func (p Plan) Print(out io.Writer) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "\n%s\n", p.Basis())
+	settings := "The default limits suffice."
+	if len(p.Settings) > 0 {
+		settings = "Settings that this plan needs:\n  " + strings.Join(p.Settings, "\n  ")
+	}
+	_, err := fmt.Fprintf(out, "\n%s\n\n%s\n", settings, p.Basis())
 	return err
 }
 
@@ -175,7 +201,7 @@ func (p Plan) Basis() string {
 	if p.Load.StateBytes > 0 || p.Load.ViewBytes > 0 {
 		text += "\nThe state and view sizes add memory, disk and network by calculation. The CPU time of the game's rules is not included."
 	}
-	return text + p.matches.basis() + "\n" +
+	return text + p.coordinatorBasis() + p.matches.basis() + "\n" +
 		"Not measured: a network between machines, and the first hour after all players arrive at once.\n" +
 		"To measure your own machine, run bench plan --measure."
 }
