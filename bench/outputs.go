@@ -18,6 +18,7 @@ type result struct {
 	page    page.Page
 	figures map[string]float64
 	load    report.Load
+	unmet   error // the thresholds that a saved result failed when it was written
 }
 
 // outputs holds the output files of a result and the thresholds that it must meet.
@@ -53,17 +54,20 @@ func outputFlags(cmd *cobra.Command, o *outputs) {
 
 // write writes the output files. The error includes any unmet thresholds.
 func (o *outputs) write(r result) error {
+	unmet := report.CheckThresholds(o.thresholds, r.figures)
+	if len(o.thresholds) > 0 {
+		r.unmet = unmet
+	}
 	var err error
 	if r.raw != nil {
-		err = report.WriteJSON(o.json, r.raw)
+		err = r.save(o.json)
 	}
 	if t := r.page.Timeline; t != nil {
 		err = errors.Join(err, t.WriteCSV(o.csv))
 	} else if o.csv != "" {
 		err = errors.Join(err, errors.New("cannot write --csv: this result has no time series"))
 	}
-	unmet := report.CheckThresholds(o.thresholds, r.figures)
-	return errors.Join(err, page.WriteFile(o.html, r.page.WithFailure(unmet)), unmet)
+	return errors.Join(err, page.WriteFile(o.html, r.page.WithFailure(r.unmet)), unmet)
 }
 
 // jsonFlag adds --json, the file for the raw result.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -29,6 +30,9 @@ gives their overlap and the peak of connected players. It warns below 90 % overl
 			}
 			if err := print(cmd); err != nil {
 				return err
+			}
+			if r.unmet != nil {
+				fmt.Fprintf(cmd.OutOrStdout(), "warning: this run failed its thresholds: %q\n", r.unmet)
 			}
 			return out.write(r)
 		},

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,6 +20,26 @@ import (
 // maxResult bounds a result file, in bytes.
 const maxResult = 64 << 20
 
+// unmetKey holds result.unmet in a result file of any kind, so that a later report does not show a failed run as passed.
+const unmetKey = "thresholds_unmet"
+
+// save writes the result as JSON, unless file is empty.
+func (r result) save(file string) error {
+	if r.unmet == nil {
+		return report.WriteJSON(file, r.raw)
+	}
+	text, err := json.Marshal(r.raw)
+	if err != nil {
+		return err
+	}
+	var keys map[string]json.RawMessage
+	if err := json.Unmarshal(text, &keys); err != nil {
+		return err
+	}
+	keys[unmetKey], _ = json.Marshal(r.unmet.Error()) // a string always encodes
+	return report.WriteJSON(file, keys)
+}
+
 // readResult reads a file written with --json, and detects which command wrote it.
 func readResult(file string) (r result, print func(*cobra.Command) error, err error) {
 	text, err := textfile.Read(file, maxResult)
@@ -28,6 +49,10 @@ func readResult(file string) (r result, print func(*cobra.Command) error, err er
 	var keys map[string]json.RawMessage
 	if err := textfile.JSON(file, text, &keys, textfile.JSONOptions{}); err != nil {
 		return r, nil, fmt.Errorf("%w; expected a file that bench wrote with --json", err)
+	}
+	var unmet string
+	if json.Unmarshal(keys[unmetKey], &unmet) == nil && unmet != "" {
+		defer func() { r.unmet = errors.New(unmet) }()
 	}
 	has := func(names ...string) bool {
 		for _, name := range names {
@@ -65,6 +90,7 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 		return readResult(files[0])
 	}
 	parts := make(map[string]report.Summary)
+	var unmet error
 	for _, file := range files {
 		part, _, err := readResult(file)
 		if err != nil {
@@ -78,9 +104,12 @@ func readResults(files []string) (r result, print func(*cobra.Command) error, er
 			return r, nil, fmt.Errorf("cannot merge %s with itself", file)
 		}
 		parts[file] = s
+		unmet = errors.Join(unmet, part.unmet)
 	}
 	all, err := report.Merge(parts)
-	return swarmResult(all), func(cmd *cobra.Command) error { return all.Print(cmd.OutOrStdout()) }, err
+	r = swarmResult(all)
+	r.unmet = unmet
+	return r, func(cmd *cobra.Command) error { return all.Print(cmd.OutOrStdout()) }, err
 }
 
 func swarmResult(s report.Summary) result {

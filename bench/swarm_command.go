@@ -83,7 +83,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			case !sum.Audit.Clean():
 				return errBroken
 			case sum.HandsFinished == 0:
-				return errors.New("no hand was finished; check the summary above, or increase --duration")
+				return errors.New("no hand was finished; check the summary above, or increase --players or --duration")
 			}
 			return nil
 		},

@@ -29,7 +29,11 @@
   const column = (name) => rows.map(([, i]) => (i < 0 ? null : columns[name][i]));
 
   const number = (v) => (v == null ? "" : Math.abs(v) >= 100 || Number.isInteger(v) ? Math.round(v).toLocaleString("en") : v.toPrecision(v < 1 ? 2 : 3));
-  const decades = (_, all) => all.map((v) => (v && Number.isInteger(Math.round(Math.log10(v) * 1e6) / 1e6) ? v : null));
+  // A logarithmic axis marks the powers of ten, and on a short axis also their doubles and halves.
+  const logTicks = (_, all) => {
+    const digits = all.length > 20 ? "1" : "125";
+    return all.map((v) => (v && digits.includes(v.toExponential(0)[0]) ? v : null));
+  };
   const clock = (s) => {
     const whole = Math.abs(s - Math.round(s)) < 0.05 ? Math.round(s) : s.toFixed(1);
     if (s < 60) return `${whole} s`;
@@ -86,7 +90,7 @@
         const head = box.appendChild(document.createElement("div"));
         const name = head.appendChild(document.createElement("h3"));
         name.textContent = title + " ";
-        name.appendChild(document.createElement("small")).textContent = unit;
+        name.appendChild(document.createElement("small")).textContent = log ? `${unit}, logarithmic` : unit;
         const axis = { stroke: css("--text-2"), grid: { stroke: css("--grid"), width: 1 }, ticks: { show: false }, font: "12px system-ui, sans-serif" };
         return new uPlot(
           {
@@ -98,7 +102,7 @@
             scales: { x: { time: false }, y: log ? { distr: 3, range: (_, low, high) => [(low || 1) * 0.8, (high || 1) * 1.25] } : { range: (_, __, top) => [0, top > 0 ? top * 1.08 : 1] } },
             axes: [
               { ...axis, size: 26, values: (_, all) => all.map(clock) },
-              { ...axis, size: 52, space: 30, values: (_, all) => all.map(number), ...(log && { grid: { ...axis.grid, filter: decades }, filter: decades }) },
+              { ...axis, size: 52, space: 30, values: (_, all) => all.map(number), ...(log && { grid: { ...axis.grid, filter: logTicks }, filter: logTicks }) },
             ],
             series: [
               { label: "at", value: (_, v) => (v == null ? "" : clock(v)) },

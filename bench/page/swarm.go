@@ -56,7 +56,7 @@ func waitNote(o report.Outages) string {
 	if o.LongestMS == 0 {
 		return "no player has waited"
 	}
-	return "in any phase; " + o.Awaited()
+	return o.Awaited() + ", in any phase; time in the queue is not included"
 }
 
 func latencies(s report.Summary) Table {

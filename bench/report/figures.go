@@ -37,7 +37,7 @@ var Figures = []Figure{
 	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
 	{"players_waiting", "", "players still waiting for a table when the play ended", false, always(func(s Summary) float64 { return float64(s.Unseated.Players) })},
 	{"hand_wait_p99", "ms", "time that a connected player waits for a hand at open tables, 99th percentile", false, known(func(s Summary) float64 { return s.HandWaitMS.P99 })},
-	{"longest_gap", "ms", "longest wait for a reply, including rejections", false, always(func(s Summary) float64 { return s.LongestGapMS })},
+	{"longest_gap", "ms", "the slowest move, rejected ones included", false, always(func(s Summary) float64 { return s.LongestGapMS })},
 	{"longest_outage", "ms", "longest wait of a player for a reply, an event or a new connection", false, always(func(s Summary) float64 { return s.LongestOutageMS })},
 	{"generator_lag", "ms", "longest delay within the load generator before the wind-down", false, known(func(s Summary) float64 {
 		if s.Phases == nil {
@@ -48,7 +48,7 @@ var Figures = []Figure{
 	{"recovery", "ms", "time after an overload to regain 90 % of the earlier move rate (chaos only)", false, known(func(s Summary) float64 { return s.RecoveryMS })},
 	{"peak_players", "", "most players connected at one time", true, known(func(s Summary) float64 { return float64(s.peakPlayers()) })},
 	{"overlap", "%", "share of steady play in which all swarms played; bench report only", true, Summary.overlapPercent},
-	{"players_out", "", "players with such a wait of 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
+	{"players_out", "", "players whose longest_outage was 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"turns_lost", "", "prompts of finished hands that timed out or went to auto-play", false, func(s Summary) (float64, bool) {
 		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed), s.HandsFinished > 0
 	}},

@@ -149,6 +149,7 @@ func (s *Summary) add(o Summary) {
 	s.Unseated.LongestMS = max(s.Unseated.LongestMS, o.Unseated.LongestMS)
 	s.LongestGapMS = max(s.LongestGapMS, o.LongestGapMS)
 	s.LongestOutageMS = max(s.LongestOutageMS, o.LongestOutageMS)
+	s.StoppedEarly = s.StoppedEarly || o.StoppedEarly
 	s.GeneratorShort = s.GeneratorShort || o.GeneratorShort
 	s.Audit.Add(o.Audit)
 	s.Outages.add(o.Outages)

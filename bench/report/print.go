@@ -89,7 +89,7 @@ func (s Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "lost\t%d by %s\n", s.LostBy[cause], cause)
 	}
 	if r := s.Returns; r != nil {
-		fmt.Fprintf(w, "returns\t%d of seated players\n  connect\t%v\n  resume\t%v\n  attach\t%v\n", r.Count, r.ConnectMS, r.ResumeMS, r.AttachMS)
+		fmt.Fprintf(w, "returns\t%d by seated players\n  connect\t%v\n  resume\t%v\n  attach\t%v\n", r.Count, r.ConnectMS, r.ResumeMS, r.AttachMS)
 	}
 	if n := s.Notices; n != (Notices{}) {
 		fmt.Fprintf(w, "notices\t%d table has no leader, %d table is moving to another node\n", n.Waiting, n.Moving)

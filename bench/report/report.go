@@ -80,6 +80,8 @@ type Summary struct {
 	// Overlap is set in a merged result, and MixedLoops if only some of its swarms had an open loop.
 	Overlap    *overlap `json:"overlap,omitempty"`
 	MixedLoops bool     `json:"mixed_loops,omitempty"`
+	// StoppedEarly means that the play was shorter than requested, as after Ctrl-C.
+	StoppedEarly bool `json:"stopped_early,omitempty"`
 	// Warning repeats Warnings for readers of the JSON.
 	Warning string `json:"warning,omitempty"`
 	// Error is why the run or its audit is incomplete. Audit then covers only the tables that were checked.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"teahouse/bench/internal/number"
 )
 
 func TestThresholds(t *testing.T) {
@@ -119,5 +121,11 @@ func TestBacklogCountsAsLatency(t *testing.T) {
 	}
 	if v, known := (Summary{Open: &OpenLoop{Rate: 1}}).Measured()["due_p99"]; known {
 		t.Errorf("no move was made, yet due_p99 is %v", v)
+	}
+}
+
+func TestAmbiguousNumberSuggestsAcceptedOnes(t *testing.T) {
+	if err := number.Unambiguous("1.234"); err == nil || !strings.HasSuffix(err.Error(), "write 1234 or 1.2340") {
+		t.Error(err)
 	}
 }

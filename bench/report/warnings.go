@@ -13,6 +13,9 @@ func (s Summary) Warnings() (all []string) {
 	if _, warning := s.Together(); warning != "" {
 		all = append(all, warning)
 	}
+	if s.StoppedEarly {
+		all = append(all, "the run was stopped before the end of --duration")
+	}
 	if s.MixedLoops {
 		all = append(all, "only some swarms ran with --rate: the scheduled latency covers only their moves, and the other figures cover all")
 	}

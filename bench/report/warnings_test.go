@@ -23,11 +23,11 @@ func TestPartialOverlapHasNoClusterCPU(t *testing.T) {
 func TestMergeOfUnlikeSwarms(t *testing.T) {
 	remote := startedAt(t, 0.1)
 	remote.Open, remote.Elections, remote.NotAudited = &OpenLoop{Rate: 100, Missing: 7}, nil, []string{NoStatus}
-	remote.Phases.RampUp.BehindS = 2
+	remote.Phases.RampUp.BehindS, remote.StoppedEarly = 2, true
 	open := startedAt(t, 0.2)
 	open.Open = &OpenLoop{Rate: 100}
 	text := printed(mustMerge(t, mustMerge(t, startedAt(t, 0), remote), open))
-	for _, want := range []string{"(open and closed loops)", "warning only some swarms", "up to 2.00 s late", "missed --rate by 7"} {
+	for _, want := range []string{"(open and closed loops)", "warning only some swarms", "up to 2.00 s late", "missed --rate by 7", "stopped before the end"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
 		}

@@ -204,6 +204,28 @@ func TestReturnAfterARejection(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAnsweredAttachEndsAReturn(t *testing.T) {
+	var c comeback
+	c.lost(time.Now())
+	for i, step := range []struct {
+		method string
+		code   wirepb.Code
+		back   bool
+	}{
+		{wirepb.MethodAuthResume, wirepb.Code_OK, false},
+		{wirepb.MethodTableAttach, wirepb.Code_BUSY, false},
+		{"auth.renew", wirepb.Code_BUSY, false},
+		{wirepb.MethodTableAttach, wirepb.Code_OK, true},
+	} {
+		id := uint64(i + 1)
+		c.sent(&wirepb.Envelope{Body: &wirepb.Envelope_Call{Call: &wirepb.Call{Id: id, Method: step.method}}}, time.Now())
+		reply := &wirepb.Envelope{Body: &wirepb.Envelope_Reply{Reply: &wirepb.Reply{Id: id, Code: step.code}}}
+		if back := c.received(reply, time.Now()); back != step.back {
+			t.Errorf("after %s with %v, back is %v", step.method, step.code, back)
+		}
+	}
+}
+
 // An AT_TABLE refusal that names the table of the player's finished round does not end the timed wait for a new table.
 func TestFinishedTableDoesNotEndAWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
