@@ -3,6 +3,7 @@ package docs
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"os"
 	"regexp"
 	"strings"
@@ -31,38 +32,87 @@ func generated(t *testing.T, file, name, text string) {
 // In these tables, {run.name} stands for a value of figures.json.
 const (
 	englishFigures = `
+| Measure | Result |
+|---|---|
+| Time to confirm a move, with {steady.players} players | {steady.p50_ms} ms at the median, {steady.p99_ms} ms at the 99th percentile |
+| Pause after a node is killed | {small.pause_ms} ms with {small.players} players, {large.pause_ms} ms with {large.players} |
+| A node's CPU as cluster and load grow together | {narrow.cpu_percent}% of a core with {narrow.nodes} nodes and {narrow.players} players, {wide.cpu_percent}% with {wide.nodes} nodes and {wide.players} |
+| Players on the one coordinator, which handles logins and matchmaking | {coordinator_large.players} on {coordinator_large.leader_cores} cores and {coordinator_large.leader_peak_mib} MiB, with simulated gateways and tables |
+| Total CPU per message through the gateway, compared with HAProxy | {edge_saturated.cpu_ratio} times as much at full load, {edge_light.cpu_ratio} times at light load |
+
+Measured at commit {commit} on {machine}.
+`
+	chineseFigures = `
+| 指标 | 结果 |
+|---|---|
+| 一次操作的确认时间（{steady.players} 名玩家） | 中位数 {steady.p50_ms} ms，P99 {steady.p99_ms} ms |
+| 杀掉一个节点后的停顿 | {small.players} 名玩家时 {small.pause_ms} ms，{large.players} 名时 {large.pause_ms} ms |
+| 集群与负载同步增长时单个节点的 CPU | {narrow.nodes} 个节点、{narrow.players} 名玩家时占单核的 {narrow.cpu_percent}%，{wide.nodes} 个节点、{wide.players} 名时占 {wide.cpu_percent}% |
+| 单个协调器（负责登录和匹配）承载的玩家 | {coordinator_large.players} 名，占用 {coordinator_large.leader_cores} 核、{coordinator_large.leader_peak_mib} MiB（网关和牌桌为模拟） |
+| 每条消息经过网关的总 CPU，与 HAProxy 相比 | 满载时为其 {edge_saturated.cpu_ratio} 倍，轻载时为 {edge_light.cpu_ratio} 倍 |
+
+测量于提交 {commit}，机器：{machine}。
+`
+	machineFigures = `
+Measured at commit {commit} on {machine}.
+`
+	scaleFigures = `
 | Measure | Players | Result |
 |---|--:|--:|
 | Move latency, median and 99th percentile | {steady.players} | {steady.p50_ms} and {steady.p99_ms} ms |
 | CPU time per move, all servers together | {steady.players} | {steady.cpu_us_per_move} µs |
 | Moves per second at saturation | {saturated.players} | {saturated.moves_per_s} |
 | Time to log in and seat a crowd | {large.players} | {large.seated_s} s |
-| Pause after a killed node, median of three | {small.players} | {small.pause_ms} ms |
-| The same | {large.players} | {large.pause_ms} ms |
+| Pause after a killed node, with and without the load generator's lag | {small.players} | {small.pause_ms} and {small.cluster_pause_ms} ms |
+| The same | {large.players} | {large.pause_ms} and {large.cluster_pause_ms} ms |
 | Move latency through a kill and a rolling restart, median and 99th percentile | {crowd.players} | {crowd.p50_ms} and {crowd.p99_ms} ms |
-| Pause after that kill | {crowd.players} | {crowd.pause_ms} ms |
+| Pause after that kill, with and without the load generator's lag | {crowd.players} | {crowd.pause_ms} and {crowd.cluster_pause_ms} ms |
 | Longest wait of any player in that whole run | {crowd.players} | {crowd.worst_ms} ms |
 | Longest lag of the load generator itself in that run | {crowd.players} | {crowd.generator_lag_ms} ms |
-
-Measured at commit {commit} on {machine}.
 `
-	chineseFigures = `
-| 指标 | 玩家数 | 结果 |
+	growthFigures = `
+| Nodes | Players | Moves per second | CPU of the busiest node | Its fsyncs per second |
+|--:|--:|--:|--:|--:|
+| {narrow.nodes} | {narrow.players} | {narrow.moves_per_s} | {narrow.cpu_percent}% of a core | {narrow.fsyncs_per_s} |
+| {wide.nodes} | {wide.players} | {wide.moves_per_s} | {wide.cpu_percent}% of a core | {wide.fsyncs_per_s} |
+`
+	coordinatorFigures = `
+| Measure | {coordinator_small.players} sessions | {coordinator_large.players} sessions |
 |---|--:|--:|
-| 操作延迟，中位数 / P99 | {steady.players} | {steady.p50_ms} / {steady.p99_ms} ms |
-| 每次操作的 CPU 时间，所有服务进程合计 | {steady.players} | {steady.cpu_us_per_move} µs |
-| 满载时每秒操作数 | {saturated.players} | {saturated.moves_per_s} |
-| 全部玩家登录并入座的耗时 | {large.players} | {large.seated_s} s |
-| 杀掉一个节点后的停顿，三次的中位数 | {small.players} | {small.pause_ms} ms |
-| 同上 | {large.players} | {large.pause_ms} ms |
-| 经历杀节点和滚动重启时的操作延迟，中位数 / P99 | {crowd.players} | {crowd.p50_ms} / {crowd.p99_ms} ms |
-| 其中杀节点造成的停顿 | {crowd.players} | {crowd.pause_ms} ms |
-| 该次测试全程中玩家的最长等待 | {crowd.players} | {crowd.worst_ms} ms |
-| 该次测试中压测程序自身的最长延迟 | {crowd.players} | {crowd.generator_lag_ms} ms |
-
-测量于提交 {commit}，机器：{machine}。
+| Tables that end and pair again, per second | {coordinator_small.tables_per_s} | {coordinator_large.tables_per_s} |
+| CPU of the leader and of a follower | {coordinator_small.leader_cores} and {coordinator_small.follower_cores} cores | {coordinator_large.leader_cores} and {coordinator_large.follower_cores} cores |
+| The leader's live heap and peak memory | {coordinator_small.leader_heap_mib} and {coordinator_small.leader_peak_mib} MiB | {coordinator_large.leader_heap_mib} and {coordinator_large.leader_peak_mib} MiB |
+| Database queries and rows read, per second | {coordinator_small.db_queries_per_s} and {coordinator_small.db_rows_read_per_s} | {coordinator_large.db_queries_per_s} and {coordinator_large.db_rows_read_per_s} |
+| Login, median and 99th percentile | {coordinator_small.login_p50_ms} and {coordinator_small.login_p99_ms} ms | {coordinator_large.login_p50_ms} and {coordinator_large.login_p99_ms} ms |
+| Pairing, median and 99th percentile | {coordinator_small.pairing_p50_ms} and {coordinator_small.pairing_p99_ms} ms | {coordinator_large.pairing_p50_ms} and {coordinator_large.pairing_p99_ms} ms |
+| {coordinator_large.resumes} resumes at once | {coordinator_small.resumes_s} s | {coordinator_large.resumes_s} s |
+| Size of a snapshot | {coordinator_small.snapshot_mib} MiB | {coordinator_large.snapshot_mib} MiB |
+| Slowest call during a snapshot, and without one | {coordinator_small.snapshot_stall_ms} and {coordinator_small.calm_stall_ms} ms | {coordinator_large.snapshot_stall_ms} and {coordinator_large.calm_stall_ms} ms |
+| Pause after the leader is killed | {coordinator_small.pause_ms} ms | {coordinator_large.pause_ms} ms |
+| Catching up after a restart, and from an empty disk | {coordinator_small.restart_s} and {coordinator_small.catch_up_s} s | {coordinator_large.restart_s} and {coordinator_large.catch_up_s} s |
+| Slowest call during each of those | {coordinator_small.restart_stall_ms} and {coordinator_small.catch_up_stall_ms} ms | {coordinator_large.restart_stall_ms} and {coordinator_large.catch_up_stall_ms} ms |
+`
+	edgeFigures = `
+| Load | Total CPU time, relative to HAProxy | The proxy's own, relative to HAProxy | Median round trip, gateway and HAProxy |
+|---|--:|--:|--:|
+| Full: each client sends as soon as it has a reply | {edge_saturated.cpu_ratio} | {edge_saturated.proxy_cpu_ratio} | {edge_saturated.p50_ms} and {edge_saturated.haproxy_p50_ms} ms |
+| Light: 10 messages per client and second | {edge_light.cpu_ratio} | {edge_light.proxy_cpu_ratio} | {edge_light.p50_ms} and {edge_light.haproxy_p50_ms} ms |
 `
 )
+
+// readable rounds a figure to two decimals below 10, one below 100 and none above, and separates its thousands.
+func readable(v float64) string {
+	switch whole := int(math.Round(v)); {
+	case v < 10:
+		return fmt.Sprint(math.Round(v*100) / 100)
+	case v < 100:
+		return fmt.Sprint(math.Round(v*10) / 10)
+	case whole < 1000:
+		return fmt.Sprint(whole)
+	default:
+		return fmt.Sprintf("%s,%03d", readable(float64(whole/1000)), whole%1000)
+	}
+}
 
 // Both READMEs and the manual show what ".ci/long figures" has measured.
 func TestMeasuredFigures(t *testing.T) {
@@ -80,12 +130,14 @@ func TestMeasuredFigures(t *testing.T) {
 		if !measured {
 			t.Fatalf("figures.json lacks %s", placeholder)
 		}
-		if v < 100 {
-			return fmt.Sprint(v)
-		}
-		return regexp.MustCompile(`\B\d{3}$`).ReplaceAllString(fmt.Sprintf("%.0f", v), ",$0")
+		return readable(v)
 	}
-	for file, table := range map[string]string{"../../README.md": englishFigures, "en/reference/benchmarks.md": englishFigures, "zh/README.md": chineseFigures} {
-		generated(t, file, "figures", regexp.MustCompile(`\{[\w.]+\}`).ReplaceAllStringFunc(table, value))
+	const benchmarks = "en/reference/benchmarks.md"
+	for _, table := range []struct{ file, name, text string }{
+		{"../../README.md", "figures", englishFigures}, {"zh/README.md", "figures", chineseFigures},
+		{benchmarks, "machine", machineFigures}, {benchmarks, "figures", scaleFigures}, {benchmarks, "growth", growthFigures},
+		{benchmarks, "coordinator", coordinatorFigures}, {benchmarks, "edge", edgeFigures},
+	} {
+		generated(t, table.file, table.name, regexp.MustCompile(`\{[\w.]+\}`).ReplaceAllStringFunc(table.text, value))
 	}
 }
