@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -76,6 +77,8 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			var sum report.Summary
 			err = view.Run(s.Stop, func() (err error) { sum, err = s.Run(ctx); return err })
 			sum.Run = run
+			sum.StoppedEarly = err == nil && sum.DurationS < (cfg.Duration-time.Second).Seconds()
+			sum.Warning = strings.Join(sum.Warnings(), "; ")
 			if err := errors.Join(err, sum.Print(cmd.OutOrStdout()), out.write(swarmResult(sum))); err != nil {
 				return err
 			}

@@ -27,7 +27,6 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 	sum.Diverted = int(s.meter.diverted.Load())
 	sum.Disconnects -= sum.Diverted
 	sum.CPUPerMove = s.cpu.perMove(s.meter.inPlay())
-	sum.StoppedEarly = !s.cfg.UntilStop && sum.DurationS < (s.cfg.Duration-time.Second).Seconds()
 	sum.Warning = strings.Join(sum.Warnings(), "; ")
 	return sum
 }
