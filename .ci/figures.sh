@@ -6,6 +6,7 @@ set -euo pipefail
 bin=$1 dir=$2 percent=$3
 source "$(dirname "$0")/cluster.sh"
 unset GOGC GOMEMLIMIT GOMAXPROCS # the figures are those of the default settings
+sync                             # otherwise the kernel writes out the fresh build during the first run, and stalls its log syncs
 
 # scaled PLAYERS prints the share of that number, in whole tables.
 scaled() { echo $((($1 * percent + 399) / 400 * 4)); }
