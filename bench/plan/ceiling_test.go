@@ -32,8 +32,8 @@ func TestPlanUpToTheCeiling(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c.load.Pace, c.load.Cores, c.load.Use, c.load.RaiseLimits = time.Hour, 4, 0.5, true
 			p, err := Make(Known(), c.load)
-			if err != nil || p.Clusters != c.clusters || !slices.Equal(p.Settings, c.settings) {
-				t.Fatalf("%v: %d clusters with the settings %q", err, p.Clusters, p.Settings)
+			if err != nil || p.Clusters != c.clusters || !slices.Equal(p.settings(), c.settings) {
+				t.Fatalf("%v: %d clusters with the settings %q", err, p.Clusters, p.settings())
 			}
 			var out strings.Builder
 			if err := p.Print(&out); err != nil {

@@ -72,8 +72,6 @@ type Plan struct {
 	PauseMS    float64 `json:"failover_pause_ms"` // 0 = not measured
 	Beyond     float64 `json:"times_measured"`    // the move rate as a multiple of the highest measured one
 
-	Settings []string `json:"settings,omitempty"` // the limits to configure, each with the program that takes it
-
 	costs    Costs
 	matches  matchCosts
 	ceiling  ceiling
@@ -135,7 +133,6 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	p.RaftMbit = (c.curve(c.RaftBytes, c.Batched.RaftBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.raftBytes) * float64(p.Nodes) * 8 / 1e6
 	p.LogMB = (c.curve(c.LogBytes, c.Batched.LogBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.logBytes) / 1e6
 	p.Syncs = c.curve(c.Syncs, c.Batched.Syncs, c.Batched.MovesPerS, 0).at(rate)
-	p.Settings = p.settings()
 	return p, nil
 }
 
@@ -158,7 +155,7 @@ func (p Plan) Rows() [][3]string {
 	}, p.matches.rows()...)
 }
 
-// Print writes the plan as a table, followed by its Settings and its Basis.
+// Print writes the plan as a table, followed by the settings that it needs and its Basis.
 func (p Plan) Print(out io.Writer) error {
 	if p.Clusters > 1 {
 		fmt.Fprintf(out, "At %d tables per cluster, %d players need %d separate clusters, and players cannot meet across clusters.\n"+
@@ -174,8 +171,8 @@ func (p Plan) Print(out io.Writer) error {
 		return err
 	}
 	settings := "The default limits suffice."
-	if len(p.Settings) > 0 {
-		settings = "Settings that this plan needs:\n  " + strings.Join(p.Settings, "\n  ")
+	if all := p.settings(); len(all) > 0 {
+		settings = "Settings that this plan needs:\n  " + strings.Join(all, "\n  ")
 	}
 	_, err := fmt.Fprintf(out, "\n%s\n\n%s\n", settings, p.Basis())
 	return err
