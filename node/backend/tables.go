@@ -81,7 +81,7 @@ func (s *Service) readTable(ctx context.Context, m *linkpb.OwnTable) (*linkpb.Re
 	return s.ended(ctx, e)
 }
 
-// readEvent answers with the last webhook event of a table's round, whoever owns the table. The caller must name the event's id,
+// readEvent answers with the last webhook event of a table's round, for a table of any owner. The caller must name the event's id,
 // which it knows from the webhook.
 func (s *Service) readEvent(ctx context.Context, rounds game.Rounds, table game.TableID, id string) (*linkpb.ReadTableReply, error) {
 	e, err := rounds.RoundEvent(ctx, table)
