@@ -242,7 +242,7 @@ func (c Client) post(ctx context.Context, path string, body, to any) error {
 }
 
 func (c Client) do(ctx context.Context, method, path string, body []byte, to any) error {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeoutOf(prefix+path))
 	defer cancel()
 	resp, err := c.send(ctx, method, path, body)
 	if err != nil {

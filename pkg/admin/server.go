@@ -144,17 +144,21 @@ func (s *Server) Run(ctx context.Context) error {
 			s.clip(w, r)
 			return
 		}
-		within := requestTimeout
-		if r.URL.Path == prefix+restartPath {
-			within = restartWithin
-		}
-		http.NewResponseController(w).SetWriteDeadline(time.Now().Add(within))
+		http.NewResponseController(w).SetWriteDeadline(time.Now().Add(timeoutOf(r.URL.Path)))
 		mux.ServeHTTP(w, r)
 	}))
 }
 
 // requestTimeout is the timeout of a request, covering the cluster's reply and the client's read of the response.
 const requestTimeout = 2 * operator.Timeout
+
+// timeoutOf returns the timeout that both Server and Client apply to a request for a URL path.
+func timeoutOf(path string) time.Duration {
+	if path == prefix+restartPath {
+		return restartWithin
+	}
+	return requestTimeout
+}
 
 // admit authorizes a request, and names its sender for the audit log. The problem is zero if the request may proceed.
 func (s *Server) admit(r *http.Request) (who holder, p problem) {
