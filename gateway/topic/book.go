@@ -183,7 +183,8 @@ func (b *Book) Answered(name string, run uint64, anew bool) {
 	*n = node{changed: n.changed}
 	for id, p := range b.players {
 		if p.home == name {
-			n.changed[id], p.behind = true, p.known
+			n.changed[id] = true
+			p.behind = p.behind || p.known
 		}
 	}
 }

@@ -189,3 +189,15 @@ func TestManyFollowers(t *testing.T) {
 		t.Errorf("the node knows %d players", len(node.players))
 	}
 }
+
+func TestAdoptedPlayerLearnsOfMissedNoticesAfterAFailedCall(t *testing.T) {
+	b := NewBook(func() uint64 { return 7 })
+	b.Homes(func(game.PlayerID) string { return "a" })
+	failing, _ := b.Next("a")
+	b.Behind(1, 1)
+	b.Set(1, 1, linkpb.Doing_IDLE)
+	b.Answered("a", failing.Run, true)
+	if _, missed := b.Next("a"); !slices.Equal(missed, []game.PlayerID{1}) {
+		t.Errorf("players %v are told of missed notices, want player 1", missed)
+	}
+}
