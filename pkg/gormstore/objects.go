@@ -154,7 +154,10 @@ func named(db *gorm.DB, prefix, from string) *gorm.DB {
 
 // behind returns the smallest name above all names with prefix, or nil if there is none.
 func behind(prefix string) []byte {
-	end := bytes.TrimRight([]byte(prefix), "\xff")
+	end := []byte(prefix)
+	for bytes.HasSuffix(end, []byte{0xff}) { // TrimRight compares runes, and would also trim U+FFFD and any invalid byte
+		end = end[:len(end)-1]
+	}
 	if len(end) == 0 {
 		return nil
 	}

@@ -87,7 +87,7 @@ func testBuckets(t *testing.T, open Opener) {
 	for _, c := range []struct {
 		prefix, from string
 		want         int
-	}{{"", "", 3}, {"a/", "", 2}, {"a/", "a/c", 1}, {"a/b", "a", 1}, {"b", "", 0}, {"a\xff", "", 1}, {"", "b", 0}} {
+	}{{"", "", 3}, {"a/", "", 2}, {"a/", "a/c", 1}, {"a/b", "a", 1}, {"b", "", 0}, {"a\xff", "", 1}, {"", "b", 0}, {"a\uFFFD", "", 0}, {"a\xfe", "", 0}} {
 		if list, err := s.Objects(ctx, b.ID, c.prefix, c.from, 9); err != nil || len(list) != c.want {
 			t.Errorf("%q from %q: %+v, %v", c.prefix, c.from, list, err)
 		}
