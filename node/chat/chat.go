@@ -395,7 +395,10 @@ func (s *Service) blocked(ctx context.Context, player game.PlayerID, _ *wirepb.B
 }
 
 func (s *Service) report(ctx context.Context, player game.PlayerID, want *wirepb.ReportLineRequest) (*wirepb.ReportLineReply, error) {
-	if utf8.RuneCountInString(want.Text) > maxReason || want.With == uint64(player) {
+	if want.With == uint64(player) {
+		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "a report must name another player")
+	}
+	if utf8.RuneCountInString(want.Text) > maxReason {
 		return nil, game.Errorf(wirepb.Code_BAD_REQUEST, "the report exceeds %d characters", maxReason)
 	}
 	if err := s.checkRate(s.speakers, player, linesEvery, freeLines); err != nil {

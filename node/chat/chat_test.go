@@ -325,6 +325,9 @@ func TestWhispers(t *testing.T) {
 	if code := r.call(8, "chat.report", &wirepb.ReportLineRequest{With: 7, Number: 2}, nil); code != wirepb.Code_NOT_FOUND {
 		t.Errorf("report of what was not heard: %v", code)
 	}
+	if _, err := r.report(t.Context(), 8, &wirepb.ReportLineRequest{With: 8, Number: 3}); err == nil || !strings.Contains(err.Error(), "another player") {
+		t.Errorf("report of a conversation with oneself: %v", err)
+	}
 }
 
 // Table and room messages over the rate limit are refused before the blocklist check, and a panic in that check is recovered.

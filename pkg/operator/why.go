@@ -146,7 +146,7 @@ func (w Whereabouts) say(lost *wirepb.Unqueued) string {
 			text += fmt.Sprintf(", where %d hands wait for the database", t.Unsettled)
 		}
 		if t.Attached == "" {
-			return text + ", is disconnected, and auto-play has taken over"
+			return text + ", and is disconnected"
 		}
 		return text + ", by " + t.Attached
 	case q != nil && q.Away:

@@ -27,7 +27,7 @@ func TestWhatIsSaidOfAPlayer(t *testing.T) {
 		{w: at(func(t *Table) { t.Confirmed, t.Phase = false, "" }), says: "has not started yet"},
 		{w: at(func(t *Table) { t.Phase, t.Attached = "", "" }), says: "no longer has"},
 		{w: at(func(*Table) {}), says: "(playing) of shard 3 on node-2, by gateway-1"},
-		{w: at(func(t *Table) { t.Attached = "" }), says: "auto-play has taken over"},
+		{w: at(func(t *Table) { t.Attached = "" }), says: "on node-2, and is disconnected"},
 		{w: at(func(t *Table) { t.Unsettled = 9 }), says: "9 hands wait for the database"},
 	} {
 		if got := c.w.say(c.lost); !strings.Contains(got, c.says) {

@@ -137,7 +137,7 @@ func (s *socket) header() error {
 		s.message = append(s.message[:0], make([]byte, wire.HeaderLen)...)
 	}
 	if !h.OpCode.IsControl() && h.Length > math.MaxInt32-int64(len(s.message)) {
-		return fmt.Errorf("message exceeds %d bytes", h.Length)
+		return fmt.Errorf("message exceeds %d bytes", math.MaxInt32)
 	}
 	return nil
 }
