@@ -11,7 +11,7 @@ import (
 // own returns this gateway's figures for the dashboard.
 func (e *Edge) own() dashboard.Own {
 	clients, calls := e.hub.Stats(), e.up.Stats()
-	return dashboard.Own{Clients: clients.Sessions, Most: e.most, Calls: clients.Calls, Resent: calls.Resent, Unknown: calls.Expired, Took: calls.Took}
+	return dashboard.Own{Clients: clients.Sessions, Most: e.door.Stats().MaxConns, Calls: clients.Calls, Resent: calls.Resent, Unknown: calls.Expired, Took: calls.Took}
 }
 
 // settings returns this gateway's settings as JSON, without secrets.

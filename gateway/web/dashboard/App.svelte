@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from "svelte";
   import Icon from "../src/ui/Icon.svelte";
   import { keep, settings, speaks } from "../src/ui/settings.svelte";
   import { follow } from "../src/ui/theme.svelte";
@@ -27,7 +28,7 @@
   keep();
   follow();
   const live = new Live();
-  $effect(() => live.follow());
+  onMount(() => live.follow());
   const view = $derived(live.view);
 
   const all = ["overview", "tables", "players", "queues", "nodes", "audit", "config", "reports", "clips", "notices", "chat"] as const;

@@ -16,11 +16,12 @@
   const faults = $derived(view.events.filter((e) => (e.kind === "killed" || (e.kind === "link lost" && e.took_us === 0)) && x(e.at_ms) > 0 && x(e.at_ms) <= 100));
   const wait = $derived(Math.max(0, ...view.queues.filter((q) => q.waiting > 0).map((q) => q.wait_ms)));
   const resent = $derived(shown.reduce((sum, s) => sum + s.resent, 0));
+  const uncounted = $derived(view.gateways.some((g) => g.clients < 0 && !g.silent_ms));
 
   const figures = $derived(
     last
       ? [
-          { name: t("clients"), value: last.clients.toLocaleString(), says: t("ofMost", { n: view.most * view.gateways.length }), of: (s: Sample) => s.clients, label: (n: number) => t("u_players", { n }) },
+          { name: t("clients"), value: (uncounted ? "≥ " : "") + last.clients.toLocaleString(), says: t("ofMost", { n: view.most }), of: (s: Sample) => s.clients, label: (n: number) => t("u_players", { n }) },
           { name: t("calls"), value: last.calls.toLocaleString(), says: t("sentAgain", { n: resent }), of: (s: Sample) => s.calls, label: (n: number) => t("u_calls", { n }) },
           { name: t("latency"), value: last.p99_us ? took(last.p99_us) : "–", says: last.p50_us ? t("median", { ms: took(last.p50_us) }) : "", of: (s: Sample) => s.p99_us, label: took },
           { name: t("tablesLive"), value: last.tables.toLocaleString(), says: t("byNodes", { n: view.nodes.filter((n) => n.linked).length }), of: (s: Sample) => s.tables, label: (n: number) => t("u_tables", { n }) },

@@ -33,7 +33,7 @@ export const en = {
   enter: "Log in",
   // tiles
   clients: "Players online",
-  ofMost: "limit {n}",
+  ofMost: "limit {n} on this gateway",
   calls: "Requests per second",
   sentAgain: "retries: {n}",
   latency: "Latency p99",

@@ -42,7 +42,7 @@ export class Live {
     return this.heard === 0 ? 0 : Math.max(0, Math.round((this.now - this.heard) / 1000));
   }
 
-  /** follow keeps a stream for as long as the page is seen; it belongs into an $effect. */
+  /** follow keeps a stream open while the page is visible. Call it from onMount: an $effect would rerun after every message. */
   follow(): () => void {
     const tick = setInterval(() => (this.now = Date.now()), 1000);
     const seen = () => {

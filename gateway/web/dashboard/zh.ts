@@ -33,7 +33,7 @@ export const zh: Record<keyof typeof en, Text> = {
   token: "令牌",
   enter: "登录",
   clients: "在线玩家",
-  ofMost: "上限 {n}",
+  ofMost: "本网关上限 {n}",
   calls: "每秒请求数",
   sentAgain: "重试 {n} 次",
   latency: "延迟 p99",

@@ -2,11 +2,15 @@ import { expect, test } from "vitest";
 import { faults, named, open, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 
-const on = stage();
+const on = stage("--gateway-flag=--max-conns=321");
 
 test("an operator kills a node, reads what it has cost, and starts it again", async () => {
   const look: Look = { size: "1440x900", theme: "night", language: "en" };
   const { page, errors } = await open(on.browser, look);
+  let streams = 0;
+  page.on("request", (request) => {
+    if (request.url().endsWith("/dashboard/stream")) streams++;
+  });
   await page.goto(on.cluster.dashboard);
   const node = page.locator('[data-name="node-2"]');
   await node.getByText(/leads [1-9]/).waitFor();
@@ -25,6 +29,8 @@ test("an operator kills a node, reads what it has cost, and starts it again", as
   await node.getByRole("button", { name: "Start node-2" }).click();
   await page.getByText(/node-2 is back up \([\d.]+ m?s\)/).waitFor();
   await page.getByText("node-2 restarted").waitFor();
+  expect.soft(streams, "requests for the stream").toBe(1);
+  expect(await page.getByText(/^limit \d/).textContent()).toBe("limit 321 on this gateway");
 
   // The map returns to its height after a narrower window.
   const mapHeight = async (width: number) => {
@@ -91,7 +97,7 @@ test("a huge cluster is shown, and names are text", async () => {
   const groups = Array.from({ length: 64 }, (_, group) => ({ group, does: "follows", term: 3, behind: 0 }));
   const node = { zone: "B", linked: true, draining: false, silent_ms: 9, old_ms: 9, why: "", cpu: 1, heap_bytes: 1e9, free_bytes: 1e12, sync_us: 900, tables: 50, groups };
   const view = {
-    gateway: "gateway-1", most: 1, demo: false, hold: false, next: name, queues: [], gateways: [{ name: "gateway-1", clients: 3, down: "node-7" }],
+    gateway: "gateway-1", most: 1, demo: false, hold: false, next: name, queues: [], gateways: [{ name: "gateway-1", clients: 3, down: "node-7" }, { name: "gateway-2", clients: -1, down: "" }],
     nodes: Array.from({ length: 100 }, (_, i) => ({ ...node, name: `node-${i + 1}`, linked: i !== 90, database_problem: i === 95 ? "read-only" : "" })),
     tables: [{ id: "1099511627777", shard: 1, node: "node-1", queue: name, game: "mahjong", hand: 1, hands: 8, phase: "playing", seats: [{ player: "7", name }] }],
     events: [],
@@ -102,8 +108,9 @@ test("a huge cluster is shown, and names are text", async () => {
   );
   await page.goto(on.cluster.dashboard);
   await page.getByRole("button", { name: "and 88 more" }).waitFor();
-  expect(await page.locator("[data-name]").nth(1).getAttribute("data-name")).toBe("node-91"); // first the one that is down
-  expect(await page.locator("[data-name]").nth(2).innerText()).toMatch(/node-96[^]*Database: read-only/);
+  expect(await page.locator("[data-name]").nth(2).getAttribute("data-name")).toBe("node-91"); // first the one that is down
+  expect(await page.locator("[data-name]").nth(3).innerText()).toMatch(/node-96[^]*Database: read-only/);
+  expect(await page.getByText("≥ 3").count()).toBe(1); // gateway-2 has not reported its players
   expect(await page.getByText(name).count()).toBeGreaterThan(1);
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator(".danger").count()).toBe(0); // it is read-only, and none to play with
