@@ -131,6 +131,9 @@
     break-inside: avoid;
     margin-bottom: var(--s4);
   }
+  h2 + .button {
+    margin-top: var(--s2);
+  }
   ul {
     margin: var(--s2) 0 0;
     padding-left: 1.2em;
