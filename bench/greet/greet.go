@@ -33,6 +33,8 @@ func Await(ctx context.Context, addr string) error {
 	return await(ctx, addr, func(ctx context.Context) error { return greet(ctx, gateways) })
 }
 
+var errRefused = errors.New("the gateway closed the connection")
+
 // await repeats an attempt until it succeeds or ctx, which has a deadline, ends.
 func await(ctx context.Context, addr string, attempt func(context.Context) error) error {
 	tick := time.NewTicker(100 * time.Millisecond)
@@ -56,6 +58,9 @@ func await(ctx context.Context, addr string, attempt func(context.Context) error
 		}
 		if errors.Is(context.Cause(ctx), context.Canceled) {
 			return ctx.Err()
+		}
+		if errors.Is(last, errRefused) {
+			return fmt.Errorf("no gateway at %s accepted a client within %v: %w", addr, patience, last)
 		}
 		return fmt.Errorf("no gateway responded at %s within %v (%w): start a cluster with %s, or set --addr HOST:PORT to a running gateway",
 			addr, patience, last, invocation.Local())
@@ -89,7 +94,7 @@ func greet(ctx context.Context, gateways *endpoint.Dialer) error {
 		return fmt.Errorf("the server is not a Teahouse gateway: %w", err)
 	}
 	if bye := e.GetBye(); bye != nil {
-		return fmt.Errorf("the gateway closed the connection: %v %s", bye.Code, bye.Detail)
+		return fmt.Errorf("%w: %v %s", errRefused, bye.Code, bye.Detail)
 	}
 	if e.GetWelcome() == nil {
 		return errors.New("the server is not a Teahouse gateway")

@@ -80,3 +80,14 @@ func TestDeadlineDoesNotHideTheReason(t *testing.T) {
 		})
 	}
 }
+
+func TestRefusalDoesNotSuggestStartingACluster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		err := await(ctx, "127.0.0.1:1", func(context.Context) error { return errRefused })
+		if !errors.Is(err, errRefused) || strings.Contains(err.Error(), "start a cluster") {
+			t.Error(err)
+		}
+	})
+}

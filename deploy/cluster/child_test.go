@@ -403,7 +403,7 @@ func TestRefusalsCrossTheWire(t *testing.T) {
 	if err := c.Start(t.Context(), "node-1"); !errors.Is(err, ErrRunning) {
 		t.Errorf("start: %v", err)
 	}
-	if err := c.Kill(t.Context(), "node-7", syscall.SIGKILL); !errors.Is(err, ErrUnknownProcess) {
+	if err := c.Kill(t.Context(), "node-7", syscall.SIGKILL); !errors.Is(err, ErrUnknownProcess) || !strings.Contains(err.Error(), "node-1") {
 		t.Errorf("unknown: %v", err)
 	}
 	for _, want := range []error{nil, ErrNotRunning} {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -389,7 +390,11 @@ func (s *Supervisor) Kill(name string, signal syscall.Signal) error {
 func (s *Supervisor) findLocked(name string) (*child, error) {
 	i := slices.IndexFunc(s.children, func(c *child) bool { return c.name == name })
 	if i < 0 {
-		return nil, fmt.Errorf("%s: %w", name, ErrUnknownProcess)
+		var names []string
+		for _, c := range s.children {
+			names = append(names, c.name)
+		}
+		return nil, fmt.Errorf("%s: %w; the processes are %s", name, ErrUnknownProcess, strings.Join(names, ", "))
 	}
 	return s.children[i], nil
 }

@@ -182,14 +182,19 @@ type usageError struct{ error }
 
 func (e usageError) Unwrap() error { return e.error }
 
-// markUsage makes wrong arguments a usageError, in cmd and all commands below it.
+// markUsage makes wrong arguments a usageError, in cmd and all commands below it. If a command names its arguments, the error
+// includes its usage line.
 func markUsage(cmd *cobra.Command) {
 	if check := cmd.Args; check != nil {
 		cmd.Args = func(cmd *cobra.Command, args []string) error {
-			if err := check(cmd, args); err != nil {
-				return usageError{err}
+			err := check(cmd, args)
+			if err == nil {
+				return nil
 			}
-			return nil
+			if cmd.Use != cmd.Name() {
+				err = fmt.Errorf("%w; usage: %s", err, cmd.UseLine())
+			}
+			return usageError{err}
 		}
 	}
 	for _, sub := range cmd.Commands() {

@@ -244,6 +244,18 @@ func TestWrongArguments(t *testing.T) {
 	}
 }
 
+func TestWrongArgumentsShowTheUsage(t *testing.T) {
+	for want, cmd := range map[string]*cobra.Command{
+		"received 2; usage: why PLAYER": {Use: "why PLAYER", Args: cobra.ExactArgs(1)},
+		"see: members --help":           {Use: "members", Args: NoArgs},
+	} {
+		markUsage(cmd)
+		if err := cmd.ValidateArgs([]string{"Ada", "Gus"}); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%v, want %q at its end", err, want)
+		}
+	}
+}
+
 // SIGHUP reloads the file: live settings apply, those that need a restart are logged, and an invalid file changes nothing.
 func TestChangedSettings(t *testing.T) {
 	dir := t.TempDir()
