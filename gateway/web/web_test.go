@@ -102,6 +102,15 @@ func TestEncodings(t *testing.T) {
 	}
 }
 
+func TestHeadGivesTheCompressedLength(t *testing.T) {
+	h := small(t)
+	head := get(h, "HEAD", "/assets/main-1.js", "Accept-Encoding", "gzip")
+	sent, err := io.Copy(io.Discard, get(h, "GET", "/assets/main-1.js", "Accept-Encoding", "gzip").Body)
+	if err != nil || head.ContentLength != sent {
+		t.Errorf("HEAD announces %d bytes, and GET sends %d: %v", head.ContentLength, sent, err)
+	}
+}
+
 // A request with the current ETag gets 304, and each encoding has its own ETag.
 func TestNotModified(t *testing.T) {
 	h := small(t)

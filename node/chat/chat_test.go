@@ -325,8 +325,11 @@ func TestWhispers(t *testing.T) {
 	if code := r.call(8, "chat.report", &wirepb.ReportLineRequest{With: 7, Number: 2}, nil); code != wirepb.Code_NOT_FOUND {
 		t.Errorf("report of what was not heard: %v", code)
 	}
-	if _, err := r.report(t.Context(), 8, &wirepb.ReportLineRequest{With: 8, Number: 3}); err == nil || !strings.Contains(err.Error(), "another player") {
+	if _, err := r.report(t.Context(), 8, &wirepb.ReportLineRequest{With: 8, Number: 3}); err == nil || !strings.Contains(err.Error(), "must name another player") {
 		t.Errorf("report of a conversation with oneself: %v", err)
+	}
+	if code := r.call(8, "chat.report", &wirepb.ReportLineRequest{With: 7, Number: 3, Text: strings.Repeat("x", maxReason+1)}, nil); code != wirepb.Code_BAD_REQUEST {
+		t.Errorf("report that is too long: %v", code)
 	}
 }
 

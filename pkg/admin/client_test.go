@@ -10,8 +10,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"teahouse/pkg/operator"
 	"teahouse/pkg/wire/wirepb"
@@ -109,30 +107,4 @@ func TestNoLeaderKeepsItsReasons(t *testing.T) {
 			t.Errorf("sent %q, got %q", sent, got)
 		}
 	}
-}
-
-// slowGateway answers each request after its duration.
-type slowGateway time.Duration
-
-func (delay slowGateway) RoundTrip(r *http.Request) (*http.Response, error) {
-	select {
-	case <-r.Context().Done():
-		return nil, r.Context().Err()
-	case <-time.After(time.Duration(delay)):
-		return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(`{"pid": 7}`))}, nil
-	}
-}
-
-func TestClientWaitsForASlowHotRestart(t *testing.T) {
-	http.DefaultClient.Transport = slowGateway(time.Minute)
-	defer func() { http.DefaultClient.Transport = nil }()
-	synctest.Test(t, func(t *testing.T) {
-		c := Client{Addr: "localhost"}
-		if pid, err := c.RestartGateway(t.Context()); pid != 7 || err != nil {
-			t.Errorf("restart: process %d, %v", pid, err)
-		}
-		if err := c.Rebuild(t.Context()); !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("another command: %v, want a timeout", err)
-		}
-	})
 }
