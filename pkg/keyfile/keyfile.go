@@ -73,21 +73,28 @@ func checkFile(path string, mode fs.FileMode, owner, me int, others fs.FileMode)
 }
 
 // Folder creates a directory and its parents with mode 0700, or checks an existing one, which must belong to
-// this process's user and be closed to others. An empty directory that others can read, as mkdir usually leaves
-// it, is changed to 0700. A non-empty one is refused, because others may rely on their access.
+// this process's user and be closed to others. An empty directory that others can read or write, as mkdir usually leaves
+// it, is changed to 0700. A non-empty one is refused, because others may have changed its contents or rely on their access.
 func Folder(path string) error { return closed(path) }
 
 // Restrict takes read access to a file or directory from other users, and reports whether it did. It is for restored data, not for keys,
 // which must be replaced once exposed. It changes nothing that is a link, belongs to another user or is writable by others.
 func Restrict(path string) bool { return restrict(path) }
 
-// checkFolder rejects a directory that another user owns or can write to. A chmod would not help, as its contents may have been changed.
+// checkFolder rejects a directory that another user owns or can access.
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
-	if owner != me {
+	switch {
+	case owner != me:
 		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)
-	}
-	if mode&0o022 != 0 {
-		return fmt.Errorf("%w: other users can write to directory %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode)
+	case isShared(mode):
+		return fmt.Errorf("%w: directory %s is shared with other users: use a subdirectory", ErrUnsafe, path)
+	case mode&0o022 != 0:
+		return fmt.Errorf("%w: other users can write to directory %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode.Perm())
+	case mode&0o077 != 0:
+		return fmt.Errorf("%w: other users can read directory %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, path, mode.Perm())
 	}
 	return nil
 }
+
+// isShared reports whether a directory is meant for several users, like /tmp. No umask sets the sticky bit.
+func isShared(mode fs.FileMode) bool { return mode&fs.ModeSticky != 0 && mode&0o022 != 0 }

@@ -139,14 +139,23 @@ func TestFolder(t *testing.T) {
 	if err := Folder(deep); err != nil || mode(deep) != 0o700 || mode(filepath.Dir(deep)) != 0o700 {
 		t.Fatalf("a new folder: %v, %v", mode(deep), err)
 	}
-	if err := errors.Join(os.Chmod(deep, 0o755), Folder(deep)); err != nil || mode(deep) != 0o700 {
-		t.Errorf("an empty one: %v, %v", mode(deep), err)
+	for _, open := range []fs.FileMode{0o755, 0o775, 0o777, 0o720, 0o775 | fs.ModeSetgid} {
+		if err := errors.Join(os.Chmod(deep, open), Folder(deep)); err != nil || mode(deep) != 0o700 {
+			t.Errorf("an empty directory with mode %v: %v, %v", open, mode(deep), err)
+		}
+	}
+	if err := os.Chmod(deep, 0o777|fs.ModeSticky); err != nil {
+		t.Fatal(err)
+	}
+	refused(t, Folder(deep), deep, "subdirectory")
+	if mode(deep) != 0o777 {
+		t.Errorf("a shared directory like /tmp became %v", mode(deep))
 	}
 
 	if err := os.WriteFile(filepath.Join(deep, "log"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, open := range []fs.FileMode{0o755, 0o701, 0o777, 0o720} {
+	for _, open := range []fs.FileMode{0o755, 0o701, 0o775, 0o777, 0o720} {
 		if err := os.Chmod(deep, open); err != nil {
 			t.Fatal(err)
 		}
@@ -160,11 +169,6 @@ func TestFolder(t *testing.T) {
 			t.Errorf("the advice does not help: %v", err)
 		}
 	}
-	empty := filepath.Join(dir, "drop")
-	if err := errors.Join(os.Mkdir(empty, 0o700), os.Chmod(empty, 0o777)); err != nil {
-		t.Fatal(err)
-	}
-	refused(t, Folder(empty), empty, "chmod 700 ")
 
 	link := filepath.Join(dir, "link")
 	if err := errors.Join(os.Symlink(deep, link), Folder(link)); err != nil {
@@ -172,5 +176,57 @@ func TestFolder(t *testing.T) {
 	}
 	if err := Folder(filepath.Join(deep, "log")); !errors.Is(err, syscall.ENOTDIR) {
 		t.Errorf("a file: %v", err)
+	}
+}
+
+// racedDirectory lets a test act around each change of the mode.
+type racedDirectory struct {
+	*os.File
+	around func(chmod func() error) error
+}
+
+func (d racedDirectory) Chmod(mode fs.FileMode) error {
+	return d.around(func() error { return d.File.Chmod(mode) })
+}
+
+func TestEntryAddedWhileADirectoryIsClaimed(t *testing.T) {
+	add := func(dir string) error { return os.WriteFile(filepath.Join(dir, "key"), nil, 0o600) }
+	crash := errors.New("crash")
+	for name, c := range map[string]struct {
+		around  func(dir string, chmod func() error) error
+		err     error
+		refusal string
+	}{
+		"by another user": {
+			around:  func(dir string, chmod func() error) error { return errors.Join(add(dir), chmod()) },
+			refusal: "(mode 0775): use a new one",
+		},
+		"by another user before a crash": {
+			around:  func(dir string, chmod func() error) error { return errors.Join(add(dir), chmod(), crash) },
+			err:     crash,
+			refusal: "other users",
+		},
+		"by another process of the cluster": {
+			around: func(dir string, chmod func() error) error { return errors.Join(chmod(), Folder(dir), add(dir)) },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			file, err := os.Open(dir)
+			if err := errors.Join(err, os.Chmod(dir, 0o775)); err != nil {
+				t.Fatal(err)
+			}
+			defer file.Close()
+			err = claimEmpty(racedDirectory{file, func(chmod func() error) error { return c.around(dir, chmod) }})
+			if !errors.Is(err, c.err) {
+				t.Fatalf("got %v, want %v", err, c.err)
+			}
+			err = Folder(dir)
+			if c.refusal != "" {
+				refused(t, err, dir, c.refusal)
+			} else if err != nil {
+				t.Error(err)
+			}
+		})
 	}
 }

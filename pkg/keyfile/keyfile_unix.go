@@ -45,17 +45,66 @@ func closed(path string) error {
 		return err
 	}
 	defer folder.Close()
+	if err := claimEmpty(folder); err != nil {
+		return err
+	}
 	info, err := folder.Stat()
 	if err != nil {
 		return err
 	}
-	if err := checkFolder(path, info.Mode().Perm(), ownerOf(info), os.Geteuid()); err != nil || info.Mode().Perm()&0o077 == 0 {
+	return checkFolder(path, info.Mode(), ownerOf(info), os.Geteuid())
+}
+
+// directory is the part of *os.File that claimEmpty uses.
+type directory interface {
+	io.Seeker
+	Readdirnames(n int) ([]string, error)
+	Stat() (fs.FileInfo, error)
+	Chmod(fs.FileMode) error
+}
+
+// claimEmpty makes the user's own empty directory private. Any other directory keeps its mode.
+func claimEmpty(dir directory) error {
+	if !isEmpty(dir) {
+		return nil
+	}
+	before, err := dir.Stat()
+	if err != nil {
 		return err
 	}
-	if _, err := folder.Readdirnames(1); err != io.EOF {
-		return fmt.Errorf("%w: other users can read directory %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, path, info.Mode().Perm())
+	if before.Mode()&0o077 == 0 || isShared(before.Mode()) || ownerOf(before) != os.Geteuid() {
+		return nil
 	}
-	return folder.Chmod(0o700)
+	if before.Mode()&0o022 == 0 {
+		return dir.Chmod(0o700)
+	}
+
+	// Others may have added an entry since the first check. This mode stops them, but is not yet one that Folder accepts,
+	// so neither a crash nor a concurrent call can skip the second check.
+	const unconfirmed = 0o710
+	if err := dir.Chmod(unconfirmed); err != nil {
+		return err
+	}
+	if isEmpty(dir) {
+		return dir.Chmod(0o700)
+	}
+	after, err := dir.Stat()
+	if err != nil {
+		return err
+	}
+	if after.Mode().Perm() != unconfirmed {
+		return nil // a concurrent call has decided
+	}
+	return dir.Chmod(before.Mode())
+}
+
+// isEmpty is false for a directory that cannot be listed.
+func isEmpty(dir directory) bool {
+	if _, err := dir.Seek(0, io.SeekStart); err != nil {
+		return false
+	}
+	_, err := dir.Readdirnames(1)
+	return err == io.EOF
 }
 
 func restrict(path string) bool {
