@@ -29,7 +29,7 @@ func StartConsul(ctx context.Context, dir, addr string) (*Consul, error) {
 	if program == "" {
 		var err error
 		if program, err = exec.LookPath("consul"); err != nil {
-			return nil, fmt.Errorf("daemon: Consul is %w: neither TEAHOUSE_CONSUL is set nor is consul in PATH (it is built by: cd deploy/tools/consul && go build -o DIR tool)", ErrNotInstalled)
+			return nil, fmt.Errorf("daemon: Consul is %w: put consul in PATH, or set TEAHOUSE_CONSUL to its binary", ErrNotInstalled)
 		}
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -43,13 +43,28 @@ func StartConsul(ctx context.Context, dir, addr string) (*Consul, error) {
 	}
 	c := &Consul{addr: fmt.Sprintf("127.0.0.1:%d", ports[0])}
 	cmd := exec.Command(program, "agent", "-dev", "-bind", "127.0.0.1", "-log-level", "warn", "-hcl",
-		fmt.Sprintf("ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }",
-			ports[0], ports[1], ports[2]))
+		fmt.Sprintf("ports { http = %d, server = %d, serf_lan = %d, %s }", ports[0], ports[1], ports[2], disabledPorts(ctx, program)))
 	c.Daemon, err = start(ctx, cmd, filepath.Join(dir, "consul.log"), c.led)
 	if err != nil {
 		return nil, err
 	}
 	return c, nil
+}
+
+// disabledPorts returns the settings that turn off the agent's other listeners, whose fixed ports a second agent could not bind.
+// Consul 1.14 added one, and earlier versions refuse its key.
+func disabledPorts(ctx context.Context, program string) string {
+	const common = "serf_wan = -1, dns = -1, grpc = -1"
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, program, "version")
+	cmd.WaitDelay = time.Second
+	version, _ := cmd.Output() // if the program is broken, starting the agent reports that
+	var minor int
+	if _, err := fmt.Sscanf(string(version), "Consul v1.%d", &minor); err == nil && minor < 14 {
+		return common
+	}
+	return common + ", grpc_tls = -1"
 }
 
 // Addr is the address of the HTTP API.

@@ -38,7 +38,8 @@ func startACLAgent(t *testing.T) aclAgent {
 		t.Skip("Consul is not installed")
 	}
 	a, wrapper := aclAgent{T: t}, filepath.Join(t.TempDir(), "consul")
-	const acl = `acl { enabled = true, default_policy = "deny", tokens { initial_management = "root", agent = "root" } }`
+	// Consul 1.11 renamed master to initial_management, and accepts both.
+	const acl = `acl { enabled = true, default_policy = "deny", tokens { master = "root", agent = "root" } }`
 	a.must(os.WriteFile(wrapper, fmt.Appendf(nil, "#!/bin/sh\nexec %q \"$@\" -hcl '%s'\n", program, acl), 0o700))
 	t.Setenv("TEAHOUSE_CONSUL", wrapper)
 	agent, err := daemon.StartConsul(t.Context(), t.TempDir(), "127.0.0.1:0")

@@ -88,6 +88,22 @@ ExecStartPre=+sh -c 'if grep -q "^  domain:" /etc/teahouse/teahouse.yaml; then e
 EnvironmentFile=-/run/pebble.env
 END
   cp "$(command -v node)" "$root/usr/local/bin/" # Debian 12's Node.js is too old for games
+  if has_old_consul; then translate_consul "$root"; fi
+}
+
+has_old_consul() { [[ $(consul version 2>/dev/null) =~ ^Consul\ v1\.([0-9]+) ]] && ((BASH_REMATCH[1] < 14)); }
+
+# translate_consul ROOT starts a machine's Consul on a copy of its configuration, without the keys that versions before 1.14 may refuse.
+# The files that the playbook and the guides write stay as they are.
+translate_consul() {
+  install -D -m 0644 /dev/stdin "$1/usr/local/lib/systemd/system/consul.service.d/translate.conf" <<'END'
+[Service]
+RuntimeDirectory=consul
+RuntimeDirectoryMode=0700
+ExecStartPre=sh -ec 'cp /etc/consul.d/* /run/consul; sed -i -E "s/,? *grpc_tls = -1//; s/initial_management/master/" /run/consul/*'
+ExecStart=
+ExecStart=/usr/bin/consul agent -config-dir=/run/consul
+END
 }
 
 # power_on runs a machine until it is switched off. systemd-nspawn exits with status 133 for a reboot.
