@@ -35,7 +35,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container: &container
-      image: golang:1.26-bookworm # .ci/setup.sh installs Debian 12's packages as root
+      image: golang:1.26-bookworm # .ci/needs.sh installs Debian 12's packages as root
       options: --privileged --init # for the tests that create namespaces and mounts
     env:
       COMMAND: .ci/run ${{ matrix.steps }}

@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 bin=$(mktemp -d)
 trap 'rm -rf "$bin"' EXIT
-[ -n "${TEAHOUSE_STEP-}" ] || (cd deploy/tools && go build -o "$bin/" tool) # .ci/setup.sh has put them in PATH
+[ -n "${TEAHOUSE_STEP-}" ] || (cd deploy/tools && go build -o "$bin/" tool) # .ci/run has put them in PATH
 export PATH="$bin:$PATH"
 buf lint --config deploy/tools/buf.yaml
 buf generate --config deploy/tools/buf.yaml --template deploy/tools/buf.gen.yaml
