@@ -51,6 +51,7 @@ func TestContactsOfANode(t *testing.T) {
 		mute := make(chan struct{})
 		theirs, accepted := meet(t, other, self, mute)
 		time.Sleep(3 * time.Second)
+		synctest.Wait() // the links' ticks fall on this very moment
 		shows(t, "idle, one way", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond, Contact{Name: "node-2", Role: peer.RoleNode})
 		shows(t, "no member yet", contacts.List(nil), 0, 400*time.Millisecond, Contact{Name: "node-2", Role: peer.RoleNode})
 		mine, answering := meet(t, self, other, nil)
@@ -58,6 +59,7 @@ func TestContactsOfANode(t *testing.T) {
 		gateway.Level = 13
 		gate, gateHere := meet(t, gateway, self, nil)
 		time.Sleep(3 * time.Second)
+		synctest.Wait()
 		shows(t, "idle, both ways", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond,
 			Contact{Name: "node-2", Role: peer.RoleNode, Linked: true}, Contact{Name: "gateway-1", Role: peer.RoleGateway, Linked: true})
 
@@ -69,6 +71,7 @@ func TestContactsOfANode(t *testing.T) {
 		close(mute)
 		<-accepted.Done()
 		<-theirs.Done()
+		synctest.Wait()
 		shows(t, "one way silent", contacts.List([]string{"node-2"}), 0, 400*time.Millisecond,
 			Contact{Name: "node-2", Role: peer.RoleNode, Linked: true}, Contact{Name: "gateway-1", Role: peer.RoleGateway, Linked: true})
 
