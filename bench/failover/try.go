@@ -194,13 +194,13 @@ func (f *Failover) aim(ctx context.Context, busy func() int) error {
 
 const aimFor = 2 * time.Second
 
-// inFlight counts the unanswered moves just after the fault. Some faults, such as the loss of a follower or a gateway's graceful
-// shutdown, do not block moves, so the count may be 0 by chance. For those, it waits up to Config.Calm for a move in flight.
+// inFlight counts the unanswered moves just after the fault. Some faults, such as the loss of a follower or a graceful shutdown,
+// do not block moves, so the count may be 0 by chance. For those, it waits up to Config.Calm for a move in flight.
 func (f *Failover) inFlight(ctx context.Context, busy func() int) (n int) {
 	deadline := time.Now().Add(f.cfg.Calm)
+	waits := f.cfg.Fault.None || f.cfg.Fault.Term || f.cfg.Role == Follower || f.cfg.Role.isExternal()
 	for {
 		n = busy()
-		waits := f.cfg.Fault.None || f.cfg.Role == Follower || f.cfg.Role.isExternal() || f.cfg.Role == Gateway && f.cfg.Fault.Term
 		if n > 0 || !waits || time.Now().After(deadline) {
 			return n
 		}
