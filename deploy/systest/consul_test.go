@@ -60,15 +60,15 @@ func TestConsul(t *testing.T) {
 	nodes(3)
 	c.whole()
 
-	t.Log("Consul is away for a minute; meanwhile a node comes back at addresses that nobody hears of")
-	minute := time.NewTimer(time.Minute)
-	defer minute.Stop()
+	t.Log("Consul is down for several TTLs; meanwhile a node restarts at addresses that it cannot register")
+	outage := time.NewTimer(3 * ttl)
+	defer outage.Stop()
 	agent.Kill()
 	crowd.plays(t)
 	c.kill("node-2")
 	crowd.plays(t)
 	c.start("node-2")
-	<-minute.C
+	<-outage.C
 	crowd.plays(t)
 	t.Log("it comes back and knows nobody")
 	agent = startConsul(t, dir, agent.Addr())

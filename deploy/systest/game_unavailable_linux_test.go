@@ -17,15 +17,16 @@ import (
 	"teahouse/pkg/health"
 )
 
-// breakableDuel runs duel.py, but exits while a file beside it is named after its node's process id.
+// breakableDuel runs duel.py, but dies and cannot start while a file beside it is named after its node's process id. It dies of a signal,
+// because an exit would count as a failure of the request in progress.
 const breakableDuel = `
-import os, pathlib, runpy, threading, time
+import os, pathlib, runpy, signal, threading, time
 here = pathlib.Path(__file__).parent
 broken = here / str(os.getppid())
 def watch():
     while not broken.exists():
         time.sleep(0.1)
-    os._exit(1)
+    os.kill(os.getpid(), signal.SIGKILL)
 if broken.exists():
     os._exit(1)
 threading.Thread(target=watch, daemon=True).start()

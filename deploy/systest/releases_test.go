@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/klauspost/compress/zstd"
@@ -287,14 +288,22 @@ func (f fixture) oldest(open map[game.TableID][]game.PlayerID) (oldest game.Tabl
 	return oldest
 }
 
-func eachFixture(t *testing.T, test func(t *testing.T, file string)) {
+// eachFixture runs a subtest for every release's fixture, up to atOnce of them concurrently.
+func eachFixture(t *testing.T, atOnce int, test func(t *testing.T, file string)) {
 	files, err := filepath.Glob(filepath.Join(fixtures, "*.tar.zst"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no fixtures: %v", err)
 	}
+	var subtests sync.WaitGroup
+	slots := make(chan struct{}, atOnce)
 	for _, file := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(file), ".tar.zst"), func(t *testing.T) { test(t, file) })
+		slots <- struct{}{}
+		subtests.Go(func() {
+			defer func() { <-slots }()
+			t.Run(strings.TrimSuffix(filepath.Base(file), ".tar.zst"), func(t *testing.T) { test(t, file) })
+		})
 	}
+	subtests.Wait()
 }
 
 // TestFixturesRead reads all that a fixture holds, without a cluster: snapshots, logs with
@@ -302,7 +311,7 @@ func eachFixture(t *testing.T, test func(t *testing.T, file string)) {
 // replay to the settled scores.
 func TestFixturesRead(t *testing.T) {
 	t.Parallel()
-	eachFixture(t, func(t *testing.T, file string) {
+	eachFixture(t, 1, func(t *testing.T, file string) {
 		f := unpackFixture(t, file)
 		f.equalReplicas(t)
 		nodes, err := filepath.Glob(filepath.Join(f.data, "node-*"))

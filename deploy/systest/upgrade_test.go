@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/bench/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
 	"teahouse/pkg/client"
@@ -25,7 +26,8 @@ import (
 func TestUpgrade(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	eachFixture(t, func(t *testing.T, file string) {
+	const atOnce = 3 // a subtest mostly waits for the timers that are stored in its fixture
+	eachFixture(t, atOnce, func(t *testing.T, file string) {
 		before := unpackFixture(t, file) // inspect a separate copy, so that the cluster starts on untouched data
 		store := before.store(t)
 		birth, err := store.Born(t.Context())
@@ -55,7 +57,7 @@ func TestUpgrade(t *testing.T) {
 			}
 		}
 		same()
-		crowd := startLeisurely(t, state)
+		crowd := startSwarm(t, swarm.Config{State: state, Players: 12, Pace: leisure})
 
 		t.Log("all players but one come back to their tables; one seat is left to auto-play")
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
