@@ -1,6 +1,6 @@
 // A browser and what every test asks of a page: no error, no message of the content policy, nothing that axe finds.
-import axe from "axe-core";
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Browser, type Page } from "playwright-core";
@@ -63,6 +63,11 @@ export async function open(browser: Browser, look: Look): Promise<{ page: Page; 
   return { page, errors };
 }
 
+/** Closes the pages that a test has left open, which would use CPU during the next one. */
+export async function closePages(browser: Browser): Promise<void> {
+  for (const context of browser.contexts()) await context.close();
+}
+
 /** Collects the requests that get an error status from now on. The browser logs each of them in its console. */
 export function refusals(page: Page): string[] {
   const all: string[] = [];
@@ -87,17 +92,20 @@ export async function faults(page: Page): Promise<string[]> {
 
 const where = (fault: string) => fault.split("\n")[0];
 
+const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
 async function look(page: Page): Promise<string[]> {
-  const found = await page.evaluate(
-    async ([source]) => {
-      if (!("axe" in window)) (0, eval)(source!);
-      const { axe } = window as unknown as { axe: typeof import("axe-core") };
-      const { violations } = await axe.run(document, { resultTypes: ["violations"], rules: { "target-size": { enabled: true } } });
-      return violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(" ")}\n${n.failureSummary?.split("\n")[1]?.trim()}`));
-    },
-    [axe.source],
-  );
+  // The source is large, so it is sent only to a page that lacks it.
+  const found = (await page.evaluate(violations, "")) ?? (await page.evaluate(violations, axeSource))!;
   return [...found, ...(await page.evaluate(misplaced))];
+}
+
+/** Runs in the page. Returns undefined if the page lacks axe and source is empty. */
+async function violations(source: string): Promise<string[] | undefined> {
+  if (source) (0, eval)(source);
+  const { axe } = window as unknown as { axe?: typeof import("axe-core") };
+  const result = await axe?.run(document, { resultTypes: ["violations"], rules: { "target-size": { enabled: true } } });
+  return result?.violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(" ")}\n${n.failureSummary?.split("\n")[1]?.trim()}`));
 }
 
 function misplaced(): string[] {

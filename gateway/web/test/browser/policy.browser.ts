@@ -1,8 +1,8 @@
 // What a game declares, as players see it, on a real cluster without mahjong.
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
-import { looks, open, type Look } from "./browser.ts";
+import { afterEach, expect, test } from "vitest";
+import { closePages, looks, open, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { correspondence } from "./correspondence.ts";
 import { Player } from "./player.ts";
@@ -10,6 +10,7 @@ import { Player } from "./player.ts";
 const [desktop, phone] = looks as [Look, Look];
 const duel = `node ${join(import.meta.dirname, "../../kit/run.js")} ${join(import.meta.dirname, "duel.ts")}`;
 const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--disable", "mahjong,room-list", "--game", duel);
+afterEach(() => closePages(on.browser));
 
 const mahjong = /mahjong|sichuan|\btiles?\b|\bstakes?\b|\b(pung|kong)\b|blood (battle|river)|麻将|底分|血战|血流|(?<!令)牌|[碰杠胡]/gi;
 

@@ -10,7 +10,7 @@ import { promisify } from "node:util";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import WebSocket from "ws";
-import { faults, launch, looks, open, shoot } from "./browser.ts";
+import { closePages, faults, launch, looks, open, shoot } from "./browser.ts";
 
 const checkout = join(import.meta.dirname, "../../../..");
 const env = { ...process.env, TEAHOUSE: checkout, npm_config_prefer_offline: "true", npm_config_audit: "false" };
@@ -99,7 +99,7 @@ beforeAll(async () => {
 afterEach(async () => {
   running.abort();
   running = new AbortController();
-  for (const context of browser.contexts()) await context.close();
+  await closePages(browser);
   if (cluster?.exitCode !== null || cluster.signalCode) return;
   const closed = once(cluster, "close"); // of its output, which the cluster holds open until it has stopped
   cluster.kill("SIGKILL"); // go run forwards no signals; the cluster stops when it has gone

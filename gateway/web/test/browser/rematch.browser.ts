@@ -14,6 +14,7 @@ const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--gam
 
 // A second queue for gomoku, and two for ring.
 beforeAll(async () => {
+  await on.cluster.hasten();
   const file = join(dirname(on.cluster.state), "queues.json");
   const { queues } = JSON.parse(await on.cluster.tell("admin", "queues")) as { queues: { name: string; modes: { name: string }[] }[] };
   const standard = queues.find(({ name }) => name === "standard")!;

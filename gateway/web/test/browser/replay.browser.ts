@@ -1,10 +1,11 @@
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { looks, open, sample } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 
 // A hand is played, watched again, judged, and shown to somebody who has never been here.
 const on = stage("--nodes", "1", "--gateways", "1", ...swift);
+beforeAll(() => on.cluster.hasten());
 
 test.each(sample(looks, 0))("a hand again, $size, $theme, $language", async (look) => {
   const p = await Player.enter(on, look);

@@ -1,13 +1,14 @@
 // Open tables, finished seats and offers, on a real cluster.
 import { join } from "node:path";
-import { expect, test } from "vitest";
-import { looks, type Look } from "./browser.ts";
+import { afterEach, expect, test } from "vitest";
+import { closePages, looks, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { Player } from "./player.ts";
 
 const [desktop, phone] = looks as [Look, Look];
 const ring = `node ${join(import.meta.dirname, "../../kit/run.js")} ${join(import.meta.dirname, "ring.ts")}`;
 const on = stage("--nodes", "1", "--gateways", "1", "--bots-after", "1h", "--game", ring);
+afterEach(() => closePages(on.browser));
 
 /** Logs in as a guest at an address, such as a room's link. */
 async function guest(name: string, look: Look, path = "/"): Promise<Player> {

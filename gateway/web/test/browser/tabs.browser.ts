@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, expect, test } from "vitest";
 import { Code, connect } from "../../kit/node.ts";
-import { open, shoot, type Look } from "./browser.ts";
+import { closePages, open, shoot, type Look } from "./browser.ts";
 import { stage } from "./cluster.ts";
 import { place } from "./correspondence.ts";
 import { Player } from "./player.ts";
@@ -31,9 +31,7 @@ const laptop: Look = { size: "1366x768", theme: "night", language: "en", still: 
 const phone: Look = { size: "360x740", theme: "day", language: "zh", still: true };
 const [standby, takeOver, atTable] = ["[data-standby]", "[data-does=takeOver]", "[data-call=suggest]"];
 
-afterEach(async () => {
-  for (const context of on.browser.contexts()) await context.close();
-});
+afterEach(() => closePages(on.browser));
 
 const shows = (page: Page, selector: string): Promise<void> => page.locator(selector).first().waitFor();
 

@@ -1,7 +1,8 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { afterEach, beforeAll, expect, test } from "vitest";
 import { EnvelopeSchema } from "../../src/proto/wire.ts";
+import { closePages } from "./browser.ts";
 import { stage, swift } from "./cluster.ts";
 import { Player } from "./player.ts";
 import { absence, listedRoom } from "./rooms.ts";
@@ -10,6 +11,8 @@ process.env.TEAHOUSE_ROOM_ABSENCE ??= "10s"; // in place of two minutes; only a 
 
 // Two friends in a room watch a hand of one of them in step: whoever moves on does so for both. And one watches while the other one plays.
 const on = stage("--nodes", "1", "--gateways", "1", "--watch-delay", "1s", ...swift);
+beforeAll(() => on.cluster.hasten());
+afterEach(() => closePages(on.browser));
 
 test("a replay in step", async () => {
   const host = await Player.enter(on, { size: "1440x900", theme: "night", language: "en", still: true });
