@@ -43,7 +43,7 @@ func readAPI(t *testing.T, text string) *api {
 	}
 	doc, err := jsonschema.UnmarshalJSON(strings.NewReader(text))
 	if err == nil {
-		err = a.schemas.AddResource("api.json", doc)
+		err = a.schemas.AddResource("file:///api.json", doc)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -65,7 +65,7 @@ func (a *api) check(t *testing.T, m wire.Method, s said) {
 		t.Errorf("%s: %d with %s is not described", m.Name, s.status, kind)
 		return
 	}
-	schema, err := a.schemas.Compile("api.json" + ref)
+	schema, err := a.schemas.Compile("file:///api.json" + ref)
 	if err != nil {
 		t.Fatal(err)
 	}
