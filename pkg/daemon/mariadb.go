@@ -134,7 +134,7 @@ func fill(ctx context.Context, program, install, data string) error {
 
 // findMariaDB looks for a server, and for MariaDB's installer that goes with it.
 func findMariaDB() (program, install string) {
-	path := os.Getenv("PATH") + ":/usr/sbin:/usr/local/sbin"
+	path := os.Getenv("PATH") + ":/usr/sbin:/usr/local/sbin:/usr/bin:/usr/local/bin" // with the server but not its installer, it would pass for MySQL
 	find := func(name string) string {
 		for _, dir := range filepath.SplitList(path) {
 			if found, err := exec.LookPath(filepath.Join(dir, name)); err == nil {
