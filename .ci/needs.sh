@@ -3,7 +3,8 @@
 # needs NAME lists what a step or a check needs besides Go and git. A word is a Debian package, or one of the cases in provide.
 needs() {
   local scripts="npm node_modules python3" stores="mariadb-server redis-server valkey consul"
-  local quick="$scripts $stores prometheus haproxy nginx iproute2 procps tzdata"
+  local quick="$scripts $stores procps tzdata"
+  local slow="$quick prometheus haproxy nginx iproute2 mysql"
   local doors="haproxy nginx keepalived iproute2 nftables curl"
   local browser="$scripts chromium chromium-headless-shell fonts-noto-cjk"
   local hosts="$scripts mariadb-server redis-server consul iproute2 procps curl jq openssl"
@@ -15,9 +16,9 @@ needs() {
   compatible) echo $scripts buf apidiff ;;
   csharp) echo $scripts staticcheck ;;
   quick) echo $quick ;;
-  race) echo $quick gcc libc6-dev ;;
-  slow | volume | properties) echo $quick mysql ;;
-  systems | flakes) echo $quick $doors mysql tmux sqlite3 rclone s3cmd openssl ;;
+  race) echo $quick iproute2 gcc libc6-dev ;;
+  slow | volume | properties) echo $slow ;;
+  systems | flakes) echo $slow $doors tmux sqlite3 rclone s3cmd openssl ;;
   shipped) echo $scripts ;;
   smoke) echo haproxy nginx ;;
   browser) echo $browser ;;
