@@ -231,6 +231,7 @@ func TestDatabaseBehind(t *testing.T) {
 		r.ctx, r.state = ready(t, r.Client)
 	}
 	r.exec(file, "VACUUM INTO '"+backup+"'")
+	r.must(os.Chmod(backup, 0o600))
 	r.player("Ada", "a long secret")
 	restart(func() {})
 	if problem := behind(); problem != "" {

@@ -18,9 +18,9 @@ func (l lossy) copied(name, to string) {
 	l.Helper()
 	folder := filepath.Join(l.data, to)
 	err := os.CopyFS(folder, os.DirFS(filepath.Join(l.data, name)))
-	if err == nil { // CopyFS creates directories that other users can access, which nodes reject
-		err = filepath.WalkDir(folder, func(path string, d fs.DirEntry, err error) error {
-			if err == nil && d.IsDir() {
+	if err == nil { // CopyFS creates files that other users can access, which nodes reject
+		err = filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
+			if err == nil {
 				err = os.Chmod(path, 0o700)
 			}
 			return err

@@ -70,6 +70,7 @@ func TestARestoreForgetsNoPlayer(t *testing.T) {
 	r.must(left.Logout(r.ctx))
 	changePassword(ada)
 	r.exec(db, "VACUUM INTO '"+dump+"'")
+	r.must(os.Chmod(dump, 0o600))
 	revoked["thief after the dump"] = token(client.Config{Name: "Bea", Password: password})
 	late := token(client.Config{Name: "Late"})
 	for _, c := range []*client.Client{rude, mei, lin} {

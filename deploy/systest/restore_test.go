@@ -50,6 +50,7 @@ func TestMatchesSurviveRenewal(t *testing.T) {
 	dump, began := filepath.Join(t.TempDir(), "copy.db"), time.Now()
 	r.awaitCheckpoints()
 	r.exec(filepath.Join(data, "teahouse.db"), "VACUUM INTO '"+dump+"'")
+	r.must(os.Chmod(dump, 0o600))
 	saved := map[*pairing][]string{board: r.positions(board), quiz: r.positions(quiz), short: r.positions(short)}
 
 	r.play(board, 3)

@@ -2,6 +2,7 @@ package gormstore_test
 
 import (
 	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -39,6 +40,7 @@ func (l *timeline) bear(at time.Time) {
 func (l *timeline) dump() *timeline {
 	copied := &timeline{t: l.t, file: filepath.Join(l.t.TempDir(), "t.db")}
 	look(l.t, "sqlite:"+l.file).strings(l.t, "VACUUM INTO '"+copied.file+"'")
+	must(l.t, os.Chmod(copied.file, 0o600))
 	return copied
 }
 

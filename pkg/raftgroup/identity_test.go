@@ -33,7 +33,7 @@ func TestRewoundMember(t *testing.T) {
 	follower.machines[1].awaitEntry(t, "before")
 	follower.close()
 	copied := t.TempDir()
-	if err := errors.Join(os.CopyFS(copied, os.DirFS(follower.dir)), os.Chmod(copied, 0o700)); err != nil {
+	if err := errors.Join(os.CopyFS(copied, os.DirFS(follower.dir)), os.Chmod(copied, 0o700), os.Chmod(copied+"/disk.json", 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	again()

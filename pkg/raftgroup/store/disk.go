@@ -107,6 +107,8 @@ func Open(dir string, cfg Config) (_ *Disk, err error) {
 	switch err := d.readIdentity(); {
 	case errors.Is(err, fs.ErrNotExist):
 		d.fresh, d.reason = true, "new directory"
+	case errors.Is(err, keyfile.ErrUnsafe), errors.Is(err, fs.ErrPermission): // the data may be intact
+		return nil, fmt.Errorf("raftgroup: data directory: %w", err)
 	case err != nil:
 		d.fresh, d.reason = true, fmt.Sprintf("unreadable identity: %v", err)
 	case d.id.Cluster != "" && cfg.Cluster != "" && d.id.Cluster != cfg.Cluster:

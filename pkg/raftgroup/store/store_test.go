@@ -18,6 +18,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
+
+	"teahouse/pkg/keyfile"
 )
 
 const testTimeout = 30 * time.Second
@@ -160,7 +162,7 @@ func TestStableStore(t *testing.T) {
 func crashed(t testing.TB, dir string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "copy")
-	if err := errors.Join(os.Mkdir(to, 0o700), os.CopyFS(to, os.DirFS(dir))); err != nil {
+	if err := errors.Join(os.Mkdir(to, 0o700), os.CopyFS(to, os.DirFS(dir)), os.Chmod(filepath.Join(to, identityFile), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	os.Remove(filepath.Join(to, "LOCK"))
@@ -234,6 +236,26 @@ func TestCutTail(t *testing.T) {
 		if err := d.Close(); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// A copy that was made under umask 002 has such a file.
+func TestWrongModeLosesNothing(t *testing.T) {
+	dir := t.TempDir()
+	d, file := mustOpenDisk(t, dir, Config{Sync: true}), filepath.Join(dir, identityFile)
+	if err := errors.Join(d.Close(), os.Chmod(file, 0o664)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Open(dir, Config{Sync: true}); !errors.Is(err, keyfile.ErrUnsafe) {
+		t.Fatalf("got %v, want a refusal", err)
+	}
+	if err := os.Chmod(file, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	again := mustOpenDisk(t, dir, Config{Sync: true})
+	defer again.Close()
+	if again.ID() != d.ID() {
+		t.Error("the disk has a new id")
 	}
 }
 
