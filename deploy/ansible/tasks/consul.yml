@@ -42,8 +42,8 @@
       register: created
       no_log: true
       changed_when: created.status == 200
-      failed_when: created.status != 200 and 'already exists' not in created.content | default('')
-      when: token not in tokens.json | map(attribute='SecretID')
+      failed_when: created.status != 200 and created.content | default('') is not search('already (exists|in use)')
+      when: token not in tokens.json | map(attribute='SecretID', default='') # an old Consul lists no secrets
   rescue:
     - name: Show the cause
       ansible.builtin.import_tasks: explain.yml
