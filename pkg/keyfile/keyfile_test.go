@@ -139,7 +139,7 @@ func TestFolder(t *testing.T) {
 	if err := Folder(deep); err != nil || mode(deep) != 0o700 || mode(filepath.Dir(deep)) != 0o700 {
 		t.Fatalf("a new folder: %v, %v", mode(deep), err)
 	}
-	for _, open := range []fs.FileMode{0o755, 0o775, 0o777, 0o720, 0o775 | fs.ModeSetgid} {
+	for _, open := range []fs.FileMode{0o755, 0o775, 0o777, 0o720, 0o775 | fs.ModeSetgid, 0o755 | fs.ModeSticky} {
 		if err := errors.Join(os.Chmod(deep, open), Folder(deep)); err != nil || mode(deep) != 0o700 {
 			t.Errorf("an empty directory with mode %v: %v, %v", open, mode(deep), err)
 		}
