@@ -12,9 +12,10 @@ needs() {
   generated) echo npm node_modules buf protoc-gen-go ;;
   charts) echo npm openssl ;;
   client | eslint) echo npm node_modules ;;
-  lint) echo staticcheck ;;
-  compatible) echo $scripts buf apidiff ;;
-  csharp) echo $scripts staticcheck ;;
+  lint) echo staticcheck conda ;;
+  python) echo conda ;;
+  compatible) echo $scripts buf apidiff conda ;;
+  csharp) echo $scripts staticcheck conda ;;
   quick) echo $quick ;;
   race) echo $quick iproute2 gcc libc6-dev ;;
   slow | volume | properties) echo $slow ;;
@@ -39,6 +40,7 @@ provide() {
   for need in $all; do
     case $need in
     buf | protoc-gen-go | apidiff | staticcheck) tools+=("$(go -C deploy/tools list tool | grep "/$need\$")") ;;
+    conda) need_micromamba ;; # the step installs its own packages
     node_modules | mysql | valkey | consul) others+=("$need") ;;
     *) is_installed "$need" || packages+=("$need") ;;
     esac
@@ -100,12 +102,16 @@ provide_consul() {
   export TEAHOUSE_CONSUL=$bin/consul
 }
 
+need_micromamba() {
+  type -P micromamba >/dev/null || { echo "micromamba is missing. Put it in PATH, so that packages from conda-forge can be installed" >&2; return 1; }
+}
+
 # conda NAME PACKAGE... installs packages from conda-forge once, and prints the directory of their programs.
 conda() {
   local prefix=${XDG_CACHE_HOME:-$HOME/.cache}/teahouse-ci/$1
   shift
   if [ ! -e "$prefix/.installed" ]; then
-    command -v micromamba >/dev/null || { echo "CI needs micromamba to install $* from conda-forge" >&2; return 1; }
+    need_micromamba || return
     rm -rf "$prefix"
     micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "$@" >&2 && touch "$prefix/.installed" || return
   fi
