@@ -7,6 +7,7 @@
 package invocation
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,6 +26,7 @@ type start struct {
 	typed      string // os.Args[0]
 	executable string // absolute path of the running binary
 	main       string // import path of its main package
+	changedTo  string // the working directory, if it is not the shell's, as after go -C
 	exists     func(path string) bool
 }
 
@@ -37,6 +39,9 @@ func current() start {
 	if info, ok := debug.ReadBuildInfo(); ok {
 		s.main = info.Path
 	}
+	if dir, err := os.Getwd(); err == nil && dir != cmp.Or(os.Getenv("PWD"), dir) {
+		s.changedTo = dir
+	}
 	return s
 }
 
@@ -46,33 +51,36 @@ var goRun = regexp.MustCompile(`/go-build\d+/b\d+/|/[0-9a-f]{64}-d/`)
 // command returns the command for the main package in dir, which is relative to the module root.
 func (s start) command(dir string) string {
 	if goRun.MatchString(filepath.ToSlash(s.executable)) {
+		if s.changedTo != "" {
+			return "go -C " + Quote(s.changedTo) + " run teahouse/" + dir
+		}
 		if s.exists(filepath.Join(dir, "main.go")) {
 			return "go run ./" + dir
 		}
 		return "go run teahouse/" + dir // works in subdirectories, and in modules that require Teahouse
 	}
 	if s.main == "teahouse/"+dir && s.typed != "" {
-		return quote(s.typed)
+		return Quote(s.typed)
 	}
 	name, installed := filepath.Base(dir), filepath.Dir(s.executable)
 	if s.exists(filepath.Join(installed, "teahouse-"+name)) {
 		typedDir, _ := filepath.Split(s.typed)
 		if s.exists(typedDir + "teahouse-" + name) {
-			return quote(typedDir + "teahouse-" + name)
+			return Quote(typedDir + "teahouse-" + name)
 		}
 		if typedDir != "" { // started through a link in another directory
-			return quote(filepath.Join(installed, "teahouse-"+name))
+			return Quote(filepath.Join(installed, "teahouse-"+name))
 		}
 	} else if plain := filepath.Join(installed, name); s.exists(plain) && !s.exists(filepath.Join(plain, "main.go")) {
-		return quote(plain) // "go install" omits the prefix teahouse-; give the full path, because "local" is a shell builtin
+		return Quote(plain) // "go install" omits the prefix teahouse-; give the full path, because "local" is a shell builtin
 	}
 	return "teahouse-" + name
 }
 
 var shellSafe = regexp.MustCompile(`^[\pL\pN_./:@+,-]+$`)
 
-// quote makes a path safe to paste into a POSIX shell.
-func quote(path string) string {
+// Quote makes a path safe to paste into a POSIX shell.
+func Quote(path string) string {
 	if shellSafe.MatchString(path) {
 		return path
 	}

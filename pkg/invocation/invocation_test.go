@@ -29,7 +29,7 @@ func TestCommand(t *testing.T) {
 		{"go install", "bench", "/go/bin/bench", bench, []string{"/go/bin/local"}, "/go/bin/local"},
 		{"installed alone", "./bench", "/opt/bench", bench, nil, "teahouse-local"},
 	} {
-		s := start{c.typed, c.executable, c.main, func(path string) bool { return slices.Contains(c.files, path) }}
+		s := start{c.typed, c.executable, c.main, "", func(path string) bool { return slices.Contains(c.files, path) }}
 		if got := s.command("deploy/local"); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
@@ -63,9 +63,23 @@ func TestInstalledBinary(t *testing.T) {
 			t.Fatal(err)
 		}
 		cmd := exec.CommandContext(t.Context(), "./"+filepath.Base(path), "-test.run=^TestInstalledBinary$")
-		cmd.Dir, cmd.Env = filepath.Dir(path), append(os.Environ(), "INVOCATION_PRINT=1")
+		cmd.Dir, cmd.Env = filepath.Dir(path), append(os.Environ(), "PWD=", "INVOCATION_PRINT=1")
 		if out, err := cmd.Output(); err != nil || !strings.HasPrefix(string(out), want) {
 			t.Errorf("%s suggests %q (%v), want %q", path, out, err, want)
 		}
+	}
+}
+
+func TestGoRunInAnotherDirectory(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(dir)
+	if s := current(); s.changedTo != "" {
+		t.Errorf("in the shell's directory: %q", s.changedTo)
+	}
+	t.Setenv("PWD", "/")
+	s := current()
+	s.executable = "/tmp/go-build1/b001/exe/local"
+	if got := s.command("bench"); got != "go -C "+Quote(s.changedTo)+" run teahouse/bench" {
+		t.Error(got)
 	}
 }

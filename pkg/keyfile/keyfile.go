@@ -24,6 +24,8 @@ import (
 	"io"
 	"io/fs"
 	"os"
+
+	"teahouse/pkg/invocation"
 )
 
 // ErrUnsafe means that other users may have read or changed a file. Errors that wrap it say what to do.
@@ -61,13 +63,13 @@ func checkFile(path string, mode fs.FileMode, owner, me int, others fs.FileMode)
 		return fmt.Errorf("%w: %s is not a regular file", ErrUnsafe, path)
 	}
 	if owner != me && owner != 0 {
-		return fmt.Errorf("%w: %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s", ErrUnsafe, path, owner, me)
+		return fmt.Errorf("%w: %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s", ErrUnsafe, invocation.Quote(path), owner, me)
 	}
 	if owner != me {
 		others &^= 0o040
 	}
 	if mode&others != 0 {
-		return fmt.Errorf("%w: %s has mode %04o, which gives other users access: chmod %o %[2]s", ErrUnsafe, path, mode.Perm(), mode.Perm()&^others)
+		return fmt.Errorf("%w: %s has mode %04o, which gives other users access: chmod %o %[2]s", ErrUnsafe, invocation.Quote(path), mode.Perm(), mode.Perm()&^others)
 	}
 	return nil
 }
@@ -85,13 +87,13 @@ func Restrict(path string) bool { return restrict(path) }
 func checkFolder(path string, mode fs.FileMode, owner, me int) error {
 	switch {
 	case owner != me:
-		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, path, owner, me)
+		return fmt.Errorf("%w: directory %s belongs to user %d but this process runs as user %d: chown %[4]d %[2]s, or use a subdirectory that this user owns", ErrUnsafe, invocation.Quote(path), owner, me)
 	case isShared(mode):
 		return fmt.Errorf("%w: directory %s is shared with other users: use a subdirectory", ErrUnsafe, path)
 	case mode&0o022 != 0:
-		return fmt.Errorf("%w: other users can write to directory %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, path, mode.Perm())
+		return fmt.Errorf("%w: other users can write to directory %s (mode %04o): use a new one, or inspect its contents and chmod 700 %[2]s", ErrUnsafe, invocation.Quote(path), mode.Perm())
 	case mode&0o077 != 0:
-		return fmt.Errorf("%w: other users can read directory %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, path, mode.Perm())
+		return fmt.Errorf("%w: other users can read directory %s (mode %04o): chmod 700 %[2]s", ErrUnsafe, invocation.Quote(path), mode.Perm())
 	}
 	return nil
 }

@@ -230,3 +230,7 @@ func TestEntryAddedWhileADirectoryIsClaimed(t *testing.T) {
 		})
 	}
 }
+
+func TestAdviceCanBePasted(t *testing.T) {
+	refused(t, checkFolder("/my data", 0o775, 1, 1), "/my data", "chmod 700 '/my data'")
+}

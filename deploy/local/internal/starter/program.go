@@ -3,7 +3,6 @@ package starter
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
 
@@ -48,7 +47,7 @@ func (p program) commandsFor(lang language, dir string) commands {
 	switch {
 	case lang.Name == golang.Name: // go run shares the game's build cache; go tool would not with GOFLAGS=-trimpath
 		return commands{"go" + runLocal, "go" + runBench, ".", "go -C " + quote(dir) + runLocal + " --project ."}
-	case strings.HasPrefix(p.local, "go run "): // works only inside a module that has Teahouse
+	case strings.HasPrefix(p.local, "go "): // works only inside a module that has Teahouse
 		inModule := "go -C " + quote(pathFrom(dir, p.workDir))
 		return commands{inModule + runLocal, inModule + runBench, `"$PWD"`, "go -C " + quote(p.workDir) + runLocal + project}
 	case !strings.Contains(p.local, "/"): // in PATH
@@ -84,12 +83,5 @@ func isFile(path string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-var plainWord = regexp.MustCompile(`^[\pL\pN_./:@+,-]+$`)
-
 // quote makes text one word for a POSIX shell, and for --game.
-func quote(text string) string {
-	if plainWord.MatchString(text) {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
+func quote(text string) string { return invocation.Quote(text) }

@@ -32,7 +32,7 @@ var moduleVersion = regexp.MustCompile(`^(\w[\w.~/-]*)@(\w[\w.+/-]*)$`)
 func (p program) source(given, dir string) (source, error) {
 	inDirectory := func(root string) source {
 		path := pathFrom(dir, root)
-		if !plainWord.MatchString(path) || strings.Contains(path, ",") {
+		if quote(path) != path || strings.Contains(path, ",") {
 			path = strconv.Quote(path)
 		}
 		return replacedBy(path)
