@@ -41,7 +41,8 @@ check_unchanged() {
   local before
   before=$(processes "$@")
   site -v --diff
-  fails grep -E 'changed=[1-9]|discovered Python|TASK \[Create the' "$log/last"
+  fails grep -E 'changed=[1-9]|discovered Python' "$log/last"
+  has_old_consul || fails grep 'TASK \[Create the' "$log/last" # an old one does not show that the token exists
   [ "$(processes "$@")" = "$before" ]
 }
 
