@@ -79,7 +79,7 @@ func TestReconnects(t *testing.T) {
 	start(t, cluster.Config{Nodes: 3, Gateways: 2, State: state})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	r, err := reconnect.Run(ctx, reconnect.Config{State: state, Times: 100})
+	r, err := reconnect.Run(ctx, reconnect.Config{State: state, Times: 100, Quiet: 15 * time.Second}) // health checks keep the counts from settling
 	if err != nil {
 		t.Fatal(err)
 	}
